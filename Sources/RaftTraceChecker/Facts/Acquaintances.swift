@@ -72,6 +72,14 @@ extension TraceEvent {
     }
   }
 
+  /// Every other server that the line shows to campaign for a term, or to lead it.
+  func forEachContender(of term: Term, _ body: (ServerID) -> Void) {
+    if case .voteDecided(let vote) = kind, vote.term == .known(term), vote.candidate != server {
+      body(vote.candidate)
+    }
+    forEachLeadership { if $0.term == term, $0.leader != server { body($0.leader) } }
+  }
+
   /// Every membership that the line shows.
   func forEachConfiguration(_ body: (ConfigurationID) -> Void) {
     if let configuration = observation.configuration.value { body(configuration) }

@@ -18,8 +18,10 @@ struct FoundationHistory {
   private(set) var blankStartsAreTold = true
   /// Whether each of them begins with what a backup held, which nobody does who has just lost a disk.
   private(set) var blankStartsAreRestored = true
-  /// The last of these starts before which the server is shown to have been a cluster of its own, and to have met nobody.
+  /// The last of these starts before which the server may have been a cluster of its own, and met nobody.
   private(set) var endOfSolitude: UInt32?
+  /// Whether no line says that it was alone there.
+  private(set) var solitudeIsAssumed = false
   /// Since the server had nothing last, whether it was the only member of a membership, and whether its lines speak of others.
   private var wasAlone = false
   private var hasMet = false
@@ -43,7 +45,11 @@ struct FoundationHistory {
   /// A copy of a file begins with the same line, and is no other beginning.
   private(set) var beginning: Observed<WallTime>?
 
-  init(_ event: TraceEvent, at line: UInt32) {
+  /// Whether the program's servers may each begin as a cluster of its own, and the line that says so be missing.
+  private let mayBeginAlone: Bool
+
+  init(_ event: TraceEvent, at line: UInt32, dialect: SourceDialect) {
+    mayBeginAlone = dialect.mixesClusters
     member = GroupMember(group: event.group, server: event.server)
     file = event.position.file
     lines = line...line
@@ -119,6 +125,11 @@ struct FoundationHistory {
     }
     // A process may show what it reads from its disk in front of its start.
     if case .observed = event.kind {} else { hasLived = true }
+    if mayBeginAlone, !hasMet, term == .zero, highest == Term(1), !event.isStart {
+      // Only who has nothing on disk is in term 0: the line of that start is missing.
+      begin(at: line)
+      (blankStartsAreTold, blankStartsAreRestored) = (false, false)
+    }
     if let term, term > .zero {
       if let start = openStart, term < highest, !event.observation.showsEntriesOfLaterTerm {
         begin(at: start)
@@ -132,7 +143,10 @@ struct FoundationHistory {
 
   private mutating func begin(at line: UInt32) {
     blankStarts.append(line)
-    if wasAlone, !hasMet { endOfSolitude = line }
+    // Who is alone needs no election, and stays in its first term.
+    if wasAlone || mayBeginAlone && highest <= Term(1), !hasMet {
+      (endOfSolitude, solitudeIsAssumed) = (line, !wasAlone)
+    }
     (wasAlone, hasMet) = (false, false)
     highest = .zero
   }

@@ -18,6 +18,8 @@ struct Foundations {
   private var endsOfSolitude: [GroupMember: [FileID: UInt32]] = [:]
   /// The same of servers that were removed, and came back as new ones.
   private var endsOfService: [GroupMember: [FileID: UInt32]] = [:]
+  /// Whom others show as a candidate or the leader of term 1: it was not alone then.
+  private var known: Set<GroupMember> = []
   private var symbols: TraceSymbols?
   /// The lines at which servers of a cluster that may be founded anew began with nothing.
   private(set) var beginnings: Set<SourcePosition> = []
@@ -29,11 +31,12 @@ struct Foundations {
     let slot = context.slot
     let line = context.symbols.ordinal(ofLine: event.position.line, in: event.position.file)
     if histories[slot] == nil {
-      histories[slot] = FoundationHistory(event, at: line)
+      histories[slot] = FoundationHistory(event, at: line, dialect: context.dialect)
       slotCount = max(slotCount, slot + 1)
     }
     histories[slot]?.consider(event, at: line)
     event.forEachOther { histories[slot]?.note($0) }
+    event.forEachContender(of: Term(1)) { known.insert(GroupMember(group: event.group, server: $0)) }
     event.forEachConfiguration { configuration in
       histories[slot]?.note(context.symbols[configuration])
     }
@@ -43,10 +46,12 @@ struct Foundations {
   mutating func settle(_ symbols: TraceSymbols, removed: RemovedServers) {
     self.symbols = symbols
     let histories = besideOtherFiles((0..<slotCount).compactMap { self.histories[$0] })
-    let removed = Set(removed.members.map(canonical))
+    let (removed, known) = (Set(removed.members.map(canonical)), Set(known.map(canonical)))
     for history in histories {
       let member = canonical(history.member)
-      if let end = history.endOfSolitude { endsOfSolitude[member, default: [:]][history.file] = end }
+      if let end = history.endOfSolitude, !(history.solitudeIsAssumed && known.contains(member)) {
+        endsOfSolitude[member, default: [:]][history.file] = end
+      }
       if removed.contains(member), let end = history.blankStarts.last {
         endsOfService[member, default: [:]][history.file] = end
       }
@@ -207,22 +212,6 @@ struct Foundations {
     guard let end = ends[member]?[line.position.file] else { return nil }
     let place = symbols?.ordinal(ofLine: line.position.line, in: line.position.file) ?? line.position.line
     return place < end ? member : nil
-  }
-
-  /// Which foundation of its cluster a line belongs to.
-  private struct Foundation: Hashable {
-    /// How many came behind it.
-    var later: Int
-    /// How many there were, but of the last: where servers differ in that, it cannot be told which earlier ones go together.
-    var count: Int?
-    /// The file, where the server began in several, which have no order.
-    var file: FileID?
-
-    init(later: Int, of count: Int, file: FileID? = nil) {
-      self.later = later
-      self.file = file
-      self.count = later == 0 ? nil : count
-    }
   }
 
   private func foundation(

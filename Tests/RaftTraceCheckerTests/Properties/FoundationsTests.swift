@@ -67,6 +67,21 @@ struct FoundationsTests {
     }
   }
 
+  @Test(
+    "Where servers may begin alone, the lines that say so may be missing; a later term was no solitude",
+    arguments: [UInt64(1), 2], [false, true])
+  func untoldSolitude(term: UInt64, startIsShown: Bool) {
+    var trace = TraceBuilder()
+    trace.dialect.mixesClusters = true
+    trace.role("n3", .leader, term: term)
+    if startIsShown { trace.start("n3", term: 0, last: 0) } else { trace.term("n3", 0) }
+    trace.role("n1", .leader, term: term)
+    trace.receive("n3", from: "n1", term: term, .appendEntriesRequest(AppendEntriesRequest()))
+    #expect((trace.check().verdict == .violates) == (term == 2))
+    trace.grant("n2", to: "n3", term: term)
+    #expect(trace.check().violated.contains(.electionSafety))
+  }
+
   @Test("Who comes back with nothing is a new server where the old one had been removed")
   func replacedServer() {
     for isRemoved in [false, true] {
