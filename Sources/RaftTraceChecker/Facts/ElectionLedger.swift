@@ -120,7 +120,9 @@ struct ElectionLedger {
   /// A leader whose last entry is of an earlier term still has the log that it was elected with.
   private mutating func noteLeadersLog(_ event: TraceEvent, _ context: EventContext) {
     let end = event.observation.logEnd
-    guard event.shownRole == .leader, let term = event.termAfter, let last = end.term.value, last < term
+    let led = event.shownRole == .leader ? event.termAfter : nil
+    guard let term = led ?? (event.kind == .roleChanged(.leader) ? event.candidateTerm : nil),
+      let last = end.term.value, last < term
     else { return }
     let witness = event.witness(.logEnd(end))
     var log = CampaignLog(term: (last, witness))

@@ -55,7 +55,7 @@ extension TraceEvent {
   var termAfter: Term? { observation.moment == .after ? observation.currentTerm.value : nil }
 
   /// The term in which the event finds its server a candidate: that of the election that a new leader has won.
-  private var candidateTerm: Term? {
+  var candidateTerm: Term? {
     observation.moment == .before && observation.role == .known(.candidate)
       ? observation.currentTerm.value : nil
   }

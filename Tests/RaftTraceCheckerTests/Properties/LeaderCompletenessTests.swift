@@ -22,6 +22,19 @@ struct LeaderCompletenessTests {
     expectViolations([.leaderCompleteness], trace)
   }
 
+  @Test(
+    "The line of an election may show the log of the candidate that the server still is",
+    arguments: [UInt64(68), 147])
+  func shownBefore(last: UInt64) {
+    var trace = TraceBuilder()
+    trace.commit("n2", 147, term: 2)
+    trace.add("n3", .roleChanged(.leader)) {
+      ($0.moment, $0.role, $0.currentTerm) = (.before, .known(.candidate), .known(Term(4)))
+      ($0.lastLogIndex, $0.lastLogTerm) = (.known(LogIndex(last)), .known(Term(2)))
+    }
+    expectViolations(last < 147 ? [.leaderCompleteness] : [], trace)
+  }
+
   @Test("A stale leader that commits in its old term what a later leader lacks violates it too")
   func atCommit() {
     var trace = TraceBuilder()
