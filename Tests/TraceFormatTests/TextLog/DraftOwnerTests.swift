@@ -25,6 +25,13 @@ struct DraftOwnerTests {
     #expect(text.contains("command:{payload}"), "\(text)")
   }
 
+  @Test("Nobody leads term 0, and whoever becomes leader need not have been a candidate", arguments: [0, 1])
+  func leaders(term: Int) throws {
+    let text = try draft("2026-12-19 18:31:51 INFO state: CANDIDATE -> LEADER (term=\(term))\n")
+    #expect(
+      text.contains("state: {_:word} -> LEADER (term=\(term == 0 ? "{_:int}" : "{currentTerm}"))"), "\(text)")
+  }
+
   @Test("The number of a process, which each container has, is no server where a collector names that")
   func containers() throws {
     let log = ["k1_1", "k2_1", "k1_1", "k2_1"].enumerated().map { number, name in

@@ -42,7 +42,9 @@ struct DraftRule {
       case .word(let word): line += word.isEmpty ? "{_}" : holes[place] ?? "{_:word}"
       }
     }
-    return line
+    guard settings.contains(where: { $0 == ("role", "leader") }) else { return line }
+    // A healthy run shows only candidates that become leaders; the one that matters may have been a follower.
+    return line.replacing(/([ .:=])(?i:candidate)( ?[-=]+> ?)/) { "\($0.1){_:word}\($0.2)" }
   }
 
   /// The template as lines are held against it; nil where keys decide too.

@@ -41,7 +41,16 @@ extension RuleProposer {
       rule.event = .roleChanged
       rule.settings = [("role", "\(role)")]
       guard role != .preCandidate else { return }
-      if let term = term ?? values.term { rule.holes[term] = "{currentTerm}" }
+      if let term = term ?? values.term {
+        rule.holes[term] = "{currentTerm}"
+        if role == .leader, values.some(term).contains("0") {
+          rule.drop(
+            "currentTerm",
+            because:
+              "Nobody leads term 0, so this term may be that of its last entry. Write {currentTerm} for the number that is the server's own."
+          )
+        }
+      }
       if term != nil { return }
     }
     hintAtNumber(&rule, values)
