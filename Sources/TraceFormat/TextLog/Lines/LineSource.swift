@@ -37,6 +37,13 @@ extension LineSource {
   /// The source without what tells its programs apart.
   var place: LineSource { LineSource(name: name, kind: kind) }
 
+  /// Whether it is the same process under another name: a journal has what it prints under that of the script that became it.
+  ///
+  /// The first processes of containers all have the same numbers, of fewer digits.
+  func isOfProcess(of other: LineSource?) -> Bool {
+    process.count > 3 && process == other?.process && name == other?.name && !name.isEmpty
+  }
+
   /// Whether it may be the next process of the same program.
   func mayFollow(_ earlier: LineSource) -> Bool { program == earlier.program && !process.isEmpty }
 }

@@ -32,7 +32,7 @@ struct LineSources {
     isUndecided = false
     let isBeyond = others.count >= Self.sourceMaximum && source != latest && others[source] == nil
     let source = isBeyond ? Self.anyOther : source
-    guard source != latest else { return }
+    guard source != latest, source?.isOfProcess(of: latest) != true else { return }
     // Many programs write to a journal; one that tells nothing of Raft is none to tell apart.
     if begins == nil, let source, !source.program.isEmpty, others[source] == nil {
       isUndecided = true
