@@ -18,8 +18,7 @@ enum InputFolder {
   private static func files(in folder: String, _ table: FormatTable?) throws -> [String] {
     let prefix = folder.hasSuffix("/") ? folder : folder + "/"
     let names =
-      names(in: folder).filter { !$0.hasPrefix(".") && !isFolder(prefix + $0) }.sorted(
-        by: NaturalOrder.isBefore) + writeAheadLogs(in: prefix)
+      Folder.names(in: folder).filter { !$0.hasPrefix(".") && !isFolder(prefix + $0) } + etcdFiles(in: prefix)
     let traces = names.filter { isTrace(prefix + $0, table) }
     let others = names.filter { !traces.contains($0) }.map { ReadingError.escape($0) }
     guard !traces.isEmpty else {
@@ -32,25 +31,13 @@ enum InputFolder {
     return traces.map { prefix + $0 }
   }
 
-  /// The segments in the folders in which etcd keeps them below its data directory.
-  private static func writeAheadLogs(in prefix: String) -> [String] {
-    ["wal/", "member/wal/"].filter { isFolder(prefix + $0) }.flatMap { folder in
-      names(in: prefix + folder).filter { $0.hasSuffix(".wal") }.sorted(by: NaturalOrder.isBefore)
-        .map { folder + $0 }
+  /// The segments of the write-ahead log and the snapshots, where etcd keeps them below its data directory.
+  private static func etcdFiles(in prefix: String) -> [String] {
+    ["wal", "snap"].flatMap { kind in
+      ["", "member/"].filter { isFolder(prefix + $0 + "wal") }.map { "\($0)\(kind)/" }.flatMap { folder in
+        Folder.names(in: prefix + folder).filter { $0.hasSuffix(".\(kind)") }.sorted().map { folder + $0 }
+      }
     }
-  }
-
-  private static func names(in folder: String) -> [String] {
-    guard let stream = opendir(folder) else { return [] }
-    defer { closedir(stream) }
-    var names: [String] = []
-    while let entry = readdir(stream) {
-      names.append(
-        withUnsafePointer(to: &entry.pointee.d_name) {
-          $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-        })
-    }
-    return names
   }
 
   private static func isFolder(_ path: String) -> Bool {

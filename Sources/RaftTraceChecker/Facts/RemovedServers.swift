@@ -7,9 +7,11 @@ import TraceFormat
 struct RemovedServers {
   private(set) var members: Set<GroupMember> = []
 
-  /// Takes note of a line that tells of a member that left.
+  /// Takes note of a line that tells of a member that left; an entry that asks for it may have been refused.
   mutating func consider(_ event: TraceEvent) {
-    guard case .troubleReported(let report) = event.kind, report.trouble == .memberRemoved else { return }
+    guard case .troubleReported(let report) = event.kind, report.trouble == .memberRemoved,
+      !report.index.isKnown
+    else { return }
     members.insert(GroupMember(group: event.group, server: report.peer.value ?? event.server))
   }
 }

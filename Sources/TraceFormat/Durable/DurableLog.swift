@@ -103,6 +103,17 @@ struct DurableLog {
     events.append(untermed(.configurationInUse(change), position))
   }
 
+  /// What a record tells for statistics only.
+  func note(_ report: TroubleReport, _ position: SourcePosition, _ events: inout [TraceEvent]) {
+    events.append(untermed(.troubleReported(report), position))
+  }
+
+  /// A snapshot in a file of its own, which says nothing of where the log ends.
+  func note(stored snapshot: Snapshot, _ position: SourcePosition, _ events: inout [TraceEvent]) {
+    let commit = CommitAdvance(index: snapshot.lastIncludedIndex, entryTerm: snapshot.lastIncludedTerm)
+    events += [untermed(.committed(commit), position), untermed(.snapshotTaken(snapshot), position)]
+  }
+
   /// An event that does not show the term: entries and snapshots may be written before the term in which they came.
   private func untermed(_ kind: EventKind, _ position: SourcePosition) -> TraceEvent {
     TraceEvent(group: group, server: server, position: position, kind: kind)

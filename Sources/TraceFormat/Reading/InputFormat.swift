@@ -30,8 +30,13 @@ public enum InputFormat: Sendable {
   case etcdWAL
   /// A dump of the write-ahead log of an etcd server, one JSON object a record.
   case etcdWALDump
+  /// A snapshot file in the data directory of an etcd server.
+  case etcdSnapshot
   /// A text or JSON log, read through a declarative mapping.
   case mapped(LogMapping)
+
+  /// Those that show what a server has on disk, and not what its process did.
+  public static let ofDisks: [InputFormat] = [.ovsdbFile, .etcdWAL, .etcdWALDump, .etcdSnapshot]
 
   /// Whether lines that cannot be read are passed over: who is killed, or has no room left, leaves half a line in its log.
   var toleratesBadLines: Bool { if case .mapped = self { true } else { false } }
@@ -57,6 +62,7 @@ public enum InputFormat: Sendable {
     case .ovsdbFile: "ovsdb-file"
     case .etcdWAL: "etcd-wal"
     case .etcdWALDump: "etcd-wal-dump"
+    case .etcdSnapshot: "etcd-snap"
     case .mapped(let mapping): mapping.name
     }
   }
@@ -79,6 +85,7 @@ public enum InputFormat: Sendable {
     case .ovsdbFile: "database files of OVSDB in a cluster: what a server has on disk"
     case .etcdWAL: "write-ahead logs of etcd (*.wal, or a directory with them): what a server has on disk"
     case .etcdWALDump: "dumps of write-ahead logs of etcd (NDJSON)"
+    case .etcdSnapshot: "snapshots of etcd (*.snap), in their data directory"
     case .mapped(let mapping): mapping.title
     }
   }
@@ -101,6 +108,7 @@ public enum InputFormat: Sendable {
     case .ovsdbFile: OVSDBFileReader.recognizes(prefix.span) ? Int.max : 0
     case .etcdWAL: EtcdWALReader.recognizes(prefix.span) ? Int.max : 0
     case .etcdWALDump: EtcdWALDumpReader.recognizes(prefix.span) ? Int.max - 1 : 0
+    case .etcdSnapshot: EtcdSnapshotReader.recognizes(prefix.span) ? Int.max : 0
     case .mapped(let mapping): mapping.recognizedLines(in: prefix)
     }
   }
@@ -123,6 +131,7 @@ public enum InputFormat: Sendable {
     case .ovsdbFile: OVSDBFileReader(lines, symbols: symbols, names: aliases)
     case .etcdWAL: EtcdWALReader(lines, symbols: symbols, names: aliases)
     case .etcdWALDump: EtcdWALDumpReader(lines, symbols: symbols, names: aliases)
+    case .etcdSnapshot: EtcdSnapshotReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping): TextLogReader(lines, mapping: mapping, symbols: symbols, names: aliases)
     }
   }

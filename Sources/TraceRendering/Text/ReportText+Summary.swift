@@ -31,7 +31,11 @@ extension ReportText {
           TextSpan("cut off at the end, as it seems, and so may be a value"),
         ], indent: 2, hanging: 4)
     }
-    if !report.serversInSeveralFiles.isEmpty {
+    // What was on a disk cannot be joined with anything.
+    let logCount = context.inputs.count { !InputFormat.ofDisks.map(\.name).contains($0.format) }
+    if !report.serversInSeveralFiles.isEmpty,
+      logCount == context.inputs.count || logCount > report.servers.count
+    {
       let names = report.serversInSeveralFiles.map { sentences.name($0) }
       page.flow(
         [

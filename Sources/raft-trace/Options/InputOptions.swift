@@ -96,6 +96,8 @@ struct InputOptions: ParsableArguments {
   }
 
   /// The files, and those of the folders, without repetition: the same lines twice would be two events each.
+  ///
+  /// Two servers of etcd may have written the same snapshot, and its folder says whose each is.
   var distinctFiles: [String] {
     get throws {
       var seen: Set<String> = []
@@ -104,7 +106,7 @@ struct InputOptions: ParsableArguments {
         let name = ReadingError.escape(file)
         if !seen.insert(file).inserted {
           Console.say("raft-trace: \(name) is named twice; it is read once")
-        } else if let original = copies.original(of: file) {
+        } else if !file.hasSuffix(".snap"), let original = copies.original(of: file) {
           Console.say("raft-trace: \(name) is a copy of \(ReadingError.escape(original)); it is not read")
         } else {
           return true

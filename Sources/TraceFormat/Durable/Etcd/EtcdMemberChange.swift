@@ -1,0 +1,33 @@
+/// A member that an entry of etcd's log adds or removes.
+///
+/// etcd, `raftpb.ConfChange`. A server may refuse the change when it applies the entry, so no membership follows from it.
+struct EtcdMemberChange {
+  var node: UInt64
+  var isRemoval: Bool
+  /// What people call the member; only those that a cluster begins with have a name by then.
+  var name: String?
+
+  /// nil for other entries, and for a change of a member's addresses.
+  init?(_ entry: WALEntry) {
+    let (changeEntry, removal, update): (Int32, Int32, Int32) = (1, 1, 2)
+    guard entry.type == changeEntry, let change = WALMemberChange(protobuf: [UInt8](entry.data).span),
+      change.node != 0, change.type != update
+    else { return nil }
+    node = change.node
+    isRemoval = change.type == removal
+    name = try? Self.name(in: [UInt8](change.context).span)
+  }
+
+  private static func name(in member: Span<UInt8>) throws(JSONError) -> String? {
+    var json = JSONScanner()
+    try json.enterObject(member)
+    while let key = try json.nextKey(member) {
+      if ClientText.string(member.extracting(key.range)) == "name" {
+        let name = ClientText.string(member.extracting(try json.string(member).range))
+        return name.isEmpty ? nil : name
+      }
+      try json.skipValue(member)
+    }
+    return nil
+  }
+}
