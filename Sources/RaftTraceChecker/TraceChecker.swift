@@ -12,6 +12,8 @@ public struct TraceChecker {
   private var acquaintances = Acquaintances()
   private var foundations = Foundations()
   private var removedServers = RemovedServers()
+  private var troubles = ToldTroubles()
+  private var abandonments = Abandonments()
   private var nameless = NamelessServers()
   private var calls = OpenCalls()
   private var voteTerms = VoteTerms()
@@ -55,8 +57,10 @@ public struct TraceChecker {
     events += 1
     let kind = event.kind
     removedServers.consider(event)
+    troubles.consider(event)
     guard var event = Self.judged(event) else { return }
     calls.complete(&event)
+    abandonments.consider(event)
     if takeClients(event, dialect) { return }
     take(event, dialect, input)
     // A line on a trouble may come while a message is being handled.
@@ -143,6 +147,11 @@ public struct TraceChecker {
     report.serversInSeveralFiles = ordered(serversInSeveral { symbols[$0] })
     report.serversInParts = ordered(serversInSeveral { $0 }.subtracting(report.serversInSeveralFiles))
     report.rivals = rivals
+    report.troubles = troubles
+    if properties != nil, report.verdict != .violates {
+      report.possibleLosses = abandonments.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }.filter(
+        \.seemAcknowledged)
+    }
     report.setbacks = setbacks.untold(by: report.violations, foundations).sorted { a, b in
       let (first, second) = (name(of: a.server), name(of: b.server))
       return first == second ? a.position < b.position : first < second

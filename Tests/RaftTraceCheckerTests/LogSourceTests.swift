@@ -65,7 +65,8 @@ struct LogSourceTests {
       "2031-03-07T10:00:01.100Z [INFO]  raft: election won: term=5 tally=2\tconsul-1",
     ])
   func collectors(_ line: String) throws {
-    let other = line.replacing("consul-1", with: "consul-2").replacing("hv1", with: "hv2")
+    let other = line.replacing("consul-1", with: "consul-2").replacing("hv1", with: "hv2").replacing(
+      "term=5", with: "term=6")
     #expect(try check([("all.log", line + "\n" + other)]).servers.count == 2)
   }
 

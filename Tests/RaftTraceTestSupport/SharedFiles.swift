@@ -5,8 +5,10 @@ import FoundationEssentials
 /// They take many minutes, so tests read them only where the variable REAL is set.
 public enum SharedFiles {
   /// The nearest folder `shared` above the package that holds logs; nil where there is none, or nobody asks for it.
-  public static let root: String? = {
-    guard ProcessInfo.processInfo.environment["REAL"] != nil else { return nil }
+  public static let root = ProcessInfo.processInfo.environment["REAL"] == nil ? nil : nearest
+
+  /// The same whether anybody asks or not, for tests that take seconds.
+  public static let nearest: String? = {
     var folders = PackageFile.root.split(separator: "/", omittingEmptySubsequences: false)
     while folders.count > 1 {
       folders.removeLast()

@@ -60,6 +60,11 @@ struct LeadershipClaims {
     claims[election, default: []].append(claim)
   }
 
+  /// Whether a server, by its canonical name, seems to be the only one that led a term.
+  func hasLed(_ server: ServerID, _ term: Term, of group: GroupID, _ symbols: TraceSymbols) -> Bool {
+    claims[Election(group: group, term: term)]?.allSatisfy { symbols.canonical($0.leader) == server } ?? false
+  }
+
   /// The terms that several servers seem to have led, but for those of which a violation tells already.
   func rivals(untoldBy violations: [Violation], _ symbols: TraceSymbols) -> [PossibleRivals] {
     let told = Set(violations.compactMap(\.contestedElection).map { Election(group: $0, term: $1) })

@@ -16,6 +16,10 @@ public struct CheckReport: Sendable {
   public var setbacks: [Setback] = []
   /// Who seems to have led the same term, without a proof.
   public var rivals: [PossibleRivals] = []
+  /// Acknowledged writes that seem to be lost, without a proof; none where something is proven.
+  public var possibleLosses: [AbandonedEntries] = []
+  /// What servers complained of.
+  public var troubles = ToldTroubles()
   /// Whether only some of the properties were asked for.
   public private(set) var isRestricted = false
   /// One result a property, in the order of `PropertyName`; none where the facts were not asked for.
@@ -50,6 +54,7 @@ public struct CheckReport: Sendable {
     report.violations.removeAll { !names.contains($0.property) }
     report.verdict = Verdict(report.properties, conformance)
     if !names.contains(.electionSafety) { report.rivals = [] }
+    if !names.contains(.leaderCompleteness) { report.possibleLosses = [] }
     report.isRestricted = true
     return report
   }

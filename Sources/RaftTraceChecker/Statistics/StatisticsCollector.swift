@@ -17,6 +17,7 @@ public struct StatisticsCollector {
   private var lastPlace: (key: Key, place: Int)?
   private var tracks: [ServerTrack] = []
   private var clusters = MixedClusters()
+  private var abandonments: [GroupID: Abandonments] = [:]
   private var events = 0
 
   public init(symbols: TraceSymbols, options: StatisticsOptions = StatisticsOptions()) {
@@ -30,7 +31,9 @@ public struct StatisticsCollector {
     let place = place(of: event)
     tracks[place].isComplete = dialect.isComplete
     tracks[place].isOfDisk = dialect.durability == .atOnce
-    tracks[place].consider(LineNumbers(symbols: symbols).turned(event))
+    let event = LineNumbers(symbols: symbols).turned(event)
+    tracks[place].consider(event)
+    abandonments[event.group, default: Abandonments()].consider(event)
   }
 
   /// - Parameters:
@@ -48,7 +51,8 @@ public struct StatisticsCollector {
     let answered = groups.flatMap { group in
       let split = clusters.split(tracks.filter { $0.group == group })
       return split.map { own in
-        var answers = history(of: own, group).answered(options, gaps)
+        var answers = history(of: own, group).answered(
+          options, gaps, split.count == 1 ? abandonments[group] : nil)
         answers.isOneOfSeveral = split.count > 1
         return LineNumbers(symbols: symbols).turned(answers)
       }
@@ -102,12 +106,15 @@ public struct StatisticsOptions: Sendable {
 
 extension GroupHistory {
   /// The answers to all questions.
-  func answered(_ options: StatisticsOptions, _ gaps: FileGaps) -> StatisticsReport.Group {
+  func answered(_ options: StatisticsOptions, _ gaps: FileGaps, _ abandonments: Abandonments?)
+    -> StatisticsReport.Group
+  {
     let noLeader = NoLeader(self)
+    let depositions = Depositions(self).answer
     let answers = StatisticsQuestion.allCases.map { question -> StatisticsAnswer in
       switch question {
       case .noLeader: noLeader.answer
-      case .depositions: Depositions(self).answer
+      case .depositions: depositions
       case .elections: Elections(self, options).answer
       case .campaigns: Campaigns(self).answer
       case .electable: Electable(self).answer
@@ -121,9 +128,11 @@ extension GroupHistory {
       case .commitLatency: CommitLatency(self).answer
       case .replicationLag: ReplicationLag(self).answer
       case .quorumMargin: QuorumMargin(self).answer
-      case .lostEntries: LostEntries(self).answer
+      case .lostEntries: LostEntries(self, abandonments).answer
       case .restarts: Restarts(self).answer
       case .membership: MembershipTimeline(self).answer
+      case .timers: Timers(self).answer
+      case .churn: Churn(self, depositions.findings, options).answer
       case .panics: Panics(self).answer
       case .missingEvidence: MissingEvidence(self, gaps).answer
       }

@@ -21,6 +21,8 @@ public enum StatisticsQuestion: String, CaseIterable, Sendable {
   case lostEntries = "LostEntries"
   case restarts = "Restarts"
   case membership = "MembershipTimeline"
+  case timers = "Timers"
+  case churn = "Churn"
   case panics = "Panics"
   case missingEvidence = "MissingEvidence"
 
@@ -29,7 +31,7 @@ public enum StatisticsQuestion: String, CaseIterable, Sendable {
     switch self {
     case .stalls, .disk, .clock, .applyLag, .requests, .panics, .missingEvidence: true
     case .noLeader, .depositions, .elections, .campaigns, .electable, .disturbance, .reachability,
-      .commitLatency, .replicationLag, .quorumMargin, .lostEntries, .restarts, .membership:
+      .commitLatency, .replicationLag, .quorumMargin, .lostEntries, .restarts, .membership, .timers, .churn:
       false
     }
   }

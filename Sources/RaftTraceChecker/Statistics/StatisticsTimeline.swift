@@ -173,7 +173,7 @@ extension ServerRecord {
 
   /// A stretch as it is drawn.
   ///
-  /// Where a process ends without a line, nothing is shown from its last line to the next start.
+  /// Where a process ends without a line, nothing is shown from its last line to the next start; nor while a leader stood still.
   fileprivate func spans(of place: Int) -> [StatisticsTimeline.Span] {
     let segment = segments[place]
     let state = StatisticsTimeline.State(segment)
@@ -181,12 +181,15 @@ extension ServerRecord {
       StatisticsTimeline.Span(state: state, term: segment.term, begin: begin, end: end)
     }
     guard place + 1 < segments.count, let end = segment.end else {
-      return [span(state, segment.begin, segment.last)]
+      return [span(state, segment.begin, segment.isUp ? segment.lastAlive : segment.last)]
+    }
+    if segment.leads, let still = standstill(until: end), segment.begin.duration(to: still).isKnown {
+      return [span(state, segment.begin, still), span(.unknown, still, end)]
     }
     guard startsLife(place + 1), segment.isUp, segment.last.time.isKnown else {
       return [span(state, segment.begin, end)]
     }
-    return [span(state, segment.begin, segment.last), span(.unknown, segment.last, end)]
+    return [span(state, segment.begin, segment.lastAlive), span(.unknown, segment.lastAlive, end)]
   }
 }
 

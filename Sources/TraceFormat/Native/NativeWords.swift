@@ -59,6 +59,12 @@ extension TroubleReport.Trouble {
     case .memberAdded: "memberAdded"
     case .memberRemoved: "memberRemoved"
     case .entriesLost: "entriesLost"
+    case .leaderAssumed: "leaderAssumed"
+    case .transferFailed: "transferFailed"
+    case .proposalAborted: "proposalAborted"
+    case .snapshotNeeded: "snapshotNeeded"
+    case .stopRequested: "stopRequested"
+    case .electionTimeout: "electionTimeout"
     }
   }
 }

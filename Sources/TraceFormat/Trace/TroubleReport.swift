@@ -54,6 +54,18 @@ public struct TroubleReport: Hashable, Sendable, BitwiseCopyable {
     case memberRemoved
     /// Entries are gone from a log without a word of which: cut off its end, or acknowledged and not there any more.
     case entriesLost
+    /// The server takes the peer for the leader of its term, on grounds that prove nothing.
+    case leaderAssumed
+    /// A leader could not hand over to the peer, and leads on.
+    case transferFailed
+    /// A leader lost its leadership before a proposal was committed: the next leader may commit it or not.
+    case proposalAborted
+    /// The peer, or where none is named the server itself, is so far behind that it is sent a snapshot.
+    case snapshotNeeded
+    /// The process was told to stop, and takes part for a while yet.
+    case stopRequested
+    /// The server tells how long it is set to wait for a leader, which other durations are held against.
+    case electionTimeout
   }
 
   public var trouble: Trouble

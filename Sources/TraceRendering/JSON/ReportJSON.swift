@@ -52,6 +52,7 @@ public struct ReportJSON {
     writer.member("groups", report.groups)
     writer.member("layers", report.layers.map(\.rawValue))
     writeRivals(to: &writer)
+    writePossibleLosses(to: &writer)
     writeSetbacks(to: &writer)
   }
 
@@ -72,6 +73,25 @@ public struct ReportJSON {
             }
           }
           element.member("says", sentences.sentence(rivals))
+        }
+      }
+    }
+  }
+
+  private func writePossibleLosses(to writer: inout JSONWriter) {
+    guard !report.possibleLosses.isEmpty else { return }
+    writer.array("possibleLosses") { list in
+      for loss in report.possibleLosses {
+        list.object { element in
+          element.member("group", context.symbols[loss.group])
+          element.array("lines") { lines in
+            for line in sentences.lines(of: loss) {
+              lines.object {
+                writeMembers(of: line.position, to: &$0)
+                $0.member("says", line.says)
+              }
+            }
+          }
         }
       }
     }

@@ -65,6 +65,9 @@ public struct StatisticsJSON {
     if let trouble = finding.trouble { writer.member("trouble", "\(trouble)") }
     if let detail = finding.detail { writer.member("detail", context.symbols[detail]) }
     if let longest = finding.longest { writer.key("longest"); writer.value(longest) }
+    number("estimate", finding.estimate.map(UInt64.init(clamping:)), to: &writer)
+    number("timeout", finding.timeout.map(UInt64.init(clamping:)), to: &writer)
+    if let day = finding.day { writer.member("day", words.date(day)) }
     number("term", finding.term?.rawValue, to: &writer)
     number("earlierTerm", finding.earlierTerm?.rawValue, to: &writer)
     if let turn = finding.turn { writer.member("turn", turn) }

@@ -18,15 +18,18 @@ extension ReportText {
     switch report.verdict {
     case .violates:
       onInput(["minimize", "-o", "small.ndjson"]) + onInput(["render", "-o", "trace.svg"]) + explainViolation
-    case .conforms: onInput(["render", "-o", "trace.svg"]) + explain(.notObservable)
+    case .conforms: stats + onInput(["render", "-o", "trace.svg"]) + explain(.notObservable)
     case .inconclusive where report.events == 0:
       [ShellCommand(["raft-trace", "formats"])] + (isOfLogs ? onInput(["formats", "--draft"]) : [])
     case .inconclusive:
-      onInput(["convert", "-o", "trace.ndjson"]) + explain(.notObservable) + [
+      stats + onInput(["convert", "-o", "trace.ndjson"]) + explain(.notObservable) + [
         ShellCommand(["raft-trace", "formats"])
       ]
     }
   }
+
+  /// Who has logs and no violation still wants to know what happened.
+  private var stats: [ShellCommand] { isOfLogs && !context.inputs.isEmpty ? onInput(["stats"]) : [] }
 
   /// Whether all that was read is text that a mapping of one's own could tell more of.
   private var isOfLogs: Bool {

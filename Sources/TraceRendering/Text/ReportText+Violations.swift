@@ -52,13 +52,20 @@ extension ReportText {
     }
     page.flow([TextSpan("Because", .heading)])
     let column = sentenceColumn(violation)
-    for witness in violation.witnesses {
-      let isWrong = witness.position == violation.firstUnexplained
+    for (i, witness) in violation.witnesses.enumerated() {
+      let isWrong = i == violation.witnesses.lastIndex { $0.position == violation.blamedLine }
       writeLine(
         witness.position, [TextSpan(sentences.sentence(witness))] + (isWrong ? [mark] : []), column, to: &page
       )
     }
     writeUnwitnessed(violation, column, to: &page)
+    writeEarlierCause(of: violation, to: &page)
+  }
+
+  /// Says where to look if the server that shows a violation may only have obeyed.
+  func writeEarlierCause(of violation: Violation, to page: inout TextPage) {
+    guard let server = violation.obeyingServer else { return }
+    page.flow([TextSpan(sentences.earlierCause(ofLossAt: server), .remark)], indent: 2, hanging: 4)
   }
 
   /// Points at the line at which a correct server would have done otherwise.
@@ -90,6 +97,18 @@ extension ReportText {
 }
 
 extension Violation {
+  /// The server that cut committed entries off its log, as a follower does with all that its leader lacks (Raft §5.3).
+  fileprivate var obeyingServer: ServerID? {
+    guard case .committedEntryLost(let server, _, _) = clash, case .truncated? = witnesses.last?.statement
+    else {
+      return nil
+    }
+    return server
+  }
+
+  /// The line that is marked as the first wrong one.
+  var blamedLine: SourcePosition? { obeyingServer == nil ? firstUnexplained : nil }
+
   /// The lines that prove it.
   fileprivate var lines: Set<SourcePosition> { Set(witnesses.map(\.position)) }
 }

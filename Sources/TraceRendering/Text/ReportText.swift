@@ -28,6 +28,8 @@ public struct ReportText {
     var page = TextPage(width: options.width)
     writeVerdict(to: &page)
     writeRivals(to: &page)
+    writePossibleLosses(to: &page)
+    writeTroubles(to: &page)
     writeIdentities(to: &page)
     writeInputs(to: &page)
     // Without an event every property lacks the same.
@@ -47,6 +49,19 @@ public struct ReportText {
     case .conforms: writeConformity(to: &page)
     case .inconclusive: writeIndecision(to: &page)
     }
+  }
+
+  /// A cluster may be safe and of no use.
+  private func writeTroubles(to page: inout TextPage) {
+    let troubles = report.troubles.lines.map {
+      "\(TroubleWords.name($0.trouble)) (\(Numerals.count($0.count, "line")))"
+    }
+    guard !troubles.isEmpty else { return }
+    page.flow([
+      TextSpan("Servers tell of troubles", .undecided), TextSpan("– raft-trace stats explains them"),
+    ])
+    page.flow([TextSpan(troubles.joined(separator: ", "))], indent: 2, hanging: 4)
+    page.blank()
   }
 
   /// Tells once which identity each name stands for, where a trace has both.

@@ -30,6 +30,12 @@ enum TroubleWords {
     case .memberAdded: "new member"
     case .memberRemoved: "removed member"
     case .entriesLost: "lost entries"
+    case .leaderAssumed: "assumed leader"
+    case .transferFailed: "failed transfer"
+    case .proposalAborted: "aborted proposal"
+    case .snapshotNeeded: "catch-up by snapshot"
+    case .stopRequested: "request to stop"
+    case .electionTimeout: "election timeout"
     }
   }
 }

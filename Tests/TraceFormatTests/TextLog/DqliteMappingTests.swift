@@ -116,7 +116,7 @@ import Testing
       """
     #expect(
       try TextLogFixtures.lines(log, Self.mapping()) == [
-        "1: messageReceived server=1 message.from=2 message.term=3 message.type=AppendEntriesResponse",
+        "1: messageReceived server=1 message.from=2 message.matchIndex=4 message.term=3 message.type=AppendEntriesResponse",
         "2: committed server=1 index=4",
       ])
   }

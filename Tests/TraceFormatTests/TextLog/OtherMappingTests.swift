@@ -121,8 +121,9 @@ import Testing
     #expect(
       try lines(log, "redpanda") == [
         "1: roleChanged server=file:n1.log group=7 after.currentTerm=4 role=leader",
-        "2: observed server=file:n1.log group=7 after.lastLogIndex=45 after.role=leader; "
-          + "messageReceived server=file:n1.log group=7 message.from=3 message.matchIndex=42 after.lastLogIndex=45 message.type=AppendEntriesResponse message.success=true",
+        "2: observed server=file:n1.log group=7 after.role=leader after.lastLogIndex=45; "
+          + "messageReceived server=file:n1.log group=7 message.type=AppendEntriesResponse message.success=true message.from=3 message.matchIndex=42; "
+          + "troubleReported server=file:n1.log group=7 trouble=transferFailed peer=3 count=3",
       ])
   }
 

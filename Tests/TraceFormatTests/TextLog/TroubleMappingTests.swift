@@ -165,7 +165,7 @@ import Testing
     #expect(
       try events("nats", log) == [
         "count=900 group=S-R3F-x index=900 trouble=applyBehind", "duration=3500000000ns trouble=stalled",
-        "trouble=applyBehind", #"detail="NO quorum, stalled" group=$G trouble=quorumMissing"#,
+        "trouble=catchUpFailed", #"detail="NO quorum, stalled" group=$G trouble=quorumMissing"#,
         #"detail="no space left on device" group=S-R3F-x trouble=diskFailed"#,
         #"detail="runtime error" trouble=panic"#,
       ])

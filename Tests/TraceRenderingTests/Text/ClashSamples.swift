@@ -78,7 +78,7 @@ struct ClashSample: Sendable {
       "n2 was to commit through entry 9, but its log is empty"),
     Self(
       .committedEntryLost(Cast.n2, commitIndex: LogIndex(7), from: LogIndex(5)),
-      "n2 was to lose its entries from 5 on, after it had committed through entry 7"),
+      "n2 was to lose its entries from 5 on, after it had committed through entry 7 (3 committed entries)"),
     Self(
       .leaderLacksCommitted(
         leader: Cast.n3, Term(5), Cast.log(6, 3), committed: LogIndex(7), entryTerm: .known(Term(3)),

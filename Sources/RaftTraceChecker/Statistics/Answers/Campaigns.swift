@@ -41,7 +41,7 @@ struct Campaigns {
     }
     self.refusals = refusals
     var rivals: [Term: [ServerID]] = [:]
-    for campaign in group.campaigns where !campaign.isPreVote {
+    for campaign in group.campaigns + group.heardCampaigns where !campaign.isPreVote {
       if let term = campaign.term { rivals[term, default: []].append(campaign.server) }
     }
     self.rivals = rivals
@@ -49,7 +49,7 @@ struct Campaigns {
 
   var answer: StatisticsAnswer {
     let campaigns = group.campaigns + group.heardCampaigns
-    let untold = untold
+    let untold = untold + failedAttempts
     guard
       !campaigns.isEmpty || !untold.isEmpty || group.servers.contains(where: { $0.hasIgnoredRequests })
     else {
@@ -61,6 +61,7 @@ struct Campaigns {
     findings += untold
     findings.sort { ($0.term ?? .zero) < ($1.term ?? .zero) }
     findings += group.troubles([.notVoter, .requestIgnored]).filter { !$0.isOfNonvoter }
+    findings = [splitVotes].compactMap { $0 } + fallingBehind + findings
     var missing: [Lack] = []
     if findings.contains(where: { [.unknown, .noAnswer, .endNotShown].contains($0.reason) }) {
       missing += group.missingLogs
@@ -124,6 +125,8 @@ struct Campaigns {
       finding.others = stales.map(\.voter).uniqued
       finding.evidence.append(stale.stamp.position)
       finding.count = deficit(stale)
+      let refusers = Set(campaign.refused.map(\.voter)).union(decisions.map(\.voter))
+      if refusers.count > finding.others.count { finding.total = refusers.count }
       finding.index = stale.state.lastLog.index.value
       finding.earlierIndex = stale.vote.lastLogIndex.value
       if stale.state.lastLog.term != stale.vote.lastLogTerm {
@@ -143,9 +146,10 @@ struct Campaigns {
       finding.evidence.append(split.stamp.position)
       return
     }
-    if let known = decisions.first(where: { $0.state.leader != nil && $0.state.leader != campaign.server }) {
+    let loyal = decisions.filter { $0.state.leader != nil && $0.state.leader != campaign.server }
+    if let known = loyal.first {
       finding.reason = .leaderKnown
-      finding.others = [known.voter]
+      finding.others = loyal.map(\.voter).uniqued
       finding.evidence.append(known.stamp.position)
       return
     }

@@ -34,6 +34,21 @@ struct CommitLatency {
       if !group.hasTimes { lacks.append(.times) }
       return .notObservable(.commitLatency, lacks)
     }
-    return StatisticsAnswer(.commitLatency, findings)
+    return StatisticsAnswer(.commitLatency, findings + group.servers.flatMap(quorumMakers))
+  }
+
+  /// Whose answer, or the leader's own write, came last before each commit; the most frequent first.
+  private func quorumMakers(of history: ServerRecord) -> [Finding] {
+    history.works.flatMap { work in
+      let total = work.quorumMakers.values.reduce(0) { $0 + $1.count }
+      return work.quorumMakers.sorted {
+        ($1.value.count, $0.value.first.position) < ($0.value.count, $1.value.first.position)
+      }.map { maker, commits in
+        Finding(.quorumMaker) {
+          ($0.server, $0.others) = (history.server, [group.symbols.canonical(maker)])
+          ($0.count, $0.total, $0.evidence) = (commits.count, total, [commits.first.position])
+        }
+      }
+    }
   }
 }

@@ -25,7 +25,12 @@ struct Depositions {
   }
 
   var answer: StatisticsAnswer {
-    guard !group.reigns.isEmpty else { return .notObservable(.depositions, [.leaders] + group.missingLogs) }
+    guard !group.reigns.isEmpty else {
+      let ended = EarlierLeaders(group).findings.filter { $0.reason != nil && $0.reason != .followed }
+      let missing = [.leaders] + group.missingLogs
+      return ended.isEmpty
+        ? .notObservable(.depositions, missing) : StatisticsAnswer(.depositions, ended, missing: missing)
+    }
     var findings: [Finding] = []
     let troubles = TroubleBefore(group)
     for (i, reign) in group.reigns.enumerated() {
@@ -119,6 +124,7 @@ struct Depositions {
     guard case .higherTerm(let by, let isFromCandidate, _) = reign.ending else { return silence }
     // A leader does not time out: one that leads again met the later term of another.
     if next.leader == reign.leader { return .higherTerm }
+    if reign.standstill != nil { return silence }
     // A request for votes reached the leader while it led: it was alive. Entries of a new leader only tell it the news.
     return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
   }
@@ -155,7 +161,7 @@ struct Depositions {
   }
 
   private func lastConfiguration(of history: ServerRecord, since reign: Reign) -> ConfigurationID? {
-    for milestone in history.milestones.reversed() {
+    for milestone in history.memberships.reversed() {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       let (shown, begin) = (milestone.stamp.position, reign.begin.position)
       return shown.file == begin.file && shown < begin ? nil : id

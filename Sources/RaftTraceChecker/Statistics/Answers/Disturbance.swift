@@ -9,9 +9,11 @@ struct Disturbance {
   init(_ group: GroupHistory) { self.group = group }
 
   var answer: StatisticsAnswer {
-    guard !group.campaigns.isEmpty else { return .notObservable(.disturbance, [.votes] + group.missingLogs) }
-    let unnumbered = EarlierLeaders(group).findings.filter(\.others.isEmpty).compactMap(\.server)
-    var findings = group.servers.compactMap { finding($0.server, unnumbered) }
+    guard !group.campaigns.isEmpty || !group.heardCampaigns.isEmpty else {
+      return .notObservable(.disturbance, [.votes] + group.missingLogs)
+    }
+    let unnumbered = EarlierLeaders(group).findings.filter(\.others.isEmpty)
+    var findings = group.participants.compactMap { finding($0, unnumbered) }
     findings.sort { a, b in
       let (x, y) = ((a.count ?? 0) - (a.total ?? 0), (b.count ?? 0) - (b.total ?? 0))
       return x != y ? x > y : (a.count ?? 0) > (b.count ?? 0)
@@ -19,11 +21,15 @@ struct Disturbance {
     return StatisticsAnswer(.disturbance, findings, missing: group.missingLogs)
   }
 
-  /// - Parameter unnumbered: who led a term that no line shows, by its own lines, once for each.
-  private func finding(_ server: ServerID, _ unnumbered: [ServerID]) -> Finding? {
-    let own = group.campaigns.filter { $0.server == server }
+  /// - Parameter unnumbered: the leaderships of terms that no line shows, by their leaders' own lines.
+  private func finding(_ server: ServerID, _ unnumbered: [Finding]) -> Finding? {
+    let own = (group.campaigns + group.heardCampaigns).filter { $0.server == server }
     guard let first = own.first, let last = own.last else { return nil }
-    let won = group.reigns.filter { $0.leader == server }.count + unnumbered.filter { $0 == server }.count
+    // What ended before its first campaign was not won by any.
+    let ends = unnumbered.filter { $0.server == server }.compactMap(\.evidence.first)
+    let won =
+      group.reigns.count { $0.leader == server }
+      + ends.count { $0.file != first.begin.position.file || $0 > first.begin.position }
     return Finding(.disturbs) {
       $0.server = server
       // Who is shown to have won has campaigned.

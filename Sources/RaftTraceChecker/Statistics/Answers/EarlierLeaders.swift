@@ -19,10 +19,10 @@ struct EarlierLeaders {
     sortByClock()
   }
 
-  /// Puts what one server tells into the order of its clock.
+  /// Lists them by the times of their lines; of several servers that proves no order, and nothing is drawn from it.
   private mutating func sortByClock() {
     let times = witnesses.compactMap(\.stamp.time.value)
-    guard Set(witnesses.map(\.server)).count == 1, times.count == findings.count else { return }
+    guard times.count == findings.count else { return }
     findings = findings.indices.sorted { (times[$0], $0) < (times[$1], $1) }.map { findings[$0] }
   }
 

@@ -29,7 +29,8 @@ struct Elections {
       summary(campaigns, preVotes: preVotes, leaderships: group.reigns.count + unnumbered.count)
     ]
     if let burnt = burnt() { findings.append(burnt) }
-    if let storm = storm() { findings.append(storm) }
+    let (storm, logs) = (storm(), ElectionYield(group))
+    findings += [storm, storm?.earlierTerm.flatMap(logs.progress), logs.emptyTerms].compactMap { $0 }
     findings += winners(unnumbered)
     findings += group.attempts.map { attempts in
       Finding(.attempts) {
@@ -154,35 +155,57 @@ struct Elections {
     }
   }
 
+  /// A line in which a server's term rose, and how many terms began since the line before.
+  private typealias Rise = (term: Term, stamp: Stamp, count: Int)
+
   /// Where the server's term rose, but for the terms that are excused.
   ///
-  /// Those that a server passes over may be older than its lines, and so may the term of its first one.
-  private func rises(of history: ServerRecord, _ excused: Set<Term>) -> [(term: Term, stamp: Stamp)] {
+  /// Those that a server passes over may be older than its lines, and so may the term of its first one. They count where it had seen
+  /// the election of the term before them, and they came no faster than timers fire: then lines are left out, as in an excerpt.
+  private func rises(of history: ServerRecord, _ excused: Set<Term>) -> [Rise] {
     // Every cluster begins with a first term.
     var latest = max(history.segments.first?.term ?? .zero, Term(1))
-    var rises: [(term: Term, stamp: Stamp)] = []
-    for segment in history.segments {
+    var latestRise: Stamp?
+    var rises: [Rise] = []
+    for (i, segment) in history.segments.enumerated() {
+      if history.startsLife(i) { latestRise = nil }
       guard let term = segment.term, term > latest else { continue }
-      latest = term
-      if !excused.contains(term) { rises.append((term, segment.begin)) }
+      var count = 1
+      if case let step = term.rawValue - latest.rawValue, step > 1,
+        let time = latestRise?.duration(to: segment.begin).value,
+        step <= time / Self.timeoutMinimum
+      {
+        count = Int(step) - excused.count { $0 > latest && $0 < term }
+      }
+      (latest, latestRise) = (term, segment.begin)
+      if !excused.contains(term) { rises.append((term, segment.begin, count)) }
     }
     return rises
   }
 
+  /// The shortest election timeout in use, in nanoseconds (Raft §9.3).
+  private static let timeoutMinimum: Int64 = 150_000_000
+
   /// The stretch of one server's lines in which most terms began, any three in a row within the window.
   private func longestStorm(of history: ServerRecord, _ excused: Set<Term>) -> Finding? {
     let rises = rises(of: history, excused)
+    func isDense(_ i: Int) -> Bool {
+      (rises[i - 1].stamp.duration(to: rises[i].stamp).value ?? 0) / Int64(rises[i].count)
+        <= options.stormWindow
+    }
     var best: (from: Int, to: Int, count: Int)?
-    var from = 0
+    var run: (from: Int, count: Int)?
     for to in rises.indices.dropFirst(2) {
-      let isDense = rises[to - 2].stamp.duration(to: rises[to].stamp).value.map {
-        $0 <= options.stormWindow
-      }
-      guard isDense ?? false else {
-        from = to - 1
+      let terms = rises[to - 1].count + rises[to].count
+      guard let time = rises[to - 2].stamp.duration(to: rises[to].stamp).value,
+        time / Int64(terms) <= options.stormWindow / 2, isDense(to - 1), isDense(to)
+      else {
+        run = nil
         continue
       }
-      if to - from + 1 > best?.count ?? 0 { best = (from, to, to - from + 1) }
+      let (from, count) = run.map { ($0.from, $0.count + rises[to].count) } ?? (to - 2, terms + 1)
+      run = (from, count)
+      if count > best?.count ?? 0 { best = (from, to, count) }
     }
     guard let best else { return nil }
     return Finding(.storm) {

@@ -6,14 +6,29 @@ import TraceFormat
 /// `check`.
 struct LostEntries {
   private let group: GroupHistory
+  private let abandoned: [AbandonedEntries]
 
-  init(_ group: GroupHistory) { self.group = group }
+  init(_ group: GroupHistory, _ abandonments: Abandonments?) {
+    self.group = group
+    abandoned = abandonments?.all(group.symbols) { group.hasLed($1, $2) } ?? []
+  }
 
   var answer: StatisticsAnswer {
     let cuts = group.servers.flatMap { history in history.cuts.map { finding($0, history) } }
-    let findings = cuts + group.troubles([.entriesLost])
+    let findings = cuts + abandoned.map(finding) + group.troubles([.entriesLost])
     guard !findings.isEmpty else { return .notObservable(.lostEntries, [.cuts]) }
     return StatisticsAnswer(.lostEntries, findings, missing: group.missingLogs)
+  }
+
+  private func finding(_ entries: AbandonedEntries) -> Finding {
+    Finding(.entriesAbandoned) {
+      ($0.server, $0.term, $0.others) = (entries.leader, entries.term, [entries.holder])
+      ($0.earlierIndex, $0.index, $0.entryTerm) = (
+        entries.elected.end.index.next, entries.held.index, entries.elected.end.term
+      )
+      $0.count = Int(clamping: entries.held.index.rawValue - entries.elected.end.index.rawValue)
+      $0.evidence = [entries.held.at, entries.elected.at.position].uniqued
+    }
   }
 
   private func finding(_ cut: LogCut, _ history: ServerRecord) -> Finding {

@@ -79,6 +79,8 @@ struct MembershipTimeline {
   private func loopback(_ server: ServerID) -> Finding {
     Finding(.loopbackName) {
       $0.server = server
+      $0.detail = group.symbols.allNames(of: server).first(where: isLoopback).map { group.symbols.name($0) }
+      $0.total = group.voters.contains(server) ? group.voters.count : nil
       let witness = group.servers.first { $0.named[server] != nil }
       $0.evidence = (witness?.named[server]).map { [$0.position] } ?? []
     }

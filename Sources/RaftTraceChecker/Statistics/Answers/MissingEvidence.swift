@@ -50,7 +50,7 @@ struct MissingEvidence {
       findings.append(finding)
     }
     let files = Set(history.files.map { group.symbols[$0] }).count
-    if files > 1 { add(.severalFiles) { $0.count = files } }
+    if files > 1, !history.isOfDisk { add(.severalFiles) { $0.count = files } }
     if history.leftOut > 0 { add(.leftOut) { $0.count = history.leftOut } }
     let times = history.times
     let withTime = times.reduce(0) { $0 + $1.withTime }

@@ -20,6 +20,8 @@ struct NoLeader {
     var missing: [Lack] = []
     var findings = EarlierLeaders(group).findings
     guard !group.reigns.isEmpty else {
+      if findings.isEmpty { findings = UnnamedLeaders(group).findings }
+      if findings.isEmpty { findings = group.servers.compactMap(ignorance) }
       let missing = [.leaders] + group.missingLogs
       answer =
         findings.isEmpty
@@ -37,6 +39,20 @@ struct NoLeader {
       missing.append(group.showsCommits ? .firstCommits : .commits)
     }
     answer = StatisticsAnswer(.noLeader, findings, missing: missing + group.missingLogs)
+  }
+
+  /// From the first line in which a server says that it knows no leader to the last one.
+  private func ignorance(of history: ServerRecord) -> Finding? {
+    let spells = history.troubles.filter {
+      [.leaderUnknown, .readDropped, .proposalDropped].contains($0.trouble)
+    }
+    guard let first = spells.first?.first, let last = spells.last?.last else { return nil }
+    return Finding(.knewNoLeader) {
+      $0.server = history.server
+      $0.count = spells.reduce(0) { $0 + $1.reports }
+      $0.duration = DurationBounds(lower: first.bounds(to: last).lower, clock: history.server)
+      $0.evidence = [first.position, last.position].uniqued
+    }
   }
 
   private mutating func interval(
@@ -75,7 +91,9 @@ struct NoLeader {
       $0.others = earlier.map { [$0.leader] } ?? []
       $0.duration = bounds
       $0.unaware = unaware
+      if !bounds.isKnown, let earlier { $0.estimate = estimate(from: earlier, to: reign) }
       $0.reason = reign.firstCommit == nil ? .firstSign : .firstCommit
+      if $0.estimate != nil, let end = earlier?.end { evidence.insert(end.position, at: 0) }
       $0.evidence = evidence.uniqued
     }
   }
@@ -96,12 +114,24 @@ struct NoLeader {
       let gap = Lack.offset(earlier.leader, reign.witness)
       if own.upper.value == nil, sign.time.isKnown, !missing.contains(gap) { missing.append(gap) }
     }
-    let isOnly = group.reigns.filter { $0.leader == earlier.leader }.count == 1
+    let isOnly = !group.reigns.contains { $0.leader == earlier.leader && $0.rank != earlier.rank }
     guard !bounds.upper.isKnown,
       let sign = group.history(of: reign.witness)?.lastSign(of: earlier, isOnly: isOnly)
     else { return nil }
     bounds.upper = sign.bounds(to: end).upper
     return sign
+  }
+
+  /// From the line in which a leader gave way to that of the next term's leader, by two clocks as they stand.
+  private func estimate(from earlier: Reign, to reign: Reign) -> Int64? {
+    guard !earlier.endIsLate, reign.witness == reign.leader, earlier.turn == reign.turn,
+      ledTerms != nil || reign.term.rawValue - earlier.term.rawValue == 1
+    else { return nil }
+    switch earlier.ending {
+    case .steppedDown, .higherTerm, .stopped:
+      return earlier.end?.duration(to: reign.firstCommit ?? reign.begin).value
+    case .notShown, .overtaken, .died, .panicked: return nil
+    }
   }
 
   /// A server that knows no leader for less is no news, in nanoseconds.
@@ -124,7 +154,8 @@ struct NoLeader {
     case .overtaken: bounds.lower = .unknown
     case .notShown, .died, .panicked: return
     case .steppedDown, .higherTerm, .stopped:
-      let own = group.offsets.duration(from: itsEnd, of: earlier.leader, to: end, of: reign.witness)
+      let own = group.offsets.duration(
+        from: earlier.standstill ?? itsEnd, of: earlier.leader, to: end, of: reign.witness)
       guard let lower = own.lower.value, let known = bounds.lower.value else {
         bounds.lower = .unknown
         return

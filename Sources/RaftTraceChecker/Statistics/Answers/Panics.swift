@@ -32,14 +32,18 @@ struct Panics {
     finding.count = panic.count
     let start = history.milestones.last {
       $0.isStart && $0.stamp.position.file == panic.first.position.file
-        && $0.stamp.position < panic.first.position
+        && $0.stamp.position <= panic.first.position
     }
     if case .start(let recovered)? = start?.kind, let end = recovered.lastHeldIndex,
       end.rawValue < index.rawValue
     {
       finding.reason = .lostBeforeStart
     }
-    if let start { finding.evidence.append(start.stamp.position) }
+    if start?.stamp.position == panic.first.position {
+      finding.reason = .lostBeforeStart
+    } else if let start {
+      finding.evidence.append(start.stamp.position)
+    }
     return finding
   }
 }

@@ -17,7 +17,9 @@ struct QuorumMargin {
     let findings = group.reigns.compactMap { reign -> Finding? in
       guard !contested.contains(reign.term),
         let with = followers[reign.term],
-        let voters = voters(of: reign, stable)
+        let voters = voters(of: reign, stable),
+        // Who began alone and has followers has added members that no line tells of.
+        voters.count > 1 || with.isSubset(of: voters)
       else { return nil }
       let count = voters.filter { $0 == reign.leader || with.contains($0) }.count
       return Finding(.quorumMargin) {
@@ -67,7 +69,7 @@ struct QuorumMargin {
   /// Who takes part at some time need not have had a vote then.
   private func voters(of reign: Reign, _ stable: ClosedRange<Term>?) -> Set<ServerID>? {
     var known: Set<ServerID>?
-    for milestone in group.history(of: reign.leader)?.milestones ?? [] {
+    for milestone in group.history(of: reign.leader)?.memberships ?? [] {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       if let term = milestone.term, term > reign.term { break }
       let voters = voters(of: id)
@@ -85,7 +87,8 @@ struct QuorumMargin {
   /// Where no line shows a membership, nobody joined or left in between.
   private func everybodysTerms(_ followers: [Term: Set<ServerID>]) -> ClosedRange<Term>? {
     let terms = followers.filter { $0.value.isSuperset(of: group.participants) }.keys
-    guard let first = terms.min(), let last = terms.max() else { return nil }
+    // One or two servers are more often a part of a cluster than all of it.
+    guard group.participants.count > 2, let first = terms.min(), let last = terms.max() else { return nil }
     return first...last
   }
 

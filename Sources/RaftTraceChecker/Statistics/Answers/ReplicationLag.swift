@@ -1,9 +1,13 @@
 import TraceFormat
 
-/// Tells how far each follower is behind its leader, by what it acknowledged last.
+/// Tells how far each follower is behind its leader, by what it acknowledged last, and who needed snapshots.
 ///
-/// Raft §5.3 (matchIndex).
+/// Raft §5.3 (matchIndex), §7.
 struct ReplicationLag {
+  /// So many snapshots for one server, so near to each other on average in nanoseconds, are a loop.
+  private static let loopMinimum = 3
+  private static let loopInterval: Int64 = 600_000_000_000
+
   private let group: GroupHistory
 
   init(_ group: GroupHistory) { self.group = group }
@@ -24,7 +28,32 @@ struct ReplicationLag {
         }
       }
     }
-    guard !findings.isEmpty else { return .notObservable(.replicationLag, [.answers]) }
-    return StatisticsAnswer(.replicationLag, findings)
+    let all = snapshots + findings
+    guard !all.isEmpty else { return .notObservable(.replicationLag, [.answers]) }
+    return StatisticsAnswer(.replicationLag, all, missing: findings.isEmpty ? [.answers] : [])
+  }
+
+  /// One finding a receiver, by the file that shows most: sender and receiver tell of the same ones.
+  private var snapshots: [Finding] {
+    var most: [ServerID: Finding] = [:]
+    for history in group.servers {
+      for (name, (transfers, index)) in history.snapshots.flatMap({ $0.receivers.sorted { $0.key < $1.key } })
+      {
+        let receiver = group.symbols.canonical(name)
+        guard transfers.count > most[receiver]?.count ?? 0 else { continue }
+        let time = transfers.first.duration(to: transfers.last)
+        let isLoop =
+          transfers.count >= Self.loopMinimum
+          && (time.value ?? .max) / Int64(transfers.count - 1) <= Self.loopInterval
+        most[receiver] = Finding(isLoop ? .snapshotLoop : .snapshotsSent) {
+          ($0.server, $0.count, $0.index) = (receiver, transfers.count, index)
+          if transfers.count > 1 {
+            $0.duration = DurationBounds(lower: time, upper: time, clock: history.server)
+          }
+          $0.evidence = [transfers.first.position, transfers.last.position].uniqued
+        }
+      }
+    }
+    return most.sorted { group.isBefore($0.key, $1.key) }.map(\.value)
   }
 }

@@ -9,7 +9,9 @@ struct Requests {
   init(_ group: GroupHistory) { self.group = group }
 
   var answer: StatisticsAnswer {
-    let findings = group.troubles([.leaderUnknown, .readDropped, .proposalDropped, .slowRead])
+    let findings = group.troubles([
+      .proposalAborted, .leaderUnknown, .readDropped, .proposalDropped, .slowRead,
+    ])
     guard !findings.isEmpty else { return .notObservable(.requests, [.requests]) }
     return StatisticsAnswer(.requests, findings, missing: group.missingLogs)
   }

@@ -53,7 +53,10 @@ struct Stalls {
   ///
   /// An error that is no silence, as one on a certificate, has a cause of its own.
   private func withAll(_ history: ServerRecord) -> [Finding] {
-    let peers = group.voters.filter { $0 != history.server }
+    // Without a membership, whom a leader owes heartbeats is a peer too.
+    let late =
+      group.latest == nil ? history.troubles.filter { $0.trouble == .lateHeartbeat }.compactMap(\.peer) : []
+    let peers = (group.voters + late).uniqued.filter { $0 != history.server }
     guard peers.count > 1 else { return [] }
     let ends = history.processEnds
     return [TroubleReport.Trouble.lateHeartbeat, .peerUnreachable].compactMap { trouble in

@@ -35,8 +35,20 @@ struct Campaign {
     servers.flatMap { history in
       var reading = CampaignReading(server: history.server)
       for milestone in history.milestones { reading.consider(milestone) }
-      return reading.finished
+      var own = reading.finished
+      for i in own.indices.dropLast() where own[i].isApart(from: own[i + 1]) {
+        (own[i].outcome, own[i].end) = (.open, nil)
+      }
+      return own
     }
+  }
+
+  /// Whether only the next campaign ends it, and terms lie between the two: the lines that tell its end are missing.
+  private func isApart(from next: Campaign) -> Bool {
+    guard case .again = outcome, !isPreVote, let term, let later = next.term, later > term else {
+      return false
+    }
+    return later.rawValue - term.rawValue > 1
   }
 
   /// The campaigns of servers whose own lines tell of none, as voters' lines show them.
@@ -62,7 +74,7 @@ extension Milestone {
   var request: (candidate: ServerID, term: Term?)? {
     switch kind {
     case .decided(let vote, _) where !vote.isPreVote: (vote.candidate, vote.term.value)
-    case .heard(let candidate, isPreVote: false, let term): (candidate, term.value)
+    case .heard(let candidate, isPreVote: false, let term, _): (candidate, term.value)
     default: nil
     }
   }

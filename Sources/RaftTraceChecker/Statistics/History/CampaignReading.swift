@@ -2,6 +2,9 @@ import TraceFormat
 
 /// Folds a server's milestones into its campaigns.
 struct CampaignReading {
+  /// Far less than any election timeout, in nanoseconds.
+  private static let instant: Int64 = 20_000_000
+
   let server: ServerID
   private var done: [Campaign] = []
   private var open: Campaign?
@@ -118,6 +121,12 @@ struct CampaignReading {
       if isOnlyAnnounced { open?.isPreVote = true }
       if open == nil || open?.isPreVote == false || announced != nil { begin(isPreVote: true, term, stamp) }
     case .candidate:
+      // No timer fires so soon: a second line tells the term of the same campaign.
+      if let own = open, !own.isPreVote, own.term == nil,
+        own.begin.bounds(to: stamp).upper.value ?? .max < Self.instant
+      {
+        open?.term = term
+      }
       if let own = open, !own.isPreVote, own.term == term {
         if term == nil, own.begin != stamp { repeated = stamp }
         return

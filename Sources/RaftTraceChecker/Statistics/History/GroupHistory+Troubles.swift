@@ -30,6 +30,7 @@ extension GroupHistory {
         $0.total = sum.count > 0 ? sum.count : nil
         $0.longest = sum.longest
         $0.detail = sum.detail
+        $0.index = sum.index
         $0.evidence = [sum.longestAt.position, sum.last.position].uniqued
       }
     }

@@ -189,7 +189,7 @@ extension ServerRecord {
 
   /// The memberships that the server shows, in its order.
   var configurations: [ConfigurationID] {
-    milestones.compactMap {
+    memberships.compactMap {
       guard case .configuration(let id, _) = $0.kind else { return nil }
       return id
     }

@@ -19,6 +19,14 @@ struct LeaderWork {
   /// Whether any line tells of an append, or of a commit, while the server led.
   private(set) var showsAppends = false
   var showsCommits = false
+  /// Who was shown last to have stored entries, and up to where: a follower, or the leader itself.
+  var lastStored: (server: ServerID, index: LogIndex)?
+  /// How many commits waited for each server last.
+  private(set) var quorumMakers: [ServerID: Contact] = [:]
+  /// From one heartbeat to the next that went to the same follower, with no entries between them.
+  private(set) var heartbeatIntervals = Durations()
+  private(set) var lastHeartbeat: Stamp?
+  private var heartbeats: [ServerID: Stamp] = [:]
 
   /// Forgets what waits to be committed: another leadership begins or this one ends.
   ///
@@ -26,6 +34,16 @@ struct LeaderWork {
   mutating func reset(behind end: LogIndex = .zero) {
     pending.removeAll(keepingCapacity: true)
     newest = end
+    lastStored = nil
+    heartbeats = [:]
+  }
+
+  mutating func send(to follower: ServerID, isHeartbeat: Bool, _ stamp: Stamp) {
+    if isHeartbeat, let interval = heartbeats[follower]?.duration(to: stamp).value {
+      heartbeatIntervals.add(interval)
+      lastHeartbeat = stamp
+    }
+    heartbeats[follower] = isHeartbeat ? stamp : nil
   }
 
   /// - Parameter isSure: whether the line is of the append; one that only sends entries may send old ones.
@@ -39,6 +57,9 @@ struct LeaderWork {
   }
 
   mutating func commit(through index: LogIndex, _ stamp: Stamp) {
+    if let lastStored, lastStored.index >= index, !lags.isEmpty {
+      quorumMakers[lastStored.server, default: Contact(stamp)].count += 1
+    }
     let done = pending.prefix { $0.index <= index }
     for entry in done {
       guard let duration = entry.stamp.duration(to: stamp).value else { continue }
@@ -48,7 +69,11 @@ struct LeaderWork {
     pending.removeFirst(done.count)
   }
 
-  mutating func acknowledge(by follower: ServerID, match: LogIndex, last: LogIndex, _ stamp: Stamp) {
+  mutating func acknowledge(by follower: ServerID, match: LogIndex, last: LogIndex?, _ stamp: Stamp) {
+    lastStored = (follower, match)
+    // What a leader has sent is in its log.
+    guard last != nil || newest > .zero else { return }
+    let last = max(last ?? .zero, newest)
     let lag = last > match ? last.rawValue - match.rawValue : 0
     var known = lags[follower] ?? Lag(largestAt: stamp, lastAt: stamp)
     if lag > known.largest {

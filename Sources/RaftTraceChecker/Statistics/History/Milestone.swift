@@ -14,7 +14,8 @@ struct Milestone {
     case follows(ServerID)
     /// With the end of the log that the request tells.
     case asked(ServerID?, isPreVote: Bool, term: Observed<Term>, log: LogEnd)
-    case heard(from: ServerID, isPreVote: Bool, term: Observed<Term>)
+    /// With the ends of both logs, as far as the line shows them.
+    case heard(from: ServerID, isPreVote: Bool, term: Observed<Term>, logs: (candidate: LogEnd, own: LogEnd))
     case answered(by: ServerID, isPreVote: Bool, isGranted: Observed<Bool>)
     /// With what the voter knew then.
     case decided(VoteDecision, VoterState)
@@ -35,4 +36,6 @@ struct VoterState {
   var votedFor: Observed<ServerID?>
   var leader: ServerID?
   var lastLog: LogEnd
+  /// Whether the line of the decision shows that, and not an earlier one.
+  var logIsShown: Bool
 }

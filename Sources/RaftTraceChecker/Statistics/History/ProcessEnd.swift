@@ -27,10 +27,7 @@ extension ServerRecord {
       guard !segments[i].isUp || startsLife(i) else { return nil }
       let (next, life) = (segments[i].begin, segments[i - 1])
       guard segments[i].isUp else { return ProcessEnd(next: next.position, last: next) }
-      guard let trouble = life.lastTrouble, trouble.position > life.last.position else {
-        return ProcessEnd(next: next.position, last: life.last)
-      }
-      return ProcessEnd(next: next.position, last: trouble)
+      return ProcessEnd(next: next.position, last: life.lastAlive)
     }
   }
 }
@@ -42,5 +39,15 @@ extension GroupHistory {
     if let detail = spell.detail, ProcessEnd.isToldBy(symbols[detail]) { return true }
     let place = spell.first.position
     return ends.first { $0.next.file == place.file && $0.next > place }?.isRightBehind(spell) ?? false
+  }
+}
+
+extension ServerTrack {
+  /// A leader of etcd waits seven seconds for a successor before it stops; in nanoseconds.
+  private static let stoppingMaximum: Int64 = 10_000_000_000
+
+  /// Whether the process was told to stop shortly before a line: one that goes on for longer hangs, or is the next one.
+  func isStopping(at stamp: Stamp) -> Bool {
+    stopRequest.map { $0.duration(to: stamp).value ?? 0 <= Self.stoppingMaximum } ?? false
   }
 }

@@ -38,6 +38,8 @@ struct Reign {
   /// The leader's last line that shows it to lead, if its end is late.
   var lastLed: Stamp?
   var transfer: (to: ServerID?, at: Stamp)?
+  /// Where the leader told, as it ended, that it had stood still; the time is that at which this began.
+  var standstill: Stamp?
   /// How often the terms of the cluster had gone back before it, as after disks were wiped or restored.
   var turn = 0
 
@@ -61,7 +63,7 @@ extension Reign {
   var lastSign: Stamp? {
     switch ending {
     case .steppedDown where lostQuorum: return last
-    case .steppedDown, .higherTerm: return endIsLate ? lastLed : end
+    case .steppedDown, .higherTerm: return endIsLate ? lastLed : standstill ?? end
     case .stopped: return end
     case .overtaken: return lastLed
     case .notShown, .died, .panicked:
@@ -121,6 +123,7 @@ extension Reign {
     if transfer == nil, let next { transfer = history.transfer(toldFrom: next) }
     if let next {
       ending = history.ending(of: segment, at: next)
+      standstill = history.standstill(until: next.begin)
       let trouble = history.trouble(endingLeadershipFrom: segment.begin, to: next.begin)
       lostQuorum = trouble?.trouble == .quorumLost
       if case .steppedDown = ending, let trouble, trouble.trouble == .laterTerm {
@@ -138,6 +141,7 @@ extension Reign {
     lastLed = later.lastLed
     ending = later.ending
     lostQuorum = later.lostQuorum
+    standstill = later.standstill
     transfer = later.transfer ?? transfer
   }
 }
@@ -174,7 +178,7 @@ extension ServerRecord {
     // Where the line before tells of a request of a later term, it was that.
     if !next.termIsShown, next.firstMilestone > segment.firstMilestone,
       case let before = milestones[next.firstMilestone - 1],
-      case .heard(let candidate, isPreVote: false, .known(let asked)) = before.kind, asked > term
+      case .heard(let candidate, isPreVote: false, .known(let asked), _) = before.kind, asked > term
     {
       ending = .higherTerm(candidate, isFromCandidate: true, term: asked)
     }

@@ -29,6 +29,7 @@ struct Reigns {
     for (history, falls) in zip(servers, falls) { reigns.addOwn(of: history, falls) }
     for history in servers { reigns.addFollowed(by: history) }
     for history in servers { reigns.addHeard(by: history) }
+    reigns.addAssumed(by: servers)
     if falls.contains(where: { $0.last ?? 0 > 0 }) { reigns.order(by: servers, falls) }
     return reigns.all.sorted {
       $0.rank != $1.rank
@@ -54,10 +55,24 @@ struct Reigns {
   }
 
   private mutating func addFollowed(by history: ServerRecord) {
-    for segment in history.segments where segment.leaderTermIsShown {
+    for segment in history.segments where segment.leaderTermIsShown && !segment.leaderIsAssumed {
       guard let leader = segment.leader, leader != history.server, let term = segment.term else {
         continue
       }
+      add(leader, term, segment.begin, history)
+    }
+  }
+
+  /// Whom servers take for the leader of a term counts where no line shows or assumes another one.
+  private mutating func addAssumed(by servers: [ServerRecord]) {
+    let assumptions = servers.flatMap { history in
+      history.segments.filter(\.leaderIsAssumed).map { (history, $0) }
+    }
+    var leaders: [Term?: Set<ServerID?>] = [:]
+    for reign in all { leaders[reign.term, default: []].insert(reign.leader) }
+    for (_, segment) in assumptions { leaders[segment.term, default: []].insert(segment.leader) }
+    for (history, segment) in assumptions {
+      guard let leader = segment.leader, let term = segment.term, leaders[term]?.count == 1 else { continue }
       add(leader, term, segment.begin, history)
     }
   }

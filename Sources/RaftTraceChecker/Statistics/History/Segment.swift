@@ -8,6 +8,8 @@ struct Segment {
   var leader: ServerID?
   /// Whether a line shows that the leader leads this very term.
   var leaderTermIsShown = false
+  /// Whether that line is of a program that may be wrong in it.
+  var leaderIsAssumed = false
   var begin: Stamp
   private(set) var last: Stamp
   /// The line before the last one.
@@ -62,6 +64,9 @@ struct Segment {
 
   /// The term that the server led, where a line shows it.
   var ledTerm: Term? { leads && !termIsFilledIn ? term : nil }
+
+  /// The last line that shows the process alive, be it one on a trouble.
+  var lastAlive: Stamp { lastTrouble.flatMap { $0.position > last.position ? $0 : nil } ?? last }
 
   /// The last line in which the server is shown to lead.
   var lastLed: Stamp { endIsLate ? lastWork ?? begin : last }

@@ -7,6 +7,8 @@ struct ServerRecord {
   var eventCount = 0
   var leftOut = 0
   var milestones: [Milestone] = []
+  /// Those of them that show a membership.
+  var memberships: [Milestone] = []
   var segments: [Segment] = []
   /// Which segment begins at a line.
   var segmentPlaces: [SourcePosition: Int] = [:]
@@ -20,12 +22,16 @@ struct ServerRecord {
   var troubles: [TroubleSpell] = []
   /// The lines that told of a panic.
   var panics: [SourcePosition] = []
+  var standstills: [TroubleSpell] = []
   var applies: [ApplyProgress] = []
+  var snapshots: [SnapshotTransfers] = []
   var cuts: [LogCut] = []
   var lastLog = LogEnd(index: .unknown, term: .unknown)
   var lastLogAt: Stamp?
   var lastConfiguration: ConfigurationID?
   var isComplete = true
+  /// Whether all its files show what was on a disk, which has many.
+  var isOfDisk = true
   var first: Stamp?
   var last: Stamp?
 
@@ -33,11 +39,13 @@ struct ServerRecord {
 
   mutating func append(_ track: ServerTrack, _ canonical: (ServerID) -> ServerID) {
     if !files.contains(track.file) { files.append(track.file) }
+    isOfDisk = isOfDisk && track.isOfDisk && !track.isComplete
     isComplete = isComplete && track.isComplete
     eventCount += track.eventCount
     leftOut += track.leftOut + track.troubles.leftOut
     let offset = milestones.count
     milestones += track.milestones.map { $0.renamed(canonical) }
+    memberships += track.milestones.filter { if case .configuration = $0.kind { true } else { false } }
     segments += track.segments.map { $0.renamed(canonical, offset) }
     for i in segments.count - track.segments.count..<segments.count
     where segmentPlaces[segments[i].begin.position] == nil {
@@ -46,6 +54,7 @@ struct ServerRecord {
     lastConfiguration = track.configuration ?? lastConfiguration
     works.append(track.work)
     applies.append(track.applies)
+    snapshots.append(track.snapshots)
     cuts += track.cuts
     troubles += track.troubles.spells.map { spell in
       var spell = spell
@@ -53,6 +62,7 @@ struct ServerRecord {
       return spell
     }
     panics += track.troubles.spells.filter { $0.trouble == .panic }.map(\.first.position)
+    standstills += track.troubles.spells.filter(Self.isStandstill)
     times.append(track.times)
     if track.lastLogAt != nil { (lastLog, lastLogAt) = (track.lastLog, track.lastLogAt) }
     if first == nil { first = track.first }
@@ -122,8 +132,8 @@ extension Milestone.Kind {
     case .follows(let leader): return .follows(canonical(leader))
     case .asked(let server, let isPreVote, let term, let log):
       return .asked(server.map(canonical), isPreVote: isPreVote, term: term, log: log)
-    case .heard(let from, let isPreVote, let term):
-      return .heard(from: canonical(from), isPreVote: isPreVote, term: term)
+    case .heard(let from, let isPreVote, let term, let logs):
+      return .heard(from: canonical(from), isPreVote: isPreVote, term: term, logs: logs)
     case .answered(let by, let isPreVote, let isGranted):
       return .answered(by: canonical(by), isPreVote: isPreVote, isGranted: isGranted)
     case .decided(var vote, var state):

@@ -27,15 +27,6 @@ extension ServerTrack {
     if let id = observation.configuration.value { use(id, index: nil, stamp) }
   }
 
-  private mutating func cut(from index: LogIndex, _ stamp: Stamp) {
-    guard cuts.count < Self.cutMaximum else {
-      leftOut += 1
-      return
-    }
-    let end = current?.lastIndex.flatMap { $0 >= index ? $0 : nil }
-    cuts.append(LogCut(first: index, last: end, term: segments.certainTerm, commit: commit, stamp: stamp))
-  }
-
   /// What a start recovers is not applied yet, and no lag.
   private mutating func noteApplied(_ event: TraceEvent, _ stamp: Stamp) {
     if event.kind == .start {
@@ -89,16 +80,22 @@ extension ServerTrack {
     case .persisted(let write):
       if let index = write.lastLogIndex.value, current?.leads == true {
         work.append(through: index, isSure: false, stamp)
+        work.lastStored = (server, index)
       }
     case .committed(let advance):
       reach(commit: advance.index, advance.entryTerm.value, isAdvance: true, stamp)
     case .applied(let entry): reach(commit: entry.index, entry.term.value, stamp)
     case .snapshotInstalled(let snapshot):
+      if !isOfDisk || isComplete { snapshots.note(to: server, upTo: snapshot.lastIncludedIndex, stamp) }
       endLog(at: LogEnd(index: .known(snapshot.lastIncludedIndex), term: snapshot.lastIncludedTerm), stamp)
       noteProgress(stamp)
     case .configurationInUse(let change), .configurationProposed(let change):
       use(change.configuration, index: change.index.value, stamp)
-    case .serverNamed, .messageDropped, .messageDuplicated, .snapshotTaken, .clientCalled, .clientReturned,
+    case .snapshotTaken(let snapshot):
+      if configuration == nil, let id = snapshot.configuration.value {
+        use(id, index: snapshot.lastIncludedIndex, stamp)
+      }
+    case .serverNamed, .messageDropped, .messageDuplicated, .clientCalled, .clientReturned,
       .leaseHeld, .troubleReported, .observed:
       break
     }
@@ -107,6 +104,10 @@ extension ServerTrack {
   }
 
   private mutating func start(_ recovered: Observation, _ stamp: Stamp) {
+    if let current, current.isUp, isStopping(at: current.lastAlive), eventCount > 1 {
+      end(.stop, current.lastAlive)
+    }
+    stopRequest = nil
     broughtTerm = nil
     add(.start(recovered: recovered), stamp)
     if eventCount > 1 {
@@ -141,6 +142,7 @@ extension ServerTrack {
 
   private mutating func end(_ kind: Milestone.Kind, _ stamp: Stamp) {
     add(kind, stamp)
+    stopRequest = nil
     enter(role: nil, term: term, leader: nil, isUp: false, stamp)
   }
 
@@ -186,38 +188,6 @@ extension ServerTrack {
     if segments[i].leader != nil, segments[i].leader != server { segments[i].leaderSign = stamp }
   }
 
-  mutating func endLog(at end: LogEnd, _ stamp: Stamp) {
-    guard end.index.isKnown || end.term.isKnown else { return }
-    let isSame = !end.index.isKnown || end.index == lastLog.index
-    lastLog = LogEnd(
-      index: end.index.or(lastLog.index), term: end.term.or(isSame ? lastLog.term : .unknown))
-    lastLogAt = stamp
-    segments[segments.count - 1].lastIndex = lastLog.index.value
-    segments[segments.count - 1].lastIndexAt = stamp
-  }
-
-  /// `isAdvance` tells whether the line says that the index has just risen, and not only where it is.
-  private mutating func reach(
-    commit index: LogIndex, _ entryTerm: Term?, isAdvance: Bool = false, _ stamp: Stamp
-  ) {
-    segments[segments.count - 1].hold(index, stamp)
-    let rises = commit.map { index > $0 } ?? true
-    guard rises else { return }
-    let wasKnown = isAdvance || commit != nil
-    commit = index
-    noteProgress(stamp)
-    let i = segments.count - 1
-    guard segments[i].leads else { return }
-    noteLeading(stamp)
-    work.showsCommits = true
-    if segments[i].firstCommit == nil, segments[i].begin != stamp,
-      entryTerm.map({ $0 == segments[i].term }) ?? wasKnown
-    {
-      segments[i].firstCommit = stamp
-    }
-    if isAdvance { work.commit(through: index, stamp) }
-  }
-
   private mutating func use(_ id: ConfigurationID, index: LogIndex?, _ stamp: Stamp) {
     guard id != configuration else { return }
     configuration = id
@@ -234,7 +204,7 @@ extension ServerTrack {
     let state = VoterState(
       term: term, votedFor: observation.votedFor, leader: observation.leader.value ?? leader,
       lastLog: observation.moment == .before || observation.logEnd.index.isKnown
-        ? observation.logEnd : lastLog)
+        ? observation.logEnd : lastLog, logIsShown: observation.logEnd.index.isKnown)
     add(.decided(vote, state), stamp)
     if !vote.isPreVote, vote.isGranted, let voted = vote.term.value { enter(term: voted, stamp) }
     if vote.candidate != server { contacts.receive(from: vote.candidate, stamp) }

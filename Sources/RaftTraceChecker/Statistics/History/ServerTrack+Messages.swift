@@ -22,8 +22,15 @@ extension ServerTrack {
     case .appendEntriesRequest(let request):
       lead(message.term, stamp)
       if request.entries.count == .known(0) { segments[segments.count - 1].heartbeats += 1 }
+      if let follower = message.destination.value {
+        work.send(to: follower, isHeartbeat: request.entries.count == .known(0), stamp)
+      }
       if let reach = request.reach { work.append(through: reach, isSure: false, stamp) }
-    case .installSnapshotRequest: lead(message.term, stamp)
+    case .installSnapshotRequest(let request):
+      lead(message.term, stamp)
+      if let follower = message.destination.value {
+        snapshots.note(to: follower, upTo: request.snapshot.lastIncludedIndex, stamp)
+      }
     case .timeoutNow:
       lead(message.term, stamp)
       add(.transferSent(to: message.destination.value), stamp)
@@ -45,6 +52,9 @@ extension ServerTrack {
 
   /// - Parameter ownTerm: the server's term behind the line, where the line shows it.
   mutating func receive(_ message: Message, in ownTerm: Term?, _ stamp: Stamp) {
+    if message.body.isAnswer, let shown = message.term.value, let term, shown > term {
+      lastAnswer = (message.source, shown)
+    }
     read(message, in: ownTerm, stamp)
     guard ownTerm == nil, message.source != server, message.body.takesToLaterTerm,
       let shown = message.term.value, let present = term, shown > present
@@ -64,8 +74,10 @@ extension ServerTrack {
       }
     }
     switch message.body {
-    case .requestVoteRequest: hear(source, isPreVote: false, message.term, stamp)
-    case .preVoteRequest: hear(source, isPreVote: true, message.term, stamp)
+    case .requestVoteRequest(let request):
+      hear(message, isPreVote: false, LogEnd(index: request.lastLogIndex, term: request.lastLogTerm), stamp)
+    case .preVoteRequest(let request):
+      hear(message, isPreVote: true, LogEnd(index: request.lastLogIndex, term: request.lastLogTerm), stamp)
     case .requestVoteResponse(let response):
       if let ownTerm {
         // It answers a campaign that is over.
@@ -93,16 +105,18 @@ extension ServerTrack {
       }
       if message.term.value ?? term == term { segments[segments.count - 1].noteFollower(source) }
       guard response.success != .known(false), let match = response.matchIndex.value,
-        let last = lastLog.index.value
+        message.term.value ?? term == term
       else { return }
-      work.acknowledge(by: source, match: match, last: last, stamp)
+      work.acknowledge(by: source, match: match, last: lastLog.index.value, stamp)
     case .timeoutNow: add(.transferReceived(from: source), stamp)
     case .installSnapshotResponse, .readIndexRequest, .readIndexResponse: break
     }
   }
 
-  private mutating func hear(_ source: ServerID, isPreVote: Bool, _ term: Observed<Term>, _ stamp: Stamp) {
-    if source != server { add(.heard(from: source, isPreVote: isPreVote, term: term), stamp) }
+  private mutating func hear(_ request: Message, isPreVote: Bool, _ log: LogEnd, _ stamp: Stamp) {
+    guard request.source != server else { return }
+    let logs = (candidate: log, own: lastLogAt == stamp ? lastLog : LogEnd(index: .unknown, term: .unknown))
+    add(.heard(from: request.source, isPreVote: isPreVote, term: request.term, logs: logs), stamp)
   }
 
   /// Only the leader of a term sends such a message, however late it comes.

@@ -22,6 +22,7 @@ struct ServerTrack {
   var work = LeaderWork()
   var troubles = TroubleLog()
   var applies = ApplyProgress()
+  var snapshots = SnapshotTransfers()
   var cuts: [LogCut] = []
   var times = TimeQuality()
   var lastLog = LogEnd(index: .unknown, term: .unknown)
@@ -44,6 +45,10 @@ struct ServerTrack {
   var broughtTerm: Term?
   /// Who sent the message of the line before, in which term, and whether as one that is no leader: a candidate, or one that answers.
   var heard: (from: ServerID, term: Term, isCandidate: Bool)?
+  /// The last answer that was of a later term than the server's own.
+  var lastAnswer: (from: ServerID, term: Term)?
+  /// Where the process was told to stop.
+  var stopRequest: Stamp?
 
   init(group: GroupID, server: ServerID, file: FileID) {
     self.group = group
@@ -57,8 +62,7 @@ struct ServerTrack {
   mutating func consider(_ event: TraceEvent) {
     let stamp = Stamp(event)
     if case .troubleReported(let report) = event.kind {
-      note(report, stamp)
-      return
+      return report.trouble == .leaderAssumed ? assume(report.peer.value, event) : note(report, stamp)
     }
     eventCount += 1
     if first == nil { first = stamp }
@@ -74,8 +78,30 @@ struct ServerTrack {
     segments[segments.count - 1].extend(to: stamp)
   }
 
+  /// Follows whom the server takes for the leader, unless it is only who brought the term with an answer.
+  private mutating func assume(_ leader: ServerID?, _ event: TraceEvent) {
+    var event = event
+    let term = event.observation.currentTerm.value
+    guard let leader, lastAnswer?.from != leader || lastAnswer?.term != term else {
+      event.kind = .observed
+      return consider(event)
+    }
+    let isKnown = self.leader == leader && self.term == term
+    event.kind = .leaderObserved(leader)
+    consider(event)
+    if !isKnown, leader != server { segments[segments.count - 1].leaderIsAssumed = true }
+  }
+
   /// A trouble is no sign of the server's role, term or end: nothing else is drawn from its line but that the server lives.
   private mutating func note(_ report: TroubleReport, _ stamp: Stamp) {
+    switch report.trouble {
+    case .snapshotNeeded:
+      return snapshots.note(to: report.peer.value ?? server, upTo: report.index.value, isReport: true, stamp)
+    case .stopRequested: stopRequest = stamp
+    // Who stops ends its own connections, and tries to hand over whether anybody is left or not.
+    case .peerUnreachable, .transferFailed: if isStopping(at: stamp) { return }
+    default: break
+    }
     // A runtime's last words have no time: they follow the line before.
     let time = stamp.time.or(report.trouble == .panic ? last?.time ?? .unknown : .unknown)
     troubles.add(report, Stamp(position: stamp.position, time: time), eventCount: eventCount)

@@ -73,7 +73,9 @@ struct TroubleLog {
         spells[place].detail = spells[place].detail ?? spell.detail
         return
       }
-    } else if let place = latest[key], spells[place].last.duration(to: stamp).value ?? .max <= Self.pause {
+    } else if spell.trouble != .electionTimeout, let place = latest[key],
+      spells[place].last.duration(to: stamp).value ?? .max <= Self.pause
+    {
       spells[place].extend(by: spell)
       return
     }

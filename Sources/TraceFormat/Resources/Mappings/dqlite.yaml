@@ -157,6 +157,11 @@ rules:
     set: {message.type: AppendEntriesRequest}
   # Answers to snapshots too, and "rejected:0" does not say that all went well.
   - line:
+      - "self:{server} from:{message.from}@{message.from.alias} last_log_index:{message.matchIndex} rejected:0 term:{message.term}"
+      - "self: {server} from: {message.from}@{message.from.alias} last_log_index: {message.matchIndex} rejected: 0 term: {message.term}"
+    event: messageReceived
+    set: {message.type: AppendEntriesResponse}
+  - line:
       - "self:{server} from:{message.from}@{message.from.alias} last_log_index:{_:int} rejected:{_:int} term:{message.term}"
       - "self: {server} from: {message.from}@{message.from.alias} last_log_index: {_:int} rejected: {_:int} term: {message.term}"
     event: messageReceived

@@ -50,6 +50,7 @@ lines:
   - text: "INFO {$by:word} {message} channel={group} node={server:decimalAsHex}"
   # PD.
   - text: "{time:date} {_:word} [info] raft: [{message}]"
+  - text: "{time:date} {_:word} [{_:word}] rafthttp: [{message}]"
   - text: '[{time:date} {_}] [{_:word}] [{_}] ["{message}"]'
   - text: "{time:date} {_:word} [info] {message}"
   # CockroachDB before 1.0; each range is a group.
@@ -212,9 +213,9 @@ rules:
   - line: "{server} received MsgVoteResp from {message.from} at term {message.term}"
     event: messageReceived
     set: {message.type: RequestVoteResponse, message.voteGranted: true}
-  - line: "{server} received MsgVoteResp rejection from {message.from} at term {message.term}"
+  - line: "{server} received MsgVoteResp rejection from {message.from} at term {$refusedIn}"
     event: messageReceived
-    set: {message.type: RequestVoteResponse, message.voteGranted: false}
+    set: {message.type: RequestVoteResponse, message.voteGranted: false, message.term: $refusedIn, currentTerm: $refusedIn}
   - line: "{server} received MsgPreVoteResp from {message.from} at term {currentTerm}"
     event: messageReceived
     set: {message.type: PreVoteResponse, message.voteGranted: true}
@@ -258,15 +259,19 @@ rules:
     where: {$by: $by}
     event: leaderObserved
   - line:
-      - "raft.node: {server} elected leader {_:hex} at term {currentTerm}"
-      - "{server} elected leader {_:hex} at term {currentTerm}"
-      - "raft.node: {server} changed leader from {_:hex} to {_:hex} at term {currentTerm}"
-      - "{server} changed leader from {_:hex} to {_:hex} at term {currentTerm}"
-    event: observed
+      - "raft.node: {server} elected leader {peer} at term {currentTerm}"
+      - "{server} elected leader {peer} at term {currentTerm}"
+      - "raft.node: {server} changed leader from {_:hex} to {peer} at term {currentTerm}"
+      - "{server} changed leader from {_:hex} to {peer} at term {currentTerm}"
+    event: troubleReported
+    set: {trouble: leaderAssumed}
   # Only a leader is asked to transfer its leadership.
   - line: "{server} [term {currentTerm}] starts to transfer leadership to {_:hex}"
     event: observed
     set: {after.role: leader}
+  - line: ["leadership transfer failed", "{server} failed to transfer leadership ({detail})"]
+    event: troubleReported
+    set: {trouble: transferFailed}
   # Its term is one before, and not shown. Before 2.0 the line does not say who lost it.
   - line:
       - "raft.node: {server} lost leader {peer} at term {currentTerm}"
@@ -397,6 +402,15 @@ rules:
   - line: "{server} [firstindex: {_:int}, commit: {commitIndex}] sent snapshot[index: {message.lastIncludedIndex}, term: {message.lastIncludedTerm}] to {message.to} [{_}"
     event: messageSent
     set: {message.type: InstallSnapshotRequest}
+  - line: "sending database snapshot"
+    keys: {snapshot-index: "{index}", remote-peer-id: "{peer}"}
+    event: troubleReported
+    set: {trouble: snapshotNeeded}
+  - line:
+      - "start to send database snapshot [index: {index}, to {peer}]..."
+      - "start to send database snapshot [index: {index}, to {peer}, size {_}"
+    event: troubleReported
+    set: {trouble: snapshotNeeded}
   - line: "applied incoming Raft snapshot"
     keys: {snapshot-index: "{snapshotIndex}"}
     event: observed
@@ -472,6 +486,10 @@ rules:
   - line: "failed to send out heartbeat on time (exceeded the {_} timeout for {duration})"
     event: troubleReported
     set: {trouble: lateHeartbeat}
+  - line: ["initialized peer connections; fast-forwarding election ticks", "started as single-node; fast-forwarding election ticks"]
+    keys: {election-timeout: "{duration}"}
+    event: troubleReported
+    set: {trouble: electionTimeout}
   # A read waits for the leader's answer first: its time is not that of the state machine.
   - line: "apply request took too long"
     keys: {prefix: "read-only {_}", took: "{duration}"}
@@ -539,6 +557,7 @@ rules:
     set: {trouble: peerUnreachable}
   - line:
       - "peer {peer} became inactive (message send to peer failed)"
+      - "peer {peer} became inactive"
       - "the connection with {peer} became inactive"
       - "the connection to peer {peer} is unhealthy"
       - "dropped {_:word} to {peer} since {_}sending buffer is full"
@@ -558,6 +577,9 @@ rules:
     event: serverNamed
   - line: "published {{Name:{name} ClientURLs:{_}"
     event: serverNamed
+  - line: ["received signal; shutting down", "received {_:word} signal, shutting down..."]
+    event: troubleReported
+    set: {trouble: stopRequested}
   - line: "closed etcd server"
     event: stop
 

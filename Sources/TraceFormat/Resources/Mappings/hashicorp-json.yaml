@@ -73,9 +73,11 @@ rules:
   - line: "adding server"
     keys: {server.ID: "{peer}", server.Name: "{peer.title}"}
 
-  # Both names of another server.
+  # A leader begins so once the peer has taken its entries.
   - line: "pipelining replication"
-    keys: {peer.ID: "{peer}", peer.Address: "{peer.alias}"}
+    keys: {peer.ID: "{message.from}", peer.Address: "{message.from.alias}"}
+    event: messageReceived
+    set: {message.type: AppendEntriesResponse, message.success: true}
 
   # Printed once by a process, before any other line on its state. The first entry of a log is a configuration.
   - line: "initial configuration"
@@ -111,7 +113,7 @@ rules:
   - line: "election won"
     keys: {term: "{$term}"}
     event: observed
-    set: {currentTerm: $term}
+    set: {currentTerm: $term, after.role: leader}
   - line: "asking for vote"
     keys: {term: "{message.term}", from: "{message.to}", address: "{message.to.alias}"}
     event: messageSent
@@ -381,6 +383,21 @@ rules:
     event: troubleReported
     set: {trouble: misdirected}
 
+  - line: "Installed remote snapshot"
+    event: troubleReported
+    set: {trouble: snapshotNeeded}
+  - line: ["failed to transfer leadership attempt, will retry", "failed to transfer leadership"]
+    event: troubleReported
+    set: {trouble: transferFailed}
+
+  # The library's errors, wherever a program passes them on.
+  - keys: {error: "{_}leadership lost while committing log{_}"}
+    event: troubleReported
+    set: {trouble: proposalAborted}
+  - keys: {error: "{_}No cluster leader{_}"}
+    event: troubleReported
+    set: {trouble: leaderUnknown}
+
   # Known, and no events: they tell that a log is of this library. Who knows no peers has no membership yet.
   - line:
       - "no known peers, aborting election"
@@ -391,7 +408,6 @@ rules:
       - "appendEntries rejected, sending older logs"
       - "previous log term mis-match"
       - "installing snapshot on"
-      - "Installed remote snapshot"
       - "installSnapshot rejected to"
       - "failed to send snapshot to"
       - "failed to install snapshot"

@@ -70,6 +70,12 @@ tables:
     "  nomad": true
     " nomad.operator": true
     "  nomad.operator": true
+    " http": true
+    " agent.http": true
+    " worker": true
+    " consul.coordinate": true
+    "  consul.coordinate": true
+    "  agent.server.coordinate": true
   severities: {I: true, W: true, E: true, F: true}
   roles: {Follower: follower, Candidate: candidate, Leader: leader}
 
@@ -132,19 +138,27 @@ rules:
   # Followers that the leader could not bring up to date.
   - line: ["failed to send snapshot to", "installSnapshot rejected to"]
     keys: {peer: "{{{_:word} {peer} {peer.alias:word}}"}
-    event: troubleReported
-    set: {trouble: catchUpFailed}
+    events:
+      - event: troubleReported
+        set: {trouble: snapshotNeeded}
+      - event: troubleReported
+        set: {trouble: catchUpFailed}
   - line:
       - "InstallSnapshot to {{{_:word} {peer} {peer.alias:word}} rejected"
       - "InstallSnapshot to {peer} rejected"
       - "Failed to send snapshot to {{{_:word} {peer} {peer.alias:word}}"
       - "Failed to send snapshot to {peer}"
-    event: troubleReported
-    set: {trouble: catchUpFailed}
+    events:
+      - event: troubleReported
+        set: {trouble: snapshotNeeded}
+      - event: troubleReported
+        set: {trouble: catchUpFailed}
 
-  # Both names of another server.
+  # A leader begins so once the peer has taken its entries.
   - line: "pipelining replication"
-    keys: {peer: "{{{_:word} {peer} {peer.alias:word}}"}
+    keys: {peer: "{{{_:word} {message.from} {message.from.alias:word}}"}
+    event: messageReceived
+    set: {message.type: AppendEntriesResponse, message.success: true}
 
   # The name under which others know the server.
   - line: "voting for self"
@@ -157,7 +171,7 @@ rules:
   - line: "election won"
     keys: {term: "{$term}"}
     event: observed
-    set: {currentTerm: $term}
+    set: {currentTerm: $term, after.role: leader}
   - line: "asking for vote"
     keys: {term: "{message.term}", from: "{message.to}", address: "{message.to.alias}"}
     event: messageSent
@@ -487,7 +501,9 @@ rules:
   - line: "Node {server} updated peer set ({_})"
     keys: {"": "[{voters:[word]}]"}
     event: configurationInUse
-  - line: "pipelining replication to peer {{{_:word} {peer} {peer.alias:word}}"
+  - line: "pipelining replication to peer {{{_:word} {message.from} {message.from.alias:word}}"
+    event: messageReceived
+    set: {message.type: AppendEntriesResponse, message.success: true}
   - line: "Clearing log suffix from {index} to {_:int}"
     event: logTruncated
   - line: "Removed peer {_:word}, stopping replication after {after.lastLogIndex}"
@@ -601,6 +617,21 @@ rules:
     event: troubleReported
     set: {trouble: misdirected}
 
+  - line: "Installed remote snapshot"
+    event: troubleReported
+    set: {trouble: snapshotNeeded}
+  - line: ["failed to transfer leadership attempt, will retry", "failed to transfer leadership"]
+    event: troubleReported
+    set: {trouble: transferFailed}
+
+  # The library's errors, wherever a program passes them on.
+  - keys: {"": "{_}leadership lost while committing log{_}"}
+    event: troubleReported
+    set: {trouble: proposalAborted}
+  - keys: {"": "{_}No cluster leader{_}"}
+    event: troubleReported
+    set: {trouble: leaderUnknown}
+
   # Known, and no events: they tell that a log is of this library. Who knows no peers has no membership yet.
   - line:
       - "no known peers, aborting election"
@@ -627,7 +658,6 @@ rules:
       - "Removed peer {_}, stopping replication (Index"
       - "Removed ourself, transitioning to follower"
       - "Restored from snapshot {_}"
-      - "Installed remote snapshot"
       - "pipelining replication"
       - "aborting pipeline replication"
       - "added peer, starting replication"

@@ -221,7 +221,7 @@ rules:
     set: {trouble: stalled}
   - line: "[{_:int}] {_:date} [{_:word}] Catchup for stream {_} stalled"
     event: troubleReported
-    set: {trouble: applyBehind}
+    set: {trouble: catchUpFailed}
   - line: ["cluster stream '{group:text}' has {detail}", "cluster consumer '{group:text}' has {detail}"]
     event: troubleReported
     set: {trouble: quorumMissing}

@@ -147,6 +147,8 @@ rules:
         set: {after.commitIndex: $applied}
       - event: logTruncated
         set: {index: $kept+1}
+      - event: observed
+        set: {after.commitIndex: $kept}
 
   # Entries that a new leader replaces, one by one.
   - line: "rollback log {_:int}, term {_:int}"
@@ -160,6 +162,13 @@ rules:
   - line: "ready to resign, server id {_:int}, latest log index {_:int}, {_}"
     event: messageSent
     set: {message.type: TimeoutNow}
+  # Only a leader resigns. At once it names no successor, and the others wait for their timers.
+  - line: "got immediate re-elect request, resign now"
+    events:
+      - event: observed
+        set: {after.role: leader}
+      - event: roleChanged
+        set: {role: follower}
   - line: "server {peer} is added to cluster"
     event: troubleReported
     set: {trouble: memberAdded}
@@ -246,6 +255,5 @@ rules:
       - "[LOG {_:word}] req log idx: {_}"
       - "pre-vote decision: {_}"
       - "decision: {_}"
-      - "got immediate re-elect request, resign now"
       - "snapshot idx {_:int} log_term {_:int} created, {_}"
       - "new configuration: log idx {_:int}, prev log idx {_}"

@@ -113,8 +113,16 @@ rules:
     event: roleChanged
     set: {role: follower}
   # One that has just stepped down may say so too.
-  - line: "sending snapshot to server {_:word}, {currentTerm}:{_:int}."
-    event: observed
+  - line: "sending snapshot to server {peer}, {currentTerm}:{index}."
+    events:
+      - event: observed
+      - event: troubleReported
+        set: {trouble: snapshotNeeded}
+  - line:
+      - "ignoring vote request received after only {_:int} ms (minimum election time is {duration:milliseconds} ms)"
+      - "Election timer changed from {_:int} to {duration:milliseconds}"
+    event: troubleReported
+    set: {trouble: electionTimeout}
   - line: "rejecting term {_:int} < current term {currentTerm} received in {_}"
     event: observed
 
@@ -183,6 +191,10 @@ rules:
       - "-->{message.to} append_reply {_:quoted}: term={$term} log_end={$logEnd} result=\"inconsistency\""
     event: messageSent
     set: {message.type: AppendEntriesResponse, message.success: false, message.term: $term, currentTerm: $term, after.lastLogIndex: $logEnd-1}
+  # Who has just appended holds nothing behind the leader's entries; in other answers the log may end with those of an earlier leader.
+  - line: "<--{message.from} append_reply \"log updated\": term={message.term} log_end={$matchEnd} result=\"OK\""
+    event: messageReceived
+    set: {message.type: AppendEntriesResponse, message.success: true, message.matchIndex: $matchEnd-1}
   - line: "<--{message.from} append_reply {_:quoted}: term={message.term} log_end={_:int} result=\"OK\""
     event: messageReceived
     set: {message.type: AppendEntriesResponse, message.success: true}

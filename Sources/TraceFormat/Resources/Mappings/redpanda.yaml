@@ -78,17 +78,19 @@ rules:
 
   # Who does not answer the recovery of its log.
   - line:
-      - "[follower: {{id: {{{peer}}, revision: {{{_:int}}}] [group_id:{group:text}, {_}] - {_} - recovery append entries error: {_}"
+      - "[follower: {{id: {{{peer}}, revision: {{{_:int}}}] [group_id:{group:text}, {_}] - {_} - recovery append entries error: {detail}"
       - "[group_id:{group:text}, {_}] {_} - Node {{id: {{{peer}}, revision: {{{_:int}}} recovery failed - {_}"
     event: troubleReported
     set: {trouble: peerUnreachable}
   # What the leader knows of a follower: how far its log is acknowledged, how far it goes, and where the leader's own ends.
-  - line: "[group_id:{group:text}, {_:text}] consensus.cc:{_:int} - Cannot transfer leadership: {{id: {{{message.from}}, revision: {_:text} needs recovery ({message.matchIndex}, {_:int}, {after.lastLogIndex})"
+  - line: "[group_id:{group:text}, {_:text}] consensus.cc:{_:int} - Cannot transfer leadership: {{id: {{{$heir:word}}, revision: {_:text} needs recovery ({$match}, {_:int}, {$last})"
     events:
       - event: observed
-        set: {after.role: leader}
+        set: {after.role: leader, after.lastLogIndex: $last}
       - event: messageReceived
-        set: {message.type: AppendEntriesResponse, message.success: true}
+        set: {message.type: AppendEntriesResponse, message.success: true, message.from: $heir, message.matchIndex: $match}
+      - event: troubleReported
+        set: {trouble: transferFailed, peer: $heir, count: $last-$match}
 
   # The balancer's and the recovery's troubles are no steps of Raft.
   - line:

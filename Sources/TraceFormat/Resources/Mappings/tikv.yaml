@@ -172,6 +172,27 @@ rules:
   - line: '[region {group:int}] {server} [logterm: {message.lastLogTerm}, index: {message.lastLogIndex}] sent MsgRequestPreVote request to {message.to} at term {currentTerm}'
     event: messageSent
     set: {message.type: PreVoteRequest}
+  # Whom a request goes to is told of regions with three peers, as most have.
+  - line: '["broadcasting vote request"] [to="[{$one:word}, {$other:word}]"] [log_index={message.lastLogIndex}] [log_term={message.lastLogTerm}] [term={$askedIn}] [type=MsgRequestVote]{_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+    events:
+      - event: messageSent
+        set: {message.type: RequestVoteRequest, message.term: $askedIn, message.to: $one, currentTerm: $askedIn}
+      - event: messageSent
+        set: {message.type: RequestVoteRequest, message.term: $askedIn, message.to: $other, currentTerm: $askedIn}
+  - line: '["broadcasting vote request"] [to={_:text}] [log_index={message.lastLogIndex}] [log_term={message.lastLogTerm}] [term={$askedIn}] [type=MsgRequestVote]{_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+    events:
+      - event: messageSent
+        set: {message.type: RequestVoteRequest, message.term: $askedIn, currentTerm: $askedIn}
+  - line: '["broadcasting vote request"] [to="[{$one:word}, {$other:word}]"] [log_index={message.lastLogIndex}] [log_term={message.lastLogTerm}] [term={$askedIn}] [type=MsgRequestPreVote]{_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+    events:
+      - event: messageSent
+        set: {message.type: PreVoteRequest, message.to: $one, currentTerm: $askedIn}
+      - event: messageSent
+        set: {message.type: PreVoteRequest, message.to: $other, currentTerm: $askedIn}
+  - line: '["broadcasting vote request"] [to={_:text}] [log_index={message.lastLogIndex}] [log_term={message.lastLogTerm}] [term={$askedIn}] [type=MsgRequestPreVote]{_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+    events:
+      - event: messageSent
+        set: {message.type: PreVoteRequest, currentTerm: $askedIn}
 
   # Terms that messages bring.
   - line:

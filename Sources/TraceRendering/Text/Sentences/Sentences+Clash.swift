@@ -41,6 +41,7 @@ extension Sentences {
     case .committedEntryLost(let server, let commitIndex, let index):
       "\(name(server)) was to lose its entries from \(index) on, "
         + "after it had committed through entry \(commitIndex)"
+        + (commitIndex > index ? " (\(commitIndex.rawValue - index.rawValue &+ 1) committed entries)" : "")
     case .leaderLacksCommitted(let leader, let term, let log, let committed, let entryTerm, let by):
       "\(name(leader)) won term \(term) without \(phrase(LogEntry(index: committed, term: entryTerm))), "
         + "committed by term \(by)" + (phrase(log).map { "; its log \($0)" } ?? "")
@@ -100,5 +101,13 @@ extension Sentences {
     let fact = "two different entries are committed at index \(index)"
     guard let first = details(a), let second = details(b) else { return fact }
     return "\(fact): one of \(first), one of \(second)"
+  }
+}
+
+extension Sentences {
+  /// Where the fault may be when a server cuts committed entries off its log.
+  func earlierCause(ofLossAt server: ServerID) -> String {
+    "\(name(server)) may only have obeyed a leader that lacks them: look at who voted for that leader, "
+      + "and whether one of them had restarted with a lost or restored disk"
   }
 }

@@ -13,7 +13,11 @@ extension ShortReport {
       if let refutation = report.conformance?.refutations.first {
         self = .refutation(refutation)
       } else if let violation = report.violations.first {
-        self = .violation(violation)
+        // A commit index that falls with the entries under it is the lesser part of that line.
+        let loss = report.violations.first {
+          $0.property == .committedNeverOverwritten && $0.firstUnexplained == violation.firstUnexplained
+        }
+        self = .violation(violation.property == .commitMonotonic ? loss ?? violation : violation)
       } else {
         self = .none
       }
@@ -78,7 +82,8 @@ extension ShortReport {
       let shown =
         witnesses.count <= room.causes
         ? witnesses : witnesses.prefix(max(room.causes - 1, 1)) + witnesses.suffix(1)
-      writeCauses(witnesses, shown: shown, wrong: violation.firstUnexplained, to: &page)
+      writeCauses(witnesses, shown: shown, wrong: violation.blamedLine, to: &page)
+      if room.remarks > 1 { whole.writeEarlierCause(of: violation, to: &page) }
     case .none: break
     }
   }
@@ -89,8 +94,8 @@ extension ShortReport {
     guard !shown.isEmpty || wrong != nil else { return }
     let some = shown.count == all.count ? "" : "(\(shown.count) of \(Numerals.count(all.count, "line")))"
     page.flow([TextSpan("Because", .heading), TextSpan(some)])
-    var entries = shown.map { witness in
-      let mark = witness.position == wrong ? [whole.mark] : []
+    var entries = shown.enumerated().map { i, witness in
+      let mark = i == shown.lastIndex { $0.position == wrong } ? [whole.mark] : []
       return (causePlace(witness.position), [TextSpan(sentences.sentence(witness))] + mark)
     }
     if let wrong, !shown.contains(where: { $0.position == wrong }) {

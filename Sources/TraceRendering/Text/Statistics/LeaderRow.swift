@@ -16,19 +16,19 @@ struct LeaderRow {
 
   /// The rows with the longest stretches without a leader, in the order of terms, and how many are left out.
   static func rows(of group: StatisticsReport.Group, maximum: Int) -> (rows: [LeaderRow], more: Int) {
-    let depositions = group.answer(.depositions)?.findings ?? []
+    let depositions = Dictionary(grouping: group.answer(.depositions)?.findings ?? [], by: \.term)
     let gaps = group.answer(.noLeader)?.findings ?? []
     let leaders = Dictionary(grouping: gaps.filter { $0.kind == .noLeaderUntil }, by: \.term)
     let all = gaps.map { gap in
-      if gap.kind == .ledBefore { return LeaderRow(gap: gap) }
+      if gap.isOfNoSuccession { return LeaderRow(gap: gap) }
       return LeaderRow(
         term: gap.kind == .noLeaderUntil ? gap.term : nil, gap: gap,
-        deposition: depositions.first {
-          $0.kind == .deposed && $0.term == gap.term && $0.turn == gap.turn
+        deposition: depositions[gap.term]?.first {
+          $0.kind == .deposed && $0.turn == gap.turn
             && $0.server == gap.others.first
         },
-        trouble: depositions.first {
-          $0.kind == .troubleBefore && $0.term == (gap.kind == .noLeaderUntil ? gap.term : nil)
+        trouble: depositions[gap.kind == .noLeaderUntil ? gap.term : nil]?.first {
+          $0.kind == .troubleBefore
             && $0.earlierTerm == (gap.kind == .noLeaderUntil ? gap.earlierTerm : gap.term)
         },
         rivals: (leaders[gap.term] ?? []).filter { $0.turn == gap.turn && $0.server != gap.server }
@@ -45,7 +45,7 @@ struct LeaderRow {
 
   var label: String {
     if let term { return "Term \(term)" }
-    return gap.kind == .ledBefore ? "Leader" : "Then"
+    return gap.isOfNoSuccession ? "Leader" : "Then"
   }
 
   var evidence: SourcePosition? { deposition?.evidence.first ?? gap.evidence.last }
@@ -71,10 +71,13 @@ struct LeaderRow {
     return words.duration(gap).map { ", \(leader), after \($0)" } ?? ", \(leader)"
   }
 
-  private var length: Int64 { gap.duration?.upper.value ?? gap.duration?.lower.value ?? -1 }
+  private var length: Int64 { gap.duration?.upper.value ?? gap.duration?.lower.value ?? gap.estimate ?? -1 }
 }
 
 extension Finding {
+  /// Whether it stands by itself, and not in the order of terms and their leaders.
+  fileprivate var isOfNoSuccession: Bool { [.ledBefore, .unnamedLeader, .knewNoLeader].contains(kind) }
+
   /// Whether the terms went back between two leaderships, as after a disk was wiped or restored.
   var isBehindFall: Bool {
     earlierTerm.map { earlier in term.map { $0 <= earlier } ?? false } ?? false

@@ -21,7 +21,10 @@ extension StatisticsSentences {
       let place =
         finding.others.first.map { "from \(name($0)) (\(term(finding.earlierTerm))) to \(new)" }
         ?? "before \(new), the first leader whose term is shown"
-      return "\(span(finding)), \(place), up to \(sign)\(unaware(finding))"
+      return "\(estimate(finding) ?? span(finding)), \(place), up to \(sign)\(unaware(finding))"
+    case .knewNoLeader:
+      let span = duration(finding).map { " over \($0)" } ?? ""
+      return "\(leader) said that it knew none (\(Numerals.times(finding.count ?? 0))\(span))"
     default: return "nobody is shown to lead"
     }
   }
@@ -40,7 +43,7 @@ extension StatisticsSentences {
     return "\(server(finding)) \(led)\(witness)\(end)\(rest)"
   }
 
-  private func ending(_ reason: FindingReason?) -> String {
+  func ending(_ reason: FindingReason?) -> String {
     switch reason {
     case .stopped?: "stopped in good order"
     case .died?: "ended without a line of it (killed, or crashed) and started again"
@@ -97,8 +100,13 @@ extension StatisticsSentences {
   func gap(_ finding: Finding) -> String {
     let end = finding.reason == .firstCommit ? "to its first commit" : "to its election"
     let gap =
-      duration(finding).map { "no leader shown for \($0), \(end)" } ?? "how long nobody led is not observable"
+      (duration(finding) ?? estimate(finding)).map { "no leader shown for \($0), \(end)" }
+      ?? "how long nobody led is not observable"
     return gap + unaware(finding)
+  }
+
+  private func estimate(_ finding: Finding) -> String? {
+    finding.estimate.map { "\(DurationWords.text($0)) from the old one's end, if their clocks agree" }
   }
 
   /// How long one server knew no leader, where another may have led.

@@ -13,7 +13,7 @@ extension StatisticsSentences {
     case .reachUnknown: return "\(server(finding)) to \(other(finding)): no evidence"
     case .refusesItself:
       return
-        "\(server(finding)) refused itself its vote \(Numerals.times(finding.count ?? 0)): what it sends to others comes back to it, so an address is wrong"
+        "\(server(finding)) refused itself its vote \(Numerals.times(finding.count ?? 0)): what it sends to others comes back to it, so an address is wrong or two servers have one id; no fault of Raft"
     case .isolated:
       return
         "\(server(finding)) campaigned \(Numerals.times(finding.count ?? 0)) in a row and got no answer of \(names(finding.others)), for \(span(finding))"
@@ -35,7 +35,7 @@ extension StatisticsSentences {
         "\(server(finding)): \(parts.joined(separator: ", ")) (\(Numerals.count(finding.count ?? 0, "append")), append to commit by its own clock)"
     case .replicationLag:
       return
-        "\(other(finding)) was at most \(Numerals.count(finding.count ?? 0, "entry", "entries")) behind \(server(finding)), at its last answer \(Numerals.grouped(finding.total ?? 0))"
+        "\(other(finding)) was at most \(Numerals.count(finding.count ?? 0, "entry", "entries")) behind \(server(finding)) when it acknowledged any, the last time \(Numerals.grouped(finding.total ?? 0))"
     default:
       let (count, total) = (finding.count ?? 0, finding.total ?? 0)
       let voters = "\(term(finding.term)) of \(server(finding)): \(count) of \(total) voters"
@@ -57,6 +57,10 @@ extension StatisticsSentences {
       let commit = finding.reason == .wasCommitted ? ", though it had told some as committed" : ""
       return
         "\(server(finding)) cut off \(range)\(count)\(finding.term.map { " in term \($0)" } ?? "")\(commit)"
+    case .entriesAbandoned:
+      let last =
+        "the last \(entries(finding.count ?? 0)) of \(other(finding)) (to \(finding.index ?? .zero) of \(term(finding.entryTerm)))"
+      return "\(server(finding)) won \(term(finding.term)) without \(last): legal unless committed"
     case .termWentBack:
       return "\(server(finding)) was in \(term(finding.earlierTerm)) and starts in \(term(finding.term))"
     case .logWentBack:
@@ -84,7 +88,10 @@ extension StatisticsSentences {
     case .outsideConfiguration:
       return "\(server(finding)) takes part, and no membership that is shown names it"
     case .loopbackName:
-      return "\(server(finding)) is known by a loopback address: others that dial it dial themselves"
+      let address = finding.detail.map { ", \(VisibleText.name(sentences.symbols[$0]))" } ?? ""
+      let voters = finding.total.map { ", so one of \($0) voters is out of reach" } ?? ""
+      return
+        "\(server(finding)) is known by a loopback address\(address): others that dial it dial themselves\(voters)"
     default:
       let members = finding.configuration.map { sentences.phrase($0) } ?? "?"
       return

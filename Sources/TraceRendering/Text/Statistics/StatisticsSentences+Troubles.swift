@@ -78,7 +78,7 @@ extension StatisticsSentences {
     case .leaderLost: return "lost its leader, \(peers)"
     case .quorumLost: return "stepped down, as no quorum answered it"
     case .requestIgnored:
-      return "ignored requests of \(peers) for its vote, as a leader was at work"
+      return "ignored requests of \(peers) for its vote, as its leader's lease had not expired"
     case .laterTerm: return "met a later term of \(peers)"
     case .notVoter where finding.others.isEmpty: return "has no vote in the membership that it knows"
     case .notVoter: return "refused \(peers), which has no vote in the membership that it knows"
@@ -88,6 +88,8 @@ extension StatisticsSentences {
     case .catchUpFailed where !finding.others.isEmpty: return "could not bring \(peers) up to date"
     case .catchUpFailed: return "could not take the entries that it lacks"
     case .leaderUnknown: return "knew no leader"
+    case .memberAdded where finding.index != nil: return "committed entries that ask to add \(peers)"
+    case .memberRemoved where finding.index != nil: return "committed entries that ask to remove \(peers)"
     case .memberAdded: return "saw \(peers) join the membership"
     case .memberRemoved where finding.others.isEmpty: return "was removed from the membership"
     case .memberRemoved: return "saw \(peers) leave the membership"
@@ -96,6 +98,16 @@ extension StatisticsSentences {
         return "found \(peers) without entries that it had acknowledged"
       }
       return "threw away \(Numerals.count(count, "entry", "entries")) at the end of its log"
+    case .leaderAssumed: return "took \(peers) for the leader"
+    case .transferFailed:
+      // Of several reports the entries are summed up.
+      let lag = finding.total.flatMap { finding.count == 1 ? ", which was \(entries($0)) behind" : nil }
+      return "could not hand over to \(peers)\(lag ?? "")"
+    case .proposalAborted:
+      return "told of writes under way when a leadership was lost: their outcome is unknown"
+    case .snapshotNeeded: return "told of a snapshot for \(peers)"
+    case .stopRequested: return "was told to stop"
+    case .electionTimeout: return "told its election timeout"
     case .applyBehind, nil: return "was behind in applying"
     }
   }

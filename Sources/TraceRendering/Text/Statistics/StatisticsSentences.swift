@@ -27,6 +27,8 @@ struct StatisticsSentences {
     case .lostEntries: "Entries cut off"
     case .restarts: "Restarts"
     case .membership: "Memberships"
+    case .timers: "Timers"
+    case .churn: "Leader changes"
     case .panics: "Panics"
     case .missingEvidence: "Missing evidence"
     }
@@ -69,6 +71,7 @@ struct StatisticsSentences {
     case .clocks: "no line tells of clocks, and messages do not bound them"
     case .applies: "no line tells both what is committed and what is applied"
     case .requests: "no line tells of reads or proposals that waited or were dropped"
+    case .timers: "no line tells the election timeout, nor do campaigns in a row show it"
     case .leaders: "no line shows who leads which term"
     }
   }
@@ -94,8 +97,13 @@ struct StatisticsSentences {
 
   func sentence(_ finding: Finding) -> String {
     switch finding.kind {
-    case .noLeaderUntil, .noLeaderSince, .noLeaderEver: noLeader(finding)
+    case .noLeaderUntil, .noLeaderSince, .noLeaderEver, .knewNoLeader: noLeader(finding)
     case .ledBefore: ledBefore(finding)
+    case .unnamedLeader: unnamedLeader(finding)
+    case .noProgress, .termsWithoutEntries, .splitVotes, .candidateFallsBehind: logsAtVotes(finding)
+    case .leaderChanges, .leaderChangesOfDay, .leadersFellSilent: churn(finding)
+    case .electionTimer, .timerSetting, .heartbeatTimer, .roundTrip, .slowerThanTimer: timer(finding)
+    case .quorumMaker, .snapshotsSent, .snapshotLoop: replication(finding)
     case .deposed, .leadershipEnded: deposition(finding)
     case .electionsWon, .termsBurnt, .storm, .reigns, .attempts: election(finding)
     case .campaignFailed, .campaignOpen, .preVoteFailed, .preVoteOpen: campaign(finding)
@@ -103,7 +111,7 @@ struct StatisticsSentences {
     case .reaches, .neverArrives, .reachUnknown, .isolated, .refusesItself, .silentToAll: reach(finding)
     case .troubled, .troubledWithAll, .troubleBefore, .panicked, .applyLag, .applyStuck: trouble(finding)
     case .commitLatency, .replicationLag, .quorumMargin: work(finding)
-    case .entriesCut, .restarted, .termWentBack, .logWentBack: restart(finding)
+    case .entriesCut, .entriesAbandoned, .restarted, .termWentBack, .logWentBack: restart(finding)
     case .configuration, .outsideConfiguration, .loopbackName: membership(finding)
     case .noLogOf, .fileWithoutEvents, .linesWithoutServer, .severalFiles, .timeWentBack, .wholeSeconds,
       .withoutTimes,
@@ -123,9 +131,7 @@ struct StatisticsSentences {
         + (rounds > 0 ? ", besides \(Numerals.count(rounds, "pre-vote round"))" : "")
     case .termsBurnt:
       let rate =
-        finding.rate.flatMap {
-          $0 < 0.05 ? nil : ", \(rounded($0)) terms a minute over \(duration(finding) ?? "")"
-        } ?? ""
+        finding.rate.flatMap { $0 > 0 ? ", \(pace($0)) over \(duration(finding) ?? "")" : nil } ?? ""
       return
         "\(Numerals.grouped(count)) of \(Numerals.count(finding.total ?? 0, "term")) of which no leader is shown (\(term(finding.earlierTerm)) to \(finding.term.map { "\($0)" } ?? "?"))\(rate)"
     case .storm:
@@ -134,6 +140,12 @@ struct StatisticsSentences {
     case .attempts: return "\(server(finding)) tried to be elected \(Numerals.times(count))"
     default: return "\(server(finding)) won \(Numerals.times(count))"
     }
+  }
+
+  /// Terms a minute; where that is less than one, as of a chronic trouble, an hour or a day.
+  private func pace(_ rate: Double) -> String {
+    if rate >= 1 { return "\(rounded(rate)) terms a minute" }
+    return rate * 60 >= 1 ? "\(rounded(rate * 60)) terms an hour" : "\(rounded(rate * 1440)) terms a day"
   }
 
   private func rounded(_ number: Double) -> String {
@@ -147,8 +159,10 @@ struct StatisticsSentences {
     let what =
       switch finding.kind {
       case .preVoteFailed: "\(name) asked in vain for pre-votes\(rounds) in \(term)"
-      case .preVoteOpen: "\(name) asked for pre-votes in \(term)"
+      case .preVoteOpen: "\(name) asked for pre-votes in \(term), which is no election and raises no term"
       case .campaignOpen: "\(name) campaigned in \(term)"
+      case _ where finding.term == nil && finding.reason != .staleLog:
+        "\(name) lost \(Numerals.count(finding.total ?? 1, "campaign"))"
       default: "\(name) lost \(term)"
       }
     return "\(what): \(failure(finding))"
@@ -166,8 +180,11 @@ struct StatisticsSentences {
       let own = logEnd(finding.earlierIndex, finding.earlierEntryTerm)
       return
         "its log (to \(own)) is behind that of \(others) (to \(logEnd(finding.index, finding.entryTerm)))\(by)"
+        + (finding.total.map { "; \($0) servers refused it" } ?? "")
     case .noAnswer? where finding.others.isEmpty: return "no line shows that anybody was asked or answered"
     case .timedOut?: return "no majority gave it their votes before it began anew"
+    case .gaveWay?:
+      return "it became a follower again, as who meets a later term or a leader; the others' logs tell whose"
     case .noAnswer?: return "no answer of \(others) is shown"
     case .leaderKnown?: return "\(others) refused, knowing a leader"
     case .notInConfiguration?: return "it is not in the membership that it shows"
@@ -178,7 +195,8 @@ struct StatisticsSentences {
       return "no line shows how it ended" + (finding.others.isEmpty ? "" : ", nor an answer of \(others)")
     case .restarted?: return "it stopped or restarted"
     default:
-      return finding.others.isEmpty ? "why is not observable" : "\(others) refused, why is not shown"
+      return finding.others.isEmpty
+        ? "why is not observable" : "\(others) refused; why, only a voter's own log can show"
     }
   }
 

@@ -80,11 +80,14 @@ public struct StatisticsText {
     let observable = group.answers.filter { $0.confidence != .notObservable }
     if !options.isDetailed { writeLeaders(of: group, to: &page) }
     let knowsLeaders = group.answer(.noLeader)?.findings.contains { $0.kind == .noLeaderUntil } ?? false
-    let told = observable.filter { options.isDetailed || isTold($0, knowsLeaders) }
+    let told = observable.filter { options.isDetailed || $0.isOnFirstScreen(besideLeaders: knowsLeaders) }
     for answer in told { write(answer, to: &page) }
     let untold =
       options.isDetailed
-      ? [] : observable.filter { !isTold($0, knowsLeaders) && !$0.findings.isEmpty && !isInLeaders($0) }
+      ? []
+      : observable.filter {
+        !$0.isOnFirstScreen(besideLeaders: knowsLeaders) && !$0.findings.isEmpty && !isInLeaders($0)
+      }
     if !untold.isEmpty {
       let titles = untold.map { words.title($0.question).lowercased() }
       page.entry(
@@ -117,27 +120,6 @@ public struct StatisticsText {
     }
   }
 
-  /// Whether the first screen has a line of it besides the leaders.
-  ///
-  /// What servers say of themselves stands beside the leader that was lost; by itself only where no leader is known.
-  private func isTold(_ answer: StatisticsAnswer, _ knowsLeaders: Bool) -> Bool {
-    switch answer.question {
-    case .noLeader, .depositions, .replicationLag: false
-    case .membership: !notable(answer).isEmpty
-    case .elections: true
-    case .electable: answer.findings.contains { $0.kind == .electableNeverCampaigned }
-    case .reachability: answer.findings.contains { $0.isOdd }
-    case .disturbance: answer.findings.contains { ($0.count ?? 0) - ($0.total ?? 0) >= 3 }
-    case .quorumMargin:
-      answer.findings.contains { $0.kind == .troubled }
-        || answer.confidence == .firm && answer.findings.contains(where: \.isWithoutMargin)
-    case .stalls, .disk, .requests: !knowsLeaders && !answer.findings.isEmpty
-    case .applyLag: !notable(answer).isEmpty
-    case .campaigns, .clock, .commitLatency, .lostEntries, .restarts, .panics, .missingEvidence:
-      !notable(answer).isEmpty
-    }
-  }
-
   private func write(_ answer: StatisticsAnswer, to page: inout TextPage) {
     let findings = chosenFindings(of: answer)
     var isFirst = true
@@ -157,34 +139,12 @@ public struct StatisticsText {
   }
 
   private func count(of answer: StatisticsAnswer) -> Int {
-    options.isDetailed ? answer.findings.count : notable(answer).count
-  }
-
-  /// Of the cells of the matrix, the first screen tells only those that are odd.
-  private func notable(_ answer: StatisticsAnswer) -> [Finding] {
-    switch answer.question {
-    case .reachability: answer.findings.filter(\.isOdd)
-    case .elections: answer.findings.filter { [.electionsWon, .storm, .attempts].contains($0.kind) }
-    case .quorumMargin where answer.findings.contains { $0.kind == .troubled }:
-      answer.findings.filter { $0.kind == .troubled }
-    case .quorumMargin: answer.findings.filter(\.isWithoutMargin)
-    case .applyLag:
-      answer.findings.filter {
-        $0.kind == .applyStuck || [.catchUpFailed, .applyBehind].contains($0.trouble)
-      }
-    case .disturbance: answer.findings.filter { ($0.count ?? 0) - ($0.total ?? 0) >= 3 }
-    case .missingEvidence:
-      answer.findings.filter { $0.kind != .timeWentBack || $0.duration?.upper.value ?? 0 >= 100_000_000 }
-    case .membership:
-      answer.findings.filter { $0.kind == .loopbackName || $0.kind == .troubled }
-    default: answer.findings
-    }
+    options.isDetailed ? answer.findings.count : answer.notable.count
   }
 
   private func chosenFindings(of answer: StatisticsAnswer) -> [Finding] {
     guard !options.isDetailed else { return answer.findings }
-    let all = notable(answer)
-    return Array(all.prefix(2))
+    return Array(answer.notable.prefix(answer.question == .elections ? 4 : 2))
   }
 
   private func spans(_ finding: Finding) -> [TextSpan] {
@@ -226,21 +186,5 @@ public struct StatisticsText {
     for input in context.inputs where input.tally.badLines > 0 || !input.wasReadToEnd {
       page.flow([TextSpan("\(VisibleText.name(input.file)) was not read whole", .undecided)])
     }
-  }
-}
-
-extension Finding {
-  /// Whether a leader's voters were just a quorum.
-  ///
-  /// Who is not shown with it may have followed all the same.
-  fileprivate var isWithoutMargin: Bool {
-    guard let count, let total, others.isEmpty else { return false }
-    return total > 2 && count == total / 2 + 1
-  }
-
-  /// Whether a cell of the matrix of who reaches whom, or what stands beside it, is worth the first screen.
-  fileprivate var isOdd: Bool {
-    // One message may have been on its way when the lines end, or its answer came too late to be told.
-    kind == .isolated || kind == .refusesItself || (kind == .neverArrives && total ?? 0 >= 3)
   }
 }

@@ -1,0 +1,24 @@
+public import TraceFormat
+
+/// Entries that a server held, and that a later leader was elected without.
+///
+/// Raft §5.4. That is legal unless they were committed, which quiet logs do not show.
+public struct AbandonedEntries: Sendable {
+  public var group: GroupID
+  public var leader: ServerID
+  public var term: Term
+  /// The end of the log that the leader was elected with, and the line that shows it.
+  public var elected: (end: LogPosition, at: Stamp)
+  public var holder: ServerID
+  /// The end of the holder's log, in the same term as the leader's.
+  public var held: (index: LogIndex, at: SourcePosition)
+  /// How many writes clients had been promised before the election at least, if their clock agrees with the servers'; and the last.
+  public var acknowledged: (count: Int, at: SourcePosition)?
+
+  /// Whether more writes were acknowledged than the leader had entries, and no more than the holder had.
+  ///
+  /// It is no proof: it rests on clocks, and on an entry for each write.
+  public var seemAcknowledged: Bool {
+    acknowledged.map { $0.count > elected.end.index.rawValue && $0.count <= held.index.rawValue } ?? false
+  }
+}

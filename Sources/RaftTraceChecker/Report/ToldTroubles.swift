@@ -1,0 +1,29 @@
+public import TraceFormat
+
+/// How often servers told of a trouble: no verdict rests on it, and who reads "conforms" should know of it.
+public struct ToldTroubles: Sendable {
+  /// Those that a healthy cluster does not have, not even when it starts, stops or changes its leader; the gravest first.
+  private static let grave: [TroubleReport.Trouble] = [
+    .panic, .diskFailed, .quorumLost, .quorumMissing, .misdirected, .catchUpFailed, .applyBehind, .slowDisk,
+    .stalled,
+    .lateHeartbeat, .clockDifference,
+  ]
+
+  private var counts: [TroubleReport.Trouble: Int] = [:]
+  /// Those that were told to stop: where all are, the last leader loses its quorum.
+  private var stopping: Set<ServerID> = []
+
+  /// The grave troubles that were told, each with the number of its lines.
+  public var lines: [(trouble: TroubleReport.Trouble, count: Int)] {
+    Self.grave.compactMap { trouble in counts[trouble].map { (trouble, $0) } }
+  }
+
+  mutating func consider(_ event: TraceEvent) {
+    if event.isStart { stopping.remove(event.server) }
+    guard case .troubleReported(let report) = event.kind else { return }
+    if report.trouble == .stopRequested { stopping.insert(event.server) }
+    if report.trouble != .quorumLost || !stopping.contains(event.server) {
+      counts[report.trouble, default: 0] += 1
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import TraceFormat
+
+/// Where a server's log ended, as a line on a vote shows it: all that quiet logs tell of replication.
+///
+/// Raft §5.4.1.
+struct LogSighting {
+  var server: ServerID
+  var end: LogPosition
+  /// The term of the election.
+  var term: Term
+  var stamp: Stamp
+
+  /// Those of elections, by term; pre-votes are for terms that may never be.
+  static func all(_ servers: [ServerRecord]) -> [LogSighting] {
+    var all: [LogSighting] = []
+    for history in servers {
+      for milestone in history.milestones {
+        func add(_ server: ServerID, _ log: LogEnd) {
+          guard let index = log.index.value, let last = log.term.value, let term = milestone.electionTerm
+          else { return }
+          all.append(
+            LogSighting(
+              server: server, end: LogPosition(term: last, index: index), term: term, stamp: milestone.stamp))
+        }
+        if case .asked(_, _, _, let log) = milestone.kind { add(history.server, log) }
+        guard let comparison = milestone.comparison else { continue }
+        add(comparison.candidate, comparison.candidateLog)
+        add(history.server, comparison.ownLog)
+      }
+    }
+    return all.sorted { $0.term < $1.term }
+  }
+}
+
+extension Milestone {
+  /// The two logs that a voter compares, as far as this very line shows them.
+  var comparison: (candidate: ServerID, candidateLog: LogEnd, ownLog: LogEnd)? {
+    switch kind {
+    case .heard(let candidate, _, _, let logs): (candidate, logs.candidate, logs.own)
+    case .decided(let vote, let state):
+      (
+        vote.candidate, LogEnd(index: vote.lastLogIndex, term: vote.lastLogTerm),
+        state.logIsShown ? state.lastLog : LogEnd(index: .unknown, term: .unknown)
+      )
+    default: nil
+    }
+  }
+
+  fileprivate var electionTerm: Term? {
+    if case .asked(_, isPreVote: false, let term, _) = kind { term.value } else { request?.term }
+  }
+}

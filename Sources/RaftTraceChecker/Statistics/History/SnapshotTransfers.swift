@@ -1,0 +1,24 @@
+import TraceFormat
+
+/// The snapshots that a server's lines show to be sent, by who gets them, which may be the server itself.
+///
+/// Raft §7.
+struct SnapshotTransfers {
+  /// Reports closer than this to the line before are of the same snapshot, in nanoseconds.
+  private static let pause: Int64 = 1_000_000_000
+
+  private(set) var receivers: [ServerID: (transfers: Contact, index: LogIndex?)] = [:]
+
+  /// Lines of one index are of one snapshot, and may be its chunks.
+  ///
+  /// - Parameter isReport: whether the line is of a transport, which may name another index than Raft's own line before.
+  mutating func note(to receiver: ServerID, upTo index: LogIndex?, isReport: Bool = false, _ stamp: Stamp) {
+    var (transfers, earlier) = receivers[receiver] ?? (Contact(stamp), nil)
+    let isSame =
+      index != nil && index == earlier
+      || isReport && transfers.last.duration(to: stamp).value ?? .max < Self.pause
+    if transfers.count == 0 || !isSame { transfers.count += 1 }
+    transfers.last = stamp
+    receivers[receiver] = (transfers, index ?? earlier)
+  }
+}
