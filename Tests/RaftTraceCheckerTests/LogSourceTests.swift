@@ -56,6 +56,19 @@ struct LogSourceTests {
     #expect(report.violations.map(\.property) == [.termMonotonic])
   }
 
+  @Test("A won election that names nobody, pasted behind a follower's lines, makes no second leader")
+  func pastedElection() throws {
+    let head = "2031-03-07T10:00:01.100Z [INFO]  raft: "
+    let start =
+      "initial configuration: index=1 servers=\"[{Suffrage:Voter ID:a Address:a:1} {Suffrage:Voter ID:b Address:b:1}]\""
+    let won = "election won: term=5 tally=2"
+    let pasted = [start, #"entering follower state: follower="Node at a:1 [Follower]""#, won]
+    let own = [start, won, #"entering leader state: leader="Node at b:1 [Leader]""#]
+    let report = try check(
+      [("a.log", pasted), ("b.log", own)].map { ($0, $1.map { head + $0 + "\n" }.joined()) })
+    #expect(report.status(.electionSafety) == .held)
+  }
+
   @Test(
     "Servers are told apart by what a collector says of them",
     arguments: [
@@ -65,8 +78,7 @@ struct LogSourceTests {
       "2031-03-07T10:00:01.100Z [INFO]  raft: election won: term=5 tally=2\tconsul-1",
     ])
   func collectors(_ line: String) throws {
-    let other = line.replacing("consul-1", with: "consul-2").replacing("hv1", with: "hv2").replacing(
-      "term=5", with: "term=6")
+    let other = line.replacing("consul-1", with: "consul-2").replacing("hv1", with: "hv2")
     #expect(try check([("all.log", line + "\n" + other)]).servers.count == 2)
   }
 

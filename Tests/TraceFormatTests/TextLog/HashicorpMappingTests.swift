@@ -201,7 +201,7 @@ import Testing
         "3: observed server=file:n1.log",
         "4: messageReceived server=file:n1.log message.from=file:n1.log message.type=RequestVoteResponse "
           + "message.voteGranted=true message.term=7",
-        "5: observed server=file:n1.log after.currentTerm=7 after.role=leader",
+        "5: observed server=file:n1.log after.currentTerm=7",
         "6: roleChanged server=file:n1.log role=leader after.currentTerm=7",
       ])
   }

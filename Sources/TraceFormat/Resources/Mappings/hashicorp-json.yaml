@@ -113,7 +113,8 @@ rules:
   - line: "election won"
     keys: {term: "{$term}"}
     event: observed
-    set: {currentTerm: $term, after.role: leader}
+    # It names no server, and in pasted lines may be another's: by itself it proves no leader.
+    set: {currentTerm: $term}
   - line: "asking for vote"
     keys: {term: "{message.term}", from: "{message.to}", address: "{message.to.alias}"}
     event: messageSent
