@@ -98,11 +98,12 @@ struct PatternAnswerTests {
       $0.role("n1", .leader, term: 1)
       for _ in 0..<20 { $0.follow("n3", "n1", term: 1) }
       $0.tell("n1", TroubleReport(.stalled, duration: .known(2_000_000_000)))
+      for _ in 0..<3 { $0.follow("n3", "n1", term: 1) }
       $0.role("n1", .follower, term: 2)
       $0.role("n1", .candidate, term: 3)
       $0.role("n1", .leader, term: 3)
     }
-    #expect(trace.all(.noLeaderUntil).last?.duration?.upper == .known(23 * Self.step))
+    #expect(trace.all(.noLeaderUntil).last?.duration?.upper == .known(26 * Self.step))
     #expect(trace.report.groups[0].timeline.lanes[0].spans.prefix(2).map(\.state) == [.leader, .followed])
   }
 

@@ -10,8 +10,6 @@ struct Stalls {
   private static let sendingMinimum = 20
   /// A silence is told where it is this many times as long as the leader's mean interval.
   private static let factor: Int64 = 20
-  /// So soon a leader that was silent meets the term of those that campaigned meanwhile, in nanoseconds.
-  private static let awakening: Int64 = 1_000_000_000
 
   private let group: GroupHistory
 
@@ -30,7 +28,7 @@ struct Stalls {
         let mean = duration / Int64(segment.sendings)
         guard let silence = segment.silence, mean > 0, silence.duration / mean >= Self.factor,
           silence.duration >= 1_000_000_000, segment.end != nil,
-          silence.to.duration(to: segment.last).value.map({ $0 < Self.awakening }) ?? false
+          silence.to.duration(to: segment.last).value.map({ $0 < ServerRecord.awakening }) ?? false
         else { continue }
         findings.append(
           Finding(.silentToAll) {
