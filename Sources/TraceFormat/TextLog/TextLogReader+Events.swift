@@ -124,7 +124,7 @@ extension TextLogReader {
     takeCluster(server)
     let owner = owner(server, rule: number)
     if lives.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
-    for variable in facts.variables { carried.set(variable.number, to: variable.value, of: owner) }
+    carryHoles(of: owner, line)
     let before = file
     file = parts.part(
       of: owner, at: facts.value(of: .time).map { Int64(bitPattern: $0) }, progress(of: owner, number),
@@ -135,39 +135,12 @@ extension TextLogReader {
     }
     if matcher.mapping.rules[number].isStart { carried.removeAll(of: owner) }
     declareAliases(owner.server, rule: number)
-    for variable in facts.variables { carried.set(variable.number, to: variable.value, of: owner) }
+    carryHoles(of: owner, line)
     for event in matcher.mapping.rules[number].events.indices {
       add(event, ofRule: number, owner, line, to: &events)
     }
     addMembers(of: owner, line, isStart: matcher.mapping.rules[number].isStart, to: &events)
-    for (variable, source) in matcher.mapping.rules[number].keeps {
-      carried.set(variable, to: carried.value(of: source, for: owner), of: owner)
-    }
-    for variable in matcher.mapping.rules[number].forgets { carried.set(variable, to: nil, of: owner) }
-  }
-
-  /// How far the line shows its server to be, by what its rule sets or by its holes.
-  private func progress(of owner: LineOwner, _ rule: Int) -> FileParts.Progress {
-    var progress = FileParts.Progress()
-    for event in matcher.mapping.rules[rule].events {
-      switch event.name {
-      case .start: progress.isStart = true
-      case .committed: progress.commitIndex = facts.value(of: .event(.index))
-      case .applied: progress.appliedIndex = facts.value(of: .event(.index))
-      default: break
-      }
-      for setting in event.settings {
-        if case .state(let field, _) = setting.field,
-          let value = carried.value(of: setting.source, for: owner)
-        {
-          progress.note(field, value)
-        }
-      }
-    }
-    for assignment in facts.assignments {
-      if case .state(let field, _) = assignment.field { progress.note(field, assignment.value) }
-    }
-    return progress
+    keepAndForget(by: number, of: owner, line)
   }
 
   /// Adds the start that a new process shows by being another one.
@@ -197,8 +170,10 @@ extension TextLogReader {
     var draft = EventDraft()
     draft.name = rule.name
     for assignment in facts.assignments { draft.set(assignment.field, to: assignment.value) }
+    var position = SourcePosition(file: file, line: UInt32(clamping: line))
     for setting in rule.settings {
       guard let value = carried.value(of: setting.source, for: owner) else { continue }
+      carried.addLines(of: setting.source, for: owner, except: line, to: &position.context)
       if setting.field.kind == .servers {
         let only = Configuration(voters: [symbols.canonical(ServerID(UInt32(truncatingIfNeeded: value)))])
         draft.configuration = .known(symbols.configuration(only))
@@ -215,9 +190,7 @@ extension TextLogReader {
     draft.settleMoment()
     if matcher.mapping.rules[number].showsStateBefore { draft.observation.moment = .before }
     draft.completeVote()
-    guard let made = try? draft.finish(at: SourcePosition(file: file, line: UInt32(clamping: line))) else {
-      return
-    }
+    guard let made = try? draft.finish(at: position) else { return }
     if killed?.areShown(by: made) ?? false { return }
     whose.subject.consider(made, symbols)
     if case .serverNamed(let name) = made.kind { symbols.setDisplayName(name, of: owner.server) }

@@ -5,11 +5,23 @@ public struct SourcePosition: Hashable, Comparable, Sendable, BitwiseCopyable {
   public var line: UInt32
   /// Of a file that holds several states in a line, which of its states, counted from 1; otherwise 0.
   public var state: UInt32
+  /// The lines without which the event would show less; two events of one line have equal positions all the same.
+  public var context = ContextLines()
 
   public init(file: FileID, line: UInt32, state: UInt32 = 0) {
     self.file = file
     self.line = line
     self.state = state
+  }
+
+  public static func == (a: SourcePosition, b: SourcePosition) -> Bool {
+    a.line == b.line && a.file == b.file && a.state == b.state
+  }
+
+  public func hash(into hasher: inout Hasher) {
+    hasher.combine(file)
+    hasher.combine(line)
+    hasher.combine(state)
   }
 
   public static func < (a: SourcePosition, b: SourcePosition) -> Bool {

@@ -182,6 +182,9 @@ public struct ReportJSON {
     writeMembers(of: witness.position, to: &writer)
     writer.member("server", names[witness.server])
     writer.member("says", sentences.sentence(witness))
+    if case let lines = witness.position.context.numbers, !lines.isEmpty {
+      writer.array("contextLines") { array in for line in lines { array.value(line) } }
+    }
     writer.endObject()
   }
 

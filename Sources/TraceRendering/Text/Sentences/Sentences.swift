@@ -37,7 +37,10 @@ public struct Sentences {
 
   /// The sentence that stands behind a witness's `file:line`.
   public func sentence(_ witness: Witness) -> String {
-    sentence(witness.statement, of: witness.server)
+    let own = sentence(witness.statement, of: witness.server)
+    let lines = witness.position.context.numbers.map(String.init)
+    if lines.isEmpty { return own }
+    return "\(own) (with \(lines.count == 1 ? "line" : "lines") \(Numerals.list(lines, "and")))"
   }
 
   /// The other server's name, or `itself`.

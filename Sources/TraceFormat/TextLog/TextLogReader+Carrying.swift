@@ -1,0 +1,54 @@
+/// What goes from one line of a server to the next.
+extension TextLogReader {
+  /// Gives the variables what the line's holes took.
+  mutating func carryHoles(of owner: LineOwner, _ line: Int) {
+    for variable in facts.variables { carried.set(variable.number, to: variable.value, of: owner, at: line) }
+  }
+
+  mutating func keepAndForget(by rule: Int, of owner: LineOwner, _ line: Int) {
+    for (variable, source) in matcher.mapping.rules[rule].keeps {
+      var lines = linesOfConditions(of: rule, owner)
+      carried.addLines(of: source, for: owner, except: line, to: &lines)
+      carried.set(variable, to: carried.value(of: source, for: owner), of: owner, at: line, with: lines)
+    }
+    for variable in matcher.mapping.rules[rule].forgets {
+      carried.set(variable, to: nil, of: owner, at: line)
+    }
+  }
+
+  /// The lines that told the values which the rule asks for.
+  private func linesOfConditions(of rule: Int, _ owner: LineOwner) -> ContextLines {
+    var lines = ContextLines()
+    for (variable, _) in facts.equals { lines.add(carried.lines(of: variable, for: owner)) }
+    for condition in matcher.mapping.rules[rule].conditions {
+      for case .variable(let variable, _) in [condition.left, condition.right] {
+        lines.add(carried.lines(of: variable, for: owner))
+      }
+    }
+    return lines
+  }
+
+  /// How far the line shows its server to be, by what its rule sets or by its holes.
+  func progress(of owner: LineOwner, _ rule: Int) -> FileParts.Progress {
+    var progress = FileParts.Progress()
+    for event in matcher.mapping.rules[rule].events {
+      switch event.name {
+      case .start: progress.isStart = true
+      case .committed: progress.commitIndex = facts.value(of: .event(.index))
+      case .applied: progress.appliedIndex = facts.value(of: .event(.index))
+      default: break
+      }
+      for setting in event.settings {
+        if case .state(let field, _) = setting.field,
+          let value = carried.value(of: setting.source, for: owner)
+        {
+          progress.note(field, value)
+        }
+      }
+    }
+    for assignment in facts.assignments {
+      if case .state(let field, _) = assignment.field { progress.note(field, assignment.value) }
+    }
+    return progress
+  }
+}

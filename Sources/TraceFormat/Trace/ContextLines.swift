@@ -1,0 +1,20 @@
+/// Other lines of a file that a line takes values from: it says who leads, and one before it in which term.
+///
+/// Holds two; a third replaces the one that was added first.
+public struct ContextLines: Sendable, BitwiseCopyable {
+  /// 0 is no line.
+  private var older: UInt32 = 0
+  private var newer: UInt32 = 0
+
+  /// Their numbers, counted from 1, in rising order.
+  public var numbers: [Int] { [older, newer].filter { $0 > 0 }.sorted().map { Int($0) } }
+
+  mutating func add(_ line: UInt32) {
+    if line > 0, line != older, line != newer { (older, newer) = (newer, line) }
+  }
+
+  mutating func add(_ other: ContextLines, except line: UInt32 = 0) {
+    if other.older != line { add(other.older) }
+    if other.newer != line { add(other.newer) }
+  }
+}

@@ -1,0 +1,38 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("Logs that were cut, thinned or joined keep their proofs and gain none")
+struct DamagedLogTests {
+  private func check(_ files: [String]...) throws -> CheckReport {
+    let sources = files.enumerated().map { number, lines in
+      ByteSource(bytes: Array(lines.map { $0 + "\n" }.joined().utf8), name: "\(number).log")
+    }
+    return try TestTrace(sources: sources).check()
+  }
+
+  private func hashicorp(at second: Int = 10, _ messages: String...) -> [String] {
+    messages.map { "2031-03-07T10:00:\(second).100Z [INFO]  raft: \($0)" }
+  }
+
+  private let start =
+    #"initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:a:1} {Suffrage:Voter ID:b Address:b:1}]""#
+  private let won = "election won: term=5 tally=2"
+
+  private func leads(_ name: String) -> String {
+    #"entering leader state: leader="Node at \#(name):1 [Leader]""#
+  }
+
+  /// The context lines of both leaders, where b leads term 5 beside these lines of a.
+  private func proof(_ lines: [String]) throws -> [[Int]]? {
+    try check(lines, hashicorp(start, won, leads("b"))).violations.first?.witnesses.map(
+      \.position.context.numbers)
+  }
+
+  @Test("A witness names the lines that its term comes from")
+  func context() throws {
+    let old = hashicorp(start, "vote granted: from=c term=5 tally=2", "election won: tally=2", leads("a"))
+    #expect(try proof(old) == [[2, 3], [2]])
+  }
+}
