@@ -35,4 +35,14 @@ struct DamagedLogTests {
     let old = hashicorp(start, "vote granted: from=c term=5 tally=2", "election won: tally=2", leads("a"))
     #expect(try proof(old) == [[2, 3], [2]])
   }
+
+  @Test("What a log told before it named its server is not forgotten")
+  func lateName() throws { #expect(try proof(hashicorp(won, leads("a"))) == [[1], [2]]) }
+
+  @Test("An older part of a file is known as such though the server gets another name in it")
+  func renamedPart() throws {
+    let later = hashicorp(at: 30, "asking for vote: term=5 from=b address=b:1", won, leads("a"))
+    let earlier = hashicorp("pre-voting for self: term=2 id=b", "election won: term=2 tally=2")
+    #expect(try check(later + earlier).violations == [])
+  }
 }

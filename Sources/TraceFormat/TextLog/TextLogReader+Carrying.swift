@@ -1,5 +1,15 @@
 /// What goes from one line of a server to the next.
 extension TextLogReader {
+  /// Gives the owner what its lines have left under the name that it had on the line before.
+  mutating func takeOver(as owner: LineOwner) {
+    defer { whose.latest = owner }
+    guard let latest = whose.latest, latest.server != owner.server, latest.group == owner.group,
+      symbols.canonical(latest.server) == owner.server
+    else { return }
+    carried.rename(latest, to: owner)
+    parts.rename(latest, to: owner)
+  }
+
   /// Gives the variables what the line's holes took.
   mutating func carryHoles(of owner: LineOwner, _ line: Int) {
     for variable in facts.variables { carried.set(variable.number, to: variable.value, of: owner, at: line) }

@@ -5,6 +5,7 @@ extension TextLogReader {
     guard !mapping.rules[number].needsLife || facts.life?.isTelling == true else { return false }
     guard !mapping.rules[number].conditions.isEmpty || !facts.equals.isEmpty else { return true }
     let owner = ownerWithoutShowing(rule: number)
+    if let owner { takeOver(as: owner) }
     for (variable, value) in facts.equals {
       guard let owner, carried.value(of: variable, for: owner) == value else { return false }
     }

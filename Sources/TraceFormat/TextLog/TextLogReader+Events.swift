@@ -123,6 +123,7 @@ extension TextLogReader {
   ) {
     takeCluster(server)
     let owner = owner(server, rule: number)
+    takeOver(as: owner)
     if lives.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
     carryHoles(of: owner, line)
     let before = file

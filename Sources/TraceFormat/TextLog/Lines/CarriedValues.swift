@@ -58,6 +58,10 @@ struct CarriedValues {
     }
   }
 
+  mutating func rename(_ owner: LineOwner, to name: LineOwner) {
+    if let known = values.removeValue(forKey: owner) { values[name] = known }
+  }
+
   mutating func removeAll(of owner: LineOwner) {
     if variableCount > 0 { values[owner] = nil }
   }

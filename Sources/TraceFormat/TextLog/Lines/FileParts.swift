@@ -83,6 +83,10 @@ struct FileParts {
     self.termsOnlyRise = termsOnlyRise
   }
 
+  mutating func rename(_ owner: LineOwner, to name: LineOwner) {
+    if let known = parts.removeValue(forKey: owner) { parts[name] = known }
+  }
+
   /// The part that a line is of; one without a time is of the same as the line before.
   mutating func part(
     of owner: LineOwner, at time: Int64?, _ progress: Progress, _ symbols: TraceSymbols

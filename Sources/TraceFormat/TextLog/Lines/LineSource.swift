@@ -58,6 +58,8 @@ struct SourceOwner {
   /// Whether a process has begun since, which may be of a server of another identity.
   var hasNewProcess = false
   var waiting = WaitingLines()
+  /// That of the latest line, by the name that it had then.
+  var latest: LineOwner?
   /// The number that the latest line has in its process.
   private var sequence: UInt64?
 
