@@ -45,4 +45,12 @@ struct DamagedLogTests {
     let earlier = hashicorp("pre-voting for self: term=2 id=b", "election won: term=2 tally=2")
     #expect(try check(later + earlier).violations == [])
   }
+
+  @Test("The vote that makes the quorum tells the term, and no vote before it", arguments: [2, 3])
+  func quorumVote(needed: Int) throws {
+    let lines = hashicorp(
+      start, "calculated votes needed: needed=\(needed) term=5", "vote granted: from=c term=5 tally=2",
+      leads("a"))
+    #expect(try proof(lines) == (needed == 2 ? [[2, 3], [2]] : nil))
+  }
 }

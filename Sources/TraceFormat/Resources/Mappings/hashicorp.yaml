@@ -181,6 +181,19 @@ rules:
     keys: {term: "{message.term}", from: "{message.to}", address: "{message.to.alias}"}
     event: messageSent
     set: {message.type: PreVoteRequest}
+  # The vote that makes the quorum wins the term, whether the line that says so is there or not.
+  - line: ["calculated votes needed", "votes"]
+    keys: {needed: "{$needed}"}
+    where: {$needed: 1}
+    forget: needed
+  - line: ["calculated votes needed", "votes"]
+    keys: {needed: "{$needed}"}
+  - line: "vote granted"
+    keys: {from: "{message.from}", term: "{$vote}", tally: "{$tally}"}
+    where: {$tally: $needed}
+    event: messageReceived
+    set: {message.type: RequestVoteResponse, message.voteGranted: true, message.term: $vote}
+    keep: {term: $vote}
   # The first vote is mostly its own. Up to 1.3.9 nothing says that the name is its own, and it would look like another's.
   - line: "vote granted"
     keys: {from: "{message.from}", term: "{=own}", tally: "{$tally}"}
@@ -277,22 +290,22 @@ rules:
     event: troubleReported
     set: {trouble: leaderLost}
     keep: {timeouts: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "heartbeat timeout reached, starting election"
     keys: {last-leader-addr: "{peer:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
     keep: {timeouts: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "heartbeat timeout reached, starting election"
     keys: {last-leader: "{peer:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
     keep: {timeouts: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: ["heartbeat timeout reached, starting election", "Election timeout reached, restarting election"]
     keep: {timeouts: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   # Roles. Since 1.7 a candidate asks for pre-votes first, in a term that it may never campaign in: what the line proves
   # of the server is the term before.
   - line: "entering follower state"
@@ -303,33 +316,33 @@ rules:
     event: roleChanged
     set: {role: follower}
     keep: {leads: 0}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   # A leader of an older version has no id here.
   - line: "entering follower state"
     keys: {leader-address: "{after.leader:word?}", follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
     keep: {leads: 0}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "entering follower state"
     keys: {leader: "{after.leader:word}", follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
     keep: {leads: 0}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "entering follower state"
     keys: {follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
     keep: {leads: 0}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   # Who proposes a term again has not campaigned in it, but asked for pre-votes.
   - line: "entering candidate state"
     keys: {node: "Node at {server} [{_}]", term: "{=proposed}"}
     event: roleChanged
     set: {role: preCandidate, before.currentTerm: $proposed-1}
     keep: {leads: 0, asksFirst: 1}
-    forget: [term, vote, tally, failed1, failed2, failed3, failed4, timeouts]
+    forget: [term, vote, tally, needed, failed1, failed2, failed3, failed4, timeouts]
   # One that has asked for them before does so each time that its timer fires; who is told to campaign at once does not.
   - line: "entering candidate state"
     keys: {node: "Node at {server} [{_}]", term: "{$proposed}"}
@@ -337,20 +350,20 @@ rules:
     event: roleChanged
     set: {role: preCandidate, before.currentTerm: $proposed-1}
     keep: {leads: 0}
-    forget: [term, vote, tally, failed1, failed2, failed3, failed4, timeouts]
+    forget: [term, vote, tally, needed, failed1, failed2, failed3, failed4, timeouts]
   - line: "entering candidate state"
     keys: {node: "Node at {server} [{_}]", term: "{$proposed}"}
     event: campaignStarted
     set: {before.currentTerm: $proposed-1}
     keep: {leads: 0}
-    forget: [term, vote, tally, failed1, failed2, failed3, failed4, timeouts]
+    forget: [term, vote, tally, needed, failed1, failed2, failed3, failed4, timeouts]
   # A round of pre-votes that is lost, and one that is won: only then does the campaign begin.
   # The term of the former is the server's or the one after it.
   - line: "pre-vote campaign failed, waiting for election timeout"
     event: roleChanged
     set: {role: preCandidate}
     keep: {asksFirst: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "pre-vote successful, starting election"
     keys: {term: "{currentTerm}"}
     event: roleChanged
@@ -362,16 +375,16 @@ rules:
     event: roleChanged
     set: {role: leader, currentTerm: $term}
     keep: {leads: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "newer term discovered, fallback to follower"
     keys: {term: "{currentTerm}"}
     event: observed
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   # To whom is not shown: id and address are those of the variables.
   - line: "starting leadership transfer"
     event: messageSent
     set: {message.type: TimeoutNow}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   # The programs' own words of it. Vault's leader hands over when it is told to step down.
   - line: "transferred leadership"
     keys: {to_peer_id: "{message.to:word}", to_peer_addr: "{message.to.alias:word}"}
@@ -383,16 +396,16 @@ rules:
   - line: ["failed to contact quorum of nodes, stepping down", "Failed to contact quorum of nodes, stepping down"]
     event: troubleReported
     set: {trouble: quorumLost}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   # A follower has said that it knows a later term.
   - line: ["new leader elected, stepping down", "New leader elected, stepping down"]
     event: troubleReported
     set: {trouble: laterTerm}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line:
       - "newer term discovered, fallback to follower"
       - "lost leadership because received a requestVote with a newer term"
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
 
   - line: "updating configuration"
     keys: {servers: "[{members}]"}
@@ -444,23 +457,31 @@ rules:
     event: roleChanged
     set: {role: follower}
     keep: {leads: 0}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: ["Node at {server} [{_}] entering Follower state (Leader", "Node at {server} [{_}] entering Follower state"]
     event: roleChanged
     set: {role: follower}
     keep: {leads: 0}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "Node at {server} [{_}] entering Candidate state in term {$proposed}"
     event: campaignStarted
     set: {before.currentTerm: $proposed-1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "Node at {server} [{_}] entering Candidate state"
     event: campaignStarted
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line: "Vote granted from {_:word} in term {$vote}. Tally"
     keys: {"": "{$tally}"}
     where: {$tally: 1}
     forget: term
+  - line: "Votes needed"
+    keys: {"": "{$needed}"}
+  - line: "Vote granted from {message.from} in term {$vote}. Tally"
+    keys: {"": "{$tally}"}
+    where: {$tally: $needed}
+    event: messageReceived
+    set: {message.type: RequestVoteResponse, message.voteGranted: true, message.term: $vote}
+    keep: {term: $vote}
   - line: "Vote granted from {message.from} in term {$vote}. Tally"
     keys: {"": "{$tally}"}
     event: messageReceived
@@ -478,7 +499,7 @@ rules:
     event: roleChanged
     set: {role: leader, currentTerm: $term}
     keep: {leads: 1}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line:
       - "Rejecting vote request from {candidate} since our last term is greater ({before.lastLogTerm}, {lastLogTerm})"
       - "Rejecting vote from {candidate} since our last term is greater ({before.lastLogTerm}, {lastLogTerm})"
@@ -516,13 +537,13 @@ rules:
   - line: 'Heartbeat timeout from "{peer:word}" reached, starting election'
     event: troubleReported
     set: {trouble: leaderLost}
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
   - line:
       - "Heartbeat timeout from {_} reached, starting election"
       - "Heartbeat timeout reached, starting election"
       - "Newer term discovered, fallback to follower"
       - "lost leadership because received a requestvote with newer term"
-    forget: [term, vote, tally]
+    forget: [term, vote, tally, needed]
 
   # Troubles.
   - line: ["panic: {detail}", "fatal error: {detail}"]
@@ -648,7 +669,6 @@ rules:
       - "Remote peer {_} does not have local node {_} as a peer"
       - "Duplicate RequestVote for same term"
       - "Vote granted. Tally"
-      - "Votes needed"
       - "Election won. Tally"
       - "Starting snapshot up to {_:int}"
       - "Compacting logs from {_:int} to {_:int}"
@@ -674,8 +694,6 @@ rules:
       - "pre-vote received"
       - "election won"
       - "updating configuration"
-      - "votes"
-      - "calculated votes needed"
       - "starting restore from snapshot"
       - "restored from snapshot"
       - "starting snapshot up to"
