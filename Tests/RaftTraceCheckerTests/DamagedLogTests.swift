@@ -53,4 +53,27 @@ struct DamagedLogTests {
       leads("a"))
     #expect(try proof(lines) == (needed == 2 ? [[2, 3], [2]] : nil))
   }
+
+  private func ovsdb(at second: Int, _ number: Int, _ message: String) -> String {
+    "2031-03-07T10:00:\(second).100Z|\(number)|raft|INFO|\(message)"
+  }
+
+  @Test("A step back in time joins two logs only where their numbers leap", arguments: [4, 90])
+  func seam(number: Int) throws {
+    let report = try check([
+      ovsdb(at: 30, 2, "local server ID is b364"), ovsdb(at: 31, 3, "server 1f66 is leader for term 7"),
+      ovsdb(at: 20, number, "term 7: elected leader by 2+ of 3 servers"),
+    ])
+    #expect(report.status(.electionSafety) == (number == 4 ? .violated : .held))
+  }
+
+  @Test("Lines that wait for their server's name do not take that of the next process")
+  func nextProcess() throws {
+    let report = try check([
+      ovsdb(at: 10, 2, "local server ID is b364"), ovsdb(at: 11, 90, "server 1f66 is leader for term 7"),
+      ovsdb(at: 11, 50, "term 7: elected leader by 2+ of 3 servers"),
+      ovsdb(at: 12, 2, "local server ID is 8bda"), ovsdb(at: 13, 3, "server 1f66 is leader for term 7"),
+    ])
+    #expect(report.violations == [])
+  }
 }

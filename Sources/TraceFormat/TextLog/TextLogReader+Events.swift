@@ -57,13 +57,18 @@ extension TextLogReader {
       return clusters.begin(facts.cluster, symbols)
     }
     if matcher.mapping.rules[number].beginsProcess { whose.subject.noteBeginning() }
-    let isTold = matcher.mapping.rules[number].ownerFollows && whose.mayBegin(facts.sequence)
-    let isOfOther = whose.isOfOtherProcess(facts.sequence, begins: isTold)
+    let isTold = matcher.mapping.rules[number].ownerFollows && LineNumbering.mayBegin(facts.sequence)
+    let isOfOther = whose.numbering.isOfOtherProcess(facts, at: line, begins: isTold)
     if matcher.mapping.rules[number].isStart, whose.serverOfFile != nil { whose.hasNewProcess = true }
     if facts.value(of: .event(.server)) == nil, !facts.isOfUnnamedServer,
       waits(number, line, isTold: isTold, isOfOther: isOfOther)
     {
       return
+    }
+    if isOfOther {
+      // The name is not that of the process before.
+      whose.hasNewProcess = whose.serverOfFile != nil
+      tally.linesWithoutServer += whose.waiting.giveUp()
     }
     let server = serverOfLine()
     if whose.waiting.isWaiting, let server { releaseWaiting(to: server, &events) }

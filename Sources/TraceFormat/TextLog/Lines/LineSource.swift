@@ -60,19 +60,5 @@ struct SourceOwner {
   var waiting = WaitingLines()
   /// That of the latest line, by the name that it had then.
   var latest: LineOwner?
-  /// The number that the latest line has in its process.
-  private var sequence: UInt64?
-
-  /// Whether a line that processes begin with does so here: one that has printed many prints it again for a new log file.
-  func mayBegin(_ number: UInt64?) -> Bool { number ?? 0 <= Self.firstLineCount }
-
-  private static let firstLineCount = 20
-
-  /// Whether a line is of another process than the one before it, by their numbers, though no line tells that one begins.
-  mutating func isOfOtherProcess(_ number: UInt64?, begins: Bool) -> Bool {
-    if begins { sequence = nil }
-    guard let number else { return false }
-    defer { sequence = number }
-    return sequence.map { number <= $0 } ?? false
-  }
+  var numbering = LineNumbering()
 }

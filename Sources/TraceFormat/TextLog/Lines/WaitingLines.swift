@@ -40,6 +40,13 @@ struct WaitingLines {
     return lines.count
   }
 
+  /// Takes note that the lines wait in vain; returns how many they are.
+  mutating func giveUp() -> Int {
+    isBroken = isWaiting
+    defer { lines = [] }
+    return lines.count
+  }
+
   /// The lines that waited, in order; none waits any longer.
   mutating func take() -> [Line] {
     defer { self = WaitingLines() }
