@@ -41,6 +41,10 @@ public struct ReadingTally: Hashable, Sendable {
   public var badLines = 0
   /// Last lines that end without a newline where a value may have been cut; nothing is taken from them.
   public var cutLines = 0
+  /// The first lines, twenty at most, that were taken for those of a new process, as term or commit index begin anew in them.
+  public var assumedStarts: [Int] = []
+
+  static let assumedStartMaximum = 20
 
   public init() {}
 }

@@ -131,12 +131,14 @@ extension TextLogReader {
     takeOver(as: owner)
     if lives.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
     carryHoles(of: owner, line)
-    let before = file
-    file = parts.part(
-      of: owner, at: facts.value(of: .time).map { Int64(bitPattern: $0) }, progress(of: owner, number),
-      symbols)
+    let (before, progress) = (file, progress(of: owner, number))
+    file = parts.part(of: owner, at: facts.value(of: .time).map { Int64(bitPattern: $0) }, progress, symbols)
     if file != before { carried.removeAll(of: owner) }
     if lives.isFirst(facts.lifeOfOwner, of: owner), !matcher.mapping.rules[number].isStart {
+      addStart(of: owner, line, to: &events)
+    }
+    if !matcher.mapping.rules[number].mayPrecedeStart, untoldStarts?.isFirst(progress, of: owner) == true {
+      if tally.assumedStarts.count < ReadingTally.assumedStartMaximum { tally.assumedStarts.append(line) }
       addStart(of: owner, line, to: &events)
     }
     if matcher.mapping.rules[number].isStart { carried.removeAll(of: owner) }

@@ -19,7 +19,7 @@ public struct TextLogReader: TraceReader {
   /// The message of the latest line, or the whole line where it has none, under the same condition.
   var textOfLatestLine = ""
   /// Of a latest line whose message a rule takes, the key that the rule does not take, under the same condition.
-  private(set) var keyThatDiffers: (key: String, rule: Int?)?
+  var keyThatDiffers: (key: String, rule: Int?)?
   /// The numbers of the rules that lines have followed, under the same condition.
   var followedRules: Set<Int> = []
   /// The latest line's; lines of a file that is turned round come from the last to the first.
@@ -54,6 +54,7 @@ public struct TextLogReader: TraceReader {
   /// What the last heading of a file within the file names.
   var heading: LineSource?
   var lives = ProcessLives()
+  var untoldStarts: UntoldStarts?
   var carried: CarriedValues
   var held = HeldEvents()
   var clusters = SuccessiveClusters()
@@ -82,6 +83,7 @@ public struct TextLogReader: TraceReader {
     file = symbols.file(lines.name)
     parts = FileParts(of: file, termsOnlyRise: mapping.isOfKnownSystem)
     matcher = LineMatcher(mapping)
+    untoldStarts = UntoldStarts(mapping)
     carried = CarriedValues(variableCount: mapping.variables.count)
     if mapping.rules.contains(where: \.beginsCluster), !mapping.shapes.contains(where: \.tellsLife) {
       killed = KilledServers()
@@ -229,22 +231,5 @@ public struct TextLogReader: TraceReader {
     lastReading = .cut
     tally.cutLines += 1
     if recordsEvents { record(bytes, outcome) }
-  }
-
-  private mutating func record(_ bytes: Span<UInt8>, _ outcome: LineMatcher.Outcome) {
-    keyThatDiffers = nil
-    if case .noRule(let shape) = outcome { keyThatDiffers = matcher.keyThatDiffers(shape, bytes) }
-    switch outcome {
-    case .otherShape: textOfLatestLine = ReadingError.text(bytes)
-    case .noRule(let shape), .rule(let shape, _):
-      textOfLatestLine = matcher.withMessage(shape, bytes, ReadingError.text) ?? ReadingError.text(bytes)
-    }
-  }
-}
-
-extension ReadingError {
-  /// The bytes as text, for a reader's own use; what is no UTF-8 is replaced.
-  fileprivate static func text(_ bytes: Span<UInt8>) -> String {
-    bytes.withUnsafeBufferPointer { String(decoding: $0.prefix(400), as: UTF8.self) }
   }
 }

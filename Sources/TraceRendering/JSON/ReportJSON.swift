@@ -207,6 +207,9 @@ public struct ReportJSON {
       writer.member("linesWithoutServer", input.tally.linesWithoutServer)
       writer.member("badLines", input.tally.badLines)
       writer.member("cutLines", input.tally.cutLines)
+      if !input.tally.assumedStarts.isEmpty {
+        writer.array("assumedStarts") { array in for line in input.tally.assumedStarts { array.value(line) } }
+      }
       writer.key("readToEnd")
       writer.value(input.wasReadToEnd)
       writer.endObject()

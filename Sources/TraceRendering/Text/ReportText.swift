@@ -29,6 +29,7 @@ public struct ReportText {
     writeVerdict(to: &page)
     writeRivals(to: &page)
     writePossibleLosses(to: &page)
+    writeAssumedStarts(to: &page)
     writeTroubles(to: &page)
     writeIdentities(to: &page)
     writeInputs(to: &page)
