@@ -135,7 +135,7 @@ public struct TraceChecker {
       symbols: symbols, acquaintances: acquaintances, foundations: foundations, nameless: nameless)
     let findings = properties?.finish(names) ?? []
     let rivals = properties == nil ? [] : claims.rivals(untoldBy: findings.flatMap { $1.violations }, symbols)
-    let results = findings.map { PropertyResult($0, $1) }.map { $0.open(for: rivals) }
+    let results = findings.map { claims.completing(PropertyResult($0, $1), symbols).open(for: rivals) }
     let conformance = replay?.finish()
     var report = CheckReport(
       verdict: Verdict(results, conformance), events: events,

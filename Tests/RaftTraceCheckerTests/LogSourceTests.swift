@@ -141,4 +141,12 @@ struct LogSourceTests {
     #expect(try violated(lines.joined(separator: "\n")) == [])
     #expect(try violated(lines.reversed().joined(separator: "\n")) == [])
   }
+
+  @Test("Elections of a queue are safe where no two nodes say that they lead one term", arguments: [1, 2])
+  func queueLeaders(term: Int) throws {
+    let head =
+      "2031-03-07 10:00:01.100000+00:00 [notice] <0.512.0> queue 'q' in vhost '/': candidate -> leader in term: "
+    let report = try check([("a.log", head + "1"), ("b.log", head + "\(term)")])
+    #expect(report.status(.electionSafety) == (term == 1 ? .notObservable : .held))
+  }
 }

@@ -17,6 +17,10 @@ struct LeadershipClaims {
   /// Leaderships of the present life of a server that has met nobody yet.
   private var lonely = SlotArray<[(Election, PossibleRivals.Claim)]>([])
   private var claims: [Election: [PossibleRivals.Claim]] = [:]
+  /// The last line that showed the server's term.
+  private var termLines = SlotArray<SourcePosition?>(nil)
+  /// Who says in one line that it leads, and which term.
+  private var stated: [Election: Set<ServerID>] = [:]
 
   /// The first term is led by whoever founds a cluster: two such leaders are of two clusters.
   private static let firstContested = Term(2)
@@ -32,6 +36,7 @@ struct LeadershipClaims {
     }
     if let term = event.electionTerm ?? event.observation.currentTerm.value {
       terms[slot] = term
+      termLines[slot] = event.position
     } else if event.beginsCampaign {
       terms[slot] = nil
     }
@@ -40,10 +45,12 @@ struct LeadershipClaims {
       for (election, claim) in lonely[slot] { note(claim, election) }
       lonely[slot] = []
     }
-    guard event.kind == .roleChanged(.leader), let term = terms[slot], term >= Self.firstContested else {
-      return
-    }
+    guard event.kind == .roleChanged(.leader), let term = terms[slot] else { return }
     let election = Election(group: event.group, term: term)
+    if termLines[slot] == event.position, !event.observation.currentTerm.isKnown {
+      stated[election, default: []].insert(event.server)
+    }
+    guard term >= Self.firstContested else { return }
     let claim = PossibleRivals.Claim(leader: event.server, position: event.position)
     if hasMet[slot] {
       note(claim, election)
@@ -58,6 +65,20 @@ struct LeadershipClaims {
       return
     }
     claims[election, default: []].append(claim)
+  }
+
+  /// Decides the safety of elections where no event proves a leader, as a group's name may be used again.
+  ///
+  /// Two that say they lead one term may be of two groups then; but where no two do, it held in each of them.
+  func completing(_ result: PropertyResult, _ symbols: TraceSymbols) -> PropertyResult {
+    guard result.name == .electionSafety, result.status == .notObservable, !stated.isEmpty,
+      result.missing == ElectionSafety.description.needs
+    else { return result }
+    let isContested = stated.values.contains { Set($0.map(symbols.canonical)).count > 1 }
+    return PropertyResult(
+      name: result.name, status: isContested ? .notObservable : .held, facts: isContested ? 0 : stated.count,
+      violationCount: 0,
+      missing: isContested ? [ServerNames.clusterNeed] : [])
   }
 
   /// Whether a server, by its canonical name, seems to be the only one that led a term.
