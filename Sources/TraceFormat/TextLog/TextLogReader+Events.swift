@@ -143,6 +143,7 @@ extension TextLogReader {
     }
     if matcher.mapping.rules[number].isStart { carried.removeAll(of: owner) }
     declareAliases(owner.server, rule: number)
+    if let part = matcher.mapping.rules[number].membership { blocks.add(part, facts.members, of: owner) }
     carryHoles(of: owner, line)
     for event in matcher.mapping.rules[number].events.indices {
       add(event, ofRule: number, owner, line, to: &events)
@@ -191,7 +192,11 @@ extension TextLogReader {
     }
     draft.server = .known(owner.server)
     draft.group = owner.group
-    if !facts.members.isEmpty {
+    if matcher.mapping.rules[number].membership == .ends, case let members = blocks.members(of: owner),
+      !members.isEmpty
+    {
+      draft.configuration = .known(symbols.configuration(members.configuration))
+    } else if !facts.members.isEmpty {
       draft.configuration = .known(symbols.configuration(facts.members.configuration))
     }
     draft.completeMessage()

@@ -57,6 +57,7 @@ public struct TextLogReader: TraceReader {
   var untoldStarts: UntoldStarts?
   var carried: CarriedValues
   var held = HeldEvents()
+  var blocks = MembershipBlocks()
   var clusters = SuccessiveClusters()
   /// Nil where no line begins a cluster, or lines tell processes apart.
   var killed: KilledServers?

@@ -26,6 +26,13 @@ lines:
 servers:
   file: one
 
+# Role 1 is a voter's, 0 a standby's and 2 a spare's.
+members:
+  - "{voters} address:{_:word} role:1"
+  - "{voters} address: {_:word} role: 1"
+  - "{learners} address:{_:word} role:{_:int}"
+  - "{learners} address: {_:word} role: {_:int}"
+
 dialect:
   durability: onEvidence
   configurationUse: onAppend
@@ -94,10 +101,13 @@ rules:
     event: observed
 
   # Who is the only voter of its configuration elects itself. Each node of LXD is a cluster of its own until it joins one.
-  - line: ["id:{$member:word} address:{_:word} role:1", "id: {$member:word} address: {_:word} role: 1"]
-  - line: "self elect and convert to leader"
+  - line: "=== CONFIG START ==="
+    membership: begins
+  - line: "id:{members}"
+    membership: continues
+  - line: ["=== CONFIG END ===", "self elect and convert to leader"]
+    membership: ends
     event: configurationInUse
-    set: {voters: $member}
 
   # Roles and terms. The line is printed before the term is raised, and nobody prints a candidate's own new term.
   - line: ["old_state:{_:int} new_state:{role:roles}", "old_state: {_:word} new_state: {role:roles}"]

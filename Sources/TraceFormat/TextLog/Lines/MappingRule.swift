@@ -26,6 +26,8 @@ struct MappingRule: Sendable {
   let showsStateBefore: Bool
   /// The group that the line is of, where it does not say so itself.
   let group: String?
+  /// What the line is of a membership that is printed in several.
+  let membership: MembershipBlocks.Part?
 
   /// Whether not all lines of the rule's form follow it.
   var isConditional: Bool {

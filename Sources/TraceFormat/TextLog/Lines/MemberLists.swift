@@ -12,6 +12,16 @@ struct MemberLists {
     Configuration(voters: voters, outgoingVoters: outgoingVoters, learners: learners)
   }
 
+  var count: Int { voters.count + outgoingVoters.count + learners.count }
+
+  /// Adds the members of other lists; who is in both has the part that these give it.
+  mutating func formUnion(_ other: MemberLists) {
+    let newer = other.voters + other.learners
+    voters = voters.filter { !newer.contains($0) } + other.voters
+    learners = learners.filter { !newer.contains($0) } + other.learners
+    outgoingVoters = outgoingVoters.filter { !other.outgoingVoters.contains($0) } + other.outgoingVoters
+  }
+
   mutating func clear() {
     if !isEmpty { self = MemberLists() }
   }

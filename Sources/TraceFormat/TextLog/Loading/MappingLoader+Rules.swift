@@ -1,7 +1,7 @@
 extension MappingLoader {
   private static let ruleKeys = [
     "line", "keys", "where", "event", "set", "events", "keep", "forget", "needsLife", "ownerFollows",
-    "mayPrecedeStart", "beginsCluster", "beginsProcess", "showsStateBefore", "group",
+    "mayPrecedeStart", "beginsCluster", "beginsProcess", "showsStateBefore", "group", "membership",
   ]
 
   /// Reads a rule and adds its patterns, each checked against all before it.
@@ -20,7 +20,8 @@ extension MappingLoader {
       mayPrecedeStart: try fields["mayPrecedeStart"]?.boolean() ?? false,
       beginsCluster: try beginsCluster(fields["beginsCluster"], events),
       beginsProcess: try fields["beginsProcess"]?.boolean() ?? false,
-      showsStateBefore: try fields["showsStateBefore"]?.boolean() ?? false, group: try fields["group"]?.text()
+      showsStateBefore: try fields["showsStateBefore"]?.boolean() ?? false,
+      group: try fields["group"]?.text(), membership: try membership(fields["membership"])
     )
     for (line, template) in lines {
       if !isChecked {
@@ -33,15 +34,6 @@ extension MappingLoader {
           isConditional: rule.isConditional || template.isConditional))
     }
     parts.rules.append(rule)
-  }
-
-  private func beginsCluster(_ node: MappingNode?, _ events: [EventRule]) throws(MappingError) -> Bool {
-    guard let node, try node.boolean() else { return false }
-    guard events.isEmpty else {
-      throw node.error(
-        found: "beginsCluster beside an event", expected: "a line without one, as it is of all servers")
-    }
-    return true
   }
 
   private mutating func templates(

@@ -37,6 +37,7 @@ struct RuleCheck {
 
   private func check(_ event: EventRule, _ node: MappingNode) throws(MappingError) {
     var fields = event.settings.map(\.field)
+    if rule.membership == .ends { fields.append(.event(.voters)) }
     for hole in holes + shapes.flatMap(\.holes) {
       if case .members = hole.target { fields.append(.event(.voters)) }
       if case .alias(.event(.server)) = hole.target { fields.append(.event(.name)) }

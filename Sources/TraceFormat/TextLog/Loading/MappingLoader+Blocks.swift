@@ -1,0 +1,20 @@
+/// The keys by which a rule begins or ends a stretch of lines.
+extension MappingLoader {
+  func beginsCluster(_ node: MappingNode?, _ events: [EventRule]) throws(MappingError) -> Bool {
+    guard let node, try node.boolean() else { return false }
+    guard events.isEmpty else {
+      throw node.error(
+        found: "beginsCluster beside an event", expected: "a line without one, as it is of all servers")
+    }
+    return true
+  }
+
+  func membership(_ node: MappingNode?) throws(MappingError) -> MembershipBlocks.Part? {
+    guard let node else { return nil }
+    let text = try node.text()
+    guard let part = MembershipBlocks.Part(rawValue: text) else {
+      throw node.error(found: "\"\(text)\" for membership", expected: "begins, continues or ends")
+    }
+    return part
+  }
+}
