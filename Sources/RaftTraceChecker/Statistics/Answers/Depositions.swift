@@ -3,8 +3,8 @@ import TraceFormat
 /// Tells who deposed whom, and why.
 ///
 /// Raft §5.1, §5.2; dissertation §3.10 (transfer), §4.2.3 (disruptive servers), §6.2 (a leader that loses its quorum).
-/// Decided by what the old leader's own lines show of the end, and else by how the new leader's campaign began; never by
-/// comparing times of two servers.
+/// Decided by what the old leader's own lines show of the end, and else by how the new leader's campaign began; times of
+/// two servers are compared only as far as messages bound their clocks.
 struct Depositions {
   private let group: GroupHistory
   private let candidates: [Term: Set<ServerID>]
@@ -124,9 +124,16 @@ struct Depositions {
     guard case .higherTerm(let by, let isFromCandidate, _) = reign.ending else { return silence }
     // A leader does not time out: one that leads again met the later term of another.
     if next.leader == reign.leader { return .higherTerm }
-    if reign.standstill != nil { return silence }
+    if reign.standstill != nil || wasReplaced(reign, by: next) { return silence }
     // A request for votes reached the leader while it led: it was alive. Entries of a new leader only tell it the news.
     return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
+  }
+
+  /// Whether the next leader had been elected for a second when the old one heard of a later term: what it heard had been held up.
+  private func wasReplaced(_ reign: Reign, by next: Reign) -> Bool {
+    guard let end = reign.end, !reign.endIsLate else { return false }
+    return group.offsets.duration(from: next.begin, of: next.witness, to: end, of: reign.leader).lower.value
+      ?? 0 >= 1_000_000_000
   }
 
   /// Whose message brought the later term, or else who alone campaigned for it.

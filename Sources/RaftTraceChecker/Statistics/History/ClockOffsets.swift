@@ -1,9 +1,10 @@
 import TraceFormat
 
-/// How far apart the clocks of servers are, by bounds that pairs of vote messages give.
+/// How far apart the clocks of servers are, by bounds that the lines of votes and of entries give.
 ///
 /// A message is not read before it was written: its two lines bound the difference of the clocks on one side, and a message
-/// the other way bounds it on the other side. Bounds that contradict each other, as of a clock that was set, are none.
+/// the other way bounds it on the other side. Bounds that contradict each other, as of a clock that was set, are none;
+/// where they do so by little, the clocks drift or round, and their difference moves between the two.
 struct ClockOffsets {
   struct Bounds {
     /// Clock of the second server minus that of the first, in nanoseconds.
@@ -23,16 +24,26 @@ struct ClockOffsets {
 
   private struct Sending: Hashable {
     var from: ServerID
-    var to: ServerID
+    /// Nil of a request to all.
+    var to: ServerID?
     var term: Term
     var isRequest: Bool
   }
+
+  /// In nanoseconds.
+  private static let driftMaximum: Int64 = 100_000_000
 
   /// The smallest delay that two lines of one message show, by way.
   private var delays: [Pair: Int64] = [:]
 
   init(_ servers: [ServerRecord]) {
     guard servers.count <= 64 else { return }
+    pairVotes(servers)
+    pairEntries(servers)
+    close(over: servers.map(\.server))
+  }
+
+  private mutating func pairVotes(_ servers: [ServerRecord]) {
     var sent: [Sending: Int64?] = [:]
     var received: [Sending: Int64?] = [:]
     // A message whose lines occur twice could be paired wrongly: it is left out.
@@ -43,10 +54,9 @@ struct ClockOffsets {
     for history in servers {
       let server = history.server
       for milestone in history.milestones {
-        let time = milestone.stamp.time.value?.nanoseconds
-        let latest = time.map { $0 &+ milestone.stamp.delayMaximum }
+        let (time, latest) = (milestone.stamp.earliest, milestone.stamp.latest)
         switch milestone.kind {
-        case .asked(let to?, false, .known(let term), _):
+        case .asked(let to, false, .known(let term), _):
           note(&sent, Sending(from: server, to: to, term: term, isRequest: true), time)
         case .decided(let vote, _):
           guard !vote.isPreVote, vote.candidate != server, case .known(let term) = vote.term else { continue }
@@ -59,14 +69,37 @@ struct ClockOffsets {
         }
       }
     }
-    for (key, time) in received {
-      guard let arrival = time, let departure = sent[key] ?? nil else { continue }
-      let delay = arrival.subtractingReportingOverflow(departure)
-      guard !delay.overflow else { continue }
-      let pair = Pair(from: key.from, to: key.to)
-      delays[pair] = min(delays[pair] ?? .max, delay.partialValue)
+    for (key, arrival) in received {
+      guard let to = key.to else { continue }
+      let toAll = Sending(from: key.from, to: nil, term: key.term, isRequest: key.isRequest)
+      bound(Pair(from: key.from, to: to), (sent[key] ?? sent[toAll]).flatMap(\.self), arrival)
     }
-    close(over: servers.map(\.server))
+  }
+
+  /// Entries are sent before anybody has them, and had before they are acknowledged.
+  private mutating func pairEntries(_ servers: [ServerRecord]) {
+    for follower in servers {
+      for (var passage, received) in follower.replication.firsts {
+        guard case .received(let name) = passage.step,
+          let leader = servers.first(where: { $0.server == name })
+        else { continue }
+        passage.step = .sent
+        bound(
+          Pair(from: name, to: follower.server), leader.replication.firsts[passage]?.earliest, received.latest
+        )
+        passage.step = .acknowledged(by: follower.server)
+        bound(
+          Pair(from: follower.server, to: name), received.earliest, leader.replication.firsts[passage]?.latest
+        )
+      }
+    }
+  }
+
+  private mutating func bound(_ pair: Pair, _ departure: Int64?, _ arrival: Int64?) {
+    guard let departure, let delay = arrival?.subtractingReportingOverflow(departure), !delay.overflow else {
+      return
+    }
+    delays[pair] = min(delays[pair] ?? .max, delay.partialValue)
   }
 
   /// The bounds of a pair follow from those of both with a third.
@@ -90,6 +123,9 @@ struct ClockOffsets {
     if first == second { return Bounds(lower: 0, upper: 0) }
     let upper = delays[Pair(from: first, to: second)]
     let lower = delays[Pair(from: second, to: first)].map { 0 &- $0 }
+    if let lower, let upper, (0...Self.driftMaximum).contains(lower &- upper) {
+      return Bounds(lower: upper, upper: lower)
+    }
     return Bounds(lower: lower, upper: upper)
   }
 
@@ -108,4 +144,10 @@ struct ClockOffsets {
     result.upper = Observed(bounds.lower.map { max(0, difference.partialValue &- $0 &+ end.delayMaximum) })
     return result
   }
+}
+
+extension Stamp {
+  /// Between when the line was written, in nanoseconds since 1970.
+  fileprivate var earliest: Int64? { time.value?.nanoseconds }
+  fileprivate var latest: Int64? { earliest.map { $0 &+ delayMaximum } }
 }

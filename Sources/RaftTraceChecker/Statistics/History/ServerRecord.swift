@@ -17,6 +17,7 @@ struct ServerRecord {
   /// Leaders of terms by messages that only they send, in the order of the lines.
   var heardLeaders: [(leader: ServerID, term: Term, stamp: Stamp)] = []
   var works: [LeaderWork] = []
+  var replication = ReplicationTimes()
   var times: [TimeQuality] = []
   /// In the order of its lines.
   var troubles: [TroubleSpell] = []
@@ -53,6 +54,7 @@ struct ServerRecord {
     }
     lastConfiguration = track.configuration ?? lastConfiguration
     works.append(track.work)
+    replication.append(track.replication, canonical)
     applies.append(track.applies)
     snapshots.append(track.snapshots)
     cuts += track.cuts

@@ -25,6 +25,7 @@ extension ServerTrack {
       if let follower = message.destination.value {
         work.send(to: follower, isHeartbeat: request.entries.count == .known(0), stamp)
       }
+      replication.note(.sent, term, request.lastCarriedIndex, stamp)
       if let reach = request.reach { work.append(through: reach, isSure: false, stamp) }
     case .installSnapshotRequest(let request):
       lead(message.term, stamp)
@@ -94,7 +95,10 @@ extension ServerTrack {
       add(.answered(by: source, isPreVote: false, isGranted: response.voteGranted), stamp)
     case .preVoteResponse(let response):
       add(.answered(by: source, isPreVote: true, isGranted: response.voteGranted), stamp)
-    case .appendEntriesRequest, .installSnapshotRequest:
+    case .appendEntriesRequest(let request):
+      replication.note(.received(from: source), message.term.value, request.lastCarriedIndex, stamp)
+      obey(source, message.term, in: ownTerm, stamp)
+    case .installSnapshotRequest:
       obey(source, message.term, in: ownTerm, stamp)
     case .appendEntriesResponse(let response):
       guard current?.leads == true else { return }
@@ -107,6 +111,7 @@ extension ServerTrack {
       guard response.success != .known(false), let match = response.matchIndex.value,
         message.term.value ?? term == term
       else { return }
+      replication.note(.acknowledged(by: source), term, match, stamp)
       work.acknowledge(by: source, match: match, last: lastLog.index.value, stamp)
     case .timeoutNow: add(.transferReceived(from: source), stamp)
     case .installSnapshotResponse, .readIndexRequest, .readIndexResponse: break

@@ -20,6 +20,7 @@ struct ServerTrack {
   var segments: [Segment] = []
   var contacts = Contacts()
   var work = LeaderWork()
+  var replication = ReplicationTimes()
   var troubles = TroubleLog()
   var applies = ApplyProgress()
   var snapshots = SnapshotTransfers()
