@@ -60,6 +60,8 @@ extension TroubleReport.Trouble {
     case .memberRemoved: "memberRemoved"
     case .entriesLost: "entriesLost"
     case .leaderAssumed: "leaderAssumed"
+    case .quorumRefused: "quorumRefused"
+    case .logDiscarded: "logDiscarded"
     case .transferFailed: "transferFailed"
     case .proposalAborted: "proposalAborted"
     case .snapshotNeeded: "snapshotNeeded"

@@ -66,6 +66,10 @@ public struct TroubleReport: Hashable, Sendable, BitwiseCopyable {
     case stopRequested
     /// The server tells how long it is set to wait for a leader, which other durations are held against.
     case electionTimeout
+    /// A quorum refused the server its votes, or its pre-votes.
+    case quorumRefused
+    /// The server threw its whole log away, to get it from the leader again.
+    case logDiscarded
   }
 
   public var trouble: Trouble

@@ -31,6 +31,8 @@ enum TroubleWords {
     case .memberRemoved: "removed member"
     case .entriesLost: "lost entries"
     case .leaderAssumed: "assumed leader"
+    case .quorumRefused: "refusal by a quorum"
+    case .logDiscarded: "discarded log"
     case .transferFailed: "failed transfer"
     case .proposalAborted: "aborted proposal"
     case .snapshotNeeded: "catch-up by snapshot"

@@ -23,7 +23,7 @@ extension Campaigns {
   func saysThatItHasNoVote(in campaign: Campaign) -> Bool {
     let troubles = group.history(of: campaign.server)?.troubles ?? []
     return troubles.contains { spell in
-      spell.trouble == .notVoter && spell.peer == nil
+      [.notVoter, .memberRemoved].contains(spell.trouble) && spell.peer == nil
         && spell.last.position.file == campaign.begin.position.file
         && spell.last.position >= campaign.begin.position
         && (campaign.end.map { spell.first.position <= $0.position } ?? true)

@@ -51,7 +51,7 @@ struct Campaigns {
     let campaigns = group.campaigns + group.heardCampaigns
     let untold = untold + failedAttempts
     guard
-      !campaigns.isEmpty || !untold.isEmpty || group.servers.contains(where: { $0.hasIgnoredRequests })
+      !campaigns.isEmpty || !untold.isEmpty || group.servers.contains(where: { $0.tellsOfRefusals })
     else {
       return .notObservable(.campaigns, [.votes] + group.missingLogs)
     }
@@ -60,7 +60,7 @@ struct Campaigns {
     findings += preVotes(failed.filter(\.isPreVote))
     findings += untold
     findings.sort { ($0.term ?? .zero) < ($1.term ?? .zero) }
-    findings += group.troubles([.notVoter, .requestIgnored]).filter { !$0.isOfNonvoter }
+    findings += group.troubles([.notVoter, .requestIgnored, .quorumRefused]).filter { !$0.isOfNonvoter }
     findings = [splitVotes].compactMap { $0 } + fallingBehind + findings
     var missing: [Lack] = []
     if findings.contains(where: { [.unknown, .noAnswer, .endNotShown].contains($0.reason) }) {
@@ -223,8 +223,10 @@ struct Campaigns {
 }
 
 extension ServerRecord {
-  fileprivate var hasIgnoredRequests: Bool {
-    troubles.contains { $0.trouble == .requestIgnored || $0.trouble == .notVoter && $0.peer != nil }
+  fileprivate var tellsOfRefusals: Bool {
+    troubles.contains {
+      [.requestIgnored, .quorumRefused].contains($0.trouble) || $0.trouble == .notVoter && $0.peer != nil
+    }
   }
 }
 

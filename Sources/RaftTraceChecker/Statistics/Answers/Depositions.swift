@@ -20,7 +20,7 @@ struct Depositions {
     self.candidates = candidates
     withoutVote = Dictionary(
       uniqueKeysWithValues: group.servers.map { history in
-        (history.server, history.troubles.filter { $0.trouble == .notVoter })
+        (history.server, history.troubles.filter { [.notVoter, .memberRemoved].contains($0.trouble) })
       })
   }
 
@@ -146,8 +146,10 @@ struct Depositions {
 
   /// What the leader's own lines say of the end.
   private func ownReason(_ reign: Reign) -> FindingReason? {
-    if case .steppedDown = reign.ending, isRemoved(reign) { return .removal }
-    return reign.endReason
+    switch reign.ending {
+    case .steppedDown, .stopped: isRemoved(reign) ? .removal : reign.endReason
+    case .notShown, .higherTerm, .overtaken, .died, .panicked: reign.endReason
+    }
   }
 
   /// Whether the last membership that the leader shows from its leadership on leaves it out, or it says before its end that it has

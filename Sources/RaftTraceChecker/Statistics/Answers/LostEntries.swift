@@ -15,7 +15,7 @@ struct LostEntries {
 
   var answer: StatisticsAnswer {
     let cuts = group.servers.flatMap { history in history.cuts.map { finding($0, history) } }
-    let findings = cuts + abandoned.map(finding) + group.troubles([.entriesLost])
+    let findings = cuts + abandoned.map(finding) + group.troubles([.entriesLost, .logDiscarded])
     guard !findings.isEmpty else { return .notObservable(.lostEntries, [.cuts]) }
     return StatisticsAnswer(.lostEntries, findings, missing: group.missingLogs)
   }

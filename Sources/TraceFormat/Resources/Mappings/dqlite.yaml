@@ -47,7 +47,7 @@ tables:
   truth: {"0": false, "1": true}
 
 rules:
-  - line: ["{_}: Assertion `{_}", "panic: {_}", "fatal error: {_}"]
+  - line: ["{_}: Assertion `{detail:text}' failed.", "{_}: Assertion `{_}", "panic: {detail}", "fatal error: {detail}"]
     event: troubleReported
     set: {trouble: panic}
   - line: ["{_:text}raft_start(): {detail}", "io: {detail}"]
@@ -191,6 +191,9 @@ rules:
   - line: "send {message.count} entries starting at {message.prevLogIndex} to server {message.to} (last index {after.lastLogIndex})"
     event: messageSent
     set: {message.type: AppendEntriesRequest}
+  - line: "transfer to {message.to:word?}"
+    event: messageSent
+    set: {message.type: TimeoutNow}
   - line: "sending snapshot with last index {message.lastIncludedIndex} to {message.to}"
     event: messageSent
     set: {message.type: InstallSnapshotRequest}
@@ -222,4 +225,5 @@ rules:
       - "connection available -> write message"
       - "vote granted to {_:int}"
       - "raft_apply n {_:int}"
+      - "segment open-{_:int}"
       - "attempt {_:int}: server {_:word}: {_:rest}"

@@ -621,6 +621,10 @@ rules:
   - line: "failed to dial {peer} on stream {_:text} ({detail:text})"
     event: troubleReported
     set: {trouble: peerUnreachable}
+  - line: "{server} [quorum:{$quorum}] has received {_:text} votes and {$rejections} vote rejections"
+    where: {$rejections: $quorum}
+    event: troubleReported
+    set: {trouble: quorumRefused}
   - line: "rejected Raft message from removed member"
     keys: {removed-member-id: "{peer}"}
     event: troubleReported
@@ -630,7 +634,7 @@ rules:
     set: {trouble: notVoter}
   - line: "the member has been permanently removed from the cluster"
     event: troubleReported
-    set: {trouble: notVoter}
+    set: {trouble: memberRemoved}
 
   # Known, and no events: they tell that a log is etcd's.
   - line:

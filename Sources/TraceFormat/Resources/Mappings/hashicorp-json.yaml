@@ -358,14 +358,19 @@ rules:
 
   # The log.
   - line: "clearing log suffix"
-    keys: {from: "{index}"}
+    keys: {from: "{index}", to: "{before.lastLogIndex}"}
     event: logTruncated
   - line: "failed to get previous log"
     keys: {last-index: "{before.lastLogIndex}"}
     event: observed
   # The last lines of Nomad's and Consul's processes, and of Vault's library, which it may begin again.
-  - line: ["removed ourself, shutting down", "shutdown complete", "vault is sealed"]
+  - line: ["shutdown complete", "vault is sealed"]
     event: stop
+  - line: "removed ourself, shutting down"
+    events:
+      - event: troubleReported
+        set: {trouble: memberRemoved}
+      - event: stop
   # While Vault is initialized it stops the library and begins it again in the same process.
   - line: "root token generated"
     keep: {initialized: 1}

@@ -73,6 +73,7 @@ tables:
     " http": true
     " agent.http": true
     " worker": true
+    " nomad.client": true
     " consul.coordinate": true
     "  consul.coordinate": true
     "  agent.server.coordinate": true
@@ -413,14 +414,19 @@ rules:
 
   # The log.
   - line: "clearing log suffix"
-    keys: {from: "{index}"}
+    keys: {from: "{index}", to: "{before.lastLogIndex}"}
     event: logTruncated
   - line: "failed to get previous log"
     keys: {last-index: "{before.lastLogIndex}"}
     event: observed
   # The last lines of Nomad's and Consul's processes, and of Vault's library, which it may begin again.
-  - line: ["removed ourself, shutting down", "shutdown complete", "vault is sealed"]
+  - line: ["shutdown complete", "vault is sealed"]
     event: stop
+  - line: "removed ourself, shutting down"
+    events:
+      - event: troubleReported
+        set: {trouble: memberRemoved}
+      - event: stop
   # While Vault is initialized it stops the library and begins it again in the same process.
   - line: "root token generated"
     keep: {initialized: 1}
@@ -526,14 +532,17 @@ rules:
   - line: "pipelining replication to peer {{{_:word} {message.from} {message.from.alias:word}}"
     event: messageReceived
     set: {message.type: AppendEntriesResponse, message.success: true}
-  - line: "Clearing log suffix from {index} to {_:int}"
+  - line: "Clearing log suffix from {index} to {before.lastLogIndex}"
     event: logTruncated
   - line: "Removed peer {_:word}, stopping replication after {after.lastLogIndex}"
     event: observed
   - line: "Snapshot to {index} complete"
     event: snapshotTaken
   - line: "Removed ourself, shutting down"
-    event: stop
+    events:
+      - event: troubleReported
+        set: {trouble: memberRemoved}
+      - event: stop
   - line: 'Heartbeat timeout from "{peer:word}" reached, starting election'
     event: troubleReported
     set: {trouble: leaderLost}

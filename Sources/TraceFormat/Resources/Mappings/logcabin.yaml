@@ -46,6 +46,9 @@ rules:
   - line: "Now leader for term {term} (appending no-op at index {$noop})"
     event: voteGranted
     set: {candidate: $server, lastLogIndex: $noop-1}
+  - line: "Now leader for term {currentTerm}"
+    event: roleChanged
+    set: {role: leader}
   - line: "No broadcast for a timeout, stepping down from leader of term {before.currentTerm} (converting to follower in term {_:int})"
     event: observed
     set: {before.role: leader}

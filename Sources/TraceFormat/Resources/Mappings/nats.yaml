@@ -245,7 +245,7 @@ rules:
     forget: [campaign]
   - line: "Resetting WAL state"
     event: troubleReported
-    set: {trouble: catchUpFailed}
+    set: {trouble: logDiscarded}
     forget: [campaign]
   # The leader has neither the entries nor a snapshot for a follower.
   - line: "Error sending snapshot to follower [{peer}]: {detail}"

@@ -79,8 +79,12 @@ rules:
   - line: "Election timeout, initiate {$asks:word} election"
   - line: "[PRE-VOTE] rejected by quorum, count {_:int}"
     where: {$asks: $asks}
-    event: roleChanged
-    set: {role: preCandidate}
+    events:
+      - event: campaignStarted
+      - event: roleChanged
+        set: {role: preCandidate}
+      - event: troubleReported
+        set: {trouble: quorumRefused}
     forget: asks
   - line: "[PRE-VOTE INIT] my id {server}, my {$named:word} {_:text}, term {currentTerm}, log idx {after.lastLogIndex}, log term {after.lastLogTerm}, {_:rest}"
     event: roleChanged

@@ -44,7 +44,10 @@ rules:
     event: stop
   # A server that leaves takes part no more; it may join again, under another name.
   - line: "{server}: finished leaving cluster {cluster}"
-    event: stop
+    events:
+      - event: troubleReported
+        set: {trouble: memberRemoved}
+      - event: stop
   - line: "{server}: starting to leave cluster {cluster}"
 
   - line: "<--0000 {_}"

@@ -44,6 +44,12 @@ rules:
     event: observed
     set: {after.role: leader}
     forget: fresh
+  # Another thread reads leader and term, one after the other: they need not belong together.
+  - line: 'status {{"state": 0, "leader": "{peer:text}", "raft_term": {currentTerm}, "log_len": {_:int}, "last_applied": {lastApplied}, "commit_idx": {commitIndex}, {_:rest}'
+    needsLife: true
+    event: troubleReported
+    set: {trouble: leaderAssumed, after.role: follower}
+    forget: fresh
   - line:
       - 'status {{"state": {after.role:states}, "leader": "{_:text}", "raft_term": {currentTerm}, "log_len": {_:int}, "last_applied": {lastApplied}, "commit_idx": {commitIndex}, {_:rest}'
       - 'status {{"state": {after.role:states}, "leader": null, "raft_term": {currentTerm}, "log_len": {_:int}, "last_applied": {lastApplied}, "commit_idx": {commitIndex}, {_:rest}'

@@ -81,7 +81,7 @@ struct LineValues {
 
   /// Finds the values of `key=value` pairs, from an offset of the line on; returns whether there was one.
   ///
-  /// A value between quotation marks may hold blanks, and loses its backslashes.
+  /// A value between quotation marks may hold blanks, and loses its backslashes; `\n` and its like become blanks.
   mutating func scan(pairs line: Span<UInt8>, from offset: Int) -> Bool {
     var position = offset
     var hasPairs = false
@@ -138,8 +138,10 @@ struct LineValues {
     let begin = decoded.count
     var position = start + 1
     while position < line.count, line[position] != UInt8(ascii: "\"") {
-      if line[position] == UInt8(ascii: "\\"), position + 1 < line.count { position += 1 }
-      if slot != nil { decoded.append(line[position]) }
+      let isEscaped = line[position] == UInt8(ascii: "\\") && position + 1 < line.count
+      if isEscaped { position += 1 }
+      let isBlank = isEscaped && "nrt".utf8.contains(line[position])
+      if slot != nil { decoded.append(isBlank ? UInt8(ascii: " ") : line[position]) }
       position += 1
     }
     if let slot { slots[slot] = Slot(start: begin, end: decoded.count, place: .decoded) }

@@ -98,6 +98,8 @@ extension StatisticsSentences {
         return "found \(peers) without entries that it had acknowledged"
       }
       return "threw away \(Numerals.count(count, "entry", "entries")) at the end of its log"
+    case .quorumRefused: return "campaigned and was refused by a quorum"
+    case .logDiscarded: return "threw its whole log away"
     case .leaderAssumed: return "took \(peers) for the leader"
     case .transferFailed:
       // Of several reports the entries are summed up.
