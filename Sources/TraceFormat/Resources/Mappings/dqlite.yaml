@@ -30,8 +30,10 @@ servers:
 members:
   - "{voters} address:{_:word} role:1"
   - "{voters} address: {_:word} role: 1"
-  - "{learners} address:{_:word} role:{_:int}"
-  - "{learners} address: {_:word} role: {_:int}"
+  - "{learners} address:{_:word} role:0"
+  - "{learners} address: {_:word} role: 0"
+  - "{learners} address:{_:word} role:2"
+  - "{learners} address: {_:word} role: 2"
 
 dialect:
   durability: onEvidence
