@@ -32,8 +32,8 @@ struct DamagedLogTests {
 
   @Test("A witness names the lines that its term comes from")
   func context() throws {
-    let old = hashicorp(start, "vote granted: from=c term=5 tally=2", "election won: tally=2", leads("a"))
-    #expect(try proof(old) == [[2, 3], [2]])
+    let old = hashicorp("vote granted: from=c term=5 tally=2", "election won: tally=2", leads("a"))
+    #expect(try proof(old) == [[1, 2], [2]])
   }
 
   @Test("What a log told before it named its server is not forgotten")
@@ -49,9 +49,9 @@ struct DamagedLogTests {
   @Test("The vote that makes the quorum tells the term, and no vote before it", arguments: [2, 3])
   func quorumVote(needed: Int) throws {
     let lines = hashicorp(
-      start, "calculated votes needed: needed=\(needed) term=5", "vote granted: from=c term=5 tally=2",
+      "calculated votes needed: needed=\(needed) term=5", "vote granted: from=c term=5 tally=2",
       leads("a"))
-    #expect(try proof(lines) == (needed == 2 ? [[2, 3], [2]] : nil))
+    #expect(try proof(lines) == (needed == 2 ? [[1, 2], [2]] : nil))
   }
 
   private func ovsdb(at second: Int, _ number: Int, _ message: String) -> String {

@@ -13,7 +13,8 @@ struct Abandonments {
 
   private var candidates: [Candidacy: (end: LogPosition, at: Stamp)] = [:]
   /// By the term of the last entry, the longest log.
-  private var longest: [TermOfGroup: (server: ServerID, index: LogIndex, at: SourcePosition)] = [:]
+  private var longest:
+    [TermOfGroup: (server: ServerID, index: LogIndex, commit: LogIndex?, at: SourcePosition)] = [:]
   /// Every `stride`-th acknowledged write.
   private var writes: [Stamp] = []
   private var writeCount = 0
@@ -48,7 +49,9 @@ struct Abandonments {
     guard let index = end.index.value, let term = end.term.value else { return }
     let key = TermOfGroup(group: event.group, term: term)
     if let known = longest[key], (known.index, event.position) >= (index, known.at) { return }
-    longest[key] = (server, index, event.position)
+    longest[key] = (
+      server, index, server == event.server ? event.observation.commitIndex.value : nil, event.position
+    )
   }
 
   private mutating func note(
@@ -95,7 +98,8 @@ struct Abandonments {
       return AbandonedEntries(
         group: key.group, leader: leader, term: candidacy.term, elected: log,
         holder: symbols.canonical(held.server),
-        held: (held.index, held.at), acknowledged: isOneGroup ? writes(before: log.at) : nil)
+        held: (held.index, held.at), wereCommitted: held.commit ?? .zero > log.end.index,
+        acknowledged: isOneGroup ? writes(before: log.at) : nil)
     }
   }
 

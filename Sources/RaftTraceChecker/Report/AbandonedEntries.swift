@@ -12,6 +12,8 @@ public struct AbandonedEntries: Sendable {
   public var holder: ServerID
   /// The end of the holder's log, in the same term as the leader's.
   public var held: (index: LogIndex, at: SourcePosition)
+  /// Whether that line shows some of them as committed.
+  public var wereCommitted: Bool
   /// How many writes clients had been promised before the election at least, if their clock agrees with the servers'; and the last.
   public var acknowledged: (count: Int, at: SourcePosition)?
 

@@ -37,7 +37,7 @@ public struct Finding: Hashable, Sendable {
   public var trouble: TroubleReport.Trouble?
   /// The longest duration that the server itself names for the trouble, in nanoseconds.
   public var longest: Int64?
-  /// Whose later term ended a leadership.
+  /// Whose later term ended a leadership; of a storm, who alone campaigned.
   public var by: ServerID?
   /// What the program itself says of the trouble.
   public var detail: NameID?

@@ -7,6 +7,12 @@ struct MixedClusters {
 
   mutating func consider(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols) {
     guard dialect.mixesClusters else { return }
+    var event = event
+    if case .troubleReported(let report) = event.kind, report.trouble == .leaderAssumed,
+      let leader = report.peer.value
+    {
+      event.kind = .leaderObserved(leader)
+    }
     acquaintances.consider(
       event, EventContext(slot: 0, life: ServerLife(), dialect: dialect, group: 0, symbols: symbols))
   }

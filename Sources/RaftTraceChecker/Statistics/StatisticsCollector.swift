@@ -19,6 +19,8 @@ public struct StatisticsCollector {
   private var clusters = MixedClusters()
   private var abandonments: [GroupID: Abandonments] = [:]
   private var events = 0
+  /// Clients are no servers, and no answer is drawn from their histories.
+  private var filesOfClients: Set<FileID> = []
 
   public init(symbols: TraceSymbols, options: StatisticsOptions = StatisticsOptions()) {
     self.symbols = symbols
@@ -27,6 +29,10 @@ public struct StatisticsCollector {
 
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect) {
     events += 1
+    if symbols.areClients(event.server) {
+      filesOfClients.insert(event.position.file)
+      return
+    }
     clusters.consider(event, dialect, symbols)
     let place = place(of: event)
     tracks[place].isComplete = dialect.isComplete
@@ -43,10 +49,11 @@ public struct StatisticsCollector {
     files: [FileID] = [], linesWithoutServer: [FileID: Int] = [:]
   ) -> StatisticsReport {
     clusters.settle(symbols)
+    for i in tracks.indices { tracks[i].settleStop() }
     let groups = Set(tracks.map(\.group)).sorted { a, b in
       NaturalOrder.isBefore(symbols[a], symbols[b])
     }
-    let shown = Set(tracks.map(\.file))
+    let shown = filesOfClients.union(tracks.map(\.file))
     let gaps = FileGaps(empty: files.filter { !shown.contains($0) }, linesWithoutServer: linesWithoutServer)
     let answered = groups.flatMap { group in
       let split = clusters.split(tracks.filter { $0.group == group })

@@ -28,6 +28,13 @@ extension NativeEventParser {
     return position
   }
 
+  mutating func contextLines(_ line: Span<UInt8>) throws(ReadingError) -> ContextLines {
+    var lines = ContextLines()
+    try scanner.enterArray(line)
+    while try scanner.nextElement(line) { lines.add(UInt32(clamping: try scanner.number(line))) }
+    return lines
+  }
+
   /// Reads `file:line` or `file:line#state`.
   private func position(from text: Span<UInt8>) -> SourcePosition? {
     guard let last = Self.number(atEndOf: text) else { return nil }

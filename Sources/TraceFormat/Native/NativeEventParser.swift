@@ -10,6 +10,7 @@ struct NativeEventParser {
 
   private let file: FileID
   private var origin: SourcePosition?
+  private var context = ContextLines()
   private var shape: EventShape?
   private var batch = NativeBatch()
 
@@ -32,6 +33,7 @@ struct NativeEventParser {
     draft.name = try name(for: seen, line)
     draft.entries = try batch.entryBatch()
     do throws(MissingField) {
+      origin?.context = context
       return try draft.finish(at: origin ?? SourcePosition(file: file, line: UInt32(clamping: number)))
     } catch {
       throw missing(error.field, seen)
@@ -43,6 +45,7 @@ struct NativeEventParser {
     draft = EventDraft()
     batch = NativeBatch()
     origin = nil
+    context = ContextLines()
     shape = nil
   }
 
@@ -82,6 +85,7 @@ struct NativeEventParser {
     case .clock: draft.clock = .known(try clock(line))
     case .time: draft.time = .known(try scanner.time(line))
     case .at: origin = try position(line)
+    case .contextLines: context = try contextLines(line)
     }
   }
 

@@ -41,7 +41,15 @@ public struct NativeTraceWriter {
     writeObservation(event.observation)
     if case .known(let clock) = event.clock { write("clock", clock) }
     write("time", event.time)
-    if needsOrigin(event.position) { write("at", event.position) }
+    if needsOrigin(event.position) {
+      write("at", event.position)
+      if case let lines = event.position.context.numbers, !lines.isEmpty {
+        json.key("contextLines")
+        json.beginArray()
+        for line in lines { json.value(line) }
+        json.endArray()
+      }
+    }
     json.endObject()
     json.newline()
     line += 1

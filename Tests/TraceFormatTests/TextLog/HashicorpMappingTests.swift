@@ -73,7 +73,7 @@ import Testing
           + "last-candidate-index=4",
         "voteRefused server=a:1 candidate=b:1 before.lastLogIndex=9 lastLogIndex=4"
       ),
-      ("clearing log suffix: from=124 to=126", "logTruncated server=a:1 index=124"),
+      ("clearing log suffix: from=124 to=126", "logTruncated server=a:1 index=124 before.lastLogIndex=126"),
       ("snapshot complete up to: index=512", "snapshotTaken server=a:1 index=512"),
       (
         "failed to contact quorum of nodes, stepping down",

@@ -77,7 +77,7 @@ import Testing
     func line(_ message: String, _ module: String, _ more: String = "") -> String {
       #"{"@message":"\#(message)","@module":"\#(module)"\#(more)}"#
     }
-    let last = line("clearing log suffix", "raft", #","from":4"#)
+    let last = line("clearing log suffix", "raft", #","from":4,"to":5"#)
     let logs = [
       [line("creating Raft", "storage.raft", #","config":"{LocalID:\"n7\", X:1}""#), last],
       [line("  Advertise Addrs: HTTP: a:4; RPC: n7; Serf: a:6", "agent"), last],

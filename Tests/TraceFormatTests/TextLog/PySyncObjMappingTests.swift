@@ -51,7 +51,7 @@ import Testing
       """#
     let lines = try TextLogFixtures.lines(log, mapping)
     #expect(lines[0] == "1: start server=file:n1.log")
-    #expect(lines[1].contains("observed") != expected.isEmpty)
+    #expect(lines[1].contains("leaderAssumed") != expected.isEmpty)
     #expect(lines[1].contains(expected))
   }
 

@@ -55,7 +55,7 @@ import Testing
         "peer=b2 trouble=misdirected",
         "duration=22500000000ns peer=b2 trouble=clockDifference",
         #"detail="the member has been permanently removed from the cluster" peer=b2 trouble=peerUnreachable"#,
-        "duration=1500000000ns trouble=slowApply", "trouble=notVoter",
+        "duration=1500000000ns trouble=slowApply", "trouble=memberRemoved",
       ])
   }
 

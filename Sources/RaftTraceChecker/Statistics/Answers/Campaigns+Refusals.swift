@@ -19,6 +19,26 @@ extension Campaigns {
     return prompt.isEmpty ? possible : prompt
   }
 
+  /// The refusals of those who campaigned for the next term, with the logs that they had then.
+  ///
+  /// Where nobody led the term between, they had the same when they refused.
+  func refusalsOfSuccessors(of campaign: Campaign) -> [Refusal] {
+    guard !campaign.isPreVote, let term = campaign.term, let log = campaign.log, winner(of: campaign) == nil,
+      rivals(of: campaign).isEmpty, decisions(on: campaign).allSatisfy(\.isGranted)
+    else { return [] }
+    let vote = VoteDecision(
+      candidate: campaign.server, term: .known(term), isGranted: false, isPreVote: false,
+      lastLogIndex: log.index, lastLogTerm: log.term)
+    return campaign.refused.compactMap { voter, _ in
+      guard let place = group.campaign(of: voter, in: Term(term.rawValue &+ 1)),
+        let own = group.campaigns[place].log
+      else { return nil }
+      let state = VoterState(term: term, votedFor: .unknown, leader: nil, lastLog: own, logIsShown: true)
+      return Refusal(
+        voter: voter, isGranted: false, vote: vote, state: state, stamp: group.campaigns[place].begin)
+    }
+  }
+
   /// Whether the server itself tells while it campaigns that it is no voter.
   func saysThatItHasNoVote(in campaign: Campaign) -> Bool {
     let troubles = group.history(of: campaign.server)?.troubles ?? []

@@ -15,9 +15,9 @@ extension Campaigns {
   }
 
   /// Who else campaigned for the term.
-  func rival(of campaign: Campaign) -> ServerID? {
-    guard !campaign.isPreVote, !termsWentBack, let term = campaign.term else { return nil }
-    return rivals[term]?.first { $0 != campaign.server }
+  func rivals(of campaign: Campaign) -> [ServerID] {
+    guard !campaign.isPreVote, !termsWentBack, let term = campaign.term else { return [] }
+    return (rivals[term] ?? []).filter { $0 != campaign.server }.uniqued
   }
 
   private var termsWentBack: Bool { group.reigns.last?.turn ?? 0 > 0 }

@@ -119,7 +119,9 @@ struct Campaigns {
     }
     let all = decisions(on: campaign)
     let decisions = all.filter { !$0.isGranted }
-    let stales = decisions.filter { isStale($0) && !wasLost($0, campaign) }
+    let stales = (decisions + refusalsOfSuccessors(of: campaign)).filter {
+      isStale($0) && !wasLost($0, campaign)
+    }
     if let stale = stales.first {
       finding.reason = .staleLog
       finding.others = stales.map(\.voter).uniqued
@@ -164,11 +166,11 @@ struct Campaigns {
       finding.others = [winner]
       return
     }
-    let rival = rival(of: campaign)
-    // That it had its rival's vote against it is shown by an answer only.
-    if let rival, !campaign.refused.isEmpty || !decisions.isEmpty {
-      finding.reason = .splitVote
-      finding.others = [rival]
+    let rivals = rivals(of: campaign)
+    // That it had its rival's vote against it is shown by an answer only; one without a log may have won.
+    if !rivals.isEmpty, !campaign.refused.isEmpty || !decisions.isEmpty {
+      finding.reason = rivals.contains { group.history(of: $0) == nil } ? .rival : .splitVote
+      finding.others = rivals
       return
     }
     switch campaign.outcome {
@@ -206,9 +208,9 @@ struct Campaigns {
       return
     }
     // The other one may have campaigned later; where nobody answered, it took no vote away.
-    if let rival {
+    if !rivals.isEmpty {
       finding.reason = .rival
-      finding.others = [rival]
+      finding.others = rivals
       return
     }
     if case .again = campaign.outcome, campaign.refused.isEmpty {

@@ -87,7 +87,10 @@ struct Elections {
       lowest = Term(1)
     }
     guard highest > lowest else { return nil }
-    let led = Set(group.reigns.map(\.term)).filter { $0 > lowest && $0 <= highest }.count
+    // An entry of a term shows that it had a leader.
+    let led = Set(group.reigns.map(\.term) + LogSighting.all(group.servers).map(\.end.term)).filter {
+      $0 > lowest && $0 <= highest
+    }.count
     let total = Int(clamping: highest.rawValue - lowest.rawValue)
     let widest = rises.max {
       $0.last.term.rawValue - $0.first.term.rawValue < $1.last.term.rawValue - $1.first.term.rawValue
@@ -99,9 +102,10 @@ struct Elections {
       $0.term = highest
       $0.server = widest?.server
       if let widest, let duration = widest.first.stamp.duration(to: widest.end).value,
-        duration >= 1_000_000_000
+        duration >= 1_000_000_000, total > 1, case let first = max(widest.first.term, lowest),
+        widest.last.term > first
       {
-        $0.rate = Double(widest.last.term.rawValue - widest.first.term.rawValue) / (Double(duration) / 60e9)
+        $0.rate = Double(widest.last.term.rawValue - first.rawValue) / (Double(duration) / 60e9)
         $0.duration = DurationBounds(lower: .known(duration), upper: .known(duration), clock: widest.server)
       }
       $0.evidence = [widest?.first.stamp, widest?.last.stamp].compactMap { $0?.position }.uniqued
@@ -208,7 +212,14 @@ struct Elections {
       if count > best?.count ?? 0 { best = (from, to, count) }
     }
     guard let best else { return nil }
+    let terms = rises[best.from].term...rises[best.to].term
+    let campaigns = (group.campaigns + group.heardCampaigns).filter {
+      !$0.isPreVote && $0.term.map(terms.contains) == true
+    }
     return Finding(.storm) {
+      if campaigns.count >= best.count, Set(campaigns.map(\.server)).count == 1 {
+        $0.by = campaigns[0].server
+      }
       $0.server = history.server
       $0.count = best.count
       $0.earlierTerm = rises[best.from].term

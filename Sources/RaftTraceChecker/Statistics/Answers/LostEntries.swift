@@ -27,6 +27,7 @@ struct LostEntries {
         entries.elected.end.index.next, entries.held.index, entries.elected.end.term
       )
       $0.count = Int(clamping: entries.held.index.rawValue - entries.elected.end.index.rawValue)
+      if entries.wereCommitted { $0.reason = .wasCommitted }
       $0.evidence = [entries.held.at, entries.elected.at.position].uniqued
     }
   }

@@ -99,6 +99,9 @@ struct MembershipTimeline {
 }
 
 extension ServerRecord {
+  /// In nanoseconds.
+  private static let replayStep: Int64 = 1_000_000
+
   /// The lines that show memberships which the server took part with.
   ///
   /// A process that starts builds up the latest one from its log, or from what it was told, step by step: what it replaces before
@@ -109,9 +112,16 @@ extension ServerRecord {
     // Lines that begin in the middle of a life show changes.
     let first = milestones.first { if case .configuration = $0.kind { false } else { true } }
     var takesPart = first?.isStart != true
+    var (leads, wasShown) = (false, false)
+    var shown: Set<ConfigurationID> = []
     for milestone in milestones {
+      if case .role(let role) = milestone.kind { leads = role == .leader }
       switch milestone.kind {
-      case .configuration:
+      case .configuration(let id, _):
+        // Who catches up goes through old memberships in no time, and who starts again through those that it has shown.
+        let step = used.last?.stamp.bounds(to: milestone.stamp).upper.value ?? .max
+        if takesPart, !leads, step <= Self.replayStep * (wasShown ? 100 : 1) { used.removeLast() }
+        wasShown = !shown.insert(id).inserted
         if takesPart { used.append(milestone) } else { latest = milestone }
       case .start: takesPart = false
       case .stop, .crash, .role(.follower), .role(.learner): break

@@ -20,9 +20,12 @@ struct MissingEvidence {
     var findings = group.withoutLog.map { server in
       Finding(.noLogOf) {
         $0.server = server
+        $0.others = group.servers.filter { group.symbols.isNamedByFile($0.server) && $0.named[server] == nil }
+          .map(\.server)
         $0.evidence = group.servers.compactMap { $0.named[server] }.first.map { [$0.position] } ?? []
       }
     }
+    if findings.isEmpty { findings = peersWithoutLog() }
     let unnamed = gaps.linesWithoutServer.filter { $0.value > 0 }
     findings =
       inOrder(Array(unnamed.keys)).map { file in
@@ -35,6 +38,18 @@ struct MissingEvidence {
     for history in group.servers { findings += remarks(history) }
     findings += group.troubles([.linesDropped])
     return StatisticsAnswer(.missingEvidence, findings)
+  }
+
+  /// Those that only troubles name; beside other logs, a peer that is lost may be the address of one of theirs.
+  private func peersWithoutLog() -> [Finding] {
+    var seen = Set(group.participants)
+    let areNamed = !group.servers.contains { group.symbols.isNamedByFile($0.server) }
+    return group.troubles(
+      (group.servers.count == 1 ? [.peerUnreachable] : []) + (areNamed ? [.memberAdded] : [])
+    ).compactMap { told in
+      guard let peer = told.others.first, seen.insert(peer).inserted else { return nil }
+      return Finding(.noLogOf) { ($0.server, $0.evidence) = (peer, Array(told.evidence.prefix(1))) }
+    }
   }
 
   private func inOrder(_ files: [FileID]) -> [FileID] {

@@ -92,8 +92,15 @@ struct NoLeader {
       $0.duration = bounds
       $0.unaware = unaware
       if !bounds.isKnown, let earlier { $0.estimate = estimate(from: earlier, to: reign) }
+      if let lower = bounds.lower.value, !bounds.upper.isKnown,
+        let most = earlier?.lastSign?.bounds(to: end).upper.value, most > lower
+      {
+        $0.estimate = most
+      }
       $0.reason = reign.firstCommit == nil ? .firstSign : .firstCommit
-      if $0.estimate != nil, let end = earlier?.end { evidence.insert(end.position, at: 0) }
+      if $0.estimate != nil, let from = bounds.isKnown ? earlier?.lastSign : earlier?.end {
+        evidence.insert(from.position, at: 0)
+      }
       $0.evidence = evidence.uniqued
     }
   }
@@ -102,23 +109,25 @@ struct NoLeader {
   private func limitAbove(
     _ bounds: inout DurationBounds, by earlier: Reign, _ end: Stamp, _ reign: Reign, _ missing: inout [Lack]
   ) -> Stamp? {
-    if let sign = earlier.lastSign {
-      let own = group.offsets.duration(from: sign, of: earlier.leader, to: end, of: reign.witness)
-      if let upper = own.upper.value, upper >= bounds.lower.value ?? 0 {
-        guard earlier.leader == reign.witness || bounds.upper.value.map({ upper < $0 }) ?? true else {
-          return nil
-        }
-        bounds.upper = .known(upper)
-        return sign
-      }
-      let gap = Lack.offset(earlier.leader, reign.witness)
-      if own.upper.value == nil, sign.time.isKnown, !missing.contains(gap) { missing.append(gap) }
+    var seen: Stamp?
+    if !bounds.upper.isKnown {
+      let isOnly = !group.reigns.contains { $0.leader == earlier.leader && $0.rank != earlier.rank }
+      seen = group.history(of: reign.witness)?.lastSign(of: earlier, isOnly: isOnly)
+      if let seen { bounds.upper = seen.bounds(to: end).upper }
     }
-    let isOnly = !group.reigns.contains { $0.leader == earlier.leader && $0.rank != earlier.rank }
-    guard !bounds.upper.isKnown,
-      let sign = group.history(of: reign.witness)?.lastSign(of: earlier, isOnly: isOnly)
-    else { return nil }
-    bounds.upper = sign.bounds(to: end).upper
+    guard let sign = earlier.lastSign else { return seen }
+    guard
+      let upper = group.offsets.duration(from: sign, of: earlier.leader, to: end, of: reign.witness).upper
+        .value
+    else {
+      let gap = Lack.offset(earlier.leader, reign.witness)
+      if sign.time.isKnown, !missing.contains(gap) { missing.append(gap) }
+      return seen
+    }
+    // Who still leads behind its successor's election has led nobody for a while.
+    let isCloser = earlier.leader == reign.witness || upper > 0 && upper < bounds.upper.value ?? .max
+    guard isCloser, upper >= bounds.lower.value ?? 0 else { return seen }
+    bounds.upper = .known(upper)
     return sign
   }
 

@@ -83,6 +83,7 @@ struct CampaignReading {
 
   /// A later term of another server ends a campaign; one of nobody may be the server's own next campaign.
   private mutating func raise(_ by: ServerID?, _ term: Term?, _ stamp: Stamp) {
+    if let term, let announcedTerm, term > announcedTerm { endAnnounced(.higherTerm(by: by), stamp) }
     guard let own = open, by != server else { return }
     if own.isPreVote {
       if by != nil { close(.higherTerm(by: by), stamp) }
@@ -145,7 +146,9 @@ struct CampaignReading {
 
   private mutating func ask(_ voter: ServerID?, _ isPreVote: Bool, _ term: Term?, _ stamp: Stamp) {
     if let own = open, own.isPreVote, !isPreVote { close(.won, stamp) }
-    if open == nil || open?.isPreVote != isPreVote || (isPreVote && announced != nil)
+    // A round asks everybody once.
+    let isNextRound = announced != nil || open?.asked.contains { $0 == voter } == true
+    if open == nil || open?.isPreVote != isPreVote || (isPreVote && isNextRound)
       || (!isPreVote && open?.term != nil && open?.term != term)
     {
       begin(isPreVote: isPreVote, term, stamp)

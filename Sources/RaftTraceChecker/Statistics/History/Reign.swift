@@ -70,7 +70,8 @@ extension Reign {
       guard let last, let trouble = lastTrouble, trouble.position > last.position else {
         return last
       }
-      return trouble
+      // A process may tell of troubles before it tells of its start.
+      return end.flatMap { trouble.duration(to: $0).value } ?? .max < 1_000_000_000 ? last : trouble
     }
   }
 

@@ -103,10 +103,15 @@ extension ServerTrack {
     heard = nil
   }
 
-  private mutating func start(_ recovered: Observation, _ stamp: Stamp) {
+  /// Takes the last line for the end of a process that was told to stop.
+  mutating func settleStop() {
     if let current, current.isUp, isStopping(at: current.lastAlive), eventCount > 1 {
       end(.stop, current.lastAlive)
     }
+  }
+
+  private mutating func start(_ recovered: Observation, _ stamp: Stamp) {
+    settleStop()
     stopRequest = nil
     broughtTerm = nil
     add(.start(recovered: recovered), stamp)
@@ -116,6 +121,8 @@ extension ServerTrack {
       work.reset()
     }
     lastLog = LogEnd(index: .unknown, term: .unknown)
+    let held = recovered.currentTerm == .known(.zero) ? .zero : recovered.lastHeldIndex ?? LogIndex(.max)
+    earlierCommit = min(max(earlierCommit, commit ?? .zero), held)
     commit = nil
   }
 

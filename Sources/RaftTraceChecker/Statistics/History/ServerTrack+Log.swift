@@ -10,7 +10,9 @@ extension ServerTrack {
     let end = current?.lastIndex.flatMap { $0 >= index ? $0 : nil }
     // Only a follower cuts its log: who is none by its lines has met a leader since, of whichever term.
     let term = [.leader, .candidate, .preCandidate].contains(current?.role) ? nil : segments.certainTerm
-    cuts.append(LogCut(first: index, last: end, term: term, commit: commit, stamp: stamp))
+    cuts.append(
+      LogCut(first: index, last: end, term: term, commit: max(commit ?? .zero, earlierCommit), stamp: stamp))
+    earlierCommit = min(earlierCommit, index.previous)
   }
 
   mutating func endLog(at end: LogEnd, _ stamp: Stamp) {

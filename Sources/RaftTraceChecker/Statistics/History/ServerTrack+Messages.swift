@@ -139,7 +139,7 @@ extension ServerTrack {
     guard source != server else { return }
     if let shown = shown.value {
       hear(leader: source, of: shown, stamp)
-      if ownTerm == nil, let present = term, shown > present {
+      if ownTerm == nil, term.map({ shown > $0 }) ?? (current?.role != .leader) {
         enter(term: shown, stamp)
         broughtTerm = shown
       }

@@ -29,6 +29,8 @@ struct ServerTrack {
   var lastLog = LogEnd(index: .unknown, term: .unknown)
   var lastLogAt: Stamp?
   var commit: LogIndex?
+  /// How far earlier lives had committed, of what the server still holds.
+  var earlierCommit = LogIndex.zero
   var configuration: ConfigurationID?
   /// False once a campaign begins whose term is not shown yet.
   var termIsCertain = false

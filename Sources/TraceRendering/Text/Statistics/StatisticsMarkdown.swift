@@ -14,7 +14,9 @@ public struct StatisticsMarkdown {
   public var text: String {
     var lines: [String] = []
     for group in report.groups {
-      if report.groups.count > 1 { lines += ["## \(MarkdownText.escaped(words.heading(of: group)))", ""] }
+      if report.groups.count > 1 || group.group != TraceSymbols.defaultGroup {
+        lines += ["## \(MarkdownText.escaped(words.heading(of: group)))", ""]
+      }
       for answer in group.answers { lines += section(answer) }
     }
     if report.groups.isEmpty { lines.append("No line of Raft was understood: nothing is observable.") }

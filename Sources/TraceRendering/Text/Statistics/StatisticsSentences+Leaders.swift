@@ -21,7 +21,7 @@ extension StatisticsSentences {
       let place =
         finding.others.first.map { "from \(name($0)) (\(term(finding.earlierTerm))) to \(new)" }
         ?? "before \(new), the first leader whose term is shown"
-      return "\(estimate(finding) ?? span(finding)), \(place), up to \(sign)\(unaware(finding))"
+      return "\(length(ofGap: finding) ?? span(finding)), \(place), up to \(sign)\(unaware(finding))"
     case .knewNoLeader:
       let span = duration(finding).map { " over \($0)" } ?? ""
       return "\(leader) said that it knew none (\(Numerals.times(finding.count ?? 0))\(span))"
@@ -71,12 +71,14 @@ extension StatisticsSentences {
     switch finding.reason {
     case .transfer?:
       guard let heir = finding.by, heir != finding.others.first else {
-        return "\(own) handed leadership over to \(new)"
+        let isHeir = finding.by != nil || finding.isOfNextTerm
+        return "\(own) handed leadership over" + (isHeir ? " to \(new)" : "; \(new) followed")
       }
       return "\(own) handed leadership over to \(name(heir)); \(new) followed"
     case .timeoutAfterSilence?:
-      let campaigner = finding.others.count > 1 ? name(finding.others[1]) : new
-      let next = finding.others.count > 1 ? "; \(new) followed" : ""
+      let isAtOnce = finding.others.count < 2 && finding.isOfNextTerm
+      let campaigner = isAtOnce ? new : finding.others.last.map { name($0) } ?? new
+      let next = isAtOnce ? "" : "; \(new) followed"
       return "\(campaigner) campaigned, as after silence of \(own) (no transfer is shown)\(next)"
     case .higherTerm?:
       let who = finding.by.map { name($0) } ?? "a server"
@@ -100,13 +102,18 @@ extension StatisticsSentences {
   func gap(_ finding: Finding) -> String {
     let end = finding.reason == .firstCommit ? "to its first commit" : "to its election"
     let gap =
-      (duration(finding) ?? estimate(finding)).map { "no leader shown for \($0), \(end)" }
+      length(ofGap: finding).map { "no leader shown for \($0), \(end)" }
       ?? "how long nobody led is not observable"
     return gap + unaware(finding)
   }
 
-  private func estimate(_ finding: Finding) -> String? {
-    finding.estimate.map { "\(DurationWords.text($0)) from the old one's end, if their clocks agree" }
+  private func length(ofGap finding: Finding) -> String? {
+    guard let estimate = finding.estimate.map({ DurationWords.text($0) }) else { return duration(finding) }
+    if finding.duration?.isKnown != true {
+      return "\(estimate) from the old one's end, if their clocks agree"
+    }
+    let most = "at most \(estimate) if the clocks agree"
+    return duration(finding).map { "\($0) (\(most))" } ?? most
   }
 
   /// How long one server knew no leader, where another may have led.
@@ -140,4 +147,9 @@ extension StatisticsSentences {
     default: return "why \(old) did not lead on is not observable"
     }
   }
+}
+
+extension Finding {
+  /// Whether no term lies between the two leaderships.
+  fileprivate var isOfNextTerm: Bool { earlierTerm.map { $0.rawValue &+ 1 } == term?.rawValue }
 }

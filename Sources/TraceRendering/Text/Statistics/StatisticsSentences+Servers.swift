@@ -42,7 +42,7 @@ extension StatisticsSentences {
       // A server that tells nothing may have followed all the same.
       guard finding.others.isEmpty else { return "\(voters) are shown with it, not \(names(finding.others))" }
       let margin = count - (total / 2 + 1)
-      return "\(voters), \(margin > 0 ? "\(margin) more may fail" : "none may fail")"
+      return "\(voters) took part at some time, \(margin > 0 ? "\(margin) more than" : "just") a quorum"
     }
   }
 
@@ -60,7 +60,8 @@ extension StatisticsSentences {
     case .entriesAbandoned:
       let last =
         "the last \(entries(finding.count ?? 0)) of \(other(finding)) (to \(finding.index ?? .zero) of \(term(finding.entryTerm)))"
-      return "\(server(finding)) won \(term(finding.term)) without \(last): legal unless committed"
+      return "\(server(finding)) won \(term(finding.term)) without \(last)"
+        + (finding.reason == .wasCommitted ? ", though some were committed" : ": legal unless committed")
     case .termWentBack:
       return "\(server(finding)) was in \(term(finding.earlierTerm)) and starts in \(term(finding.term))"
     case .logWentBack:
@@ -102,7 +103,11 @@ extension StatisticsSentences {
   func evidence(_ finding: Finding) -> String {
     let count = finding.count ?? 0
     switch finding.kind {
-    case .noLogOf: return "no file has lines of \(server(finding))"
+    case .noLogOf where finding.others.isEmpty: return "no file has lines of \(server(finding))"
+    case .noLogOf:
+      let nameless = Numerals.list(finding.others.map { name($0) }, "or")
+      return
+        "no file has lines of \(server(finding)), unless it is \(nameless), whose log does not name its server"
     case .fileWithoutEvents:
       return
         "\(finding.file.map { VisibleText.name(sentences.symbols[$0]) } ?? "a file") has no line of Raft that was understood"

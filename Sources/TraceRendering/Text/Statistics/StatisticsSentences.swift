@@ -137,6 +137,7 @@ struct StatisticsSentences {
     case .storm:
       return
         "a storm: \(Numerals.count(count, "term")) (\(finding.earlierTerm.map { "\($0)" } ?? "?") to \(finding.term.map { "\($0)" } ?? "?"))\(duration(finding).map { " in \($0)" } ?? "")"
+        + (finding.by.map { "; only \(name($0)) is shown to campaign in them" } ?? "")
     case .attempts: return "\(server(finding)) tried to be elected \(Numerals.times(count))"
     default: return "\(server(finding)) won \(Numerals.times(count))"
     }
@@ -196,7 +197,7 @@ struct StatisticsSentences {
     case .restarted?: return "it stopped or restarted"
     default:
       return finding.others.isEmpty
-        ? "why is not observable" : "\(others) refused; why, only a voter's own log can show"
+        ? "why is not observable" : "\(others) refused; no line of a voter that was read tells why"
     }
   }
 

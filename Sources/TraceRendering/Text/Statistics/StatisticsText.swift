@@ -74,7 +74,7 @@ public struct StatisticsText {
   }
 
   private func write(_ group: StatisticsReport.Group, to page: inout TextPage) {
-    if report.groups.count > 1 {
+    if report.groups.count > 1 || group.group != TraceSymbols.defaultGroup {
       page.flow([TextSpan(words.heading(of: group), .heading)])
     }
     let observable = group.answers.filter { $0.confidence != .notObservable }

@@ -1,0 +1,51 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("Answers hold where the line at hand suggests another")
+struct MisleadingLineTests {
+  @Test(
+    "What an earlier life committed is committed, unless the disk lost it", arguments: [9, 2] as [UInt64])
+  func committedBefore(recovered: UInt64) {
+    let trace = StatisticsTrace { trace in
+      trace.commit("n1", 9, term: 1)
+      trace.start("n1", term: 1, last: recovered)
+      trace.truncate("n1", from: 5, term: 2)
+    }
+    #expect(trace.findings(.lostEntries).map(\.reason) == [recovered == 9 ? .wasCommitted : nil])
+  }
+
+  @Test("A later term of a follower is not that of the leader whose entries it got first")
+  func firstTerm() {
+    let trace = StatisticsTrace { trace in
+      trace.receive("n2", from: "n1", term: 1, .appendEntriesRequest(AppendEntriesRequest()))
+      trace.role("n2", .candidate, term: 2)
+    }
+    #expect(trace.findings(.noLeader).map(\.term) == [Term(1)])
+  }
+
+  @Test("Who take one server for their leader are of one cluster")
+  func assumedLeader() {
+    let trace = StatisticsTrace { trace in
+      trace.dialect.mixesClusters = true
+      let report = TroubleReport(.leaderAssumed, peer: .known(trace.id("n1")))
+      for server in ["n2", "n3"] {
+        trace.add(server, .troubleReported(report)) { $0.currentTerm = .known(Term(2)) }
+      }
+    }
+    #expect(trace.report.groups.count == 1)
+  }
+
+  @Test("A trouble right before a start is no sign of the leader that was killed")
+  func troubleOfNextProcess() {
+    let trace = StatisticsTrace { trace in
+      trace.role("n1", .leader, term: 1)
+      trace.role("n2", .candidate, term: 2)
+      trace.add("n1", .troubleReported(TroubleReport(.slowDisk)))
+      trace.start("n1", term: 1)
+      trace.role("n2", .leader, term: 2)
+    }
+    #expect(trace.findings(.noLeader).last?.estimate == 4 * StatisticsTrace.step)
+  }
+}
