@@ -135,7 +135,9 @@ public struct TraceChecker {
       symbols: symbols, acquaintances: acquaintances, foundations: foundations, nameless: nameless)
     let findings = properties?.finish(names) ?? []
     let rivals = properties == nil ? [] : claims.rivals(untoldBy: findings.flatMap { $1.violations }, symbols)
-    let results = findings.map { claims.completing(PropertyResult($0, $1), symbols).open(for: rivals) }
+    let results = findings.map {
+      claims.completing(PropertyResult($0, $1), symbols).open(for: rivals).open(for: troubles)
+    }
     let conformance = replay?.finish()
     var report = CheckReport(
       verdict: Verdict(results, conformance), events: events,
@@ -210,6 +212,16 @@ extension PropertyResult {
       name: description.name, status: status, facts: findings.facts, violationCount: findings.violationCount,
       missing: status != .notObservable
         ? [] : findings.lacking.isEmpty ? description.needs : findings.lacking)
+  }
+
+  /// Leaves open whether servers vote once in a term, where one seems to have voted twice.
+  fileprivate func open(for troubles: ToldTroubles) -> PropertyResult {
+    guard name == .oneVotePerTerm, status == .held,
+      troubles.lines.contains(where: { $0.trouble == .secondVote })
+    else { return self }
+    return PropertyResult(
+      name: name, status: .notObservable, facts: 0, violationCount: 0,
+      missing: ["the term of what seems to be a second vote"])
   }
 
   /// Leaves the safety of elections open where a term seems to have had two leaders.

@@ -76,4 +76,19 @@ struct DamagedLogTests {
     ])
     #expect(report.violations == [])
   }
+
+  @Test(
+    "A vote of NATS is for the request before it only where their terms prove that", arguments: [4, 5, 8])
+  func answerToMissingRequest(term: Int) throws {
+    let lines = [("BBBBBBBB", 4), ("CCCCCCCC", term)].flatMap { candidate, term in
+      [
+        "Received a voteRequest &{term:5 lastTerm:1 lastIndex:8 candidate:\(candidate) reply:$NRG.R.\(candidate)}",
+        "Sending a voteResponse &{term:\(term) peer:AAAAAAAA granted:true} -> \"$NRG.R.\(candidate)\"",
+      ]
+    }
+    let report = try check(
+      lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - _meta_] " + $0 })
+    #expect(report.status(.oneVotePerTerm) == [4: .violated, 5: .notObservable, 8: .held][term])
+    #expect(report.troubles.lines.map(\.trouble) == (term == 5 ? [.secondVote] : []))
+  }
 }

@@ -4,7 +4,8 @@ public import TraceFormat
 public struct ToldTroubles: Sendable {
   /// Those that a healthy cluster does not have, not even when it starts, stops or changes its leader; the gravest first.
   private static let grave: [TroubleReport.Trouble] = [
-    .panic, .diskFailed, .logDiscarded, .quorumLost, .quorumMissing, .misdirected, .catchUpFailed,
+    .secondVote, .panic, .diskFailed, .logDiscarded, .quorumLost, .quorumMissing, .misdirected,
+    .catchUpFailed,
     .applyBehind, .slowDisk,
     .stalled,
     .lateHeartbeat, .clockDifference,

@@ -62,6 +62,7 @@ extension TroubleReport.Trouble {
     case .leaderAssumed: "leaderAssumed"
     case .quorumRefused: "quorumRefused"
     case .logDiscarded: "logDiscarded"
+    case .secondVote: "secondVote"
     case .transferFailed: "transferFailed"
     case .proposalAborted: "proposalAborted"
     case .snapshotNeeded: "snapshotNeeded"

@@ -1,6 +1,6 @@
 /// A trouble that a server tells of itself, or of its way to another one.
 ///
-/// For statistics only: no property is decided by it, whatever it says.
+/// For statistics: no property holds or is violated by it, whatever it says.
 public struct TroubleReport: Hashable, Sendable, BitwiseCopyable {
   /// What servers complain of, in the words of the native format.
   public enum Trouble: UInt8, Hashable, CaseIterable, Sendable, BitwiseCopyable {
@@ -70,6 +70,8 @@ public struct TroubleReport: Hashable, Sendable, BitwiseCopyable {
     case quorumRefused
     /// The server threw its whole log away, to get it from the leader again.
     case logDiscarded
+    /// The server grants the peer a vote, as it seems in a term in which it has voted: it is of a later one if lines are missing.
+    case secondVote
   }
 
   public var trouble: Trouble

@@ -61,7 +61,7 @@ struct Campaigns {
     findings += untold
     findings.sort { ($0.term ?? .zero) < ($1.term ?? .zero) }
     findings += group.troubles([.notVoter, .requestIgnored, .quorumRefused]).filter { !$0.isOfNonvoter }
-    findings = [splitVotes].compactMap { $0 } + fallingBehind + findings
+    findings = group.troubles([.secondVote]) + [splitVotes].compactMap { $0 } + fallingBehind + findings
     var missing: [Lack] = []
     if findings.contains(where: { [.unknown, .noAnswer, .endNotShown].contains($0.reason) }) {
       missing += group.missingLogs

@@ -113,6 +113,7 @@ rules:
     where: {group: _meta_}
     event: voteGranted
     set: {term: $campaign}
+    keep: {voted: $campaign}
   - line: "Sending out voteRequest {{term:{message.term} lastTerm:{message.lastLogTerm} lastIndex:{message.lastLogIndex} candidate:{message.from} reply:{_}"
     events:
       - event: roleChanged
@@ -127,16 +128,27 @@ rules:
   - line: "Received a voteRequest &{{term:{$asked} lastTerm:{message.lastLogTerm} lastIndex:{message.lastLogIndex} candidate:{$asker:word} reply:{$inbox:word}}"
     event: messageReceived
     set: {message.type: RequestVoteRequest, message.term: $asked, message.from: $asker}
+    keep: {beforeAsked: $asked-1}
     forget: [campaign]
-  # The answer goes to the inbox that the request names. Its own term is the voter's in older versions, see above.
-  - line: 'Sending a voteResponse &{{term:{_:int} peer:{_:word} granted:true empty:{_:word}} -> "{=inbox:word}"'
+  # The answer goes to the inbox that the request names; but a candidate has one inbox for all its requests, and the line of a later
+  # one may be missing. So the terms must agree too. In older versions the answer has the voter's term before the request, and only
+  # an earlier one proves that it is this request.
+  - line: 'Sending a voteResponse &{{term:{=asked} peer:{_:word} granted:true empty:{_:word}} -> "{=inbox:word}"'
     event: voteGranted
     set: {candidate: $asker, term: $asked}
     forget: [campaign]
-  - line: 'Sending a voteResponse &{{term:{_:int} peer:{_:word} granted:true} -> "{=inbox:word}"'
+  - line:
+      - 'Sending a voteResponse &{{term:0 peer:{_:word} granted:true} -> "{=inbox:word}"'
+      - 'Sending a voteResponse &{{term:{=beforeAsked} peer:{_:word} granted:true} -> "{=inbox:word}"'
     where: {group: _meta_}
     event: voteGranted
     set: {candidate: $asker, term: $asked}
+    keep: {voted: $asked}
+    forget: [campaign]
+  - line: 'Sending a voteResponse &{{term:{=asked} peer:{_:word} granted:true} -> "{=inbox:word}"'
+    where: {$voted: $asked}
+    event: troubleReported
+    set: {trouble: secondVote, peer: $asker}
     forget: [campaign]
 
   # Each group of a process starts by itself.
