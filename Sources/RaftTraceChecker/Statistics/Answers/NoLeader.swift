@@ -124,8 +124,10 @@ struct NoLeader {
       if sign.time.isKnown, !missing.contains(gap) { missing.append(gap) }
       return seen
     }
-    // Who still leads behind its successor's election has led nobody for a while.
-    let isCloser = earlier.leader == reign.witness || upper > 0 && upper < bounds.upper.value ?? .max
+    // Who still leads behind its successor's election has led nobody for a while, unless it handed over.
+    let isCloser =
+      earlier.leader == reign.witness
+      || (upper > 0 || earlier.isHandover) && upper < bounds.upper.value ?? .max
     guard isCloser, upper >= bounds.lower.value ?? 0 else { return seen }
     bounds.upper = .known(upper)
     return sign
