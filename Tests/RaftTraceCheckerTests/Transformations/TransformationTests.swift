@@ -61,11 +61,13 @@ struct TransformationTests {
     var trace = try source.read()
     let expected = trace.check()
     var random = SeededRandom(seed: 1)
+    // That one leaves OneVotePerTerm open: see DamagedLogTests.
+    let troubles = TroubleReport.Trouble.allCases.filter { $0 != .secondVote }
     trace.lines = trace.lines.flatMap { line in
       var told = line
       told.event.kind = .troubleReported(
         TroubleReport(
-          random.element(of: TroubleReport.Trouble.allCases), peer: .known(line.event.server),
+          random.element(of: troubles), peer: .known(line.event.server),
           count: .known(1),
           index: .known(LogIndex(9))))
       told.event.observation = Observation()
