@@ -23,6 +23,7 @@ public enum Clash: Hashable, Sendable {
   case committedEntryLost(ServerID, commitIndex: LogIndex, from: LogIndex)
   case leaderLacksCommitted(
     leader: ServerID, Term, LogEnd, committed: LogIndex, entryTerm: Observed<Term>, by: Term)
+  /// The first entry may be one behind the index, of an earlier term than the second.
   case differentEntriesCommitted(LogIndex, LogEntry, LogEntry)
   case appliedBeyondCommit(ServerID, lastApplied: LogIndex, commitIndex: LogIndex)
   case appliedOutOfOrder(ServerID, LogIndex, after: LogIndex)

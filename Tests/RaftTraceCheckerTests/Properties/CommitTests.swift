@@ -134,6 +134,25 @@ struct CommitTests {
     expectNotObservable(.committedNeverOverwritten, trace)
   }
 
+  @Test("A leader's commit protects what its next life recovers of it", arguments: [3, 4] as [UInt64])
+  func truncationOfFormerLeader(recovered: UInt64) {
+    var trace = TraceBuilder()
+    trace.add("n1", .committed(CommitAdvance(index: LogIndex(5)))) { $0.role = .known(.leader) }
+    trace.add("n1", .start) { $0.lastLogIndex = .known(LogIndex(recovered)) }
+    trace.truncate("n1", from: 4)
+    #expect(trace.check().status(.committedNeverOverwritten) == (recovered == 4 ? .violated : .notObservable))
+  }
+
+  @Test("No committed entry stands behind one of a later term", arguments: [8, 10] as [UInt64])
+  func fallingTerms(index: UInt64) {
+    var trace = TraceBuilder()
+    trace.apply("n1", 2, term: 1)
+    trace.apply("n1", 9, term: 1)
+    trace.apply("n2", index, term: 3)
+    trace.apply("n2", 12, term: 3)
+    expectViolations(index == 8 ? [.stateMachineSafety] : [], trace)
+  }
+
   @Test("Different entries committed or applied at one index violate StateMachineSafety")
   func differentEntries() {
     var terms = TraceBuilder()

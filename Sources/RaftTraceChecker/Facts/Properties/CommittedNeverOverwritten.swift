@@ -4,8 +4,8 @@ import TraceFormat
 ///
 /// Raft §5.3, §5.4 · CCF: the committed log is append-only.
 ///
-/// One server's lines suffice. Only within a life: a commit index that was never stored, of entries that were never
-/// stored, may legally be forgotten in a crash.
+/// One server's lines suffice. A follower's commit binds one life: its disk may still hold entries that it had replaced in
+/// memory. A leader's binds later lives too: its disk holds a beginning of the log that it committed.
 struct CommittedNeverOverwritten: FactProperty {
   static let description = PropertyDescription(
     name: .committedNeverOverwritten,
@@ -25,6 +25,8 @@ struct CommittedNeverOverwritten: FactProperty {
   }
 
   private var committed = SlotArray<Committed?>(nil)
+  /// The last commit of a line that shows its server to lead, and how much of that later starts have left.
+  private var led = SlotArray<(commit: Committed, kept: LogIndex)?>(nil)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     if event.isStart { committed[context.slot] = nil }
@@ -32,9 +34,34 @@ struct CommittedNeverOverwritten: FactProperty {
     if event.observation.moment == .before {
       note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     }
+    considerAsLeader(event, context, &findings)
     if let known = committed[context.slot] { judge(event, known, &findings) }
     note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     noteEffect(event, context)
+  }
+
+  /// Judges a truncation by what the server committed as leader in an earlier life.
+  private mutating func considerAsLeader(
+    _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
+    let slot = context.slot
+    switch event.kind {
+    case .committed(let commit) where event.shownRole == .leader && !context.dialect.reusesIdentities:
+      let witness = event.witness(.committed(commit.index, entryTerm: .unknown))
+      led[slot] = (Committed(index: commit.index, witness: witness), commit.index)
+    case .start:
+      if let last = event.observation.lastLogIndex.value, let kept = led[slot]?.kept {
+        led[slot]?.kept = min(kept, last)
+      }
+    case .logTruncated(let index):
+      guard let (commit, kept) = led[slot], index <= kept else { return }
+      led[slot] = nil
+      // What this life has committed is judged by that.
+      guard index > committed[slot]?.index ?? .zero else { return }
+      findings.tested()
+      violate(index, commit, event.witness(.truncated(from: index)), event, &findings)
+    default: break
+    }
   }
 
   private func judge(_ event: TraceEvent, _ known: Committed, _ findings: inout Findings) {

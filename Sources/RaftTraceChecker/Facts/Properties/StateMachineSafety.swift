@@ -6,6 +6,7 @@ import TraceFormat
 ///
 /// Commits and snapshots count as well as applies. A leader's commit of an entry that it appended itself shows the entry's
 /// term even where the trace does not print it. Old indices are forgotten, so memory does not grow with the log.
+/// Terms never fall along a log: who commits an entry of a term commits none of a later term before it.
 struct StateMachineSafety: FactProperty {
   static let description = PropertyDescription(
     name: .stateMachineSafety,
@@ -56,7 +57,19 @@ struct StateMachineSafety: FactProperty {
     }
   }
 
+  private struct Extent {
+    var first: Shown
+    var last: Shown
+
+    mutating func add(_ shown: Shown) {
+      if shown.entry.index < first.entry.index { first = shown }
+      if shown.entry.index > last.entry.index { last = shown }
+    }
+  }
+
   private var committed = BoundedTable<Key, Committed>(capacity: 1 << 17)
+  /// By group and term, the first and the last entry that is shown to be committed.
+  private var extents: [Int: [Term: Extent]] = [:]
   private var ownEntries = SlotArray<(term: Term, first: LogIndex)?>(nil)
   /// The term that a server is shown to have led in its present life: as long as it is in it, nobody else gives it entries of it.
   private var led = SlotArray<Term?>(nil)
@@ -87,6 +100,23 @@ struct StateMachineSafety: FactProperty {
     }
   }
 
+  /// Finds an entry behind one of a later term, in groups where no index is shown to have two.
+  mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
+    let told = Set(findings.violations.map(\.group))
+    for (number, terms) in extents.sorted(by: { $0.key < $1.key }) {
+      let group = GroupID(UInt32(number))
+      let ordered = terms.sorted { $0.key < $1.key }.map(\.value)
+      for (older, later) in zip(ordered.map(\.last), ordered.dropFirst().map(\.first))
+      where later.entry.index <= older.entry.index && !told.contains(group) {
+        findings.violate(
+          Violation(
+            property: Self.name, group: group,
+            clash: .differentEntriesCommitted(later.entry.index, older.entry, later.entry),
+            witnesses: [older.witness, later.witness]))
+      }
+    }
+  }
+
   /// Remembers from which index on a leader's log holds entries of its own term.
   private mutating func noteOwnEntries(_ batch: EntryBatch, _ event: TraceEvent, _ context: EventContext) {
     // A complete trace need not repeat role and term on the line of the append.
@@ -111,6 +141,9 @@ struct StateMachineSafety: FactProperty {
     guard entry.term.isKnown || entry.payload.isKnown, entry.index > .zero else { return }
     findings.tested()
     let now = Shown(entry, event)
+    if let term = entry.term.value, term > .zero {
+      extents[context.group, default: [:]][term, default: Extent(first: now, last: now)].add(now)
+    }
     let key = Key(group: context.group, index: entry.index)
     let rival: Shown? = committed.update(key, initial: Committed()) { known in
       let rival = known.rival(of: entry)

@@ -203,6 +203,7 @@ rules:
   # The log. A vote's "granted" is not told: the line does not say whether it is a pre-vote.
   - line: "new commit index {index}"
     event: committed
+    set: {after.role: leader}
   - line: "leader: written {$count} entries starting at {$first}: status 0"
     event: persisted
     set: {lastLogIndex: $first+$count-1}

@@ -29,7 +29,7 @@ tables:
   ports: {"6643": true, "6644": true}
 
 rules:
-  # An entry that differs from the leader's is cut off with all behind it.
+  # An entry that differs from the leader's is cut off with all behind it. What shows that the log has gone on since forgets it.
   - line: "rejecting append_request because previous entry {_:int},{$mismatch} not in local log (term mismatch)"
   # Servers are named by the first four digits of their UUID; 0000 is one that is not known yet.
   # A process shows its own name behind what it recovered, and a server alone may lead before.
@@ -87,9 +87,11 @@ rules:
   - line: "term {currentTerm}: elected leader by {_}"
     event: roleChanged
     set: {role: leader}
+    forget: mismatch
     mayPrecedeStart: true
   - line: "server {leader} is leader for term {currentTerm}"
     event: leaderObserved
+    forget: mismatch
   # Both have sent entries of this term.
   - line: "leader for term {$term} changed from {$before:word} to {$now:word}"
     events:
@@ -187,6 +189,7 @@ rules:
       - "-->{message.to} append_reply {_:quoted}: term={$term} log_end={$logEnd} result=\"OK\""
     event: messageSent
     set: {message.type: AppendEntriesResponse, message.success: true, message.term: $term, currentTerm: $term, after.lastLogIndex: $logEnd-1}
+    forget: mismatch
   - line:
       - "raft.c:{_:int} -->0000 append_reply {_:quoted}: term={$term} log_end={$logEnd} result=\"inconsistency\""
       - "raft.c:{_:int} -->{message.to} append_reply {_:quoted}: term={$term} log_end={$logEnd} result=\"inconsistency\""
@@ -208,6 +211,8 @@ rules:
   # The leader's commits. Followers learn of them with the next request.
   - line: "index {index} committed to {_:int} servers, applying"
     event: committed
+    set: {after.role: leader}
+    forget: mismatch
   # An index is committed that the log does not have. Which one is not said: at least the one behind the last.
   - line: "{_:word} assertion raft->commit_index < raft->log_end failed in {_}"
     events:
@@ -286,6 +291,7 @@ rules:
   - line: "<--{message.from} install_snapshot_request: term={message.term} last_index={message.lastIncludedIndex} last_term={message.lastIncludedTerm} last_eid={_}"
     event: messageReceived
     set: {message.type: InstallSnapshotRequest}
+    forget: mismatch
 
   # Known, and no events.
   - line:

@@ -99,6 +99,10 @@ extension Sentences {
 
   private func differentEntriesCommitted(_ index: LogIndex, _ a: LogEntry, _ b: LogEntry) -> String {
     let fact = "two different entries are committed at index \(index)"
+    if a.index > index, let older = a.term.value, let later = b.term.value {
+      return
+        "\(fact): one of term \(later), and one of term \(older) at most, as entry \(a.index) behind it is of that term"
+    }
     guard let first = details(a), let second = details(b) else { return fact }
     return "\(fact): one of \(first), one of \(second)"
   }
