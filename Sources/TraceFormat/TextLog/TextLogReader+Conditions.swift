@@ -1,3 +1,5 @@
+import Glibc
+
 extension TextLogReader {
   /// Whether the line that the facts are of follows a rule whose form it has.
   mutating func conditionsHold(ofRule number: Int) -> Bool {
@@ -10,8 +12,10 @@ extension TextLogReader {
       guard let owner, carried.value(of: variable, for: owner) == value else { return false }
     }
     return mapping.rules[number].conditions.allSatisfy { condition in
-      guard let left = value(of: condition.left, owner) else { return false }
-      return left == value(of: condition.right, owner)
+      guard let left = value(of: condition.left, owner), let right = value(of: condition.right, owner) else {
+        return false
+      }
+      return condition.relation.holds(left, right)
     }
   }
 
@@ -31,6 +35,9 @@ extension TextLogReader {
       return value.map { canonical($0, kind) }
     case .server: return owner.map { UInt64(symbols.canonical($0.server).rawValue) }
     case .groupName(let name): return UInt64(symbols.group(name).rawValue)
+    case .groupPattern(let pattern):
+      guard let group = facts.value(of: .event(.group)) else { return nil }
+      return fnmatch(pattern, symbols[GroupID(UInt32(group))], 0) == 0 ? group : nil
     case .serverName(let name):
       let name = Array(name.utf8)
       return UInt64(symbols.canonical(names.server(name.span)).rawValue)

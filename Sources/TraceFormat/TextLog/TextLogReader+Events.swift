@@ -183,12 +183,7 @@ extension TextLogReader {
     for setting in rule.settings {
       guard let value = carried.value(of: setting.source, for: owner) else { continue }
       carried.addLines(of: setting.source, for: owner, except: line, to: &position.context)
-      if setting.field.kind == .servers {
-        let only = Configuration(voters: [symbols.canonical(ServerID(UInt32(truncatingIfNeeded: value)))])
-        draft.configuration = .known(symbols.configuration(only))
-      } else {
-        draft.set(setting.field, to: value)
-      }
+      draft.set(setting.field, to: value)
     }
     draft.server = .known(owner.server)
     draft.group = owner.group
@@ -218,9 +213,7 @@ extension TextLogReader {
   ) -> FilledEvent {
     var assignments = facts.assignments.filter { rule.takes($0.field) && $0.field != .event(.server) }
     for setting in rule.settings {
-      guard setting.field.kind != .servers, let value = carried.value(of: setting.source, for: owner) else {
-        continue
-      }
+      guard let value = carried.value(of: setting.source, for: owner) else { continue }
       assignments.append(LineFacts.Assignment(field: setting.field, value: value))
     }
     return FilledEvent(

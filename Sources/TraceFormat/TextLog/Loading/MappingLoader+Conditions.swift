@@ -1,12 +1,17 @@
 extension MappingLoader {
-  /// Reads `where: {candidate: $server}`: fields and variables of the line, and what they must equal.
+  /// Reads `where: {candidate: $server}`: fields and variables of the line, and what they are compared with.
   func conditions(
     _ node: MappingNode?, of events: [EventName]
   ) throws(MappingError) -> [RuleCondition] {
     var conditions: [RuleCondition] = []
     for (key, value) in try node?.pairs() ?? [] {
       let (left, kind) = try left(key, events)
-      conditions.append(RuleCondition(left: left, right: try right(value, kind, events)))
+      let text = try value.text()
+      let relation = kind == .number ? text.first.flatMap(RuleCondition.Relation.init) : nil
+      let operand = relation == nil ? text : String(text.dropFirst().drop { $0 == " " })
+      conditions.append(
+        RuleCondition(
+          left: left, relation: relation ?? .equal, right: try right(operand, at: value, kind, events)))
     }
     return conditions
   }
@@ -23,9 +28,8 @@ extension MappingLoader {
   }
 
   private func right(
-    _ node: MappingNode, _ kind: FieldKind, _ events: [EventName]
+    _ text: String, at node: MappingNode, _ kind: FieldKind, _ events: [EventName]
   ) throws(MappingError) -> RuleCondition.Operand {
-    let text = try node.text()
     let isServer = kind == .server || kind == .serverOrNobody
     if text == "$server", isServer { return .server }
     if text.hasPrefix("$") {
@@ -37,7 +41,7 @@ extension MappingLoader {
     if kind == .serverOrNobody, text == "none" { return .constant(FieldKind.nobody) }
     if let value = kind.words?.first(where: { $0.word == text })?.value { return .constant(value) }
     if let field = field(text, events), field.kind.isTaken(by: kind) { return .field(field) }
-    if kind == .group { return .groupName(text) }
+    if kind == .group { return text.contains("*") ? .groupPattern(text) : .groupName(text) }
     if isServer { return .serverName(text) }
     throw node.error(found: "\"\(text)\"", expected: "\(kind.title), a field or a $variable")
   }
@@ -63,6 +67,6 @@ extension FieldKind {
   /// Whether a value of this kind may fill, or be compared with, one of another.
   func isTaken(by kind: FieldKind) -> Bool {
     self == kind || (self == .server && kind == .serverOrNobody)
-      || (self == .serverOrNobody && kind == .server) || (self == .server && kind == .servers)
+      || (self == .serverOrNobody && kind == .server)
   }
 }

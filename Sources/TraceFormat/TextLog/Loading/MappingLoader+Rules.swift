@@ -83,7 +83,7 @@ extension MappingLoader {
     for (key, value) in try set?.pairs() ?? [] {
       let name = try key.text()
       guard let field = MappingField(name)?.meant(for: [event]),
-        field.kind != .servers || field == .event(.voters)
+        field.kind != .servers
       else {
         throw key.error(found: "the field \"\(name)\"", expected: "a field that one value fills")
       }
