@@ -12,6 +12,7 @@ public struct TraceChecker {
   private var acquaintances = Acquaintances()
   private var foundations = Foundations()
   private var removedServers = RemovedServers()
+  private var reusedGroups = ReusedGroups()
   private var troubles = ToldTroubles()
   private var abandonments = Abandonments()
   private var nameless = NamelessServers()
@@ -57,6 +58,7 @@ public struct TraceChecker {
     events += 1
     let kind = event.kind
     removedServers.consider(event)
+    reusedGroups.consider(event)
     troubles.consider(event)
     guard var event = Self.judged(event) else { return }
     calls.complete(&event)
@@ -132,12 +134,11 @@ public struct TraceChecker {
     acquaintances.settle(symbols)
     foundations.settle(symbols, removed: removedServers)
     let names = ServerNames(
-      symbols: symbols, acquaintances: acquaintances, foundations: foundations, nameless: nameless)
+      symbols: symbols, acquaintances: acquaintances, foundations: foundations, nameless: nameless,
+      reusedGroups: reusedGroups.groups)
     let findings = properties?.finish(names) ?? []
     let rivals = properties == nil ? [] : claims.rivals(untoldBy: findings.flatMap { $1.violations }, symbols)
-    let results = findings.map {
-      claims.completing(PropertyResult($0, $1), symbols).open(for: rivals).open(for: troubles)
-    }
+    let results = findings.map { claims.completing(PropertyResult($0, $1), symbols) }
     let conformance = replay?.finish()
     var report = CheckReport(
       verdict: Verdict(results, conformance), events: events,
@@ -150,6 +151,12 @@ public struct TraceChecker {
     report.serversInParts = ordered(serversInSeveral { $0 }.subtracting(report.serversInSeveralFiles))
     report.rivals = rivals
     report.troubles = troubles
+    if !rivals.isEmpty {
+      report.leaveOpen(.electionSafety, forWantOf: "which of the servers that seem to have led a term did so")
+    }
+    if !troubles.secondVotes.isEmpty {
+      report.leaveOpen(.oneVotePerTerm, forWantOf: "the term of what seems to be a second vote")
+    }
     if properties != nil, report.verdict != .violates {
       report.possibleLosses = abandonments.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }.filter(
         \.seemAcknowledged)
@@ -212,23 +219,5 @@ extension PropertyResult {
       name: description.name, status: status, facts: findings.facts, violationCount: findings.violationCount,
       missing: status != .notObservable
         ? [] : findings.lacking.isEmpty ? description.needs : findings.lacking)
-  }
-
-  /// Leaves open whether servers vote once in a term, where one seems to have voted twice.
-  fileprivate func open(for troubles: ToldTroubles) -> PropertyResult {
-    guard name == .oneVotePerTerm, status == .held,
-      troubles.lines.contains(where: { $0.trouble == .secondVote })
-    else { return self }
-    return PropertyResult(
-      name: name, status: .notObservable, facts: 0, violationCount: 0,
-      missing: ["the term of what seems to be a second vote"])
-  }
-
-  /// Leaves the safety of elections open where a term seems to have had two leaders.
-  fileprivate func open(for rivals: [PossibleRivals]) -> PropertyResult {
-    guard name == .electionSafety, status == .held, !rivals.isEmpty else { return self }
-    return PropertyResult(
-      name: name, status: .notObservable, facts: 0, violationCount: 0,
-      missing: ["which of the servers that seem to have led a term did so"])
   }
 }

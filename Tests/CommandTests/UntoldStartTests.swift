@@ -14,7 +14,7 @@ struct UntoldStartTests {
     let outcome = try Sandbox().run(
       "echo '\(mapping)' > m.yaml; printf 'a %s\\n' 'T3 C8' 'T3 C9' '\(state)' > a.log; raft-trace check --mapping m.yaml a.log"
     )
-    #expect(outcome.status == (isRestart ? 0 : 1))
+    #expect(outcome.output.hasPrefix(isRestart ? "INCONCLUSIVE" : "VIOLATES"))
     #expect(outcome.output.contains("a.log:3\n  That was taken for a restart") == isRestart)
   }
 }

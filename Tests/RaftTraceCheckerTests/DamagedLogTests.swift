@@ -89,6 +89,30 @@ struct DamagedLogTests {
     let report = try check(
       lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - _meta_] " + $0 })
     #expect(report.status(.oneVotePerTerm) == [4: .violated, 5: .notObservable, 8: .held][term])
-    #expect(report.troubles.lines.map(\.trouble) == (term == 5 ? [.secondVote] : []))
+    #expect(report.troubles.secondVotes.map(\.line) == (term == 5 ? [4] : []))
+  }
+
+  @Test("A truncation of OVSDB is not where a mismatch was before the server led", arguments: [true, false])
+  func oldMismatch(isOld: Bool) throws {
+    let lines = [
+      "rejecting append_request because previous entry 3,5 not in local log (term mismatch)",
+      "index 9 committed to 2 servers, applying",
+    ]
+    let messages =
+      ["local server ID is b364"] + (isOld ? lines : lines.reversed()) + [
+        "b364 truncating 6 entries from end of log"
+      ]
+    let report = try check(messages.enumerated().map { ovsdb(at: 10, 2 + 2 * $0, $1) })
+    #expect(report.violated == (isOld ? [] : [.committedNeverOverwritten]))
+  }
+
+  @Test(
+    "Snapshots of NATS are compared unless their group is in memory, or was deleted between them",
+    arguments: [("F", "Shutdown", true), ("M", "Shutdown", false), ("F", "Deleted", false)])
+  func snapshots(storage: String, end: String, areCompared: Bool) throws {
+    let lines = ["Installing snapshot of 9 bytes [1:80]", end, "Installing snapshot of 9 bytes [2:30]"]
+    let report = try check(
+      lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - S-R3\(storage)-x] " + $0 })
+    #expect(report.violated == (areCompared ? [.stateMachineSafety] : []))
   }
 }

@@ -58,6 +58,12 @@ struct RealMappedLogTests {
   func restoredBackup() throws {
     let report = try check(files("dqlite/s8-restored-backup-loses-commits"))
     #expect(report.violated.contains(.leaderCompleteness))
+    #expect(report.violated.contains(.committedNeverOverwritten))
+  }
+
+  @Test("NATS from a restored backup: two snapshots of one stream that no one log has")
+  func divergedStream() throws {
+    #expect(try check(files("nats-2.15/s8c-restored-backup-loses-commits")).violated == [.stateMachineSafety])
   }
 
   @Test("PySyncObj without a journal: two values at one index, and applied entries truncated")

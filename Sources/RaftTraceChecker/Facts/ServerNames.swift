@@ -6,6 +6,7 @@ struct ServerNames {
   let acquaintances: Acquaintances
   let foundations: Foundations
   let nameless: NamelessServers
+  let reusedGroups: Set<GroupID>
 
   /// What is missing where lines contradict each other, but may be of two clusters.
   static let clusterNeed = "whether lines that differ are of one cluster"
@@ -14,7 +15,7 @@ struct ServerNames {
   func areOfOneCluster(_ violation: Violation) -> Bool {
     var servers = violation.witnesses.map(\.server)
     if case .twoLeaders(let a, let b, _) = violation.clash { servers += [a, b] }
-    return !servers.contains(where: symbols.isDoubtful)
+    return !reusedGroups.contains(violation.group) && !servers.contains(where: symbols.isDoubtful)
       && servers.allSatisfy { acquaintances.areOfOneCluster(servers[0], $0) }
       && foundations.areOfOneCluster(violation.witnesses, group: violation.group)
   }

@@ -4,13 +4,14 @@ public import TraceFormat
 public struct ToldTroubles: Sendable {
   /// Those that a healthy cluster does not have, not even when it starts, stops or changes its leader; the gravest first.
   private static let grave: [TroubleReport.Trouble] = [
-    .secondVote, .panic, .diskFailed, .logDiscarded, .quorumLost, .quorumMissing, .misdirected,
-    .catchUpFailed,
-    .applyBehind, .slowDisk,
-    .stalled,
-    .lateHeartbeat, .clockDifference,
+    .panic, .diskFailed, .logDiscarded, .quorumLost, .quorumMissing, .misdirected, .catchUpFailed,
+    .applyBehind, .slowDisk, .stalled, .lateHeartbeat, .clockDifference,
   ]
 
+  private static let secondVoteMaximum = 20
+
+  /// The first lines that seem to show a server's second vote in a term.
+  public private(set) var secondVotes: [SourcePosition] = []
   private var counts: [TroubleReport.Trouble: Int] = [:]
   /// Those that were told to stop: where all are, the last leader loses its quorum.
   private var stopping: Set<ServerID> = []
@@ -23,6 +24,9 @@ public struct ToldTroubles: Sendable {
   mutating func consider(_ event: TraceEvent) {
     if event.isStart { stopping.remove(event.server) }
     guard case .troubleReported(let report) = event.kind else { return }
+    if report.trouble == .secondVote, secondVotes.count < Self.secondVoteMaximum {
+      secondVotes.append(event.position)
+    }
     if report.trouble == .stopRequested { stopping.insert(event.server) }
     if report.trouble != .quorumLost || !stopping.contains(event.server) {
       counts[report.trouble, default: 0] += 1

@@ -63,6 +63,7 @@ extension TroubleReport.Trouble {
     case .quorumRefused: "quorumRefused"
     case .logDiscarded: "logDiscarded"
     case .secondVote: "secondVote"
+    case .groupDeleted: "groupDeleted"
     case .transferFailed: "transferFailed"
     case .proposalAborted: "proposalAborted"
     case .snapshotNeeded: "snapshotNeeded"

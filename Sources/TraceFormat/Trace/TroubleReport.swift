@@ -72,6 +72,8 @@ public struct TroubleReport: Hashable, Sendable, BitwiseCopyable {
     case logDiscarded
     /// The server grants the peer a vote, as it seems in a term in which it has voted: it is of a later one if lines are missing.
     case secondVote
+    /// The server deleted all that it had of the group: one that it tells of later may be another of the same name.
+    case groupDeleted
   }
 
   public var trouble: Trouble

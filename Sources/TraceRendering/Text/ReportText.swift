@@ -28,6 +28,7 @@ public struct ReportText {
     var page = TextPage(width: options.width)
     writeVerdict(to: &page)
     writeRivals(to: &page)
+    writeSecondVotes(to: &page)
     writePossibleLosses(to: &page)
     writeAssumedStarts(to: &page)
     writeTroubles(to: &page)

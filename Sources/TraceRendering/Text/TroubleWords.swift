@@ -33,6 +33,7 @@ enum TroubleWords {
     case .leaderAssumed: "assumed leader"
     case .quorumRefused: "refusal by a quorum"
     case .logDiscarded: "discarded log"
+    case .groupDeleted: "deleted group"
     case .secondVote: "seeming second vote in a term"
     case .transferFailed: "failed transfer"
     case .proposalAborted: "aborted proposal"

@@ -98,7 +98,13 @@ extension InputOptions {
       if batch.endsInGap { checker.noteGap(dialect: dialect, input: batch.file) }
       events.removeAll(keepingCapacity: true)
     }
-    return checker.finish()
+    var report = checker.finish()
+    if trace.files.contains(where: { !$0.tally.assumedStarts.isEmpty }) {
+      for name in [PropertyName.termMonotonic, .commitMonotonic] {
+        report.leaveOpen(name, forWantOf: "whether a server that counts anew has restarted")
+      }
+    }
+    return report
   }
 }
 

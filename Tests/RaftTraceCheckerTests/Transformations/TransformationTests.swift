@@ -61,8 +61,8 @@ struct TransformationTests {
     var trace = try source.read()
     let expected = trace.check()
     var random = SeededRandom(seed: 1)
-    // That one leaves OneVotePerTerm open: see DamagedLogTests.
-    let troubles = TroubleReport.Trouble.allCases.filter { $0 != .secondVote }
+    // These leave properties open: see DamagedLogTests.
+    let troubles = TroubleReport.Trouble.allCases.filter { $0 != .secondVote && $0 != .groupDeleted }
     trace.lines = trace.lines.flatMap { line in
       var told = line
       told.event.kind = .troubleReported(

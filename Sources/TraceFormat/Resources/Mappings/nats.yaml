@@ -95,11 +95,27 @@ rules:
     set: {role: leader}
 
   # The line of a new leader has no term. It is that of the last answer that granted its vote, where the answer has the
-  # field "empty": since then it names the term of the request. Before, it named the voter's term before the request, and
+  # field "empty": it names the term of the request. One without may name the voter's term before the request (2.9), and
   # the term is taken from the request itself. Any other line between makes it unknown.
   - line: "Received a voteResponse &{{term:{$campaign} peer:{message.from} granted:true empty:{_:word}}"
     event: messageReceived
     set: {message.type: RequestVoteResponse, message.voteGranted: true, message.term: $campaign}
+  - line: "Received a voteResponse &{{term:{$old} peer:{message.from} granted:true}"
+    where: {$old: "< $campaign"}
+    event: messageReceived
+    set: {message.type: RequestVoteResponse, message.voteGranted: true}
+    keep: {tellsOld: 1}
+  # These may answer a later request, whose line is missing.
+  - line: "Received a voteResponse &{{term:{$old} peer:{message.from} granted:true}"
+    where: {$old: "> $campaign"}
+    event: messageReceived
+    set: {message.type: RequestVoteResponse, message.voteGranted: true}
+    forget: [campaign]
+  - line: "Received a voteResponse &{{term:{_:int} peer:{message.from} granted:true}"
+    where: {$tellsOld: 1}
+    event: messageReceived
+    set: {message.type: RequestVoteResponse, message.voteGranted: true}
+    forget: [campaign]
   - line: "Received a voteResponse &{{term:{_:int} peer:{message.from} granted:true}"
     event: messageReceived
     set: {message.type: RequestVoteResponse, message.voteGranted: true}
@@ -128,7 +144,6 @@ rules:
   - line: "Received a voteRequest &{{term:{$asked} lastTerm:{message.lastLogTerm} lastIndex:{message.lastLogIndex} candidate:{$asker:word} reply:{$inbox:word}}"
     event: messageReceived
     set: {message.type: RequestVoteRequest, message.term: $asked, message.from: $asker}
-    keep: {beforeAsked: $asked-1}
     forget: [campaign]
   # The answer goes to the inbox that the request names; but a candidate has one inbox for all its requests, and the line of a later
   # one may be missing. So the terms must agree too. In older versions the answer has the voter's term before the request, and only
@@ -137,13 +152,11 @@ rules:
     event: voteGranted
     set: {candidate: $asker, term: $asked}
     forget: [campaign]
-  - line:
-      - 'Sending a voteResponse &{{term:0 peer:{_:word} granted:true} -> "{=inbox:word}"'
-      - 'Sending a voteResponse &{{term:{=beforeAsked} peer:{_:word} granted:true} -> "{=inbox:word}"'
-    where: {group: _meta_}
+  - line: 'Sending a voteResponse &{{term:{$old} peer:{_:word} granted:true} -> "{=inbox:word}"'
+    where: {group: _meta_, $old: "< $asked"}
     event: voteGranted
     set: {candidate: $asker, term: $asked}
-    keep: {voted: $asked}
+    keep: {voted: $asked, tellsOld: 1}
     forget: [campaign]
   - line: 'Sending a voteResponse &{{term:{=asked} peer:{_:word} granted:true} -> "{=inbox:word}"'
     where: {$voted: $asked}
@@ -156,6 +169,14 @@ rules:
       - "Started"
       - "Started (cluster size {_:int}, quorum {_:int})"
     event: start
+  # Up to 2.12 a stream or a consumer that is scaled to one replica and back may get a new group under the old name.
+  - line: "Deleted"
+    where: {group: "*-R*"}
+    events:
+      - event: troubleReported
+        set: {trouble: groupDeleted}
+      - event: stop
+    forget: [campaign]
   - line: ["Shutdown", "Deleted"]
     event: stop
     forget: [campaign]
@@ -187,10 +208,19 @@ rules:
     set: {message.type: AppendEntriesRequest}
     forget: [campaign]
 
-  # The log. What stays ends at the index. A snapshot's term is not that of its last entry in all versions.
+  # The log. What stays ends at the index.
   - line: "Truncating and repairing WAL to Term {_:int} Index {$kept}"
     event: logTruncated
     set: {index: $kept+1}
+    forget: [campaign]
+  # From 2.11.7 on. A group in memory ("S-R3M-…") may lose its log by design, and count its entries anew.
+  - line: "Installing snapshot of {_:int} bytes [{term}:{index}]"
+    where: {group: "*F-*"}
+    event: snapshotTaken
+    forget: [campaign]
+  - line: "Installing snapshot of {_:int} bytes [{term}:{index}]"
+    where: {group: _meta_}
+    event: snapshotTaken
     forget: [campaign]
   - line: "Installing snapshot of {_:int} bytes [{_:int}:{index}]"
     event: snapshotTaken

@@ -100,6 +100,7 @@ extension StatisticsSentences {
       return "threw away \(Numerals.count(count, "entry", "entries")) at the end of its log"
     case .quorumRefused: return "campaigned and was refused by a quorum"
     case .logDiscarded: return "threw its whole log away"
+    case .groupDeleted: return "deleted its replica of the group"
     case .secondVote: return "voted for \(peers) in a term in which it had voted, unless lines are missing"
     case .leaderAssumed: return "took \(peers) for the leader"
     case .transferFailed:
