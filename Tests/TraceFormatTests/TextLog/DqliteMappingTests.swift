@@ -61,7 +61,7 @@ import Testing
         "messageSent server=1 message.count=1 message.prevLogIndex=118 message.to=3 after.lastLogIndex=119 "
           + "message.type=AppendEntriesRequest"
       ),
-      ("new commit index 119", "committed server=1 index=119"),
+      ("new commit index 119", "committed server=1 index=119 after.role=leader"),
       ("log mismatch -> truncate (60)", "logTruncated server=1 index=60"),
       ("vote granted to 3", "known, no event: vote granted to 3"),
     ])
@@ -100,9 +100,9 @@ import Testing
       "new commit index 9", "current_term:2 voted_for:0 start_index:1 n_entries:7", "new commit index 3",
       "self:3 from:2@b:9001 last_log_index:4 rejected:0 term:2", "new commit index 4",
     ])
-    #expect(lines[0] == "2: committed server=1 index=9")
+    #expect(lines[0] == "2: committed server=1 index=9 after.role=leader")
     #expect(lines[3].hasPrefix("5: observed server=3 after.currentTerm=2"))
-    #expect(lines[3].contains("committed server=3 index=3; messageReceived server=3"))
+    #expect(lines[3].contains("committed server=3 index=3 after.role=leader; messageReceived server=3"))
     #expect(lines[4].hasPrefix("6: left, names no server"))
   }
 
@@ -117,7 +117,7 @@ import Testing
     #expect(
       try TextLogFixtures.lines(log, Self.mapping()) == [
         "1: messageReceived server=1 message.from=2 message.matchIndex=4 message.term=3 message.type=AppendEntriesResponse",
-        "2: committed server=1 index=4",
+        "2: committed server=1 index=4 after.role=leader",
       ])
   }
 }

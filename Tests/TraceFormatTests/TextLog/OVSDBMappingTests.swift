@@ -34,7 +34,7 @@ import Testing
       5: messageReceived server=0a1b message.from=3c1d message.term=2 message.type=RequestVoteResponse message.voteGranted=true
       6: roleChanged server=0a1b after.currentTerm=2 role=leader
       7: messageSent server=0a1b message.to=3c1d message.prevLogIndex=64 message.prevLogTerm=1 message.leaderCommit=60 message.count=2 message.type=AppendEntriesRequest message.term=2 after.currentTerm=2
-      8: committed server=0a1b index=66
+      8: committed server=0a1b index=66 after.role=leader
       9: known, no event: <--0000 append_request: term=3 prev_log_index=64 prev_log_term=1 leader_commit=70 n_entries=9
       10: leaderObserved server=0a1b leader=3c1d after.currentTerm=3
       11: messageSent server=0a1b message.to=3c1d after.currentTerm=4 after.votedFor=5e6f message.type=RequestVoteResponse
