@@ -159,8 +159,8 @@ import Testing
     var reader = try TextLogFixtures.reader(log, TextLogFixtures.text(Self.rules))
     var events: [TraceEvent] = []
     while try reader.read(into: &events) {}
-    #expect(reader.tally.linesWithoutServer == 301)
-    #expect(events.map(\.kind) == [.start, .roleChanged(.follower)])
+    #expect(reader.tally.linesWithoutServer == 45)
+    #expect(events.map(\.position.line) == Array(1...256) + [302])
   }
 
   @Test("A start that is nobody's may be of any server that the file names behind it")

@@ -9,7 +9,7 @@ struct WaitingLines {
     let number: Int
   }
 
-  /// The most lines that wait; a process says soon who it is, or never.
+  /// The most lines that wait. Behind a told beginning the later ones are nobody's; otherwise all are.
   private static let lineMaximum = 256
 
   /// How a line shows that it is the first of a process.
@@ -31,8 +31,10 @@ struct WaitingLines {
   mutating func add(_ line: Line, begins: Beginning?) -> Int {
     if begins == .told { isTold = true }
     // A process may print several lines of that kind, but none of them twice.
-    let isOther = lines.contains { begins == .untold || $0.rule == line.rule }
-    if (begins != nil && isWaiting && isOther) || lines.count == Self.lineMaximum { isBroken = true }
+    let isOther = begins != nil && lines.contains { begins == .untold || $0.rule == line.rule }
+    let isFull = lines.count == Self.lineMaximum
+    if isFull, isTold, begins == nil { return 1 }
+    if isOther || isFull { isBroken = true }
     isWaiting = true
     lines.append(line)
     guard isBroken else { return 0 }
