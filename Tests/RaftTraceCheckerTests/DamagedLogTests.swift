@@ -115,4 +115,25 @@ struct DamagedLogTests {
       lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - S-R3\(storage)-x] " + $0 })
     #expect(report.violated == (areCompared ? [.stateMachineSafety] : []))
   }
+
+  @Test("The status of a deposed leader of PySyncObj may have its successor's term")
+  func tornStatus() throws {
+    let head = "2031-05-02 07:12:57,605 INFO kv [4711]: "
+    let status =
+      #"status {"state": 2, "leader": "a:1", "raft_term": 5, "log_len": 9, "last_applied": 9, "commit_idx": 9, "x": 0}"#
+    let won = head + "state changed from CANDIDATE to LEADER in term "
+    let other = status.replacing("a:1", with: "b:1")
+    #expect(
+      try check([won + "4", head + status], [won + "5", head + other]).status(.electionSafety) == .held)
+  }
+
+  @Test("A start counts however long its process takes to name itself")
+  func silentProcess() throws {
+    let heard = "self:7 from:8@b:1 last_log_index:9 rejected:0 term:1"
+    let start = ["3", "1"].map { "current_term:\($0) voted_for:0 start_index:1 n_entries:9" }
+    let lines = [start[0], heard, start[1]] + Array(repeating: "raft_apply n 1", count: 300) + [heard]
+    let report = try check(
+      lines.enumerated().map { "LIBRAFT   \(1_795_417_754_000_000_001 + $0) src/a.c:1 \($1)" })
+    #expect(report.violated.contains(.termMonotonic))
+  }
 }

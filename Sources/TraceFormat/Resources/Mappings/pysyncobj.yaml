@@ -16,7 +16,7 @@ dialect:
   isComplete: false
 
 tables:
-  states: {"0": follower, "1": candidate, "2": leader}
+  states: {"0": follower, "1": candidate}
 
 rules:
   - line: "Fatal Python error: {_}"
@@ -37,12 +37,22 @@ rules:
   - line: 'status {{"state": 0, "leader": null, "raft_term": {_:int}, "log_len": {_:int}, "last_applied": {$fresh}, "commit_idx": {_:int}, {_:rest}'
     where: {$fresh: 1}
     event: start
+  - line: "state changed from {_:word} to LEADER in term {$led}"
+    event: roleChanged
+    set: {currentTerm: $led, role: leader}
+    forget: fresh
   # The number of entries is that since the last compaction, no index. Where the number of the process tells nothing, neither
   # does the status of what a restart takes back.
   - line: 'status {{"state": 2, "leader": "{server.alias}", "raft_term": {currentTerm}, "log_len": {_:int}, "last_applied": {lastApplied}, "commit_idx": {commitIndex}, {_:rest}'
+    where: {currentTerm: $led}
     needsLife: true
     event: observed
     set: {after.role: leader}
+    forget: fresh
+  # A leader that is deposed takes the new term, stores it, and only then steps down: a status may be read in between.
+  - line: 'status {{"state": 2, "leader": {_:text}, "raft_term": {currentTerm}, "log_len": {_:int}, "last_applied": {lastApplied}, "commit_idx": {commitIndex}, {_:rest}'
+    needsLife: true
+    event: observed
     forget: fresh
   # Another thread reads leader and term, one after the other: they need not belong together.
   - line: 'status {{"state": 0, "leader": "{peer:text}", "raft_term": {currentTerm}, "log_len": {_:int}, "last_applied": {lastApplied}, "commit_idx": {commitIndex}, {_:rest}'
@@ -59,10 +69,6 @@ rules:
   - line: 'status {{"state": 2, "leader": "{server.alias}", {_:rest}'
     event: observed
     set: {after.role: leader}
-    forget: fresh
-  - line: "state changed from {_:word} to LEADER in term {currentTerm}"
-    event: roleChanged
-    set: {role: leader}
     forget: fresh
   - line: "state changed from {_:word} to FOLLOWER in term {currentTerm}"
     event: roleChanged
