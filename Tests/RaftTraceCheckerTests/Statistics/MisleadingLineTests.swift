@@ -48,4 +48,22 @@ struct MisleadingLineTests {
     }
     #expect(trace.findings(.noLeader).last?.estimate == 4 * StatisticsTrace.step)
   }
+
+  @Test("A membership that a server shows after its leadership is not that of the leadership")
+  func laterMembership() {
+    let trace = StatisticsTrace { trace in
+      func show(_ names: String...) {
+        let id = trace.symbols.configuration(Configuration(voters: names.map { trace.id($0) }))
+        trace.add("n1", .configurationInUse(.init(configuration: id)))
+      }
+      show("n1", "n2", "n3")
+      trace.role("n1", .leader, term: 1)
+      trace.add("n1", .stop)
+      trace.role("n2", .leader, term: 2)
+      trace.start("n1")
+      show("n2", "n3")
+    }
+    #expect(trace.findings(.quorumMargin).first?.total == 3)
+    #expect(trace.findings(.depositions).map(\.reason) == [.stopped])
+  }
 }

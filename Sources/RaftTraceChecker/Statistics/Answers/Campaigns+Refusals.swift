@@ -12,6 +12,7 @@ extension Campaigns {
     let possible = all.filter { refusal in
       if let log = campaign.log, refusal.candidateLog.isCertainlyOther(than: log) { return false }
       guard let term = campaign.term else { return true }
+      if let last = refusal.candidateLog.term.value, last > term { return false }
       return refusal.state.term.map { $0 >= term } ?? true
     }
     // Who was in a later term answered late, or another round.

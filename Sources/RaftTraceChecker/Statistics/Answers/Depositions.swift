@@ -152,7 +152,7 @@ struct Depositions {
     }
   }
 
-  /// Whether the last membership that the leader shows from its leadership on leaves it out, or it says before its end that it has
+  /// Whether the last membership that the leader shows during its leadership leaves it out, or it says before its end that it has
   /// no vote any more.
   ///
   /// An earlier membership tells nothing: nobody leads without a vote. Nor do names where only its file's name tells the server.
@@ -173,6 +173,7 @@ struct Depositions {
     for milestone in history.memberships.reversed() {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       let (shown, begin) = (milestone.stamp.position, reign.begin.position)
+      if let end = reign.end?.position, shown.file == end.file, shown > end { continue }
       return shown.file == begin.file && shown < begin ? nil : id
     }
     return nil

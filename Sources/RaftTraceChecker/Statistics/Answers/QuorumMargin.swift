@@ -72,11 +72,19 @@ struct QuorumMargin {
     for milestone in group.history(of: reign.leader)?.memberships ?? [] {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       if let term = milestone.term, term > reign.term { break }
+      if let end = reign.end?.position, milestone.stamp.position.file == end.file,
+        milestone.stamp.position >= end
+      {
+        break
+      }
       let voters = voters(of: id)
       if milestone.term == reign.term, let known, known != voters { return nil }
       known = voters
     }
-    if let known { return known }
+    // A start may show the membership of a snapshot, from before the leader was added.
+    if let known {
+      return known.contains(reign.leader) || group.symbols.isNamedByFile(reign.leader) ? known : nil
+    }
     let all = Set(group.servers.flatMap(\.configurations).map(voters(of:)))
     if let only = all.first { return all.count == 1 ? only : nil }
     return stable?.contains(reign.term) ?? false ? Set(group.participants) : nil

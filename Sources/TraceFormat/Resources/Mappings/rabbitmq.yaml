@@ -130,6 +130,10 @@ rules:
       - "{group:text}: granting pre-vote for {{{_:text},{candidate:text}} {_:text} with last {{index, term} {{{lastLogIndex},{lastLogTerm}} for term {_:int} previous term {before.currentTerm}"
     event: preVoteGranted
   - line:
+      - "{group:text}: declining pre-vote for {{{_:text},'{candidate:text}'} for term {_:int}, candidate last log index term was: {{{lastLogIndex},{lastLogTerm}}{_}"
+      - "{group:text}: declining pre-vote for {{{_:text},{candidate:text}} for term {_:int}, candidate last log index term was: {{{lastLogIndex},{lastLogTerm}}{_}"
+      - "{group:text}: declining pre-vote for {{{_:text},'{candidate:text}'} for term {_:int}, candidate last log {{index, term} was: {{{lastLogIndex},{lastLogTerm}}{_}"
+      - "{group:text}: declining pre-vote for {{{_:text},{candidate:text}} for term {_:int}, candidate last log {{index, term} was: {{{lastLogIndex},{lastLogTerm}}{_}"
       - "{group:text}: declining pre-vote for {{{_:text},'{candidate:text}'} {_}"
       - "{group:text}: declining pre-vote for {{{_:text},{candidate:text}} {_}"
     event: preVoteRefused
