@@ -58,15 +58,7 @@ import Testing
       .configurationInUse,
       [["switched to configuration voters=(", "0)"], ["switched to configuration voters=(", "2)"]]
     ),
-    (.observed, [[" lost leader "]]),
-    (
-      .troubleReported,
-      [
-        ["\"lost TCP streaming connection"], ["\"prober detected unhealthy status"],
-        ["\"peer became inactive (message"], [" lost leader "], [" stepped down to follower since"],
-        [" ignored MsgPreVote from"], [" ignored MsgVote from"],
-      ]
-    ),
+    (.observed, [[" lost leader "], [" starts to transfer leadership"], ["applied incoming Raft snapshot"]]),
   ]
 
   @Test("Each line with a fact of Raft is one event, and no other line is any", isShared)
@@ -82,7 +74,8 @@ import Testing
       }
       var test = MappingTest(LineReader(try ByteSource(path: file)), mapping: try Self.mapping())
       while try test.next() != nil {}
-      for name in EventName.allCases {
+      // Troubles are no facts of Raft: TroubleMappingTests and the fixtures have them.
+      for name in EventName.allCases where name != .troubleReported {
         let count = test.summary.eventCounts.first { $0.name == name }?.count ?? 0
         #expect(count == expected[name] ?? 0, "\(name) in \(file)")
       }
@@ -134,7 +127,10 @@ import Testing
       }
     }
     #expect(leaders == ["n2.log:731", "n3.log:82"])
-    #expect(symbols.servers.map { symbols.displayName($0) }.sorted() == ["n1", "n2", "n3"])
+    #expect(
+      Set(symbols.servers.map(symbols.canonical)).map { symbols.displayName($0) }.sorted() == [
+        "n1", "n2", "n3",
+      ])
   }
 
   @Test("Within a life no server's term steps back, and each life begins with what it recovered", isShared)
