@@ -66,4 +66,22 @@ struct MisleadingLineTests {
     #expect(trace.findings(.quorumMargin).first?.total == 3)
     #expect(trace.findings(.depositions).map(\.reason) == [.stopped])
   }
+
+  @Test(
+    "A refusal that tells of neither term nor log explains only a candidate's one round",
+    arguments: [[4], [4, 9]] as [[UInt64]])
+  func refusalOfAnyRound(terms: [UInt64]) {
+    var file: FileID?
+    let trace = StatisticsTrace { trace in
+      file = trace.symbols.file("n2.log")
+      let vote = VoteDecision(candidate: trace.id("n1"), term: .unknown, isGranted: false, isPreVote: true)
+      let leader = trace.id("n3")
+      trace.add("n2", .voteDecided(vote)) { $0.leader = .known(leader) }
+      for term in terms {
+        trace.role("n1", .preCandidate, term: term)
+        trace.role("n1", .follower, term: term)
+      }
+    }
+    #expect(trace.findings(.campaigns).flatMap(\.evidence).contains { $0.file == file } == (terms.count == 1))
+  }
 }

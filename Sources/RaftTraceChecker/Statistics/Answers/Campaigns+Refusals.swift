@@ -17,7 +17,12 @@ extension Campaigns {
     }
     // Who was in a later term answered late, or another round.
     let prompt = possible.filter { $0.state.term == campaign.term }
-    return prompt.isEmpty ? possible : prompt
+    guard prompt.isEmpty, !possible.isEmpty else { return prompt }
+    let hasOthers = group.campaigns.contains {
+      $0.isPreVote && $0.server == campaign.server && $0.term != campaign.term
+    }
+    // Only the candidate's log ties such a line to one of several rounds.
+    return possible.filter { !hasOthers || $0.candidateLog.term.isKnown || $0.candidateLog.index.isKnown }
   }
 
   /// The refusals of those who campaigned for the next term, with the logs that they had then.
