@@ -9,7 +9,7 @@ struct WaitingLines {
     let number: Int
   }
 
-  /// The most lines that wait. Behind a told beginning the later ones are nobody's; otherwise all are.
+  /// The most lines that wait: behind a told beginning the later ones are nobody's; otherwise all are.
   private static let lineMaximum = 256
 
   /// How a line shows that it is the first of a process.
