@@ -1,6 +1,6 @@
 public import TraceFormat
 
-/// How often servers told of a trouble: no verdict rests on it, and who reads "conforms" should know of it.
+/// How often servers told of a trouble: no violation rests on it, and who reads "conforms" should know of it.
 public struct ToldTroubles: Sendable {
   /// Those that a healthy cluster does not have, not even when it starts, stops or changes its leader; the gravest first.
   private static let grave: [TroubleReport.Trouble] = [
