@@ -113,7 +113,7 @@ struct DamagedLogTests {
     let lines = ["Installing snapshot of 9 bytes [1:80]", end, "Installing snapshot of 9 bytes [2:30]"]
     let report = try check(
       lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - S-R3\(storage)-x] " + $0 })
-    #expect(report.violated == (areCompared ? [.stateMachineSafety] : []))
+    #expect(report.status(.stateMachineSafety) == (areCompared ? .violated : .notObservable))
   }
 
   @Test("The status of a deposed leader of PySyncObj may have its successor's term")
