@@ -4,9 +4,11 @@ title: OVSDB in a cluster, Open vSwitch 2.9 to 3.x, file log (votes, appends and
 lines:
   # Each thread numbers its lines.
   - text: "{time:date}|{sequence}|raft|{_:word}|{message}"
+  - text: "{time:date}|{sequence}|vlog|{_:word}|{message}"
   - text: "{time:date}|{_:int}|{_:word}|{_:word}|{message}"
   # To a syslog.
   - text: "ovs|{sequence}|raft|{_:word}|{message}"
+  - text: "ovs|{sequence}|vlog|{_:word}|{message}"
   - text: "ovs|{_:int}|{_:word}|{_:word}|{message}"
   # What ovsdb-tool, or a server that does not start, says of a database file.
   - text: "ovsdb-tool: {message}"
