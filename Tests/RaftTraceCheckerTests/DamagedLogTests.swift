@@ -136,4 +136,35 @@ struct DamagedLogTests {
       lines.enumerated().map { "LIBRAFT   \(1_795_417_754_000_000_001 + $0) src/a.c:1 \($1)" })
     #expect(report.violated.contains(.termMonotonic))
   }
+
+  @Test("A log of OVSDB is read to its end behind a rotation", arguments: [true, false])
+  func rotation(isNamed: Bool) throws {
+    let lines =
+      (isNamed ? [ovsdb(at: 10, 2, "local server ID is b364")] : [])
+      + ["2031-03-07T10:00:10.100Z|99|vlog|INFO|opened log file a.log"]
+      + (100..<500).map { ovsdb(at: 11, $0, "server 1f66 is leader for term \($0)") }
+      + [ovsdb(at: 12, 500, "server 8bda is leader for term 499")]
+    let report = try check(lines)
+    #expect(report.violated == [.electionSafety] && report.servers.count == 1)
+  }
+
+  @Test("A process that no line names is judged by itself", arguments: [30, 400])
+  func unnamedProcess(length: Int) throws {
+    let lines =
+      [ovsdb(at: 10, 2, "local server ID is b364"), ovsdb(at: 10, 90, "server 1f66 is leader for term 900")]
+      + (5...length).map { ovsdb(at: 11, $0, "server 1f66 is leader for term \($0)") }
+      + [ovsdb(at: 12, 500, "server 8bda is leader for term \(length)")]
+    #expect(try check(lines).violated == [.electionSafety])
+  }
+
+  @Test("A process that ends before it is named does not hide the next one")
+  func twoStarts() throws { #expect(try proof(hashicorp(start, start, won, leads("a"))) == [[3], [2]]) }
+
+  @Test("A server that fails at each start is shown with its last words")
+  func lastWords() throws {
+    let failure = ["1|vlog|INFO|opened log file a.log", "2|util|EMER|raft.c:1: assertion x failed in f()"]
+      .map { "2031-03-07T10:00:20.100Z|" + $0 }
+    let report = try check([ovsdb(at: 10, 2, "local server ID is b364")] + failure + failure)
+    #expect(report.events == 3 && report.servers.count == 1)
+  }
 }

@@ -63,15 +63,15 @@ extension TextLogReader {
     if facts.value(of: .event(.server)) == nil, !facts.isOfUnnamedServer,
       waits(number, line, isTold: isTold, isOfOther: isOfOther)
     {
+      if whose.waiting.isFull { releaseUnnamed(into: &events) }
       return
     }
     if isOfOther {
       // The name is not that of the process before.
       whose.hasNewProcess = whose.serverOfFile != nil
-      tally.linesWithoutServer += whose.waiting.giveUp()
+      whose.waiting.endProcess()
     }
-    let server = serverOfLine()
-    if whose.waiting.isWaiting, let server { releaseWaiting(to: server, &events) }
+    let server = whose.waiting.isWaiting ? serverOfLine(releasingInto: &events) : serverOfLine()
     guard let server else {
       if matcher.mapping.rules[number].isStart { lives.noteUnknownStart() }
       if matcher.mapping.rules[number].events.isEmpty { return }
@@ -99,31 +99,7 @@ extension TextLogReader {
     return symbols.canonical(ServerID(UInt32(truncatingIfNeeded: candidate))) == symbols.canonical(server)
   }
 
-  /// Lets a line wait for the one that names its server, where such lines wait.
-  private mutating func waits(_ number: Int, _ line: Int, isTold: Bool, isOfOther: Bool) -> Bool {
-    guard isTold || isOfOther || whose.waiting.isWaiting, !whose.subject.isSeveral else { return false }
-    lastReading = .waiting
-    if isTold || isOfOther { whose.hasNewProcess = whose.serverOfFile != nil }
-    let nobodys = whose.waiting.add(
-      WaitingLines.Line(facts: facts, rule: number, number: line),
-      begins: isTold ? .told : isOfOther ? .untold : nil)
-    tally.linesWithoutServer += nobodys
-    return true
-  }
-
-  mutating func releaseWaiting(to server: ServerID, _ events: inout [TraceEvent]) {
-    if whose.waiting.isBroken { lives.noteUnknownStart() }
-    // Lines that wait for their server's name are of a new process.
-    held.release(of: server, to: &events)
-    let latest = facts
-    for line in whose.waiting.take() {
-      facts = line.facts
-      addEvents(ofRule: line.rule, of: server, line.number, to: &events)
-    }
-    facts = latest
-  }
-
-  private mutating func addEvents(
+  mutating func addEvents(
     ofRule number: Int, of server: ServerID, _ line: Int, to events: inout [TraceEvent]
   ) {
     takeCluster(server)
@@ -153,7 +129,7 @@ extension TextLogReader {
   }
 
   /// Adds the start that a new process shows by being another one.
-  private mutating func addStart(of owner: LineOwner, _ line: Int, to events: inout [TraceEvent]) {
+  mutating func addStart(of owner: LineOwner, _ line: Int, to events: inout [TraceEvent]) {
     carried.removeAll(of: owner)
     var draft = EventDraft()
     draft.name = .start

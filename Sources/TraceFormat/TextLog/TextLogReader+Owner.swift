@@ -31,6 +31,7 @@ extension TextLogReader {
   ///
   /// - Parameter mayBeNew: whether the file's server may be one that no line has been of.
   mutating func ownerOfNamelessLine(mayBeNew: Bool = true) -> ServerID? {
+    if let server = whose.unnamedProcess, !whose.subject.isSeveral { return server }
     if let server = whose.subject.server { return server }
     guard whose.subject.isUnknown, matcher.mapping.fileIsOfOneServer else { return nil }
     if let server = whose.serverOfFile { return server }
@@ -58,6 +59,7 @@ extension TextLogReader {
 
   /// Takes note of a line that names its own server.
   mutating func show(_ server: ServerID) {
+    whose.unnamedProcess = nil
     guard whose.subject.show(server, symbols), let serverOfFile = whose.serverOfFile,
       !(whose.hasNewProcess && matcher.mapping.dialect.mixesClusters)
     else { return }

@@ -101,14 +101,9 @@ public struct TextLogReader: TraceReader {
   }
 
   public mutating func release(into events: inout [TraceEvent]) {
-    // The only process that the file shows has not come to say who it is.
-    if matcher.mapping.fileIsOfOneServer, whose.waiting.isWaiting, !whose.waiting.isBroken,
-      whose.subject.isUnknown, !(whose.hasNewProcess && matcher.mapping.dialect.mixesClusters),
-      let server = ownerOfNamelessLine()
-    {
-      releaseWaiting(to: server, &events)
-    }
-    tally.linesWithoutServer += whose.waiting.take().count + sources.releaseWaiting()
+    releaseUnnamed(into: &events)
+    releaseHarmless(whose.waiting.take(), &events)
+    tally.linesWithoutServer += sources.releaseWaiting()
     held.releaseAll(to: &events)
   }
 

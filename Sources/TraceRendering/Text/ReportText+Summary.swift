@@ -21,7 +21,8 @@ extension ReportText {
         [
           TextSpan("\(Numerals.count(tally.linesWithoutServer, "line")) about Raft left out:", .undecided),
           TextSpan(
-            "they name no server and their file shows several; give each server's log a file of its own"),
+            "they name no server and their file may hold several; give each server's whole log a file of its own"
+          ),
         ], indent: 2, hanging: 4)
     }
     if tally.cutLines > 0 {

@@ -141,26 +141,24 @@ import Testing
   }
 
   @Test(
-    "Where two processes begin before one is named, whose lines they are cannot be told, but that they began")
-  func merge() throws {
-    var reader = try TextLogFixtures.reader(
-      "b follows in 5\nrecovered 4\nrecovered 2\nleads in 3\nb follows in 3\nrecovered 5",
+    "What an unnamed process recovered is a server's only between two lives of it", arguments: ["b", "c"])
+  func unnamedProcess(next: String) throws {
+    let events = try TextLogFixtures.events(
+      "b follows in 5\nrecovered 4\nrecovered 2\n\(next) follows in 3\nrecovered 6",
       TextLogFixtures.text(Self.rules))
-    var events: [TraceEvent] = []
-    while try reader.read(into: &events) {}
-    #expect(events.map(\.position.line) == [1, 5, 5])
-    #expect(events.map(\.kind) == [.roleChanged(.follower), .start, .roleChanged(.follower)])
-    #expect(reader.tally.linesWithoutServer == 4)
+    let terms = events.compactMap(\.observation.currentTerm.value?.rawValue)
+    #expect(terms == (next == "b" ? [5, 4, 2, 3] : [5, 2, 3]))
   }
 
   @Test("Lines wait in bounded memory, and are nobody's beyond it until one is named")
   func bound() throws {
-    let log = "recovered 1\n" + String(repeating: "leads in 1\n", count: 300) + "b follows in 3"
+    let log =
+      "b follows in 1\nrecovered 1\n" + String(repeating: "leads in 1\n", count: 300) + "b follows in 3"
     var reader = try TextLogFixtures.reader(log, TextLogFixtures.text(Self.rules))
     var events: [TraceEvent] = []
     while try reader.read(into: &events) {}
     #expect(reader.tally.linesWithoutServer == 45)
-    #expect(events.map(\.position.line) == Array(1...256) + [302])
+    #expect(events.map(\.position.line) == Array(1...257) + [303])
   }
 
   @Test("A start that is nobody's may be of any server that the file names behind it")

@@ -106,7 +106,7 @@ struct ShortReportTests {
     fixture.inputs[2].tally.linesWithoutServer = 7
     let text = fixture.text()
     #expect(text.contains("\n  n2.log: 2 bad lines, reading stopped early\n"))
-    #expect(text.contains("\n  7 lines left out: no server named, and the file shows several\n"))
+    #expect(text.contains("\n  7 lines left out: no server named, and the file may hold several\n"))
     #expect(!text.contains("n3.log: "))
     fixture.inputs[0].tally.badLines = 1
     fixture.inputs[2].tally.badLines = 1

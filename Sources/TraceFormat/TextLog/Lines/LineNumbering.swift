@@ -1,6 +1,7 @@
 /// The numbers that processes give their lines, which show where the lines of another one begin.
 struct LineNumbering {
-  private static let firstLineCount = 20
+  /// A process has begun to take part within so many lines.
+  static let firstLineCount = 20
 
   /// Of the latest line that has a number: that, its place in the file, and its time.
   private var latest: (number: UInt64, line: Int, time: UInt64?)?

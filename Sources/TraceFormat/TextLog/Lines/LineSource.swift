@@ -58,6 +58,8 @@ struct SourceOwner {
   /// Whether a process has begun since, which may be of a server of another identity.
   var hasNewProcess = false
   var waiting = WaitingLines()
+  /// The server that stands for the running process, where no line has named that.
+  var unnamedProcess: ServerID?
   /// That of the latest line, by the name that it had then.
   var latest: LineOwner?
   var numbering = LineNumbering()

@@ -67,7 +67,7 @@ struct LineSources {
   /// How many lines of other sources than the latest line's wait for their server in vain.
   mutating func releaseWaiting() -> Int {
     defer { others = [:] }
-    return others.values.reduce(0) { $0 + $1.waiting.lines.count }
+    return others.values.reduce(0) { $0 + $1.waiting.count }
   }
 
   /// Gives a new owner the name of its source: that of the place is enough for the first process there.

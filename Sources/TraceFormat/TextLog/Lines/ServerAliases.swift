@@ -98,6 +98,14 @@ public final class ServerAliases {
     return server
   }
 
+  /// The server that stands for a process which no line names: it may be any other of the trace.
+  func serverOfProcess(_ path: String, from line: Int) -> ServerID {
+    let file = FileServers.prefix + files.name(of: path)
+    let server = symbols.server("\(file)?\(line)")
+    symbols.setDisplayName(symbols.name("\(FileServers.displayName(file))@\(line)"), of: server)
+    return server
+  }
+
   /// Whether a file is the log of an Erlang node: it is called as the node.
   func isOfNode(_ path: String) -> Bool {
     let name = FileServers.displayName(FileServers.prefix + files.name(of: path))

@@ -1,7 +1,6 @@
 /// Lines whose server is the one that a later line of the file names first.
 ///
-/// A new process may say what it recovered before it says who it is. Where a second one begins before the first was
-/// named, the file may be a merge, and whose the lines are cannot be told.
+/// A new process may say what it recovered before it says who it is, and may end before it does.
 struct WaitingLines {
   struct Line {
     let facts: LineFacts
@@ -9,7 +8,7 @@ struct WaitingLines {
     let number: Int
   }
 
-  /// The most lines that wait: behind a told beginning the later ones are nobody's; otherwise all are.
+  /// The most lines that wait.
   private static let lineMaximum = 256
 
   /// How a line shows that it is the first of a process.
@@ -21,35 +20,56 @@ struct WaitingLines {
 
   /// Whether lines that name no server wait for one that does.
   private(set) var isWaiting = false
-  /// True where a process has begun, and it will not be told which.
+  /// True where lines of several processes alternate, so that it will not be told whose they are.
   private(set) var isBroken = false
   /// Whether a line has told that a process begins.
   private(set) var isTold = false
+  /// Those of the latest process.
   private(set) var lines: [Line] = []
+  /// Those of each process before it that no line has named.
+  private(set) var earlier: [[Line]] = []
+
+  var count: Int { earlier.reduce(lines.count) { $0 + $1.count } }
+  var isFull: Bool { count >= Self.lineMaximum }
 
   /// Lets a line wait, the first of a process where it `begins` one; returns how many lines are nobody's for it.
   mutating func add(_ line: Line, begins: Beginning?) -> Int {
     if begins == .told { isTold = true }
+    if begins == .untold, !lines.isEmpty,
+      !LineNumbering.mayBegin(line.facts.sequence) || !isTold && lines.count < LineNumbering.firstLineCount
+    {
+      return giveUp() + 1
+    }
     // A process may print several lines of that kind, but none of them twice.
-    let isOther = begins != nil && lines.contains { begins == .untold || $0.rule == line.rule }
-    let isFull = lines.count == Self.lineMaximum
-    if isFull, isTold, begins == nil { return 1 }
-    if isOther || isFull { isBroken = true }
+    if begins != nil, lines.contains(where: { $0.rule == line.rule || line.facts.sequence != nil }) {
+      endProcess()
+    }
+    guard !isBroken, lines.count < Self.lineMaximum else { return 1 }
     isWaiting = true
     lines.append(line)
-    guard isBroken else { return 0 }
-    defer { lines = [] }
-    return lines.count
+    return 0
+  }
+
+  /// Takes note that the next name is not that of the latest process.
+  mutating func endProcess() {
+    if !lines.isEmpty { earlier.append(lines) }
+    lines = []
   }
 
   /// Takes note that the lines wait in vain; returns how many they are.
   mutating func giveUp() -> Int {
     isBroken = isWaiting
-    defer { lines = [] }
-    return lines.count
+    defer { (lines, earlier) = ([], []) }
+    return count
   }
 
-  /// The lines that waited, in order; none waits any longer.
+  /// The lines of the processes before the latest, which wait no longer.
+  mutating func takeEarlier() -> [[Line]] {
+    defer { earlier = [] }
+    return earlier
+  }
+
+  /// The lines of the latest process, in order; none waits any longer.
   mutating func take() -> [Line] {
     defer { self = WaitingLines() }
     return lines

@@ -68,7 +68,7 @@ extension ShortReport {
     let parts = report.serversInParts.map { sentences.name($0) }
     return
       (lines > 0
-      ? ["\(Numerals.count(lines, "line")) left out: no server named, and the file shows several"] : [])
+      ? ["\(Numerals.count(lines, "line")) left out: no server named, and the file may hold several"] : [])
       + (context.tally.cutLines > 0
         ? ["\(Numerals.count(context.tally.cutLines, "line")) not read: cut off at the end, as it seems"]
         : [])

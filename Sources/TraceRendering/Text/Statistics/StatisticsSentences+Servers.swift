@@ -114,7 +114,7 @@ extension StatisticsSentences {
     case .linesWithoutServer:
       let file = finding.file.map { VisibleText.name(sentences.symbols[$0]) } ?? "a file"
       return
-        "\(Numerals.count(count, "line")) about Raft in \(file) left out: several servers share it, and these do not say whose they are; give each server's log by itself"
+        "\(Numerals.count(count, "line")) about Raft in \(file) left out: several servers may share it, and these do not say whose they are; give each server's log by itself"
     case .severalFiles:
       return
         "\(server(finding))'s lines stand in \(count) files: two servers of one name, or one log in parts"
