@@ -114,6 +114,9 @@ rules:
   # Roles and terms. The line is printed before the term is raised, and nobody prints a candidate's own new term.
   - line: ["old_state:{_:int} new_state:{role:roles}", "old_state: {_:word} new_state: {role:roles}"]
     event: roleChanged
+  # The library is closed, or has met an error: it takes part no more.
+  - line: ["old_state:{_:int} new_state:0", "old_state: {_:word} new_state: UNAVAILABLE"]
+    event: stop
   # From 0.18 on. Who is the only voter leads the term that there is.
   - line: "beginning of term {currentTerm}"
     event: observed
