@@ -107,6 +107,9 @@ rules:
     keys: {"@module": nomad}
     where: {$joins: 1}
     forget: joins
+  # These come behind that line, and before others join.
+  - line: ["starting scheduling worker(s)", "started scheduling worker(s)", "adding server"]
+    forget: joins
 
   # Votes. "from" in a line that asks is the server asked. Before 1.3.10 the term of an election stands in the lines on its
   # votes only: it is that of the vote with which the tally is the one that won.
@@ -408,6 +411,14 @@ rules:
   - line: ["failed to transfer leadership attempt, will retry", "failed to transfer leadership"]
     event: troubleReported
     set: {trouble: transferFailed}
+
+  # Consul and Nomad say so when their own work as leader has ended, and may lead again by then: it tells no role, and nothing
+  # where the library has told one.
+  - line: "cluster leadership lost"
+    where: {$leads: $leads}
+  - line: "cluster leadership lost"
+    event: troubleReported
+    set: {trouble: leaderLost, peer: $server}
 
   # The library's errors, wherever a program passes them on.
   - keys: {error: "{_}leadership lost while committing log{_}"}

@@ -655,6 +655,14 @@ rules:
     event: troubleReported
     set: {trouble: transferFailed}
 
+  # Consul and Nomad say so when their own work as leader has ended, and may lead again by then: it tells no role, and nothing
+  # where the library has told one.
+  - line: "cluster leadership lost"
+    where: {$leads: $leads}
+  - line: "cluster leadership lost"
+    event: troubleReported
+    set: {trouble: leaderLost, peer: $server}
+
   # The library's errors, wherever a program passes them on.
   - keys: {"": "{_}leadership lost while committing log{_}"}
     event: troubleReported
