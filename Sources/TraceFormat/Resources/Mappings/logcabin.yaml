@@ -7,6 +7,8 @@ lines:
   - text: "{time:date} {_:word} in {_:word}() {_:word}[{server}:Peer({peer})]: {message}"
   - text: "{time:date} Server/{_:word} in {_:word}() {_:word}[{server}:{_:text}]: {message}"
   - text: "{time:date} Storage/{_:word} in {_:word}() {_:word}[{server}:{_:text}]: {message}"
+  # What the C library prints of a failed assertion.
+  - text: "LogCabin: {_}: Assertion `{message}"
 
 # A server that follows or leads prints its state once term and vote are on disk, a candidate before.
 dialect:
@@ -101,7 +103,7 @@ rules:
     mayPrecedeStart: true
 
   # Troubles.
-  - line: "{_} Exiting..."
+  - line: ["{_} Exiting...", "{detail:text}' failed."]
     event: troubleReported
     set: {trouble: panic}
   - line:
