@@ -186,8 +186,8 @@ rules:
     set: {message.type: TimeoutNow}
     forget: [campaign]
 
-  # Roles.
-  - line: ["Starting campaign", "Starting transfer campaign"]
+  # Roles. "Starting campaign" only sets the election timer, which a leader's entries may set back.
+  - line: "Starting transfer campaign"
     event: campaignStarted
     forget: [campaign]
   - line: "Switching to candidate"
