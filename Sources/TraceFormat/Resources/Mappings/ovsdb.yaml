@@ -111,9 +111,13 @@ rules:
       - "Transferring leadership to write a snapshot."
     event: messageSent
     set: {message.type: TimeoutNow}
-  - line: "received leadership transfer from {message.from} in term {message.term}"
-    event: messageReceived
-    set: {message.type: TimeoutNow}
+  # Only a leader hands over, with its term; a message of an earlier term is rejected before.
+  - line: "received leadership transfer from {$from:word} in term {$term}"
+    events:
+      - event: leaderObserved
+        set: {leader: $from, currentTerm: $term}
+      - event: messageReceived
+        set: {message.type: TimeoutNow, message.from: $from, message.term: $term}
   - line:
       - "adding {_:word} ({_}) to cluster {cluster} failed (lost leadership)"
       - "{_}: role transition: {_:word} --> follower"
