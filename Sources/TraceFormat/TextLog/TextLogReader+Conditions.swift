@@ -28,6 +28,7 @@ extension TextLogReader {
   private func value(of operand: RuleCondition.Operand, _ owner: LineOwner?) -> UInt64? {
     switch operand {
     case .constant(let value): return value
+    case .field(.event(.group)): return groupOfLine.map { UInt64($0.rawValue) }
     case .field(let field): return facts.value(of: field).map { canonical($0, field.kind) }
     case .variable(let number, let kind):
       let told = facts.variables.last { $0.number == number }?.value
@@ -36,8 +37,8 @@ extension TextLogReader {
     case .server: return owner.map { UInt64(symbols.canonical($0.server).rawValue) }
     case .groupName(let name): return UInt64(symbols.group(name).rawValue)
     case .groupPattern(let pattern):
-      guard let group = facts.value(of: .event(.group)) else { return nil }
-      return fnmatch(pattern, symbols[GroupID(UInt32(group))], 0) == 0 ? group : nil
+      guard let group = groupOfLine else { return nil }
+      return fnmatch(pattern, symbols[group], 0) == 0 ? UInt64(group.rawValue) : nil
     case .serverName(let name):
       let name = Array(name.utf8)
       return UInt64(symbols.canonical(names.server(name.span)).rawValue)

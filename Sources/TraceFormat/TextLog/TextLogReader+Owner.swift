@@ -46,10 +46,15 @@ extension TextLogReader {
   func owner(_ server: ServerID, rule: Int? = nil) -> LineOwner {
     let named =
       rule.flatMap { matcher.mapping.rules[$0].group }.map { symbols.group($0) }
-      ?? facts.value(of: .event(.group)).map { GroupID(UInt32($0)) }
+      ?? groupOfLine
     return LineOwner(
       server: symbols.canonical(server),
       group: named ?? clusters.latest ?? names.clusters.group(of: server, symbols))
+  }
+
+  /// The group that the latest line names, by any of its names.
+  var groupOfLine: GroupID? {
+    facts.value(of: .event(.group)).map { groupAliases[GroupID(UInt32($0))] ?? GroupID(UInt32($0)) }
   }
 
   /// Takes note of the cluster that the line's server is of.
@@ -91,9 +96,7 @@ extension TextLogReader {
       guard let server = title.field == .event(.server) ? owner : value else { continue }
       symbols.offerDisplayName(title.name, of: server)
     }
-    if let other = facts.otherGroup, let group = facts.value(of: .event(.group)) {
-      names.declare(other, as: GroupID(UInt32(group)))
-    }
+    if let other = facts.otherGroup, let group = groupOfLine { groupAliases[other] = group }
     for alias in facts.aliases {
       if let value = facts.value(of: alias.field), value != FieldKind.nobody {
         names.declare(alias.name, as: ServerID(UInt32(value)))

@@ -59,6 +59,8 @@ public struct TextLogReader: TraceReader {
   var held = HeldEvents()
   var blocks = MembershipBlocks()
   var clusters = SuccessiveClusters()
+  /// The groups that other names mean at this place of the file: a name may go from one group to the next.
+  var groupAliases: [GroupID: GroupID] = [:]
   /// Nil where no line begins a cluster, or lines tell processes apart.
   var killed: KilledServers?
   /// Those that the membership of the mapping was told of.

@@ -8,8 +8,6 @@ public final class ServerAliases {
   private var meanings: [Meaning] = []
   private var files = FileServers()
   var clusters = ServerClusters()
-  /// The groups that other names mean.
-  private var groups: [GroupID: GroupID] = [:]
   /// The servers that are named by files, and of those that have said who they are, who.
   private var identities: [ServerID: ServerID?] = [:]
 
@@ -59,11 +57,6 @@ public final class ServerAliases {
     }
     meanings[name] = .declared(server)
     symbols.addOtherName(names[UInt32(name)], of: server)
-  }
-
-  /// Remembers another name of a group, which means it from now on.
-  func declare(_ other: GroupID, as group: GroupID) {
-    if other != group { groups[other] = group }
   }
 
   /// Remembers another name of the server whose log a file is; two logs whose servers have one such name are of one server.
@@ -139,8 +132,8 @@ extension ServerAliases {
       if let server = server(of: capture, type, in: text) { return UInt64(server.rawValue) }
       return text.extracting(capture.range).isUnknown ? nil : FieldKind.nobody
     case .group:
-      let group = symbols.group(text.extracting(content(of: capture, type)))
-      return UInt64((groups[group] ?? group).rawValue)
+      let name = text.extracting(content(of: capture, type))
+      return UInt64(symbols.group(name.extracting(name.rangeOfGroup)).rawValue)
     case .name: return UInt64(symbols.name(text.extracting(content(of: capture, type))).rawValue)
     case .detail:
       return symbols.detail(text.extracting(content(of: capture, type))).map { UInt64($0.rawValue) }

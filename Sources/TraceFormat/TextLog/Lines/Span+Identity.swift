@@ -128,3 +128,14 @@ private enum Nobody {
     "optional.empty", "4294967295", "18446744073709551615",
   ]
 }
+
+extension Span<UInt8> {
+  /// The part of a name that names a group: all of it, but for the node in Erlang's `{group,node@host}`.
+  var rangeOfGroup: Range<Int> {
+    guard count > 2, self[0] == UInt8(ascii: "{"), self[count - 1] == UInt8(ascii: "}"),
+      let comma = indices.last(where: { self[$0] == UInt8(ascii: ",") }),
+      (comma..<count).contains(where: { self[$0] == UInt8(ascii: "@") })
+    else { return indices }
+    return 1..<comma
+  }
+}
