@@ -49,6 +49,7 @@ rules:
       - "{group:text}: ra_log:init recovered last_index_term {{{after.lastLogIndex},{after.lastLogTerm}} first index {_:int}"
       - "{group:text}: ra_log:init recovered last_index_term {{{after.lastLogIndex},{after.lastLogTerm}} snapshot_index_term {_}"
     event: start
+    keep: {knowsLast: 1}
   # A member whose data is gone.
   - line: "Quorum queue recovery: configured member of {group:text} was not found on this node. {_}"
     event: start
@@ -63,6 +64,7 @@ rules:
         set: {currentTerm: $term}
       - event: roleChanged
         set: {role: leader}
+    forget: knowsLast
   - line:
       - "{group:text}: {_:word} -> {role:roles} in term: {currentTerm} machine version: {_}"
       - "{group:text}: {_:word} -> {role:roles} in term: {currentTerm}"
@@ -136,17 +138,35 @@ rules:
       - "{group:text}: declining pre-vote for {{{_:text},{candidate:text}} for term {_:int}, candidate last log {{index, term} was: {{{lastLogIndex},{lastLogTerm}}{_}"
       - "{group:text}: declining pre-vote for {{{_:text},'{candidate:text}'} {_}"
       - "{group:text}: declining pre-vote for {{{_:text},{candidate:text}} {_}"
+      - "{group:text} declining pre-vote to {{{_:text},'{candidate:text}'} for term {_:int}, current term {before.currentTerm}"
+      - "{group:text} declining pre-vote to {{{_:text},{candidate:text}} for term {_:int}, current term {before.currentTerm}"
     event: preVoteRefused
 
-  # A follower that is in a new term without having heard of its leader names the old leader here: the term is its own, and
-  # nobody's leadership is proved. A member whose queue's name is not known to it yet begins its lines with its own name.
-  - line: "{group:text}: detected a new leader {group.alias:text} in term {currentTerm}"
-    event: observed
   # Whose entries a follower takes, or would take if it had those before them, leads its term.
   - line:
-      - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},'{leader:text}'} from {_:int}"
-      - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},{leader:text}} from {_:int}"
+      - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},'{$leader:word}'} from {_:int}"
+      - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},{$leader:word}} from {_:int}"
     event: leaderObserved
+    set: {leader: $leader}
+  # A follower that is in a new term without having heard of its leader names the old leader here: the term is its own, and
+  # nobody's leadership is proved. A member whose queue's name is not known to it yet begins its lines with its own name.
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$named:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$named:word}} in term {currentTerm}"
+    where: {$named: $leader}
+    event: observed
+  # Another one than the last has been heard of.
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
+    where: {$knowsLast: 1}
+    event: troubleReported
+    set: {trouble: leaderAssumed, peer: $leader}
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
+    event: observed
+    keep: {knowsLast: 1}
   - line:
       - "{group:text}: term mismatch - {detail:text}. Asking leader {{{_:text},'{leader:text}'} to resend from {_:int}"
       - "{group:text}: term mismatch - {detail:text}. Asking leader {{{_:text},{leader:text}} to resend from {_:int}"
@@ -159,25 +179,47 @@ rules:
   - line: "{group:text}: term mismatch - {detail}"
     event: troubleReported
     set: {trouble: catchUpFailed}
-  # Who sends append_entries leads the term that it sends.
+  # Who sends append_entries leads the term that it sends. Who abdicates has led until now; term and role are told apart, as above.
   - line:
-      - "{group:text}: leader saw append_entries_rpc from {{{_:text},'{message.from:text}'} for term {message.term} abdicates term: {before.currentTerm}!"
-      - "{group:text}: leader saw append_entries_rpc from {{{_:text},{message.from:text}} for term {message.term} abdicates term: {before.currentTerm}!"
-    event: messageReceived
-    set: {message.type: AppendEntriesRequest}
+      - "{group:text}: leader saw append_entries_rpc from {{{_:text},'{message.from:text}'} for term {message.term} abdicates term: {$led}!"
+      - "{group:text}: leader saw append_entries_rpc from {{{_:text},{message.from:text}} for term {message.term} abdicates term: {$led}!"
+    events:
+      - event: observed
+        set: {currentTerm: $led}
+      - event: observed
+        set: {after.role: leader}
+      - event: messageReceived
+        set: {message.type: AppendEntriesRequest, before.currentTerm: $led}
   - line:
-      - "{group:text}: leader saw request_vote_rpc from {{{_:text},'{message.from:text}'} for term {message.term} abdicates term: {before.currentTerm}!"
-      - "{group:text}: leader saw request_vote_rpc from {{{_:text},{message.from:text}} for term {message.term} abdicates term: {before.currentTerm}!"
-    event: messageReceived
-    set: {message.type: RequestVoteRequest}
+      - "{group:text}: leader saw request_vote_rpc from {{{_:text},'{message.from:text}'} for term {message.term} abdicates term: {$led}!"
+      - "{group:text}: leader saw request_vote_rpc from {{{_:text},{message.from:text}} for term {message.term} abdicates term: {$led}!"
+    events:
+      - event: observed
+        set: {currentTerm: $led}
+      - event: observed
+        set: {after.role: leader}
+      - event: messageReceived
+        set: {message.type: RequestVoteRequest, before.currentTerm: $led}
   - line:
-      - "{group:text}: leader saw append_entries_reply from {{{_:text},'{message.from:text}'} for term {message.term} abdicates term: {before.currentTerm}!"
-      - "{group:text}: leader saw append_entries_reply from {{{_:text},{message.from:text}} for term {message.term} abdicates term: {before.currentTerm}!"
-    event: messageReceived
-    set: {message.type: AppendEntriesResponse}
+      - "{group:text}: leader saw append_entries_reply from {{{_:text},'{message.from:text}'} for term {message.term} abdicates term: {$led}!"
+      - "{group:text}: leader saw append_entries_reply from {{{_:text},{message.from:text}} for term {message.term} abdicates term: {$led}!"
+    events:
+      - event: observed
+        set: {currentTerm: $led}
+      - event: observed
+        set: {after.role: leader}
+      - event: messageReceived
+        set: {message.type: AppendEntriesResponse, before.currentTerm: $led}
   - line:
-      - "{group:text}: leader saw {_:word} from {_:text} for term {_:int} abdicates term: {before.currentTerm}!"
-      - "{group:text}: candidate {_:word} with higher term received {before.currentTerm} -> {_:int}"
+      - "{group:text}: leader saw {_:word} from {_:text} for term {_:int} abdicates term: {$led}!"
+      - "{group:text}: leader saw {_:word} from {_:text} for term {_:int}, abdicates term: {$led}!"
+      - "{group:text} leader saw heartbeat_reply from {_:text} for term {_:int} abdicates term: {$led}!"
+    events:
+      - event: observed
+        set: {currentTerm: $led}
+      - event: observed
+        set: {after.role: leader}
+  - line: "{group:text}: candidate {_:word} with higher term received {before.currentTerm} -> {_:int}"
     event: observed
   - line:
       - "{group:text}: transfer leadership to {{{_:text},'{message.to:text}'} requested"
@@ -185,7 +227,13 @@ rules:
     event: messageSent
     set: {message.type: TimeoutNow}
 
-  # Troubles of the node.
+  # Troubles of the node. Any Erlang node may connect and go; one that ran RabbitMQ is told of before.
+  - line: ["rabbit on node '{$rabbit:word}' down", "rabbit on node {$rabbit:word} down"]
+  - line: ["node '{peer:text}' down: {detail}", "node {peer:word} down: {detail}"]
+    where: {peer: $rabbit}
+    event: troubleReported
+    set: {trouble: peerUnreachable}
+  - line: "node {_:word} down: connection_closed"
   - line:
       - "{group:text}: await_condition - Leader node '{peer:text}' might be down. {_}"
       - "{group:text}: await_condition - Leader node {peer:text} might be down. {_}"
@@ -204,8 +252,9 @@ rules:
     event: troubleReported
     set: {trouble: proposalDropped}
 
-  # Known, and no events.
+  # Known, and no events. A membership that is committed need not be the one in use, and lists those without a vote too.
   - line:
+      - "{group:text}: committing ra cluster change {_}"
       - "{group:text}: enabling ra cluster changes in {_:int}"
       - "ra: starting system {_}"
       - "ra: meta data store initialised for system {_}"
