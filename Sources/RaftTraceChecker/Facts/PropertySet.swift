@@ -145,13 +145,12 @@ private struct Checked<Property: FactProperty> {
     for violation in findings.violations { names.nameless.identify(voterOf: violation.clash, names.symbols) }
     findings.dropViolations { $0.clash.isVoid(names.symbols) }
     let clashCount = findings.violationCount
-    let isInDoubt = findings.violations.contains { names.reusedGroups.contains($0.group) }
     findings.dropViolations { !names.areOfOneCluster($0) }
     if findings.violationCount < clashCount {
       findings.retract(clashCount - findings.violationCount, forWantOf: ServerNames.clusterNeed)
     }
-    // The group may have been one after all, so nothing has held.
-    if isInDoubt, findings.violationCount == 0 {
+    // The cluster may have been one after all, so nothing has held.
+    if findings.lacking.contains(ServerNames.clusterNeed), findings.violationCount == 0 {
       findings.retract(findings.facts, forWantOf: ServerNames.clusterNeed)
     }
     return findings

@@ -144,6 +144,8 @@ struct FoundationsTests {
     follow("n1", "n3", &trace)
     expectViolations([], trace)
     let setback = try #require(trace.check().setbacks.first)
+    trace.role("n1", .leader, term: 9)
+    #expect(trace.check().status(.electionSafety) == .notObservable)
     #expect(setback.mayBeNewCluster && setback.from == Term(2) && setback.to == .zero)
     #expect(trace.symbols.describe(setback.position) == "n1.log:3")
   }
