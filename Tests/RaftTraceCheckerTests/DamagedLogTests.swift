@@ -167,4 +167,19 @@ struct DamagedLogTests {
     let report = try check([ovsdb(at: 10, 2, "local server ID is b364")] + failure + failure)
     #expect(report.events == 3 && report.servers.count == 1)
   }
+
+  @Test(
+    "A member of a queue that comes back with less is told, unless it was ended and made anew",
+    arguments: [("0,0", false, 1), ("0,0", true, 0), ("7,1", true, 1)])
+  func queueSetback(log: String, wasEnded: Bool, count: Int) throws {
+    let old =
+      ["detected a new leader {'%2F_q',b@h} in term 3"] + (wasEnded ? ["terminating with reason 'x'"] : [])
+    let new = [
+      "ra_log:init recovered last_index_term {\(log)} first index 0", "recovered -> follower in term: 1",
+    ]
+    let report = try check(
+      old.map { "2031-02-03 08:00:01.000000+00:00 [info] <0.9.0> queue 'q' in vhost '/': " + $0 }
+        + new.map { "2031-02-03 08:00:09.000000+00:00 [info] <0.8.0> {'%2F_q',a@h}: " + $0 })
+    #expect(report.setbacks.count == count && report.groups == 1 && report.violations == [])
+  }
 }

@@ -15,7 +15,9 @@ struct Setbacks {
     guard context.dialect.durability == .onEvidence else { return }
     let slot = context.slot
     if event.isStart {
-      if !event.isUnseen, !context.mayBeNewServer(event), let from = shown[slot] {
+      // A member that is made anew under its old name was ended first, and begins with nothing.
+      let isOld = event.observation.lastLogIndex.value.map { $0 > .zero || !context.life.hasEnded } ?? false
+      if !event.isUnseen, isOld || !context.mayBeNewServer(event), let from = shown[slot] {
         starts[slot] = (event.position, from)
       }
       shown[slot] = nil
