@@ -84,4 +84,56 @@ struct MisleadingLineTests {
     }
     #expect(trace.findings(.campaigns).flatMap(\.evidence).contains { $0.file == file } == (terms.count == 1))
   }
+
+  @Test("Terms that passed before a server joined did not pass in its time")
+  func lateJoiner() {
+    let trace = StatisticsTrace { trace in
+      trace.start("n4", term: 0, last: 0)
+      for term in 500...520 as ClosedRange<UInt64> { trace.follow("n4", "n1", term: term) }
+    }
+    #expect(trace.findings(.elections).compactMap(\.rate).map { $0.rounded() } == [600])
+  }
+
+  @Test("An answer tells of a round of pre-votes whose requests have no line")
+  func answeredRound() {
+    let trace = StatisticsTrace { trace in
+      trace.start("n1", term: 2)
+      for _ in 0..<2 {
+        trace.add("n1", .campaignStarted)
+        trace.receive("n1", from: "n2", term: 2, .preVoteResponse(.init(voteGranted: .known(false))))
+      }
+    }
+    #expect(trace.findings(.disturbance).map(\.earlierIndex) == [LogIndex(2)])
+  }
+
+  @Test("Snapshots of two leaders are two")
+  func twoSenders() {
+    let trace = StatisticsTrace { trace in
+      let report = TroubleReport(.snapshotNeeded, peer: .known(trace.id("n3")))
+      for (term, leader) in [(1, "n1"), (2, "n2")] as [(UInt64, String)] {
+        trace.role(leader, .leader, term: term)
+        trace.add(leader, .troubleReported(report))
+      }
+    }
+    #expect(trace.findings(.replicationLag).map(\.count) == [2])
+  }
+
+  @Test("Who answers a leader that stood still has neither disturbed it nor led", arguments: [true, false])
+  func standstill(isTold: Bool) {
+    let trace = StatisticsTrace { trace in
+      trace.role("n1", .leader, term: 2)
+      trace.role("n2", .candidate, term: 3)
+      var stall = TroubleReport(.stalled)
+      stall.duration = .known(2_000_000_000)
+      if isTold { trace.add("n1", .troubleReported(stall)) }
+      trace.receive("n1", from: "n2", term: 3, .appendEntriesResponse(.init()))
+      trace.role("n1", .follower, term: 3)
+      trace.role("n1", .candidate, term: 4)
+      trace.add("n1", .troubleReported(TroubleReport(.leaderLost, peer: .known(trace.id("n2")))))
+      trace.role("n1", .leader, term: 4)
+      trace.follow("n2", "n1", term: 4)
+    }
+    #expect(trace.findings(.depositions).first?.reason == (isTold ? .timeoutAfterSilence : .higherTerm))
+    #expect(trace.findings(.elections).first?.count == 2)
+  }
 }

@@ -122,8 +122,11 @@ struct Depositions {
     let silence =
       first == nil || reign.turn != next.turn ? FindingReason.unknown : .timeoutAfterSilence
     guard case .higherTerm(let by, let isFromCandidate, _) = reign.ending else { return silence }
-    // A leader does not time out: one that leads again met the later term of another.
-    if next.leader == reign.leader { return .higherTerm }
+    // A leader does not time out: one that leads again met the later term of another, whose campaign tells why if it stood still.
+    if next.leader == reign.leader {
+      return reign.standstill != nil && firstCampaign(behind: reign, until: next) != nil
+        ? .unknown : .higherTerm
+    }
     if reign.standstill != nil || wasReplaced(reign, by: next) { return silence }
     // A request for votes reached the leader while it led: it was alive. Entries of a new leader only tell it the news.
     return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence

@@ -54,12 +54,26 @@ struct EarlierLeaders {
       let isKnown = group.reigns.contains { reign in
         reign.leader == leader && (term.map { reign.term <= $0 } ?? true)
       }
-      if isKnown || findings.contains(where: { $0.server == leader && $0.term == term }) { continue }
+      if isKnown || hasFailed(leader, before: term, history) { continue }
+      if findings.contains(where: { $0.server == leader && $0.term == term }) { continue }
       if leader == history.server, let end = history.endOfLeadership(before: spell.first) {
         add(leader, witness: history, spell.first, .higherTerm, by: end.by, led: end.term)
         continue
       }
       add(leader, witness: history, spell.first, leader == history.server ? .steppedDown : nil)
+    }
+  }
+
+  /// Whether a server brought the witness a term in which its own lines show it to lose: old etcd takes it for the leader.
+  private func hasFailed(_ server: ServerID, before term: Term?, _ witness: ServerRecord) -> Bool {
+    witness.milestones.contains { rise in
+      guard case .termRaised(server, _) = rise.kind, let brought = rise.term, let term,
+        term.rawValue &- brought.rawValue <= 1, let place = group.campaign(of: server, in: brought)
+      else { return false }
+      switch group.campaigns[place].outcome {
+      case .won, .open: return false
+      case .again, .another, .gaveUp, .higherTerm, .restarted, .stopped: return true
+      }
     }
   }
 

@@ -93,7 +93,7 @@ struct Elections {
     }.count
     let total = Int(clamping: highest.rawValue - lowest.rawValue)
     let widest = rises.max {
-      $0.last.term.rawValue - $0.first.term.rawValue < $1.last.term.rawValue - $1.first.term.rawValue
+      $0.last.term.rawValue - $0.joined.term.rawValue < $1.last.term.rawValue - $1.joined.term.rawValue
     }
     return Finding(.termsBurnt) {
       $0.count = total - led
@@ -101,20 +101,22 @@ struct Elections {
       $0.earlierTerm = lowest
       $0.term = highest
       $0.server = widest?.server
-      if let widest, let duration = widest.first.stamp.duration(to: widest.end).value,
-        duration >= 1_000_000_000, total > 1, case let first = max(widest.first.term, lowest),
+      if let widest, let duration = widest.joined.stamp.duration(to: widest.end).value,
+        duration >= 1_000_000_000, total > 1, case let first = max(widest.joined.term, lowest),
         widest.last.term > first
       {
         $0.rate = Double(widest.last.term.rawValue - first.rawValue) / (Double(duration) / 60e9)
         $0.duration = DurationBounds(lower: .known(duration), upper: .known(duration), clock: widest.server)
       }
-      $0.evidence = [widest?.first.stamp, widest?.last.stamp].compactMap { $0?.position }.uniqued
+      $0.evidence = [widest?.joined.stamp, widest?.last.stamp].compactMap { $0?.position }.uniqued
     }
   }
 
   private struct Rises {
     var server: ServerID
     var first: (term: Term, stamp: Stamp)
+    /// Where it had caught up with the terms that passed before it took part.
+    var joined: (term: Term, stamp: Stamp)
     var last: (term: Term, stamp: Stamp)
     var end: Stamp
   }
@@ -126,8 +128,12 @@ struct Elections {
     else {
       return nil
     }
+    let next = terms.first { $0.term > max(first.term, Term(1)) } ?? first
+    let isLate =
+      next.term.rawValue - first.term.rawValue > 2 && (first.term <= Term(1) || history.startsLife(0))
     return Rises(
-      server: history.server, first: first, last: terms.first { $0.term == last.term } ?? last, end: end)
+      server: history.server, first: first, joined: isLate ? next : first,
+      last: terms.first { $0.term == last.term } ?? last, end: end)
   }
 
   /// Terms that make no storm: the first leader's, those whose leader committed or led for longer than a storm lets it, and

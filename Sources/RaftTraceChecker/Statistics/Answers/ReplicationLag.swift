@@ -33,13 +33,15 @@ struct ReplicationLag {
     return StatisticsAnswer(.replicationLag, all, missing: findings.isEmpty ? [.answers] : [])
   }
 
-  /// One finding a receiver, by the file that shows most: sender and receiver tell of the same ones.
+  /// One finding a receiver, by its own lines or by those of all senders: both tell of the same ones.
   private var snapshots: [Finding] {
     var most: [ServerID: Finding] = [:]
+    var sent: [ServerID: [Contact]] = [:]
     for history in group.servers {
       for (name, (transfers, index)) in history.snapshots.flatMap({ $0.receivers.sorted { $0.key < $1.key } })
       {
         let receiver = group.symbols.canonical(name)
+        if receiver != history.server { sent[receiver, default: []].append(transfers) }
         guard transfers.count > most[receiver]?.count ?? 0 else { continue }
         let time = transfers.first.duration(to: transfers.last)
         let isLoop =
@@ -52,6 +54,14 @@ struct ReplicationLag {
           }
           $0.evidence = [transfers.first.position, transfers.last.position].uniqued
         }
+      }
+    }
+    for (receiver, transfers) in sent where most[receiver]?.kind == .snapshotsSent {
+      guard case let count = transfers.reduce(0, { $0 + $1.count }), count > most[receiver]?.count ?? 0 else {
+        continue
+      }
+      most[receiver] = Finding(.snapshotsSent) {
+        ($0.server, $0.count, $0.evidence) = (receiver, count, transfers.map(\.first.position))
       }
     }
     return most.sorted { group.isBefore($0.key, $1.key) }.map(\.value)

@@ -161,6 +161,7 @@ struct CampaignReading {
     _ voter: ServerID, _ isPreVote: Bool, _ isGranted: Observed<Bool>, _ term: Term?, _ stamp: Stamp
   ) {
     if !isPreVote, !roleIsShown, open == nil, announced == nil { begin(isPreVote: false, term, stamp) }
+    if isPreVote, announced != nil, transferredBy == nil { begin(isPreVote: true, term, stamp) }
     let isLate = open == nil && announced == nil
     if !isPreVote, isGranted == .known(true), voter != server, open?.isPreVote != false, !isLate {
       if open != nil { close(.won, stamp) }

@@ -77,8 +77,9 @@ extension StatisticsSentences {
         case .panicked?: "behind a panic"
         default: nil
         }
-      let how = end.map { "again, \($0)\(state.isEmpty ? "" : ",")" } ?? "again"
-      let with = state.isEmpty ? "" : " \(state.joined(separator: ", "))"
+      let how = end.map { "again, \($0)" } ?? "again"
+      let comma = end == nil && finding.term != nil ? "" : ","
+      let with = state.isEmpty ? "" : "\(comma) \(state.joined(separator: ", "))"
       let back = duration(finding).map { "; it followed or led after \($0)" } ?? ""
       return "\(server(finding)) starts \(how)\(with)\(back)"
     }
