@@ -124,7 +124,10 @@ struct LineExcerpts {
   private static func lines(of trace: RecordedTrace, _ symbols: TraceSymbols) -> [String: [Int]] {
     var lines: [String: Set<Int>] = [:]
     for line in trace.lines where line.event.position.line > 0 {
-      lines[symbols[line.event.position.file], default: []].insert(Int(line.event.position.line))
+      let needed = symbols.earlierContext(of: line.event.position) + [line.event.position]
+      for place in needed.map(symbols.located) {
+        lines[symbols[place.file], default: []].insert(Int(place.line))
+      }
     }
     return lines.mapValues { $0.sorted() }
   }

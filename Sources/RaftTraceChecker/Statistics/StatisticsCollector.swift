@@ -54,7 +54,9 @@ public struct StatisticsCollector {
       NaturalOrder.isBefore(symbols[a], symbols[b])
     }
     let shown = filesOfClients.union(tracks.map(\.file))
-    let gaps = FileGaps(empty: files.filter { !shown.contains($0) }, linesWithoutServer: linesWithoutServer)
+    let gaps = FileGaps(
+      empty: files.filter { !shown.contains($0) && !symbols.isSequel($0) },
+      linesWithoutServer: linesWithoutServer)
     let answered = groups.flatMap { group in
       let split = clusters.split(tracks.filter { $0.group == group })
       return split.map { own in

@@ -10,6 +10,7 @@ struct NativeEventParser {
 
   private let file: FileID
   private var origin: SourcePosition?
+  private var joinedOrigin: SourcePosition?
   private var context = ContextLines()
   private var shape: EventShape?
   private var batch = NativeBatch()
@@ -32,6 +33,10 @@ struct NativeEventParser {
     try scanner.end(line)
     draft.name = try name(for: seen, line)
     draft.entries = try batch.entryBatch()
+    if let joined = joinedOrigin, let own = origin, joined.line > own.line {
+      symbols.note(TraceSymbols.Sequel(file: own.file, offset: joined.line - own.line), of: joined.file)
+      origin = joined
+    }
     do throws(MissingField) {
       origin?.context = context
       return try draft.finish(at: origin ?? SourcePosition(file: file, line: UInt32(clamping: number)))
@@ -45,6 +50,7 @@ struct NativeEventParser {
     draft = EventDraft()
     batch = NativeBatch()
     origin = nil
+    joinedOrigin = nil
     context = ContextLines()
     shape = nil
   }
@@ -85,6 +91,7 @@ struct NativeEventParser {
     case .clock: draft.clock = .known(try clock(line))
     case .time: draft.time = .known(try scanner.time(line))
     case .at: origin = try position(line)
+    case .joinedAt: joinedOrigin = try position(line)
     case .contextLines: context = try contextLines(line)
     }
   }

@@ -19,7 +19,7 @@ enum EventKey: UInt8, NativeKey {
   case client, request, action, key, value, outcome, begin, end
   case trouble, peer, duration, detail
   case message, before, after
-  case clock, time, at, contextLines
+  case clock, time, at, joinedAt, contextLines
 
   static var title: String { "a key of an event" }
 }

@@ -12,7 +12,7 @@ struct EventShape: Sendable {
   }
 
   private static let common: KeySet<EventKey> = [
-    .event, .server, .group, .before, .after, .clock, .time, .at, .contextLines,
+    .event, .server, .group, .before, .after, .clock, .time, .at, .joinedAt, .contextLines,
   ]
 
   private static func details(_ name: EventName) -> KeySet<EventKey> {

@@ -43,6 +43,10 @@ public struct NativeTraceWriter {
     write("time", event.time)
     if needsOrigin(event.position) {
       write("at", event.position)
+      if symbols.located(event.position) != event.position {
+        json.key("joinedAt")
+        json.value(symbols.legibleDescription(event.position, isLocated: false))
+      }
       if case let lines = event.position.context.numbers, !lines.isEmpty {
         json.key("contextLines")
         json.beginArray()

@@ -23,16 +23,21 @@ public struct TraceInput {
   public private(set) var files: [File] = []
   /// Why files are left out that are empty or of no known format, beside others that are read.
   public private(set) var refusals: [ReadingError] = []
-  private var sources: [Source] = []
+  var sources: [Source] = []
   private let continuesBehindBadLines: Bool
 
-  private struct Source {
+  struct Source {
     let lines: LineReader
     var reader: any TraceReader
     /// Reading stops at a fault; what the reader kept back is still to come.
     var isStopped = false
-    var progress = Progress()
+    fileprivate var progress = Progress()
     var hasEnded = false
+    /// The file that follows this one in a rotated log, by their names.
+    var successor: Int?
+    var awaitsPredecessor = false
+    /// The oldest of the files that this one goes on from.
+    var head: Int?
   }
 
   /// Opens all files before any is read.
@@ -62,15 +67,22 @@ public struct TraceInput {
     let guesses = readers.map { lines in
       Result { () throws(ReadingError) in
         if let format {
-          if format.mapping != nil { try lines.takeOutOfExport() }
+          guard format.mapping != nil else { return format }
+          lines.skipHole()
+          try lines.takeOutOfExport()
           return format
         }
+        lines.skipHole()
         try lines.takeOutOfExport { table.isMarked(lines) }
         return try table.guess(lines)
       }
     }
     let own = guesses.lazy.compactMap { try? $0.get().mapping }.first { table.isOwn(.mapped($0)) }
     let mapping = Self.onlyMapping(of: guesses)
+    var logs: [String: LogMapping] = [:]
+    for case (let lines, .success(.mapped(let mapping))) in zip(readers, guesses) {
+      logs[RotatedName(lines.name).log] = mapping
+    }
     for (lines, guess) in zip(readers, guesses) {
       let prefix = lines.prefix(FormatTable.prefixLength)
       switch guess {
@@ -80,7 +92,9 @@ public struct TraceInput {
         open(lines, .mapped(isOwn ? own ?? builtIn : builtIn), symbols, aliases)
       case .success(let format): open(lines, format, symbols, aliases)
       case .failure(let refusal):
-        if let mapping, mapping.hasLines(in: prefix) {
+        if let mapping = logs[RotatedName(lines.name).log] {
+          open(lines, .mapped(mapping), symbols, aliases)
+        } else if let mapping, mapping.hasLines(in: prefix) {
           open(lines, .mapped(mapping), symbols, aliases)
         } else {
           refusals.append(refusal)
@@ -88,6 +102,7 @@ public struct TraceInput {
       }
     }
     if files.isEmpty, let refusal = refusals.first { throw refusal }
+    linkRotatedFiles()
   }
 
   /// The mapping of all logs that were recognized; nil where there are none, or several.
@@ -124,7 +139,7 @@ public struct TraceInput {
 
   /// Some consecutive events of one file.
   public struct Batch: Sendable {
-    /// The number of the file.
+    /// The number of the file; of a rotated log that is read as one, that of its oldest.
     public let file: Int
     /// Whether a line that could not be read comes behind them.
     ///
@@ -137,7 +152,8 @@ public struct TraceInput {
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
     guard let next = nextSource else { return nil }
-    var batch = Batch(file: next)
+    var batch = Batch(file: sources[next].head ?? next)
+    defer { if sources[next].hasEnded { goOn(from: next) } }
     let start = events.count
     if sources[next].isStopped {
       sources[next].reader.release(into: &events)
@@ -169,7 +185,7 @@ public struct TraceInput {
   /// The file that has come the least far and has more to give.
   private var nextSource: Int? {
     var next: Int?
-    for i in sources.indices where !sources[i].hasEnded {
+    for i in sources.indices where !sources[i].hasEnded && !sources[i].awaitsPredecessor {
       if let chosen = next, !(sources[i].progress < sources[chosen].progress) { continue }
       next = i
     }

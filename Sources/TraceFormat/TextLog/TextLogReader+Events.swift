@@ -114,7 +114,9 @@ extension TextLogReader {
       addStart(of: owner, line, to: &events)
     }
     if !matcher.mapping.rules[number].mayPrecedeStart, untoldStarts?.isFirst(progress, of: owner) == true {
-      if tally.assumedStarts.count < ReadingTally.assumedStartMaximum { tally.assumedStarts.append(line) }
+      if tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
+        tally.assumedStarts.append(max(line - lineOffset, 1))
+      }
       addStart(of: owner, line, to: &events)
     }
     if matcher.mapping.rules[number].isStart { carried.removeAll(of: owner) }

@@ -26,7 +26,11 @@ public struct TextLogReader: TraceReader {
   private(set) var latestLine = 0
   let recordsEvents: Bool
 
-  private let lines: LineReader
+  var lines: LineReader
+  /// Nil where no file of the same log follows.
+  var seam: RotationSeam?
+  /// How many lines the older files of the log have.
+  var lineOffset = 0
   /// Whether the first lines are still to be looked at together, for what no single line shows.
   var looksAhead = true
   /// Whether the first lines show that the file's were taken from a page.
@@ -117,13 +121,14 @@ public struct TextLogReader: TraceReader {
       guard let line = try lines.next() else {
         if doubtful != nil { tally.cutLines += 1 }
         doubtful = nil
-        release(into: &events)
+        if seam?.fits != true { release(into: &events) }
         return false
       }
       tally.lines += 1
       latestLine = line.number
       let before = tally.events
       try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
+        seam?.consider(bytes)
         try settleDoubt(before: bytes, into: &events)
         if isOfPage {
           try read(PageText.line(bytes).span, line, into: &events)
@@ -155,6 +160,7 @@ public struct TextLogReader: TraceReader {
       try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
       prefix = lines.prefix(FormatTable.prefixLength)
       symbols.noteTurned(file)
+      seam = nil
       parts.instantsAreUnordered = true
     }
     if matcher.mapping.fileIsOfOneServer, Self.isMerge(prefix, matcher.mapping) {
@@ -193,7 +199,7 @@ public struct TextLogReader: TraceReader {
       (outcome, contents) = try matcher.matchBeforeBlanks(whole)
     } catch {
       guard !line.isTerminated, error.isOfMissingBytes else {
-        throw error.reading(file: fileName, line: line.number)
+        throw error.reading(file: lines.name, line: line.number)
       }
       return leaveCut(whole, .otherShape)
     }
@@ -218,9 +224,9 @@ public struct TextLogReader: TraceReader {
     }
     if recordsEvents { record(bytes, outcome) }
     do throws(LineFault) {
-      try read(bytes, line.number, outcome, into: &events)
+      try read(bytes, lineOffset + line.number, outcome, into: &events)
     } catch {
-      throw ReadingError(file: fileName, line: line.number, kind: error.kind)
+      throw ReadingError(file: lines.name, line: line.number, kind: error.kind)
     }
   }
 

@@ -1,7 +1,7 @@
 /// The line that an event was read from; it stays with the event to the report.
 public struct SourcePosition: Hashable, Comparable, Sendable, BitwiseCopyable {
   public var file: FileID
-  /// Counted from 1 in the uncompressed file.
+  /// Counted from 1 in the uncompressed file, and on through the later files of a rotated log: see `TraceSymbols.located`.
   public var line: UInt32
   /// Of a file that holds several states in a line, which of its states, counted from 1; otherwise 0.
   public var state: UInt32

@@ -9,6 +9,8 @@ public final class TraceSymbols {
   public internal(set) var names = NameTable()
   public private(set) var configurations: [Configuration] = []
   private var turnedFiles: Set<FileID> = []
+  /// By the name of the oldest file of a rotated log, the others in their order.
+  var sequels: [String: [Sequel]] = [:]
   /// By the server that stands for them, all others that are the same.
   private var united: [ServerID: [ServerID]] = [:]
   private var configurationNumbers: [Configuration: UInt32] = [:]
@@ -199,6 +201,7 @@ public final class TraceSymbols {
   ///
   /// Where a line holds several states, the state's number follows: `file:line#state`.
   public func describe(_ position: SourcePosition) -> String {
+    let position = located(position)
     let state = position.state > 0 ? "#\(position.state)" : ""
     return "\(self[position.file]):\(position.line)\(state)"
   }

@@ -22,7 +22,8 @@ extension TraceSymbols {
   func legibleName(_ server: ServerID) -> String { serverNames.legible(server.rawValue) }
 
   /// The position as `describe` has it, fit for JSON.
-  func legibleDescription(_ position: SourcePosition) -> String {
+  func legibleDescription(_ position: SourcePosition, isLocated: Bool = true) -> String {
+    let position = isLocated ? located(position) : position
     let state = position.state > 0 ? "#\(position.state)" : ""
     return "\(fileNames.legible(position.file.rawValue)):\(position.line)\(state)"
   }

@@ -151,6 +151,7 @@ public struct ComparisonJSON {
     of position: SourcePosition, _ side: ComparedSide, stateKey: StaticString = "state",
     to writer: inout JSONWriter
   ) {
+    let position = context.sides[side].symbols.located(position)
     writer.member("file", context.sides[side].symbols[position.file])
     writer.member("line", Int(position.line))
     if position.state > 0 { writer.member(stateKey, Int(position.state)) }

@@ -128,13 +128,14 @@ public struct ReportJSON {
     writeMembers(of: witness.position, to: &writer)
     writer.member("server", names[witness.server])
     writer.member("says", sentences.sentence(witness))
-    if case let lines = witness.position.context.numbers, !lines.isEmpty {
+    if case let lines = context.symbols.located(witness.position).context.numbers, !lines.isEmpty {
       writer.array("contextLines") { array in for line in lines { array.value(line) } }
     }
     writer.endObject()
   }
 
   func writeMembers(of position: SourcePosition, to writer: inout JSONWriter) {
+    let position = context.symbols.located(position)
     writer.member("file", context.symbols[position.file])
     writer.member("line", Int(position.line))
     if position.state > 0 { writer.member("state", Int(position.state)) }

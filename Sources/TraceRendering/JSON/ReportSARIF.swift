@@ -115,6 +115,7 @@ public struct ReportSARIF {
   }
 
   private func write(_ position: SourcePosition, to location: inout JSONWriter) {
+    let position = context.symbols.located(position)
     location.object("physicalLocation") { place in
       place.object("artifactLocation") { $0.member("uri", Self.uri(context.symbols[position.file])) }
       if position.line > 0 { place.object("region") { $0.member("startLine", Int(position.line)) } }

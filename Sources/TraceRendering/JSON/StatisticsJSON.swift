@@ -103,7 +103,7 @@ public struct StatisticsJSON {
   private func writeEvidence(of finding: Finding, to writer: inout JSONWriter) {
     writer.key("evidence")
     writer.beginArray()
-    for position in finding.evidence {
+    for position in finding.evidence.map(context.symbols.located) {
       writer.beginObject()
       writer.member("file", context.symbols[position.file])
       writer.member("line", Int(position.line))

@@ -11,7 +11,9 @@ public struct LogExcerpt {
   /// - Parameter kept: where the kept events stand; line 0 is no line and is passed over.
   public init(kept: [SourcePosition], symbols: TraceSymbols) {
     var lines: [FileID: Set<UInt32>] = [:]
-    for position in kept where position.line > 0 { lines[position.file, default: []].insert(position.line) }
+    for position in kept.map(symbols.located) where position.line > 0 {
+      lines[position.file, default: []].insert(position.line)
+    }
     self.lines = lines.mapValues { $0.sorted() }
     files = lines.keys.sorted { symbols[$0] < symbols[$1] }
   }

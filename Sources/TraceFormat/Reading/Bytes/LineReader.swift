@@ -83,6 +83,15 @@ public final class LineReader {
     return Array(buffer[unread].prefix(count))
   }
 
+  /// Passes over the zeros with which a file begins that was truncated under its writer; a few may be of a binary format.
+  func skipHole() {
+    let holeMinimum = 64
+    guard prefix(1) == [0], prefix(holeMinimum).count(where: { $0 == 0 }) == holeMinimum else { return }
+    repeat {
+      unread = (buffer[unread].firstIndex { $0 != 0 } ?? unread.upperBound)..<unread.upperBound
+    } while unread.isEmpty && fill()
+  }
+
   /// Returns all bytes that are left, newlines too, for formats that have no lines.
   ///
   /// Throws `inputTooLong` past a maximum, and what the source throws.

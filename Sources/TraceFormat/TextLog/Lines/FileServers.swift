@@ -36,28 +36,15 @@ struct FileServers {
   static func displayName(_ identity: String) -> String {
     guard identity.hasPrefix(prefix) else { return identity }
     let name = String(identity.dropFirst(prefix.count))
-    guard let ending = endings.first(where: { name.hasSuffix($0) }) else { return name }
+    guard let ending = RotatedName.endings.first(where: { name.hasSuffix($0) }) else { return name }
     let plain = name.dropLast(ending.count)
     return plain.isEmpty || plain.hasSuffix("/") ? name : String(plain)
   }
 
-  private static let endings = [".log", ".txt", ".json", ".out", ".err"]
-
   private static func log(_ path: String) -> [String] {
     var parts = path.split(separator: "/").map(String.init)
     guard let last = parts.popLast() else { return [path] }
-    return parts + [unrotated(last)]
-  }
-
-  private static func unrotated(_ name: String) -> String {
-    var name = name
-    for suffix in [".gz", ".zst"] where name.hasSuffix(suffix) { name.removeLast(suffix.count) }
-    var rest = name[...]
-    // A number, or a time with a point between its parts.
-    while let point = rest.lastIndex(of: "."), rest[rest.index(after: point)...].allSatisfy(\.isNumber) {
-      rest = rest[..<point]
-      if endings.contains(where: { rest.hasSuffix($0) }) { return String(rest) }
-    }
-    return name
+    let name = RotatedName(last)
+    return parts + [name.keepsStem ? name.log : last]
   }
 }

@@ -47,7 +47,7 @@ struct LineOrder {
 
 extension TimeText {
   /// The first date and time among the first bytes of a line, in nanoseconds.
-  fileprivate static func first(in line: Span<UInt8>) -> Int64? {
+  static func first(in line: Span<UInt8>) -> Int64? {
     for i in 0..<min(line.count, 256) where isDigit(line, i) && (i == 0 || !isDigit(line, i - 1)) {
       if let date = date(in: line, at: i) { return Int64(bitPattern: date.number) }
       if let time = nanoseconds(in: line, at: i) { return time }

@@ -86,7 +86,9 @@ extension ComparisonText {
     for side in ComparedSide.allCases {
       guard let first = stretch.first[side], let last = stretch.last[side] else { continue }
       let begin = words.place(first.position, side)
-      let range = stretch.count[side] > 1 ? "\(begin)–\(last.line)" : begin
+      let places = [first.position, last].map(words.context.sides[side].symbols.located)
+      let end = places[0].file == places[1].file ? "\(places[1].line)" : words.place(last, side)
+      let range = stretch.count[side] > 1 ? "\(begin)–\(end)" : begin
       let more = stretch.count[side] > 1 ? ", and \(Numerals.grouped(stretch.count[side] - 1)) more" : ""
       page.entry(
         TextSpan(range, .location), column: 18, [TextSpan(words.sentence(first, side, of: server) + more)])

@@ -38,7 +38,9 @@ public struct Sentences {
   /// The sentence that stands behind a witness's `file:line`.
   public func sentence(_ witness: Witness) -> String {
     let own = sentence(witness.statement, of: witness.server)
-    let lines = witness.position.context.numbers.map(String.init)
+    let lines =
+      symbols.earlierContext(of: witness.position).map(location)
+      + symbols.located(witness.position).context.numbers.map(String.init)
     if lines.isEmpty { return own }
     return "\(own) (with \(lines.count == 1 ? "line" : "lines") \(Numerals.list(lines, "and")))"
   }

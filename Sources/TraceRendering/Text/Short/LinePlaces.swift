@@ -31,6 +31,7 @@ struct LinePlaces {
   /// The line as `file:line`, or as `:line`.
   func location(_ position: SourcePosition, isNamed: Bool) -> String {
     let whole = symbols.describe(position)
+    let position = symbols.located(position)
     let line = whole.dropFirst(symbols[position.file].count)
     return (isNamed ? name(position.file) : "") + line
   }

@@ -1,0 +1,31 @@
+/// The files of a rotated log are read one behind the other, by one reader, where names and times agree on their order.
+extension TraceInput {
+  mutating func linkRotatedFiles() {
+    let names = files.map { RotatedName($0.name) }
+    let candidates = files.indices.filter { i in
+      guard let mapping = files[i].format.mapping, !mapping.dialect.isComplete else { return false }
+      // Who runs tests of a program calls each run's log by its time.
+      return (names[i].keepsStem || mapping.isOfKnownSystem) && !sources[i].lines.prefix(1).isEmpty
+    }
+    for log in Dictionary(grouping: candidates, by: { [names[$0].log, files[$0].format.name] }).values {
+      let order = log.sorted { names[$0].place < names[$1].place }
+      for (older, newer) in zip(order, order.dropFirst()) where names[older].place != names[newer].place {
+        guard var reader = sources[older].reader as? TextLogReader else { continue }
+        reader.seam = RotationSeam(before: sources[newer].lines)
+        (sources[older].reader, sources[older].successor) = (reader, newer)
+        sources[newer].awaitsPredecessor = true
+      }
+    }
+  }
+
+  /// Lets the successor of a file that has ended be read.
+  mutating func goOn(from file: Int) {
+    guard let next = sources[file].successor else { return }
+    sources[next].awaitsPredecessor = false
+    guard !sources[file].isStopped, var reader = (sources[file].reader as? TextLogReader)?.continued() else {
+      return
+    }
+    reader.seam = (sources[next].reader as? TextLogReader)?.seam
+    (sources[next].reader, sources[next].head) = (reader, sources[file].head ?? file)
+  }
+}

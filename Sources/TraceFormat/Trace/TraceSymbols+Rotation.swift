@@ -1,0 +1,36 @@
+/// The files of a rotated log are one for events: their lines are counted on under the name of the oldest.
+extension TraceSymbols {
+  /// A file in which a log goes on.
+  struct Sequel {
+    let file: FileID
+    /// How many lines of the log stand before it.
+    let offset: UInt32
+  }
+
+  func note(_ sequel: Sequel, of log: FileID) {
+    guard sequels[self[log]]?.contains(where: { $0.offset == sequel.offset }) != true else { return }
+    sequels[self[log], default: []].append(sequel)
+    sequels[self[log]]?.sort { $0.offset < $1.offset }
+  }
+
+  /// Whether the file's events have positions in an older file of its log.
+  public func isSequel(_ file: FileID) -> Bool { sequels.values.joined().contains { $0.file == file } }
+
+  /// The file and line at which a person finds a position, with the context lines that stand in the same file.
+  public func located(_ position: SourcePosition) -> SourcePosition {
+    guard !sequels.isEmpty,
+      let sequel = sequels[self[position.file]]?.last(where: { $0.offset < position.line })
+    else { return position }
+    var place = SourcePosition(file: sequel.file, line: position.line - sequel.offset, state: position.state)
+    for line in position.context.numbers where line > sequel.offset {
+      place.context.add(UInt32(line) - sequel.offset)
+    }
+    return place
+  }
+
+  /// The positions of the context lines that stand in an older file than the line itself.
+  public func earlierContext(of position: SourcePosition) -> [SourcePosition] {
+    position.context.numbers.map { SourcePosition(file: position.file, line: UInt32($0)) }
+      .filter { located($0).file != located(position).file }
+  }
+}
