@@ -89,7 +89,7 @@ struct ElectionSafetyTests {
     #expect(result.status == .notObservable)
     #expect(result.missing == ["whether lines that differ are of one cluster"])
     trace.role("b1", .leader, term: 3)
-    #expect(trace.check().properties.first { $0.name == .electionSafety }?.facts == 1)
+    #expect(trace.check().status(.electionSafety) == .notObservable)
   }
 
   @Test(
