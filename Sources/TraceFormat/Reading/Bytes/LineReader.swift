@@ -88,8 +88,9 @@ public final class LineReader {
     let holeMinimum = 64
     guard prefix(1) == [0], prefix(holeMinimum).count(where: { $0 == 0 }) == holeMinimum else { return }
     repeat {
-      unread = (buffer[unread].firstIndex { $0 != 0 } ?? unread.upperBound)..<unread.upperBound
-    } while unread.isEmpty && fill()
+      // A file of nothing else keeps some, for the message.
+      unread = (buffer[unread].firstIndex { $0 != 0 } ?? unread.upperBound - holeMinimum)..<unread.upperBound
+    } while buffer[unread.lowerBound] == 0 && fill()
   }
 
   /// Returns all bytes that are left, newlines too, for formats that have no lines.
