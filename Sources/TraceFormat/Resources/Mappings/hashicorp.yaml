@@ -280,6 +280,9 @@ rules:
   - line: "duplicate requestVote for same term"
     keys: {term: "{currentTerm}"}
     event: observed
+  # Some versions print the bytes of the address as numbers.
+  - line: "duplicate requestVote from"
+    keys: {candidate: "[{_:int},{_}"}
   # Who asks again gets the same vote again; the line before names the term.
   - line: "duplicate requestVote from"
     keys: {candidate: "{candidate}"}
@@ -555,6 +558,10 @@ rules:
     forget: [term, vote, tally, needed]
 
   # Troubles.
+  - line: ["Error starting agent", "error starting agent"]
+    keys: {error: "{_}Failed to start Raft: {detail}"}
+    event: troubleReported
+    set: {trouble: panic}
   - line: ["panic: {detail}", "fatal error: {detail}"]
     event: troubleReported
     set: {trouble: panic}

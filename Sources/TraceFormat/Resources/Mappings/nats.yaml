@@ -16,6 +16,7 @@ lines:
   # What the runtime of Go prints when a process ends itself, between the lines of the log.
   - text: "panic: {message:line}"
   - text: "fatal error: {message:line}"
+  - text: "[{_:int}] {time:date} [FTL] {message:line}"
   # What a process says of itself when it starts.
   - text: "[{_:int}] {time:date} [{_:word}]   {message}"
   # What the layer above the groups says. It is all that tells of leaders without -D.
@@ -253,7 +254,7 @@ rules:
     forget: [campaign]
 
   # Troubles.
-  - line: ["panic: {detail}", "fatal error: {detail}"]
+  - line: ["panic: {detail}", "fatal error: {detail}", "[{_:int}] {_:date} [FTL] {detail}"]
     event: troubleReported
     set: {trouble: panic}
   - line:
