@@ -3,11 +3,11 @@ extension TextLogReader {
   /// Gives the owner what its lines have left under the name that it had on the line before.
   mutating func takeOver(as owner: LineOwner) {
     defer { whose.latest = owner }
-    guard let latest = whose.latest, latest.server != owner.server, latest.group == owner.group,
+    guard let latest = whose.latest, latest.server != owner.server,
       symbols.canonical(latest.server) == owner.server
     else { return }
-    carried.rename(latest, to: owner)
-    parts.rename(latest, to: owner)
+    carried.rename(latest.server, to: owner.server)
+    parts.rename(latest.server, to: owner.server)
   }
 
   /// Gives the variables what the line's holes took.
@@ -45,6 +45,7 @@ extension TextLogReader {
       switch event.name {
       case .start: progress.isStart = true
       case .committed: progress.commitIndex = facts.value(of: .event(.index))
+      case .snapshotTaken: progress.entryTerm = facts.value(of: .event(.term))
       case .applied: progress.appliedIndex = facts.value(of: .event(.index))
       default: break
       }

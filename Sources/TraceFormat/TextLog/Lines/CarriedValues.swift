@@ -58,8 +58,10 @@ struct CarriedValues {
     }
   }
 
-  mutating func rename(_ owner: LineOwner, to name: LineOwner) {
-    if let known = values.removeValue(forKey: owner) { values[name] = known }
+  mutating func rename(_ server: ServerID, to name: ServerID) {
+    for owner in values.keys where owner.server == server {
+      values[LineOwner(server: name, group: owner.group)] = values.removeValue(forKey: owner)
+    }
   }
 
   mutating func removeAll(of owner: LineOwner) {

@@ -14,6 +14,8 @@ struct FileParts {
   /// How far a server has come in a group, by what a line shows.
   struct Progress {
     var term: UInt64?
+    /// That of an entry which the server holds: its own is no earlier.
+    var entryTerm: UInt64?
     var commitIndex: UInt64?
     var appliedIndex: UInt64?
     var lastLogIndex: UInt64?
@@ -58,12 +60,15 @@ struct FileParts {
     }
 
     mutating func advance(to progress: Progress, at time: Int64) {
+      // Lines that show no progress have none that an older one could seem to take back.
+      if term == 0, commitIndex == 0, appliedIndex == 0 { self.time = min(self.time, time) }
       if time > self.time {
         hasAdvanced = self.time != .min
         self.time = time
       }
       if let term = progress.term, self.term > 0, term > self.term { hasAdvanced = true }
       if let term = progress.term { (self.term, termTime) = (term, time) }
+      if let term = progress.entryTerm, term > self.term { (self.term, termTime) = (term, time) }
       commitIndex = max(progress.isStart ? 0 : commitIndex, progress.commitIndex ?? 0)
       appliedIndex = max(progress.isStart ? 0 : appliedIndex, progress.appliedIndex ?? 0)
     }
@@ -83,8 +88,10 @@ struct FileParts {
     self.termsOnlyRise = termsOnlyRise
   }
 
-  mutating func rename(_ owner: LineOwner, to name: LineOwner) {
-    if let known = parts.removeValue(forKey: owner) { parts[name] = known }
+  mutating func rename(_ server: ServerID, to name: ServerID) {
+    for owner in parts.keys where owner.server == server {
+      parts[LineOwner(server: name, group: owner.group)] = parts.removeValue(forKey: owner)
+    }
   }
 
   /// The part that a line is of; one without a time is of the same as the line before.
