@@ -142,7 +142,20 @@ rules:
     set: {message.type: AppendEntriesRequest}
 
   # A leader's other entries replace the follower's. What the state machine has applied must not be among them, and NuRaft
-  # says so itself: the line is only printed where it is.
+  # says so itself: the line on its commit index is only printed where it is.
+  - line: "rollback logs: {$first} - {$last}, commit idx req {_:int}, quick {_:int}, sm {$applied}, {_}"
+    where: {$applied: "> $first"}
+    events:
+      - event: observed
+        set: {after.commitIndex: $applied, after.lastApplied: $applied, after.lastLogIndex: $last}
+      - event: logTruncated
+        set: {index: $first}
+    keep: {cutBehind: $first-1}
+  - line: ["rollback sm commit index from {_:int} to {$kept}", "rollback sm commit index from {_:int} to {$kept}, {_}"]
+    where: {$kept: $cutBehind}
+    event: observed
+    set: {after.commitIndex: $kept}
+    forget: cutBehind
   - line:
       - "rollback sm commit index from {$applied} to {$kept}"
       - "rollback sm commit index from {$applied} to {$kept}, it shouldn't happen and may indicate data loss"
