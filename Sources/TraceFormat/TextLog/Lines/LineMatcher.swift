@@ -171,7 +171,7 @@ struct LineMatcher {
   ) throws(JSONError) -> Bool {
     switch mapping.shapes[shape].layout {
     case .json:
-      guard line.firstByteBehindBlanks == UInt8(ascii: "{") else { return false }
+      guard line.firstByteBehindBlanks == UInt8(ascii: "{"), !line.beginsAsErlangTuple else { return false }
       try values.scan(json: line)
       return values.withValue(mapping.shapes[shape].messageSlot, in: line, { _ in true }) ?? false
     case .logfmt:

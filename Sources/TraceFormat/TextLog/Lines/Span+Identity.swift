@@ -130,6 +130,15 @@ private enum Nobody {
 }
 
 extension Span<UInt8> {
+  /// Whether a text that begins with a brace goes on with an atom and a comma, as Erlang prints between lines of JSON.
+  var beginsAsErlangTuple: Bool {
+    guard let brace = indices.first(where: { self[$0] == UInt8(ascii: "{") }) else { return false }
+    let end = (brace + 1..<count).first { i in
+      !(UInt8(ascii: "_")...UInt8(ascii: "z") ~= self[i] || UInt8(ascii: "0")...UInt8(ascii: "9") ~= self[i])
+    }
+    return end.map { $0 > brace + 1 && self[$0] == UInt8(ascii: ",") } ?? false
+  }
+
   /// The part of a name that names a group: all of it, but for the node in Erlang's `{group,node@host}`.
   var rangeOfGroup: Range<Int> {
     guard count > 2, self[0] == UInt8(ascii: "{"), self[count - 1] == UInt8(ascii: "}"),
