@@ -146,17 +146,12 @@ public struct TraceChecker {
       groups: groups.count, properties: results, violations: findings.flatMap { $1.violations },
       conformance: conformance)
     if replay?.isInOrder == false { report.leadWithLowestTerm() }
+    if conformance?.refutations.isEmpty ?? true { report.leadWithLoss() }
     report.doubtfulServers = ordered(Set(servers.map(symbols.canonical).filter(symbols.isDoubtful)))
     report.serversInSeveralFiles = ordered(serversInSeveral { symbols[$0] })
     report.serversInParts = ordered(serversInSeveral { $0 }.subtracting(report.serversInSeveralFiles))
     report.rivals = rivals
     report.troubles = troubles
-    if !rivals.isEmpty {
-      report.leaveOpen(.electionSafety, forWantOf: "which of the servers that seem to have led a term did so")
-    }
-    if !troubles.secondVotes.isEmpty {
-      report.leaveOpen(.oneVotePerTerm, forWantOf: "the term of what seems to be a second vote")
-    }
     if properties != nil, report.verdict != .violates {
       report.possibleLosses = abandonments.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }.filter(
         \.seemAcknowledged)
@@ -165,6 +160,7 @@ public struct TraceChecker {
       let (first, second) = (name(of: a.server), name(of: b.server))
       return first == second ? a.position < b.position : first < second
     }
+    report.leaveDoubtsOpen()
     return report
   }
 

@@ -4,7 +4,7 @@ import TraceFormat
 struct Setbacks {
   private var shown = SlotArray<Term?>(nil)
   /// The last start of a server whose term is not shown yet, and the term before it.
-  private var starts = SlotArray<(position: SourcePosition, from: Term)?>(nil)
+  private var starts = SlotArray<(position: SourcePosition, from: Term, isTold: Bool)?>(nil)
   private var found: [Setback] = []
 
   /// More are not told one by one.
@@ -18,7 +18,7 @@ struct Setbacks {
       // A member that is made anew under its old name was ended first, and begins with nothing.
       let isOld = event.observation.lastLogIndex.value.map { $0 > .zero || !context.life.hasEnded } ?? false
       if !event.isUnseen, isOld || !context.mayBeNewServer(event), let from = shown[slot] {
-        starts[slot] = (event.position, from)
+        starts[slot] = (event.position, from, !event.observation.isEmpty)
       }
       shown[slot] = nil
     }
@@ -27,7 +27,11 @@ struct Setbacks {
     guard let start = starts[slot] else { return }
     starts[slot] = nil
     guard term < start.from, found.count < Self.maximum else { return }
-    found.append(Setback(server: event.server, position: start.position, from: start.from, to: term))
+    let isFar = term == .zero || start.from.rawValue - term.rawValue > 1
+    found.append(
+      Setback(
+        server: event.server, position: start.position, from: start.from, to: term,
+        suggestsLostDisk: start.isTold && isFar && !context.dialect.isComplete))
   }
 
   /// Those that no violation tells already.

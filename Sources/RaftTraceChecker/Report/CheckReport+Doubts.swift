@@ -8,4 +8,18 @@ extension CheckReport {
       name: name, status: .notObservable, facts: 0, violationCount: 0, missing: [missing])
     verdict = Verdict(properties, conformance)
   }
+
+  /// Leaves the properties open that rivals, second votes and setbacks put in doubt.
+  mutating func leaveDoubtsOpen() {
+    if !rivals.isEmpty {
+      leaveOpen(.electionSafety, forWantOf: "which of the servers that seem to have led a term did so")
+    }
+    if !troubles.secondVotes.isEmpty {
+      leaveOpen(.oneVotePerTerm, forWantOf: "the term of what seems to be a second vote")
+    }
+    for name in [PropertyName.termMonotonic, .identityStable]
+    where setbacks.contains(where: \.suggestsLostDisk) {
+      leaveOpen(name, forWantOf: "whether a term that a server has lost was on its disk")
+    }
+  }
 }

@@ -18,6 +18,18 @@ extension CheckReport {
     conformance?.refutations.remove(at: lead)
     conformance?.refutations.insert(refutations[lead], at: 0)
   }
+
+  /// Puts the loss of committed entries in front of what comes of it: a commit index that falls, or lies beyond the log.
+  mutating func leadWithLoss() {
+    guard let first = violations.first, [.commitMonotonic, .commitLeLast].contains(first.property),
+      let line = first.firstUnexplained,
+      let loss = violations.firstIndex(where: {
+        guard let cut = $0.firstUnexplained, cut.file == line.file else { return false }
+        return $0.property == .committedNeverOverwritten && $0.group == first.group && cut <= line
+      })
+    else { return }
+    violations.insert(violations.remove(at: loss), at: 0)
+  }
 }
 
 extension Refutation {

@@ -24,7 +24,7 @@ public struct CheckReport: Sendable {
   public private(set) var isRestricted = false
   /// One result a property, in the order of `PropertyName`; none where the facts were not asked for.
   public var properties: [PropertyResult]
-  /// At most `Findings.violationMaximum` a property, in the order of the properties; `PropertyResult` has the full count.
+  /// At most `Findings.violationMaximum` a property, in the order of the properties but for a cause of the first; `PropertyResult` has the full count.
   public var violations: [Violation]
   /// What the replay against Raft's steps found; nil where it was not asked for.
   public var conformance: ConformanceResult?

@@ -12,4 +12,6 @@ public struct Setback: Hashable, Sendable {
   public var to: Term
   /// Whether no server is shown to have gone on, so that it may be a new cluster under the old names.
   public var mayBeNewCluster = false
+  /// Whether the start tells what it recovered, and that is less than a crash before one write would leave.
+  var suggestsLostDisk = false
 }

@@ -13,11 +13,7 @@ extension ShortReport {
       if let refutation = report.conformance?.refutations.first {
         self = .refutation(refutation)
       } else if let violation = report.violations.first {
-        // A commit index that falls with the entries under it is the lesser part of that line.
-        let loss = report.violations.first {
-          $0.property == .committedNeverOverwritten && $0.firstUnexplained == violation.firstUnexplained
-        }
-        self = .violation(violation.property == .commitMonotonic ? loss ?? violation : violation)
+        self = .violation(violation)
       } else {
         self = .none
       }

@@ -7,6 +7,15 @@ extension ShortReport {
     writeIdentities(to: &page)
     page.flow([TextSpan("Read", .heading), TextSpan(reading)], hanging: 2, maximum: room.summaryLines)
     writeRemarks(to: &page)
+    let isTold = report.violations.contains { $0.property == .termMonotonic }
+    if room.identitiesAreTold, !isTold, let setback = report.setbacks.first {
+      page.flow(
+        [
+          TextSpan("To look at", .undecided), place(setback.position),
+          TextSpan(sentences.shortSentence(setback)),
+        ],
+        hanging: 2, maximum: 1)
+    }
     if report.layers.contains(.facts) {
       let counts = "\(report.count(.violated)) violated, \(report.count(.held)) held,"
       page.flow(
