@@ -131,7 +131,7 @@ struct DamagedLogTests {
   func silentProcess() throws {
     let heard = "self:7 from:8@b:1 last_log_index:9 rejected:0 term:1"
     let start = ["3", "1"].map { "current_term:\($0) voted_for:0 start_index:1 n_entries:9" }
-    let lines = [start[0], heard, start[1]] + Array(repeating: "raft_apply n 1", count: 300) + [heard]
+    let lines = [start[0], heard, start[1]] + Array(repeating: "raft_apply n 1", count: 4200) + [heard]
     let report = try check(
       lines.enumerated().map { "LIBRAFT   \(1_795_417_754_000_000_001 + $0) src/a.c:1 \($1)" })
     #expect(report.violated.contains(.termMonotonic))
@@ -141,19 +141,19 @@ struct DamagedLogTests {
   func rotation(isNamed: Bool) throws {
     let lines =
       (isNamed ? [ovsdb(at: 10, 2, "local server ID is b364")] : [])
-      + ["2031-03-07T10:00:10.100Z|99|vlog|INFO|opened log file a.log"]
+      + ["2031-03-07T10:00:10.100Z|\(isNamed ? 9 : 99)|vlog|INFO|opened log file a.log"]
       + (100..<500).map { ovsdb(at: 11, $0, "server 1f66 is leader for term \($0)") }
       + [ovsdb(at: 12, 500, "server 8bda is leader for term 499")]
     let report = try check(lines)
     #expect(report.violated == [.electionSafety] && report.servers.count == 1)
   }
 
-  @Test("A process that no line names is judged by itself", arguments: [30, 400])
+  @Test("A process that no line names is judged by itself", arguments: [30, 4400])
   func unnamedProcess(length: Int) throws {
     let lines =
       [ovsdb(at: 10, 2, "local server ID is b364"), ovsdb(at: 10, 90, "server 1f66 is leader for term 900")]
       + (5...length).map { ovsdb(at: 11, $0, "server 1f66 is leader for term \($0)") }
-      + [ovsdb(at: 12, 500, "server 8bda is leader for term \(length)")]
+      + [ovsdb(at: 12, 5000, "server 8bda is leader for term \(length)")]
     #expect(try check(lines).violated == [.electionSafety])
   }
 
@@ -173,7 +173,8 @@ struct DamagedLogTests {
     arguments: [("0,0", false, 1), ("0,0", true, 0), ("7,1", true, 1)])
   func queueSetback(log: String, wasEnded: Bool, count: Int) throws {
     let old =
-      ["detected a new leader {'%2F_q',b@h} in term 3"] + (wasEnded ? ["terminating with reason 'x'"] : [])
+      [2, 3].map { "detected a new leader {'%2F_q',b@h} in term \($0)" }
+      + (wasEnded ? ["terminating with reason 'x'"] : [])
     let new = [
       "ra_log:init recovered last_index_term {\(log)} first index 0", "recovered -> follower in term: 1",
     ]
@@ -181,5 +182,33 @@ struct DamagedLogTests {
       old.map { "2031-02-03 08:00:01.000000+00:00 [info] <0.9.0> queue 'q' in vhost '/': " + $0 }
         + new.map { "2031-02-03 08:00:09.000000+00:00 [info] <0.8.0> {'%2F_q',a@h}: " + $0 })
     #expect(report.setbacks.count == count && report.groups == 1 && report.violations == [])
+    #expect(count == 0 || report.status(.termMonotonic) == .notObservable)
+  }
+
+  @Test("The older file behind the newer one is known as such, whichever line shows the later term")
+  func newestFileFirst() throws {
+    let queue = [
+      "19:24.338490+00:00 [notice] <0.5.0> queue 'q' in vhost '/': candidate -> leader in term: 13",
+      "17:55.077096+00:00 [info] <0.2.0>  node           : b@h",
+      "17:55.643413+00:00 [info] <0.5.0> queue 'q' in vhost '/': detected a new leader {'%2F_q',a@h} in term 6",
+    ]
+    #expect(try check(queue.map { "2031-02-03 07:" + $0 }).violations == [])
+    let meta = [
+      "Installing snapshot of 9 bytes [14:178]",
+      "Received a voteResponse &{term:8 peer:BBBBBBBB granted:true empty:false}", "Switching to leader",
+      "Sending out voteRequest {term:10 lastTerm:9 lastIndex:108 candidate:AAAAAAAA reply:}",
+      "Switching to leader",
+    ]
+    let lines = zip([50, 10, 11, 12, 13], meta).map {
+      "[4812] 2031/05/06 07:01:\($0).000100 [DBG] RAFT [AAAAAAAA - _meta_] \($1)"
+    }
+    #expect(try check(lines).violations == [])
+  }
+
+  @Test("Erlang's own reports between lines of JSON are no bad lines")
+  func erlangTerm() throws {
+    let line =
+      #"{"time":"2031-02-03 07:00:00.1+00:00","msg":"queue 'q' in vhost '/': election called for in term 2","pid":"<0.5.0>"}"#
+    #expect(try check([line, "  {error,gone}"]).events == 1)
   }
 }

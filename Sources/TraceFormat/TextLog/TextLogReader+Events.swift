@@ -57,7 +57,7 @@ extension TextLogReader {
       return clusters.begin(facts.cluster, symbols)
     }
     if matcher.mapping.rules[number].beginsProcess { whose.subject.noteBeginning() }
-    let isTold = matcher.mapping.rules[number].ownerFollows && LineNumbering.mayBegin(facts.sequence)
+    let isTold = matcher.mapping.rules[number].ownerFollows && whose.numbering.mayBeFirst(facts.sequence)
     let isOfOther = whose.numbering.isOfOtherProcess(facts, at: line, begins: isTold)
     if matcher.mapping.rules[number].isStart, whose.serverOfFile != nil { whose.hasNewProcess = true }
     if facts.value(of: .event(.server)) == nil, !facts.isOfUnnamedServer,

@@ -62,11 +62,14 @@ extension TextLogReader {
     if let cluster = facts.cluster { names.clusters.put(server, into: cluster) }
   }
 
+  /// Whether the running process may be of another server than the file's first lines, which named none.
+  var mayHaveNewIdentity: Bool { whose.hasNewProcess && dialect.mixesClusters && !dialect.reusesIdentities }
+
   /// Takes note of a line that names its own server.
   mutating func show(_ server: ServerID) {
     whose.unnamedProcess = nil
     guard whose.subject.show(server, symbols), let serverOfFile = whose.serverOfFile,
-      !(whose.hasNewProcess && matcher.mapping.dialect.mixesClusters)
+      !mayHaveNewIdentity
     else { return }
     names.identify(serverOfFile, as: server)
     held.rename(serverOfFile, to: server)

@@ -34,8 +34,7 @@ extension TextLogReader {
     let earlier = whose.waiting.takeEarlier()
     for process in earlier { releaseEnded(process, &events) }
     guard matcher.mapping.fileIsOfOneServer, !whose.waiting.lines.isEmpty else { return }
-    let mayBeOther = matcher.mapping.dialect.mixesClusters && whose.hasNewProcess
-    if whose.subject.isUnknown, !mayBeOther, let server = ownerOfNamelessLine() {
+    if whose.subject.isUnknown, !mayHaveNewIdentity, let server = ownerOfNamelessLine() {
       release(whose.waiting.take(), to: server, &events)
     } else if let server = server(ofUnnamed: whose.waiting.lines) {
       whose.unnamedProcess = server
@@ -43,7 +42,7 @@ extension TextLogReader {
     }
   }
 
-  /// Gives the file's server what no violation can rest on: that a process began, and its troubles.
+  /// Gives the file's server what no violation can rest on: that a process began, its timeouts and its troubles.
   ///
   /// So a server that fails as it starts is shown with its last words.
   mutating func releaseHarmless(_ lines: [WaitingLines.Line], _ events: inout [TraceEvent]) {
@@ -51,15 +50,15 @@ extension TextLogReader {
     defer { facts = latest }
     for line in lines {
       let rule = matcher.mapping.rules[line.rule]
-      let isTrouble = isMereTrouble(line)
+      let isHarmless = showsNoState(line)
       guard !rule.events.isEmpty else { continue }
-      guard rule.isStart || isTrouble, let server = ownerOfNamelessLine() else {
+      guard rule.isStart || isHarmless, let server = ownerOfNamelessLine() else {
         if rule.isStart { lives.noteUnknownStart() }
         tally.linesWithoutServer += 1
         continue
       }
       facts = line.facts
-      if isTrouble {
+      if isHarmless {
         addEvents(ofRule: line.rule, of: server, line.number, to: &events)
       } else {
         addStart(of: owner(server, rule: line.rule), line.number, to: &events)
@@ -67,11 +66,11 @@ extension TextLogReader {
     }
   }
 
-  private func isMereTrouble(_ line: WaitingLines.Line) -> Bool {
+  private func showsNoState(_ line: WaitingLines.Line) -> Bool {
     let events = matcher.mapping.rules[line.rule].events
     let fields = line.facts.assignments.map(\.field) + events.flatMap { $0.settings.map(\.field) }
     return line.facts.aliases.isEmpty
-      && events.allSatisfy { [.troubleReported, .crash, .stop].contains($0.name) }
+      && events.allSatisfy { [.troubleReported, .campaignStarted, .crash, .stop].contains($0.name) }
       && !fields.contains { if case .state = $0 { true } else { false } }
   }
 
@@ -83,7 +82,7 @@ extension TextLogReader {
   /// A server for a process alone, where its lines' rising numbers show that they are of one, and it has taken part.
   private func server(ofUnnamed lines: [WaitingLines.Line]) -> ServerID? {
     guard !whose.subject.isSeveral,
-      lines.contains(where: { !LineNumbering.mayBegin($0.facts.sequence) && !isMereTrouble($0) })
+      lines.contains(where: { !LineNumbering.mayBegin($0.facts.sequence) && !showsNoState($0) })
     else { return nil }
     return names.serverOfProcess(fileName, from: lines[0].number)
   }

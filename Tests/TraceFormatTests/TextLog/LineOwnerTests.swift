@@ -153,12 +153,12 @@ import Testing
   @Test("Lines wait in bounded memory, and are nobody's beyond it until one is named")
   func bound() throws {
     let log =
-      "b follows in 1\nrecovered 1\n" + String(repeating: "leads in 1\n", count: 300) + "b follows in 3"
+      "b follows in 1\nrecovered 1\n" + String(repeating: "leads in 1\n", count: 4140) + "b follows in 3"
     var reader = try TextLogFixtures.reader(log, TextLogFixtures.text(Self.rules))
     var events: [TraceEvent] = []
     while try reader.read(into: &events) {}
     #expect(reader.tally.linesWithoutServer == 45)
-    #expect(events.map(\.position.line) == Array(1...257) + [303])
+    #expect(events.map(\.position.line) == Array(1...4097) + [4143])
   }
 
   @Test("A start that is nobody's may be of any server that the file names behind it")

@@ -9,6 +9,11 @@ struct LineNumbering {
   /// Whether a line that processes begin with does so here: one that has printed many prints it again for a new log file.
   static func mayBegin(_ number: UInt64?) -> Bool { number ?? 0 <= firstLineCount }
 
+  /// The same behind the lines so far: a number that goes on is of their process, however few they are.
+  func mayBeFirst(_ number: UInt64?) -> Bool {
+    Self.mayBegin(number) && number ?? 0 <= latest?.number ?? .max
+  }
+
   /// Whether a line may be of another process than the one before it, though no line tells that one begins.
   ///
   /// Its number is no greater; or numbers are left out and the time steps back. A clock that was set back leaves out no number.

@@ -9,7 +9,7 @@ struct WaitingLines {
   }
 
   /// The most lines that wait.
-  private static let lineMaximum = 256
+  private static let lineMaximum = 4096
 
   /// How a line shows that it is the first of a process.
   enum Beginning {
