@@ -19,6 +19,9 @@ public struct Finding: Hashable, Sendable {
   public var count: Int?
   /// What `count` is a part of.
   public var total: Int?
+  /// Of a campaign whose end is not shown, the votes that are, and how many servers it asked; the candidate counts in both.
+  public var votes: Int?
+  public var asked: Int?
   public var reason: FindingReason?
   public var duration: DurationBounds?
   /// How long one server knew no leader, while another may have led.

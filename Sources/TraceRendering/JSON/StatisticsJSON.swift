@@ -77,6 +77,8 @@ public struct StatisticsJSON {
     number("earlierEntryTerm", finding.earlierEntryTerm?.rawValue, to: &writer)
     if let count = finding.count { writer.member("count", count) }
     if let total = finding.total { writer.member("total", total) }
+    if let votes = finding.votes { writer.member("votes", votes) }
+    if let asked = finding.asked { writer.member("asked", asked) }
     if let rate = finding.rate { writer.key("perMinute"); writer.value(rate) }
     if let bounds = finding.duration { write(bounds, as: "nanoseconds", to: &writer) }
     if let bounds = finding.unaware { write(bounds, as: "unaware", to: &writer) }

@@ -136,4 +136,24 @@ struct MisleadingLineTests {
     #expect(trace.findings(.depositions).first?.reason == (isTold ? .timeoutAfterSilence : .higherTerm))
     #expect(trace.findings(.elections).first?.count == 2)
   }
+
+  @Test("A campaign whose end is not shown has its tally")
+  func tally() {
+    let trace = StatisticsTrace { trace in
+      trace.role("n1", .candidate, term: 2)
+      for voter in ["n2", "n3", "n4"] { trace.send("n1", to: voter, term: 2, StatisticsTrace.ask) }
+      trace.receive("n1", from: "n2", term: 2, StatisticsTrace.vote)
+    }
+    #expect(trace.findings(.campaigns).map { [$0.votes, $0.asked] } == [[2, 4]])
+  }
+
+  @Test("Timeouts that nobody answers are told beside the campaigns of better times")
+  func cutOff() {
+    let trace = StatisticsTrace { trace in
+      trace.role("n1", .candidate, term: 2)
+      trace.follow("n1", "n2", term: 2)
+      for _ in 0..<5 { trace.add("n1", .campaignStarted) }
+    }
+    #expect(trace.findings(.elections).first { $0.kind == .attempts }?.count == 5)
+  }
 }

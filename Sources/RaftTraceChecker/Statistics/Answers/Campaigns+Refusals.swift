@@ -117,3 +117,11 @@ extension Campaigns {
 extension Campaigns.Refusal {
   fileprivate var candidateLog: LogEnd { LogEnd(index: vote.lastLogIndex, term: vote.lastLogTerm) }
 }
+
+extension LogEnd {
+  func isCertainlyOther(than other: LogEnd) -> Bool {
+    if let own = index.value, let index = other.index.value, own != index { return true }
+    if let own = term.value, let term = other.term.value, own != term { return true }
+    return false
+  }
+}

@@ -83,6 +83,11 @@ struct Campaigns {
     explain(campaign, &finding)
     if case .open = campaign.outcome, finding.reason != .lostToAnother {
       finding.kind = campaign.isPreVote ? .preVoteOpen : .campaignOpen
+      if !campaign.asked.isEmpty {
+        (finding.votes, finding.asked) = (
+          campaign.granted.count + 1, Set(campaign.asked + campaign.answered).count + 1
+        )
+      }
     }
     return finding
   }
@@ -235,12 +240,4 @@ extension ServerRecord {
 extension Finding {
   /// Whether a server tells that it has no vote itself: that is a matter of the membership, with or without a campaign.
   var isOfNonvoter: Bool { trouble == .notVoter && others.isEmpty }
-}
-
-extension LogEnd {
-  func isCertainlyOther(than other: LogEnd) -> Bool {
-    if let own = index.value, let index = other.index.value, own != index { return true }
-    if let own = term.value, let term = other.term.value, own != term { return true }
-    return false
-  }
 }

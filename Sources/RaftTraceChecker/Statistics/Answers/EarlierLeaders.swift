@@ -108,6 +108,7 @@ struct EarlierLeaders {
         $0.earlierTerm = led
         $0.reason = reason
         $0.by = peer
+        if reason == .quorumLost { $0.longest = witness.silence(before: end) }
         let rest = withoutLeader(behind: end, witness)
         $0.duration = DurationBounds(lower: rest, clock: witness.server)
         $0.evidence = [end.position]
@@ -150,6 +151,14 @@ extension ServerRecord {
         && spell.first.position <= end.position
         && (begin.position.file != end.position.file || spell.last.position > begin.position)
     }
+  }
+
+  /// The shortest time without contact that the server told of a peer just before a line: that peer was the last of a quorum.
+  fileprivate func silence(before end: Stamp) -> Int64? {
+    troubles.filter { spell in
+      spell.trouble == .peerUnreachable && spell.longestAt.position < end.position
+        && spell.longestAt.duration(to: end).value ?? .max < Self.awakening
+    }.compactMap(\.longest).min()
   }
 
   /// Why a leadership of an unknown term ended, by its own lines and the one that begins the next stretch.

@@ -7,7 +7,9 @@ struct Attempts {
 
   /// By the server's own lines, or else by those of the voter that heard of most.
   static func all(_ servers: [ServerRecord], besides campaigns: [Campaign]) -> [Attempts] {
-    let known = Set(campaigns.map(\.server))
+    let begins = Set(campaigns.map(\.begin))
+    let known = Set(campaigns.map(\.server)).subtracting(
+      servers.filter { $0.timeouts(besides: begins) > 1 }.map(\.server))
     var attempts: [ServerID: [Stamp]] = [:]
     for history in servers {
       let announced = history.milestones.filter { if case .campaign = $0.kind { true } else { false } }
@@ -25,5 +27,19 @@ struct Attempts {
     }
     return attempts.filter { !known.contains($0.key) }.map { Attempts(server: $0.key, stamps: $0.value) }
       .sorted { $0.server < $1.server }
+  }
+}
+
+extension ServerRecord {
+  /// Two lines that are closer tell of one timeout, in nanoseconds.
+  private static let timeoutMinimum: Int64 = 20_000_000
+
+  /// How often it began anew with no line of a campaign between, as one does that is cut off and prints only answers.
+  fileprivate func timeouts(besides begins: Set<Stamp>) -> Int {
+    zip(milestones, milestones.dropFirst()).count { one, next in
+      guard case .campaign(nil, nil) = one.kind, case .campaign = next.kind else { return false }
+      return !begins.contains(one.stamp)
+        && one.stamp.duration(to: next.stamp).value ?? 0 > Self.timeoutMinimum
+    }
   }
 }

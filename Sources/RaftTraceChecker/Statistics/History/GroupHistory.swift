@@ -71,7 +71,11 @@ struct GroupHistory {
 
   var missingLogs: [Lack] { withoutLog.map { .logOf($0) } }
 
-  var hasTimes: Bool { servers.contains { $0.times.contains { $0.withTime > 0 } } }
+  var hasTimes: Bool {
+    servers.contains {
+      $0.times.contains { $0.withTime > 0 } || $0.troubles.contains { $0.first.time.isKnown }
+    }
+  }
 
   func history(of server: ServerID) -> ServerRecord? { servers.first { $0.server == server } }
 
@@ -95,7 +99,11 @@ struct GroupHistory {
   func identifyLeaders() -> Bool {
     var isIdentified = false
     for reign in reigns where symbols.isNamedByFile(reign.leader) {
-      let namesakes = rivals(of: reign).filter { history(of: $0) == nil && !symbols.isNamedByFile($0) }
+      // A process that no line names may be of a server whose other lives are named.
+      let isGuess = symbols.isNamedByGuess(reign.leader)
+      let namesakes = rivals(of: reign).filter {
+        (isGuess || history(of: $0) == nil) && !symbols.isNamedByFile($0)
+      }
       guard namesakes.count == 1 else { continue }
       symbols.unite(reign.leader, namesakes[0])
       isIdentified = true

@@ -37,7 +37,10 @@ extension StatisticsSentences {
     let term = finding.term.map { " in term \($0)" } ?? ""
     let witness = finding.others.isEmpty ? "" : "; \(names(finding.others)) lost it\(term)"
     let by = finding.by.map { " of \(name($0))" } ?? ""
-    let end = finding.reason.map { "; it \(ending($0))\(by)" } ?? ""
+    let lease = finding.longest.map {
+      ", as a leader should whose lease runs out (\(DurationWords.text($0)) without contact)"
+    }
+    let end = finding.reason.map { "; it \(ending($0))\(by)\(lease ?? "")" } ?? ""
     let rest = duration(finding).map { "; behind that no leader is shown for \($0)" } ?? ""
     let led = finding.earlierTerm.map { "led term \($0)" } ?? "led, in a term that is not certain"
     return "\(server(finding)) \(led)\(witness)\(end)\(rest)"

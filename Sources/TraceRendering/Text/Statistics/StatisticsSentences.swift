@@ -139,7 +139,7 @@ struct StatisticsSentences {
         "a storm: \(Numerals.count(count, "term")) (\(finding.earlierTerm.map { "\($0)" } ?? "?") to \(finding.term.map { "\($0)" } ?? "?"))\(duration(finding).map { " in \($0)" } ?? "")"
         + (finding.by.map { "; only \(name($0)) is shown to campaign in them" } ?? "")
     case .attempts: return "\(server(finding)) tried to be elected \(Numerals.times(count))"
-    default: return "\(server(finding)) won \(Numerals.times(count))"
+    default: return "\(server(finding)) led \(Numerals.times(count))"
     }
   }
 
@@ -166,7 +166,9 @@ struct StatisticsSentences {
         "\(name) lost \(Numerals.count(finding.total ?? 1, "campaign"))"
       default: "\(name) lost \(term)"
       }
-    return "\(what): \(failure(finding))"
+    guard let votes = finding.votes, let asked = finding.asked else { return "\(what): \(failure(finding))" }
+    return
+      "\(what): \(failure(finding)); it is shown with \(Numerals.count(votes, "vote")) of \(asked), of which \(asked / 2 + 1) are a majority"
   }
 
   private func failure(_ finding: Finding) -> String {
