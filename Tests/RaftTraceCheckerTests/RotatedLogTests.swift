@@ -48,7 +48,8 @@ struct RotatedLogTests {
     arguments: [
       ("a.log.1", "a.log", 9), ("a.log.1", "a.log", 10), ("a.log", "a.log.1", 11),
       ("x/a.log.1", "y/a.log", 11),
-      ("a-1.log", "a-2.log", 11), ("a-192.168.100.101.log", "a-192.168.100.102.log", 11),
+      ("a-1.log", "a-2.log", 11), ("a.log.2", "a.log", 11), ("a-20310307-1.log", "a-20310307-2.log", 11),
+      ("a-192.168.100.101.log", "a-192.168.100.102.log", 11),
     ])
   func apart(older: String, newer: String, second: Int) throws {
     let symbols = try rivals(older, newer, at: second).symbols
@@ -73,5 +74,15 @@ struct RotatedLogTests {
     let position = try #require(
       again.lines.map(\.event.position).first { again.symbols.describe($0) == "a.log:1" })
     #expect(again.symbols[position.file] == "a.log.1" && position.line == 3)
+  }
+
+  @Test("A file without a time does not part those around it", arguments: ["", "Aborted\n"])
+  func between(text: String) throws {
+    let trace = try TestTrace(sources: [
+      file("a.log", at: 11, leads("a")), ByteSource(bytes: Array(text.utf8), name: "a.log.1"),
+      file("a.log.2", at: 10, won),
+    ])
+    let position = try #require(trace.lines.last?.event.position)
+    #expect(trace.symbols[position.file] == "a.log.2" && trace.symbols.describe(position) == "a.log:1")
   }
 }

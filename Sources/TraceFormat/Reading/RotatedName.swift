@@ -1,25 +1,35 @@
 /// What a path tells of the log that rotation has cut its file from, and of the file's place in it.
 ///
 /// `n1.log.2.gz`, `n1.log-20311224` and `n1-2031-12-24T10-00-00.000.log` are of `n1.log`.
-struct RotatedName {
+public struct RotatedName {
   /// From the oldest file to the one that is being written.
   enum Place: Comparable {
     /// The negative of the file's number.
     case numbered(Int)
     case dated(String)
     case current
+
+    /// Whether the names leave no room for a file between: a server may have got another identity there.
+    func isRight(before next: Place) -> Bool {
+      guard case .numbered(let number) = self else { return self != next }
+      return next == .numbered(number + 1) || next == .current && number >= -1
+    }
   }
 
   static let endings = [".log", ".txt", ".json", ".out", ".err"]
-  /// Fewer digits are no date; they may tell a server or a port.
-  private static let dateLength = 8
+  /// The lengths of the runs of digits in dates and times; other numbers may tell a server or a port.
+  private static let dateShapes: Set<[Int]> = [
+    [8], [10], [12], [13], [14], [19], [8, 6], [8, 10], [4, 2, 2], [4, 2, 2, 2, 2, 2], [4, 2, 2, 2, 2, 2, 3],
+    [4, 2, 2, 2, 2, 2, 9],
+  ]
 
-  let log: String
+  /// The path of the file that is being written.
+  public let log: String
   let place: Place
   /// Whether nothing was put in front of the ending, where names of servers stand too.
   let keepsStem: Bool
 
-  init(_ path: String) {
+  public init(_ path: String) {
     var name = path[...]
     for suffix in [".gz", ".zst"] where name.hasSuffix(suffix) { name = name.dropLast(suffix.count) }
     let ending = Self.endings.first(where: name.hasSuffix) ?? ""
@@ -27,7 +37,7 @@ struct RotatedName {
     let tail = stem.suffix(stem.reversed().prefix { "0123456789-_.:TZ".contains($0) }.count)
     let marks = tail.indices.filter { "-_.".contains(tail[$0]) }.map { tail[$0...] }
     let date = marks.first {
-      $0.dropFirst().prefix(while: \.isNumber).count >= 4 && $0.count(where: \.isNumber) >= Self.dateLength
+      Self.dateShapes.contains($0.split { !$0.isNumber }.map(\.count))
     }
     keepsStem = ending.isEmpty || date == nil
     if let date, case let base = stem.dropLast(date.count) + ending,

@@ -5,11 +5,12 @@ extension TraceInput {
     let candidates = files.indices.filter { i in
       guard let mapping = files[i].format.mapping, !mapping.dialect.isComplete else { return false }
       // Who runs tests of a program calls each run's log by its time.
-      return (names[i].keepsStem || mapping.isOfKnownSystem) && !sources[i].lines.prefix(1).isEmpty
+      return names[i].keepsStem || mapping.isOfKnownSystem
     }
     for log in Dictionary(grouping: candidates, by: { [names[$0].log, files[$0].format.name] }).values {
       let order = log.sorted { names[$0].place < names[$1].place }
-      for (older, newer) in zip(order, order.dropFirst()) where names[older].place != names[newer].place {
+      for (older, newer) in zip(order, order.dropFirst())
+      where names[older].place.isRight(before: names[newer].place) {
         guard var reader = sources[older].reader as? TextLogReader else { continue }
         reader.seam = RotationSeam(before: sources[newer].lines)
         (sources[older].reader, sources[older].successor) = (reader, newer)
@@ -22,10 +23,12 @@ extension TraceInput {
   mutating func goOn(from file: Int) {
     guard let next = sources[file].successor else { return }
     sources[next].awaitsPredecessor = false
-    guard !sources[file].isStopped, var reader = (sources[file].reader as? TextLogReader)?.continued() else {
+    let seam = (sources[next].reader as? TextLogReader)?.seam
+    guard !sources[file].isStopped,
+      let reader = (sources[file].reader as? TextLogReader)?.continued(upTo: seam)
+    else {
       return
     }
-    reader.seam = (sources[next].reader as? TextLogReader)?.seam
     (sources[next].reader, sources[next].head) = (reader, sources[file].head ?? file)
   }
 }

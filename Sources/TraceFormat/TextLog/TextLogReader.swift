@@ -119,6 +119,7 @@ public struct TextLogReader: TraceReader {
     do throws(ReadingError) {
       if looksAhead { try lookAhead() }
       guard let line = try lines.next() else {
+        if let seam, seam.fits { try settleDoubt(before: seam.next.prefix(1024).span, into: &events) }
         if doubtful != nil { tally.cutLines += 1 }
         doubtful = nil
         if seam?.fits != true { release(into: &events) }

@@ -8,7 +8,9 @@ extension TraceSymbols {
   }
 
   func note(_ sequel: Sequel, of log: FileID) {
-    guard sequels[self[log]]?.contains(where: { $0.offset == sequel.offset }) != true else { return }
+    guard
+      sequels[self[log]]?.contains(where: { $0.offset == sequel.offset && $0.file == sequel.file }) != true
+    else { return }
     sequels[self[log], default: []].append(sequel)
     sequels[self[log]]?.sort { $0.offset < $1.offset }
   }

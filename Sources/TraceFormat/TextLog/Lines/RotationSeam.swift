@@ -3,15 +3,19 @@
 /// Files that overlap are copies, or of two servers.
 struct RotationSeam {
   let next: LineReader
-  private let nextTime: Int64
-  private var firstTime: Int64?
-  private var lastTime = Int64.max
+  /// Nil where the next file is empty, or has only what a process prints beside its log.
+  private let nextTime: Int64?
+  fileprivate var firstTime: Int64?
+  fileprivate var lastTime = Int64.max
 
-  /// Nil where the next file's lines have no times, or stand with the newest on top.
+  /// Nil where the next file's times are not found at once, or its lines stand with the newest on top.
   init?(before next: LineReader) {
     let prefix = next.prefix(FormatTable.prefixLength)
     let times = prefix.split(separator: UInt8(ascii: "\n")).lazy.compactMap { Self.time(of: $0.span) }
-    guard let time = times.first, !LineOrder.isNewestFirst(prefix) else { return nil }
+    let time = times.first
+    guard time != nil || prefix.count < FormatTable.prefixLength, !LineOrder.isNewestFirst(prefix) else {
+      return nil
+    }
     (self.next, nextTime) = (next, time)
   }
 
@@ -23,6 +27,7 @@ struct RotationSeam {
 
   /// Whether the next file begins behind all lines so far.
   var fits: Bool {
+    guard let nextTime else { return firstTime != nil }
     // One program may write some times with their fraction, and others without.
     let last = nextTime % 1_000_000_000 == 0 ? lastTime - lastTime % 1_000_000_000 : lastTime
     return nextTime >= last && nextTime > firstTime ?? .max
@@ -35,10 +40,12 @@ struct RotationSeam {
 
 extension TextLogReader {
   /// At the end of a file, the reader of the next one with all that this has learned; nil where it does not go on there.
-  func continued() -> TextLogReader? {
+  func continued(upTo next: RotationSeam?) -> TextLogReader? {
     guard let seam, seam.fits else { return nil }
     var reader = self
-    (reader.lines, reader.seam, reader.tally) = (seam.next, nil, ReadingTally())
+    (reader.lines, reader.seam, reader.tally) = (seam.next, next, ReadingTally())
+    reader.seam?.firstTime = seam.firstTime
+    reader.seam?.lastTime = seam.lastTime
     reader.lineOffset += tally.lines
     symbols.note(
       TraceSymbols.Sequel(file: symbols.file(seam.next.name), offset: UInt32(clamping: reader.lineOffset)),
