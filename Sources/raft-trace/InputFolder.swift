@@ -19,8 +19,9 @@ enum InputFolder {
     let prefix = folder.hasSuffix("/") ? folder : folder + "/"
     let names =
       Folder.names(in: folder).filter { !$0.hasPrefix(".") && !isFolder(prefix + $0) } + etcdFiles(in: prefix)
-    let traces = names.filter { isTrace(prefix + $0, table) }
-    let others = names.filter { !traces.contains($0) }.map { ReadingError.escape($0) }
+    let paths = names.map { prefix + $0 }
+    let traces = table?.traces(among: paths) ?? paths
+    let others = names.filter { !traces.contains(prefix + $0) }.map { ReadingError.escape($0) }
     guard !traces.isEmpty else {
       throw Console.fail("\(ReadingError.escape(folder)): no file in it is a trace", .missingInput)
     }
@@ -28,7 +29,7 @@ enum InputFolder {
       Console.say(
         "raft-trace: \(ReadingError.escape(folder)): no format recognizes \(others.joined(separator: ", "))")
     }
-    return traces.map { prefix + $0 }
+    return traces
   }
 
   /// The segments of the write-ahead log and the snapshots, where etcd keeps them below its data directory.
@@ -43,12 +44,5 @@ enum InputFolder {
   private static func isFolder(_ path: String) -> Bool {
     var status = stat()
     return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-  }
-
-  /// Whether some format recognizes a file by its first bytes.
-  private static func isTrace(_ path: String, _ table: FormatTable?) -> Bool {
-    guard let table else { return true }
-    guard let source = try? ByteSource(path: path) else { return false }
-    return (try? table.guess(LineReader(source).prefix(FormatTable.prefixLength), file: path)) != nil
   }
 }

@@ -83,6 +83,17 @@ public struct FormatTable: Sendable {
     }
   }
 
+  /// The files that some format recognizes, and those that rotation has cut from one of them.
+  public func traces(among paths: [String]) -> [String] {
+    let known = paths.filter { path in
+      guard let lines = try? LineReader(ByteSource(path: path)) else { return false }
+      lines.skipHole()
+      return (try? guess(lines)) != nil
+    }
+    let logs = Set(known.map { RotatedName($0).log })
+    return paths.filter { logs.contains(RotatedName($0).log) }
+  }
+
   /// Whether the input has the marks of a trace, and so is no log.
   func isMarked(_ lines: LineReader) -> Bool {
     Self.best(of: marked, for: lines.prefix(Self.prefixLength)) != nil
