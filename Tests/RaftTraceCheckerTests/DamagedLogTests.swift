@@ -211,4 +211,14 @@ struct DamagedLogTests {
       #"{"time":"2031-02-03 07:00:00.1+00:00","msg":"queue 'q' in vhost '/': election called for in term 2","pid":"<0.5.0>"}"#
     #expect(try check([line, "  {error,gone}"]).events == 1)
   }
+
+  @Test("A process that no line names is not taken for a server whose own log tells of the same win")
+  func unnamedRival() throws {
+    let win = ovsdb(at: 20, 30, "term 7: elected leader by 2+ of 3 servers")
+    let earlier = [
+      ovsdb(at: 10, 2, "local server ID is b364"), ovsdb(at: 11, 90, "server 1f66 is leader for term 3"),
+    ]
+    let report = try check(earlier + [win], [ovsdb(at: 10, 2, "local server ID is 1f66"), win])
+    #expect(report.status(.electionSafety) == .notObservable)
+  }
 }

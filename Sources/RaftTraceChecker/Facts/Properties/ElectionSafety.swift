@@ -76,6 +76,15 @@ struct ElectionSafety: FactProperty {
     for (group, term) in contested.sorted(by: { ($0.group, $0.term) < ($1.group, $1.term) }) {
       guard let found = leaders[group][term] else { continue }
       let all = ([found.first] + found.others).sorted { $0.witness.position < $1.witness.position }
+      // Two logs that each tell of their own win are hardly of one server, whatever is guessed of one.
+      let own = all.filter { $0.witness.server == $0.server }
+      if all.count == 2, Set(own.map { names.symbols[$0.witness.position.file] }).count == 2,
+        own.count(where: { names.symbols.isNamedByGuess($0.server) }) == 1,
+        own.contains(where: { !names.symbols.isNamedByFile($0.server) })
+      {
+        findings.lacks(ServerNames.clusterNeed)
+        continue
+      }
       names.nameless.identify(leaders: all.map(\.server), names.symbols)
       // A server may have been known by two names, and only later lines told.
       var seen: Set<ServerID> = []

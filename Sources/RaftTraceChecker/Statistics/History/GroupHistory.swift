@@ -100,7 +100,9 @@ struct GroupHistory {
     var isIdentified = false
     for reign in reigns where symbols.isNamedByFile(reign.leader) {
       // A process that no line names may be of a server whose other lives are named.
-      let isGuess = symbols.isNamedByGuess(reign.leader)
+      let isGuess =
+        symbols.isNamedByGuess(reign.leader)
+        && reigns.count { $0.rank == reign.rank && $0.witness == $0.leader } == 1
       let namesakes = rivals(of: reign).filter {
         (isGuess || history(of: $0) == nil) && !symbols.isNamedByFile($0)
       }
