@@ -35,7 +35,11 @@ struct LineExcerpts {
         .missingInput)
     }
     for (number, name) in files.names.enumerated() {
-      guard let lines = kept[name] else { continue }
+      // A rotated log is one only where no file is missing between.
+      let log = RotatedName(name).log
+      guard let lines = kept[name] ?? (kept.keys.count { RotatedName($0).log == log } > 1 ? [] : nil) else {
+        continue
+      }
       do throws(ReadingError) {
         sources.append(
           try Self.read(LineReader(try files.source(number)), Source(file: name, kept: Set(lines))))
@@ -105,9 +109,13 @@ struct LineExcerpts {
   func write(toFolder folder: String) throws {
     if mkdir(folder, 0o777) != 0, errno != EEXIST { throw Console.cannotWrite(folder) }
     let names = excerpts.map { Self.baseName($0.file) }
+    let logs = sources.map { RotatedName($0.file).log }
     for (number, excerpt) in excerpts.enumerated() {
-      let isUnique = names.count { $0 == names[number] } == 1
-      let name = isUnique ? names[number] : "\(number + 1)-\(names[number])"
+      // The files of a rotated log stay those of one.
+      let own = logs.indices.filter { logs[$0] == logs[number] }
+      let isUnique = logs.count { Self.baseName($0) == Self.baseName(logs[number]) } == own.count
+      let isCopy = own.contains { $0 < number && names[$0] == names[number] }
+      let name = isUnique && !isCopy ? names[number] : "\((isCopy ? number : own[0]) + 1)-\(names[number])"
       try Console.write(excerpt.bytes, toFile: folder + name)
     }
   }
@@ -135,6 +143,7 @@ struct LineExcerpts {
   /// Reads the lines that are kept, and those that stand closely before them.
   private static func read(_ reader: LineReader, _ source: Source) throws(ReadingError) -> Source {
     var source = source
+    reader.skipHole()
     let kept = source.kept.sorted()
     var next = 0
     while true {

@@ -84,7 +84,8 @@ extension TextLogReader {
     guard !whose.subject.isSeveral,
       lines.contains(where: { !LineNumbering.mayBegin($0.facts.sequence) && !showsNoState($0) })
     else { return nil }
-    return names.serverOfProcess(fileName, from: lines[0].number)
+    return names.serverOfProcess(
+      fileName, from: SourcePosition(file: file, line: UInt32(clamping: lines[0].number)))
   }
 
   private mutating func release(

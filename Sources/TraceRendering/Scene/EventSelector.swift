@@ -38,7 +38,9 @@ public struct EventSelector {
   }
 
   /// Takes the next event of the trace, in the order in which it is read.
-  public mutating func add(_ event: TraceEvent) {
+  ///
+  /// - Parameter symbols: tell the line by which an event of a rotated log is filtered.
+  public mutating func add(_ event: TraceEvent, symbols: TraceSymbols? = nil) {
     ordinal += 1
     if group == nil { group = event.group }
     guard event.group == group else {
@@ -47,7 +49,9 @@ public struct EventSelector {
     }
     let (before, after) = advance(event)
     let term = event.ownTerm.or(after.term)
-    guard filter.admits(event, term: term) else {
+    var located = event
+    if let symbols { located.position = symbols.located(event.position) }
+    guard filter.admits(located, term: term) else {
       filtered += 1
       return
     }

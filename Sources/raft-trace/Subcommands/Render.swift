@@ -119,7 +119,7 @@ extension InputOptions {
     var trace = try open(files, symbols: symbols)
     var events: [TraceEvent] = []
     while trace.read(into: &events) != nil {
-      for event in events { selector.add(event) }
+      for event in events { selector.add(event, symbols: symbols) }
       events.removeAll(keepingCapacity: true)
     }
     return selector.finish()

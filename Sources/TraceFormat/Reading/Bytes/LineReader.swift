@@ -84,7 +84,7 @@ public final class LineReader {
   }
 
   /// Passes over the zeros with which a file begins that was truncated under its writer; a few may be of a binary format.
-  func skipHole() {
+  public func skipHole() {
     let holeMinimum = 64
     guard prefix(1) == [0], prefix(holeMinimum).count(where: { $0 == 0 }) == holeMinimum else { return }
     repeat {

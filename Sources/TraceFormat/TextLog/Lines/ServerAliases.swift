@@ -92,9 +92,10 @@ public final class ServerAliases {
   }
 
   /// The server that stands for a process which no line names: it may be any other of the trace.
-  func serverOfProcess(_ path: String, from line: Int) -> ServerID {
+  func serverOfProcess(_ path: String, from position: SourcePosition) -> ServerID {
+    let line = symbols.located(position).line
     let file = FileServers.prefix + files.name(of: path)
-    let server = symbols.server("\(file)?\(line)")
+    let server = symbols.server("\(file)?\(position.line)")
     symbols.setDisplayName(symbols.name("\(FileServers.displayName(file))@\(line)"), of: server)
     return server
   }

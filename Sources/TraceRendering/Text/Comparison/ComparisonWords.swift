@@ -58,7 +58,8 @@ struct ComparisonWords {
 
   /// A line by its place: `A:17`, or where the side has several files `A n2.log:17`.
   func place(_ position: SourcePosition, _ side: ComparedSide) -> String {
-    guard context.sides[side].inputs.count > 1 else {
+    guard context.sides[side].inputs.count > 1 || context.sides[side].symbols.located(position) != position
+    else {
       let state = position.state > 0 ? "#\(position.state)" : ""
       return "\(side.rawValue):\(position.line)\(state)"
     }
