@@ -63,7 +63,7 @@ extension TextLogReader {
     if facts.value(of: .event(.server)) == nil, !facts.isOfUnnamedServer,
       waits(number, line, isTold: isTold, isOfOther: isOfOther)
     {
-      if whose.waiting.isFull { releaseUnnamed(into: &events) }
+      if whose.waiting.isFull, whose.waiting.lines.last?.number == line { releaseUnnamed(into: &events) }
       return
     }
     if isOfOther {
