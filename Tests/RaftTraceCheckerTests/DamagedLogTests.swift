@@ -142,8 +142,8 @@ struct DamagedLogTests {
     let lines =
       (isNamed ? [ovsdb(at: 10, 2, "local server ID is b364")] : [])
       + ["2031-03-07T10:00:10.100Z|\(isNamed ? 9 : 99)|vlog|INFO|opened log file a.log"]
-      + (100..<500).map { ovsdb(at: 11, $0, "server 1f66 is leader for term \($0)") }
-      + [ovsdb(at: 12, 500, "server 8bda is leader for term 499")]
+      + (100..<5000).map { ovsdb(at: 11, $0, "server 1f66 is leader for term \($0)") }
+      + [ovsdb(at: 12, 5000, "server 8bda is leader for term 4999")]
     let report = try check(lines)
     #expect(report.violated == [.electionSafety] && report.servers.count == 1)
   }
