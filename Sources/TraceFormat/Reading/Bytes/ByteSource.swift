@@ -1,5 +1,3 @@
-import Glibc
-
 /// The bytes of a trace: a file, standard input or memory, decompressed where they are gzip or zstd, and as UTF-8 where they are
 /// UTF-16.
 ///
@@ -32,7 +30,7 @@ public final class ByteSource {
   /// Throws `missingFile`, `isDirectory` or `unreadable`.
   public convenience init(path: String) throws(ReadingError) {
     if path == "-" {
-      self.init(descriptor: STDIN_FILENO, name: Self.standardInputName)
+      self.init(descriptor: Platform.standardInput, name: Self.standardInputName)
     } else {
       self.init(descriptor: try Self.open(path), name: path, closesDescriptor: true)
     }
@@ -56,7 +54,7 @@ public final class ByteSource {
   }
 
   deinit {
-    if let ownedDescriptor { close(ownedDescriptor) }
+    if let ownedDescriptor { try? Platform.close(ownedDescriptor) }
   }
 
   /// Moves the next decompressed bytes into a buffer that is not empty; returns their number, 0 at the end.
@@ -165,17 +163,7 @@ public final class ByteSource {
   }
 
   private static func open(_ path: String) throws(ReadingError) -> CInt {
-    let descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else {
-      let code = errno
-      if code == ENOENT { throw ReadingError(file: path, kind: .missingFile) }
-      throw ReadingError(file: path, kind: .unreadable(reason: String(cString: strerror(code))))
-    }
-    var status = stat()
-    if fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFDIR {
-      close(descriptor)
-      throw ReadingError(file: path, kind: .isDirectory)
-    }
-    return descriptor
+    if Platform.isFolder(path) { throw ReadingError(file: path, kind: .isDirectory) }
+    do { return try Platform.openForReading(path) } catch { throw ReadingError(error, file: path) }
   }
 }

@@ -51,6 +51,13 @@ public struct ReadingError: Error, Equatable, Sendable {
     self.kind = kind
   }
 
+  package init(_ failure: Platform.Failure, file: String) {
+    let kind: Kind =
+      failure.isMissingFile
+      ? .missingFile : failure.isFolder ? .isDirectory : .unreadable(reason: failure.reason)
+    self.init(file: file, kind: kind)
+  }
+
   /// Decides the exit status: 65 for malformed, 66 for unavailable input.
   public var category: Category {
     switch kind {

@@ -1,5 +1,3 @@
-import Glibc
-
 /// The bytes as they are stored, before any decompression, with a window to look ahead in.
 struct StoredInput {
   let name: String
@@ -63,25 +61,9 @@ struct StoredInput {
     unread = unread.lowerBound + count..<unread.upperBound
   }
 
-  /// Calls read(2) until it is not interrupted; waits also where the descriptor was made non-blocking.
   private static func read(
     _ descriptor: CInt, into output: UnsafeMutableRawBufferPointer, _ name: String
   ) throws(ReadingError) -> Int {
-    while true {
-      let count = Glibc.read(descriptor, output.baseAddress, output.count)
-      if count >= 0 { return count }
-      let code = errno
-      switch code {
-      case EINTR: continue
-      case EAGAIN: awaitInput(descriptor)
-      case EISDIR: throw ReadingError(file: name, kind: .isDirectory)
-      default: throw ReadingError(file: name, kind: .unreadable(reason: String(cString: strerror(code))))
-      }
-    }
-  }
-
-  private static func awaitInput(_ descriptor: CInt) {
-    var request = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
-    poll(&request, 1, -1)
+    do { return try Platform.read(descriptor, into: output) } catch { throw ReadingError(error, file: name) }
   }
 }

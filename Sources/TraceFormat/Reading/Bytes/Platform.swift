@@ -1,0 +1,226 @@
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Musl)
+  import Musl
+#else
+  import Glibc
+#endif
+
+/// The calls to the operating system; no other file imports the C library.
+package enum Platform {
+  /// A failed system call.
+  package struct Failure: Error, Equatable {
+    fileprivate let code: CInt
+
+    /// The system's explanation, such as `Permission denied`.
+    package var reason: String { String(cString: strerror(code)) }
+    package var isMissingFile: Bool { code == ENOENT }
+    package var isFolder: Bool { code == EISDIR }
+    package var isClosedPipe: Bool { code == EPIPE }
+
+    fileprivate static var latest: Failure { Failure(code: errno) }
+  }
+
+  /// What the file system records about a file.
+  package struct Status {
+    package enum Kind { case regular, folder, other }
+
+    /// Equal for all paths and links that lead to the same file.
+    package struct Identity: Hashable {
+      fileprivate let device: UInt64
+      fileprivate let inode: UInt64
+    }
+
+    fileprivate let raw: stat
+
+    package var identity: Identity {
+      Identity(device: UInt64(truncatingIfNeeded: raw.st_dev), inode: UInt64(truncatingIfNeeded: raw.st_ino))
+    }
+    package var length: Int { Int(raw.st_size) }
+    package var kind: Kind {
+      raw.st_mode & S_IFMT == S_IFREG ? .regular : raw.st_mode & S_IFMT == S_IFDIR ? .folder : .other
+    }
+  }
+
+  package static let standardInput = STDIN_FILENO
+  package static let standardOutput = STDOUT_FILENO
+  package static let standardError = STDERR_FILENO
+
+  /// The status of the file that a path leads to; nil if there is none.
+  package static func status(of path: String) -> Status? {
+    var raw = stat()
+    return stat(path, &raw) == 0 ? Status(raw: raw) : nil
+  }
+
+  package static func status(of descriptor: CInt) -> Status? {
+    var raw = stat()
+    return fstat(descriptor, &raw) == 0 ? Status(raw: raw) : nil
+  }
+
+  package static func isFolder(_ path: String) -> Bool { status(of: path)?.kind == .folder }
+
+  /// The names in a folder, in no particular order; none if it cannot be read.
+  package static func names(in folder: String) -> [String] {
+    guard let stream = opendir(folder) else { return [] }
+    defer { closedir(stream) }
+    var names: [String] = []
+    while let entry = readdir(stream) {
+      names.append(
+        withUnsafePointer(to: &entry.pointee.d_name) {
+          $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
+        })
+    }
+    return names
+  }
+
+  /// The target of a symbolic link; nil if the path is not one.
+  package static func linkTarget(of path: String) -> String? {
+    var buffer = [CChar](repeating: 0, count: Int(PATH_MAX))
+    let count = readlink(path, &buffer, buffer.count)
+    return count > 0
+      ? String(decoding: buffer[..<count].map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self) : nil
+  }
+
+  package static func requireWritable(_ path: String) throws(Failure) { try check(access(path, W_OK)) }
+
+  /// Creates a folder unless it exists.
+  package static func makeFolder(_ path: String) throws(Failure) {
+    if mkdir(path, 0o777) != 0, errno != EEXIST { throw .latest }
+  }
+
+  package static func move(_ path: String, to target: String) throws(Failure) {
+    try check(rename(path, target))
+  }
+
+  /// Removes a file; safe in a signal handler.
+  package static func remove(_ path: UnsafePointer<CChar>) { unlink(path) }
+
+  package static func openForReading(_ path: String) throws(Failure) -> CInt {
+    try check(open(path, O_RDONLY | O_CLOEXEC))
+  }
+
+  /// Opens a device or a pipe.
+  package static func openForWriting(_ path: String) throws(Failure) -> CInt {
+    try check(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC))
+  }
+
+  /// Creates a file that must not exist yet. It gets the owner and permissions of `model`, as far as the process may set them.
+  package static func create(_ path: String, like model: Status?) throws(Failure) -> CInt {
+    let descriptor = try check(
+      open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, model == nil ? 0o666 : 0o600))
+    if let model {
+      _ = fchown(descriptor, model.raw.st_uid, model.raw.st_gid)
+      _ = fchmod(descriptor, model.raw.st_mode & 0o777)
+    }
+    return descriptor
+  }
+
+  /// Creates a file without a name, which disappears when its last descriptor is closed.
+  package static func createUnnamed(in folder: String) throws(Failure) -> CInt {
+    var path = Array("\(folder)/raft-trace-XXXXXX".utf8CString)
+    let descriptor = try check(mkstemp(&path))
+    unlink(path)
+    return descriptor
+  }
+
+  /// A second descriptor of a file, positioned at its start; both share that position.
+  package static func rewoundCopy(of descriptor: CInt) throws(Failure) -> CInt {
+    guard lseek(descriptor, 0, SEEK_SET) == 0 else { throw .latest }
+    return try check(dup(descriptor))
+  }
+
+  /// Reads the next bytes, waiting for them even if the descriptor is non-blocking; returns 0 at the end.
+  package static func read(_ descriptor: CInt, into buffer: UnsafeMutableRawBufferPointer) throws(Failure)
+    -> Int
+  {
+    try retrying(descriptor, awaiting: POLLIN) { systemRead(descriptor, buffer.baseAddress, buffer.count) }
+  }
+
+  package static func read(_ descriptor: CInt, into buffer: inout [UInt8]) throws(Failure) -> Int {
+    try retrying(descriptor, awaiting: POLLIN) { systemRead(descriptor, &buffer, buffer.count) }
+  }
+
+  /// Writes all the bytes.
+  package static func write(_ bytes: [UInt8], to descriptor: CInt) throws(Failure) {
+    var written = 0
+    while written < bytes.count {
+      written += try retrying(descriptor, awaiting: POLLOUT) {
+        bytes[written...].withUnsafeBytes { systemWrite(descriptor, $0.baseAddress, $0.count) }
+      }
+    }
+  }
+
+  /// Waits until a file's data are on stable storage, if its file system supports that.
+  package static func synchronize(_ descriptor: CInt) throws(Failure) {
+    if fsync(descriptor) != 0, errno != EINVAL, errno != ENOTSUP { throw .latest }
+  }
+
+  package static func close(_ descriptor: CInt) throws(Failure) { try check(systemClose(descriptor)) }
+
+  /// The value of an environment variable; nil if it is unset or empty.
+  package static func environment(_ name: String) -> String? {
+    getenv(name).map { String(cString: $0) }.flatMap { $0.isEmpty ? nil : $0 }
+  }
+
+  package static func isTerminal(_ descriptor: CInt) -> Bool { isatty(descriptor) == 1 }
+
+  /// The width of a terminal in columns; nil if the descriptor is not a terminal.
+  package static func terminalWidth(_ descriptor: CInt) -> Int? {
+    var size = winsize()
+    return ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+  }
+
+  package static var processorCount: Int { max(1, Int(sysconf(CInt(_SC_NPROCESSORS_ONLN)))) }
+
+  package typealias SignalHandler = @convention(c) (CInt) -> Void
+
+  /// Calls a handler at the next Ctrl-C; nil restores the default action.
+  package static func onInterrupt(_ handler: SignalHandler?) { signal(SIGINT, handler ?? SIG_DFL) }
+
+  /// Calls a handler at the signals that ask the process to end, unless they are ignored.
+  ///
+  /// Exceeding the limit on file size becomes an error of the write instead of a signal.
+  package static func onTermination(_ handler: SignalHandler) {
+    let ignoring = unsafeBitCast(SIG_IGN, to: Int.self)
+    for number in [SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE, SIGXCPU]
+    where unsafeBitCast(signal(number, handler), to: Int.self) == ignoring {
+      signal(number, SIG_IGN)
+    }
+    signal(SIGXFSZ, SIG_IGN)
+  }
+
+  /// Ends the process as a signal does by default; safe in a signal handler.
+  package static func terminate(by number: CInt) {
+    signal(number, SIG_DFL)
+    raise(number)
+  }
+
+  @discardableResult
+  private static func check(_ result: CInt) throws(Failure) -> CInt {
+    guard result >= 0 else { throw .latest }
+    return result
+  }
+
+  private static func retrying(_ descriptor: CInt, awaiting event: CInt, _ call: () -> Int) throws(Failure)
+    -> Int
+  {
+    while true {
+      let count = call()
+      if count >= 0 { return count }
+      guard errno == EINTR || errno == EAGAIN else { throw .latest }
+      var request = pollfd(fd: descriptor, events: Int16(event), revents: 0)
+      poll(&request, 1, -1)
+    }
+  }
+}
+
+// Inside `Platform`, its own methods hide the C functions of the same names.
+private func systemRead(_ descriptor: CInt, _ buffer: UnsafeMutableRawPointer?, _ count: Int) -> Int {
+  read(descriptor, buffer, count)
+}
+
+private func systemWrite(_ descriptor: CInt, _ buffer: UnsafeRawPointer?, _ count: Int) -> Int {
+  write(descriptor, buffer, count)
+}
+
+private func systemClose(_ descriptor: CInt) -> CInt { close(descriptor) }
