@@ -17,7 +17,7 @@ struct ClientEDNFields {
     return fields.type == nil ? nil : fields
   }
 
-  private func take(
+  func take(
     _ key: ClientVocabulary.Key, _ value: EDNScanner.Value, _ bytes: Span<UInt8>, _ fields: inout ClientFields
   ) {
     switch key {
@@ -29,6 +29,7 @@ struct ClientEDNFields {
     case .function:
       fields.hasFunction = true
       fields.action = Observed(word(value, bytes, words.actions))
+      fields.isAppend = word(value, bytes, words.appends) != nil
     case .key: fields.key = Observed(name(value, bytes))
     case .value: fields.value = clientValue(value, bytes)
     case .expected: fields.expected = clientValue(value, bytes)

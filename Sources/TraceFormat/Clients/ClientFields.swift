@@ -6,6 +6,7 @@ struct ClientFields {
   var isNoClient = false
   var hasFunction = false
   var action: Observed<ClientOperation.Action> = .unknown
+  var isAppend = false
   var key: Observed<NameID> = .unknown
   var value = ClientValue.nothing
   var expected: ClientValue?
@@ -29,6 +30,7 @@ struct ClientFields {
     let client = try require(Observed(client), "process")
     var record = ClientRecord(part: .call, client: client, position: position)
     record.action = action
+    record.isAppend = isAppend
     record.key = key
     record.value = value
     record.expected = expected

@@ -7,6 +7,11 @@ struct ClientHistory {
 
   var count: Int { records.count }
 
+  /// Whether the lines are in the order of time, so that a missing line does not affect the events before it.
+  var isInOrderOfLines: Bool { !records.contains { if case .whole = $0.part { true } else { false } } }
+
+  var hasAppends: Bool { records.contains(where: \.isAppend) }
+
   mutating func append(_ record: ClientRecord) { records.append(record) }
 
   /// The events; each operation has a number of its own.
@@ -23,7 +28,8 @@ struct ClientHistory {
         open[records[i].client] = i
         moments.append(Moment(at: Int64(i), isReturn: false, operation: i, record: i))
       case .answer:
-        guard let call = open.removeValue(forKey: records[i].client) else { continue }
+        // An answer whose call is missing is an operation of its own, which may have started at any earlier time.
+        let call = open.removeValue(forKey: records[i].client) ?? i
         moments.append(Moment(at: Int64(i), isReturn: true, operation: call, record: i))
       case .whole(let called, let returned, _):
         moments.append(Moment(at: called, isReturn: false, operation: i, record: i))
@@ -85,6 +91,8 @@ struct ClientTelling {
     case .call: break
     }
     operation.index = record.index
+    // Jepsen replaces the value of an operation that timed out with the error.
+    if call.part == .answer(.indefinite) { (operation.value, operation.shownValue) = (.unknown, .unknown) }
     if record.action == .known(.read) { (operation.value, operation.shownValue) = value(value(of: record)) }
     return event(record, record.returnedAt, .clientReturned(operation))
   }
@@ -99,6 +107,8 @@ struct ClientTelling {
     var operation = ClientOperation(
       client: record.client, request: UInt64(number), action: record.action, key: key(of: record))
     let own = value(of: record)
+    // An append of anything but a string is an append to a list, which is not checked.
+    operation.isAppend = record.isAppend && own.isString
     if record.action == .known(.compareAndSwap) {
       swap(own, record.expected, &operation)
     } else {

@@ -17,8 +17,31 @@ extension ClientHistoryReader {
     return false
   }
 
-  /// Guesses from the first bytes whether they are a history of Jepsen.
+  /// Guesses from the first bytes whether they are a Jepsen history, as EDN or as console output.
   public static func recognizesEDN(_ prefix: Span<UInt8>) -> Bool {
+    recognizesMaps(prefix) || recognizesConsole(prefix)
+  }
+
+  /// Whether a line is the call of an operation as Jepsen logs it.
+  static func recognizesConsole(_ prefix: Span<UInt8>) -> Bool {
+    let keyword = Array(":invoke".utf8)
+    let reading = ClientEDNFields(symbols: TraceSymbols())
+    return prefix.withUnsafeBufferPointer { bytes in
+      var i = 0
+      while i + keyword.count < bytes.count {
+        defer { i += 1 }
+        guard bytes[i] == keyword[0], bytes[i + 1] == keyword[1], bytes[i...].starts(with: keyword) else {
+          continue
+        }
+        let start = bytes[..<i].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
+        i = bytes[i...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
+        if JepsenConsoleLine(ArraySlice(bytes[start..<i]))?.fields(reading) != nil { return true }
+      }
+      return false
+    }
+  }
+
+  static func recognizesMaps(_ prefix: Span<UInt8>) -> Bool {
     let reading = ClientEDNFields(symbols: TraceSymbols())
     var scanner = EDNScanner()
     for _ in 0..<recordCount {

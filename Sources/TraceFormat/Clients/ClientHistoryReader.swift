@@ -7,7 +7,7 @@ public struct ClientHistoryReader: TraceReader {
   public enum Syntax: Sendable {
     /// One JSON object a line.
     case json
-    /// Maps, as Jepsen writes them; one may take several lines.
+    /// What Jepsen writes: EDN maps, of which one may take several lines, or its console output.
     case edn
   }
 
@@ -28,6 +28,10 @@ public struct ClientHistoryReader: TraceReader {
   private var history = ClientHistory()
   private var unfinished = EDNText()
   private var hasEnded = false
+  /// Whether the input is Jepsen's console output; nil until it is first read.
+  private var isConsole: Bool?
+  /// The number of events that were delivered before the first unreadable line; nil if there was none.
+  private var countBeforeGap: Int?
 
   /// Lines of a map that is not closed yet.
   private struct EDNText {
@@ -47,23 +51,32 @@ public struct ClientHistoryReader: TraceReader {
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     if hasEnded { return false }
+    if isConsole == nil {
+      let prefix = lines.prefix(FormatTable.prefixLength)
+      isConsole = syntax == .edn && !Self.recognizesMaps(prefix.span) && Self.recognizesConsole(prefix.span)
+    }
     do throws(ReadingError) {
       for _ in 0..<Self.batchLineCount {
         guard let line = try lines.next() else {
           hasEnded = true
-          tell(&events)
+          deliver(into: &events)
           if unfinished.lineCount > 0 { throw unclosed() }
           return false
         }
         tally.lines += 1
         switch syntax {
         case .json: try takeJSON(line)
-        case .edn: try takeEDN(line)
+        case .edn: if isConsole == true { try takeConsole(line) } else { try takeEDN(line) }
         }
       }
       return true
     } catch {
       if error.line != nil { tally.badLines += 1 }
+      // The events before the first gap can still be checked, so they are delivered before it.
+      if !hasEnded, countBeforeGap == nil, history.isInOrderOfLines {
+        deliver(into: &events)
+        countBeforeGap = tally.events
+      }
       throw error
     }
   }
@@ -71,14 +84,29 @@ public struct ClientHistoryReader: TraceReader {
   public mutating func release(into events: inout [TraceEvent]) {
     if hasEnded { return }
     hasEnded = true
-    tell(&events)
+    deliver(into: &events)
   }
 
-  private mutating func tell(_ events: inout [TraceEvent]) {
-    let told = history.events(symbols)
-    tally.events += told.count
-    events += told
-    history = ClientHistory()
+  /// Appends the events that were not delivered yet.
+  private mutating func deliver(into events: inout [TraceEvent]) {
+    if history.hasAppends { symbols.payloadTexts.needsWholeValues = true }
+    let new = history.events(symbols).dropFirst(countBeforeGap ?? 0)
+    tally.events += new.count
+    events += new
+    if hasEnded { history = ClientHistory() }
+  }
+
+  private mutating func takeConsole(_ line: LineReader.Line) throws(ReadingError) {
+    let bytes = lines.withBytes(of: line) { bytes in bytes.withUnsafeBufferPointer { Array($0) } }
+    guard let console = JepsenConsoleLine(bytes[...]) else { return try take(nil, line.number) }
+    guard let fields = console.fields(edn) else {
+      throw ReadingError(
+        file: lines.name, line: line.number, column: console.operation.startIndex + 1,
+        kind: .malformed(
+          found: ReadingError.quote(Array(console.operation).span),
+          expected: "a process, a type, a function and a value, such as 3 :ok :read 1"))
+    }
+    try take(fields, line.number)
   }
 
   private mutating func takeJSON(_ line: LineReader.Line) throws(ReadingError) {

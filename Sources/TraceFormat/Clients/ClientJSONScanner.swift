@@ -32,7 +32,9 @@ struct ClientJSONScanner {
       fields.isNoClient = fields.client == symbols.name("nemesis")
     case .function:
       fields.hasFunction = true
+      var again = json
       fields.action = Observed(try word(&json, bytes, words.actions))
+      fields.isAppend = try word(&again, bytes, words.appends) != nil
     case .key: fields.key = Observed(try name(&json, bytes))
     case .value: fields.value = try value(&json, bytes)
     case .expected: fields.expected = try value(&json, bytes)

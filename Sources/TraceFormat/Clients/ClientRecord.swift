@@ -11,6 +11,7 @@ struct ClientRecord {
   var part: Part
   var client: NameID
   var action: Observed<ClientOperation.Action> = .unknown
+  var isAppend = false
   var key: Observed<NameID> = .unknown
   var value = ClientValue.nothing
   var expected: ClientValue?
@@ -33,24 +34,19 @@ enum ClientValue: Hashable {
   struct Text: Hashable {
     var digest: PayloadHash
     var name: NameID
+    var isString: Bool
 
     init(_ bytes: Span<UInt8>, _ symbols: TraceSymbols) {
-      digest = PayloadHash(of: bytes)
-      name =
-        bytes.count <= Self.lengthMaximum
-        ? symbols.name(bytes) : symbols.name(bytes.extracting(0..<Self.lengthMaximum))
+      digest = symbols.payloadTexts.digest(value: bytes)
+      let short = PayloadTexts.shorten(bytes)
+      name = symbols.name(short.span)
+      isString = short.first == UInt8(ascii: "\"")
     }
-
-    /// Longer values are cut for reports.
-    private static let lengthMaximum = 40
   }
-
-  /// The digest of what stands for no value.
-  static let nothingDigest = PayloadHash(0)
 
   var digest: PayloadHash {
     switch self {
-    case .nothing: Self.nothingDigest
+    case .nothing: .absent
     case .single(let text), .pair(let text, _, _): text.digest
     }
   }
@@ -63,4 +59,6 @@ enum ClientValue: Hashable {
   }
 
   var isNothing: Bool { self == .nothing }
+
+  var isString: Bool { if case .single(let text) = self { text.isString } else { false } }
 }

@@ -22,6 +22,7 @@ struct ClientVocabulary: Sendable {
     "cas": .compareAndSwap, "compare-and-set": .compareAndSwap, "compare-and-swap": .compareAndSwap,
     "compareAndSwap": .compareAndSwap,
   ])
+  let appends = ByteKeyTable<Bool>(["append": true])
   let outcomes = ByteKeyTable<ClientOperation.Outcome>([
     "ok": .succeeded, "succeeded": .succeeded, "success": .succeeded, "fail": .failed, "failed": .failed,
     "info": .indefinite, "unknown": .indefinite, "indefinite": .indefinite, "timeout": .indefinite,

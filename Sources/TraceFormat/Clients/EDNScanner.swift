@@ -42,6 +42,12 @@ struct EDNScanner {
     }
   }
 
+  /// The next value of the text; nil at its end.
+  mutating func nextValue(_ bytes: Span<UInt8>) throws(Fault) -> Value? {
+    try skipBlanks(bytes)
+    return position < bytes.count ? try value(bytes) : nil
+  }
+
   private mutating func value(_ bytes: Span<UInt8>) throws(Fault) -> Value {
     try skipBlanks(bytes)
     guard position < bytes.count else { throw end("a value") }

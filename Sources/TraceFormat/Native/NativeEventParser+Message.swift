@@ -36,9 +36,9 @@ extension NativeEventParser {
     case .lastIncludedIndex: draft.message.lastIncludedIndex = .known(try scanner.index(line))
     case .lastIncludedTerm: draft.message.lastIncludedTerm = .known(try scanner.term(line))
     case .configuration: draft.message.configuration = .known(try configuration(line))
-    case .content: draft.message.content = .known(try scanner.payload(line))
+    case .content: draft.message.content = .known(try self.payload(line))
     case .isDone: draft.message.isDone = .known(try scanner.boolean(line))
-    case .context: draft.message.context = .known(try scanner.payload(line))
+    case .context: draft.message.context = .known(try self.payload(line))
     case .readIndex: draft.message.readIndex = .known(try scanner.index(line))
     }
   }

@@ -18,7 +18,7 @@ extension NativeEventParser {
       case .lastApplied: draft.observation.lastApplied = .known(try scanner.index(line))
       case .durableIndex: draft.observation.durableIndex = .known(try scanner.index(line))
       case .snapshotIndex: draft.observation.snapshotIndex = .known(try scanner.index(line))
-      case .stateHash: draft.observation.stateHash = .known(try scanner.payload(line))
+      case .stateHash: draft.observation.stateHash = .known(try self.payload(line))
       case .configuration: draft.observation.configuration = .known(try configuration(line))
       }
     }

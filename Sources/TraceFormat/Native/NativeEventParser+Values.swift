@@ -17,6 +17,27 @@ extension NativeEventParser {
     try scanner.string(line).withUTF8(in: line) { symbols.name($0) }
   }
 
+  /// A command or a state. Sixteen lower-case hexadecimal digits are a digest; any other string is digested.
+  mutating func payload(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
+    try scanner.string(line).withUTF8(in: line) {
+      PayloadHash(hexadecimal: $0) ?? symbols.payloadTexts.digest(command: $0)
+    }
+  }
+
+  /// A payload that a client wrote or read. A long one stays whole in a conversion, because an append may follow.
+  mutating func clientValue(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
+    try scanner.string(line).withUTF8(in: line) { text in
+      if text.count > PayloadTexts.shortLengthMaximum { symbols.payloadTexts.needsWholeValues = true }
+      return PayloadHash(hexadecimal: text) ?? symbols.payloadTexts.digest(value: text)
+    }
+  }
+
+  /// Remembers the text that stands beside a digest.
+  func describe(_ payload: Observed<PayloadHash>, as text: JSONString?, _ line: Span<UInt8>) {
+    guard let text, let digest = payload.value else { return }
+    text.withUTF8(in: line) { symbols.payloadTexts.describe(digest, as: $0) }
+  }
+
   /// The place an event was first read from, as `file:line`.
   mutating func position(_ line: Span<UInt8>) throws(ReadingError) -> SourcePosition {
     let text = try scanner.string(line)
@@ -97,6 +118,7 @@ extension NativeEventParser {
     var index: LogIndex?
     var term: Observed<Term> = .unknown
     var payload: Observed<PayloadHash> = .unknown
+    var text: JSONString?
     var seen: KeySet<EntryKey> = []
     try scanner.enterObject(line)
     let start = scanner.position
@@ -104,9 +126,11 @@ extension NativeEventParser {
       switch key {
       case .index: index = try scanner.index(line)
       case .term: term = .known(try scanner.term(line))
-      case .payload: payload = .known(try scanner.payload(line))
+      case .payload: payload = .known(try self.payload(line))
+      case .payloadText: text = try scanner.string(line)
       }
     }
+    describe(payload, as: text, line)
     guard let index else {
       throw NativeScanner.malformed("an entry without \"index\"", expected: "this key", column: start)
     }

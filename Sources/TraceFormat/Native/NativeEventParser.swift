@@ -8,7 +8,15 @@ struct NativeEventParser {
   var messageBatch = NativeBatch()
   var messageShape: MessageShape?
 
+  /// The source that the latest event names; 0 if it names none.
+  private(set) var source = 0
+
   private let file: FileID
+  private var part = 0
+  /// The unordered parts of files, by file and by their number in this trace.
+  private var parts: [FileID: [Int: FileID]] = [:]
+  private var payloadText: JSONString?
+  private var expectedText: JSONString?
   private var origin: SourcePosition?
   private var joinedOrigin: SourcePosition?
   private var context = ContextLines()
@@ -37,15 +45,27 @@ struct NativeEventParser {
       symbols.note(TraceSymbols.Sequel(file: own.file, offset: joined.line - own.line), of: joined.file)
       origin = joined
     }
+    describe(draft.payload, as: payloadText, line)
+    describe(draft.expected, as: expectedText, line)
+    origin?.context = context
+    var position = origin ?? SourcePosition(file: file, line: UInt32(clamping: number))
+    if part > 0 { position.file = self.part(of: position.file) }
     do throws(MissingField) {
-      origin?.context = context
-      return try draft.finish(at: origin ?? SourcePosition(file: file, line: UInt32(clamping: number)))
+      return try draft.finish(at: position)
     } catch {
       throw missing(error.field, seen)
     }
   }
 
+  private mutating func part(of file: FileID) -> FileID {
+    let known = parts[file]?[part] ?? symbols.part(of: file)
+    parts[file, default: [:]][part] = known
+    return known
+  }
+
   private mutating func reset() {
+    (source, part) = (0, 0)
+    (payloadText, expectedText) = (nil, nil)
     scanner = NativeScanner()
     draft = EventDraft()
     batch = NativeBatch()
@@ -68,7 +88,11 @@ struct NativeEventParser {
     case .index: draft.index = .known(try scanner.index(line))
     case .lastLogIndex: draft.lastLogIndex = .known(try scanner.index(line))
     case .lastLogTerm: draft.lastLogTerm = .known(try scanner.term(line))
-    case .payload, .value: draft.payload = .known(try scanner.payload(line))
+    case .payload: draft.payload = .known(try payload(line))
+    case .value: draft.payload = .known(try clientValue(line))
+    case .expected: draft.expected = .known(try clientValue(line))
+    case .payloadText, .valueText: payloadText = try scanner.string(line)
+    case .expectedText: expectedText = try scanner.string(line)
     case .termAndVote: draft.coversTermAndVote = .known(try scanner.boolean(line))
     case .entries: batch.entries = try entries(line)
     case .count: batch.count = try scanner.number(line)
@@ -76,7 +100,9 @@ struct NativeEventParser {
     case .configuration: draft.configuration = .known(try configuration(line))
     case .client: draft.client = .known(try name(line))
     case .request: draft.request = .known(try scanner.number(line))
-    case .action: draft.action = .known(try scanner.word(of: vocabularies.actions, line))
+    case .action:
+      draft.action = try scanner.word(of: vocabularies.actions, line)
+      draft.isAppend = !draft.action.isKnown
     case .key: draft.key = .known(try name(line))
     case .outcome: draft.outcome = .known(try scanner.word(of: vocabularies.outcomes, line))
     case .begin: draft.leaseBegin = .known(try scanner.time(line))
@@ -93,6 +119,8 @@ struct NativeEventParser {
     case .at: origin = try position(line)
     case .joinedAt: joinedOrigin = try position(line)
     case .contextLines: context = try contextLines(line)
+    case .part: part = try scanner.smallNumber(line)
+    case .source: source = try scanner.smallNumber(line)
     }
   }
 

@@ -2,8 +2,12 @@
 struct NativeHeader: Hashable {
   /// The value of the key `format`.
   static let format: StaticString = "raft-trace"
-  /// The version that is written, and the latest that is read.
-  static let version: UInt64 = 1
+  /// The latest version that is read.
+  static let version: UInt64 = 2
+  /// The version that is written unless the trace needs a later one, so that older programs can read it.
+  private static let firstVersion: UInt64 = 1
+  /// The place of the version's digit in a header that `write` made.
+  private static let versionOffset = #"{"format":"\#(format)","version":"#.utf8.count
 
   var dialect = SourceDialect()
   /// The program that wrote the trace, for people.
@@ -40,7 +44,22 @@ struct NativeHeader: Hashable {
     json.key("format")
     json.value("\(Self.format)")
     json.key("version")
-    json.value(Self.version)
+    json.value(Self.firstVersion)
+    writeDialect(to: &json)
+    if let producer {
+      json.key("producer")
+      json.value(producer)
+    }
+    json.endObject()
+    json.newline()
+  }
+
+  /// Changes the header at the start of a trace to the latest version.
+  static func raiseVersion(in trace: inout [UInt8]) {
+    trace[versionOffset] = UInt8(ascii: "0") + UInt8(version)
+  }
+
+  func writeDialect(to json: inout JSONWriter) {
     json.key("dialect")
     json.beginObject()
     json.key("durability")
@@ -57,12 +76,6 @@ struct NativeHeader: Hashable {
     }
     writeReplayKeys(to: &json)
     json.endObject()
-    if let producer {
-      json.key("producer")
-      json.value(producer)
-    }
-    json.endObject()
-    json.newline()
   }
 
   /// Refuses what this version cannot know, before any key of a later version is called a mistake.
@@ -103,7 +116,7 @@ struct NativeHeader: Hashable {
     ReadingError(file: "", kind: .unknownFormat(found: found, expected: expected))
   }
 
-  private static func dialect(
+  static func dialect(
     _ scanner: inout NativeScanner, _ line: Span<UInt8>
   ) throws(ReadingError) -> SourceDialect {
     var dialect = SourceDialect()

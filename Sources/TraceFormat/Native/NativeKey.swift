@@ -14,12 +14,13 @@ extension NativeKey {
 /// The keys of an event.
 enum EventKey: UInt8, NativeKey {
   case event, server, group
-  case role, candidate, leader, name, term, index, lastLogIndex, lastLogTerm, payload, termAndVote
+  case role, candidate, leader, name, term, index, lastLogIndex, lastLogTerm, payload, payloadText,
+    termAndVote
   case entries, count, isPartial, configuration
-  case client, request, action, key, value, outcome, begin, end
+  case client, request, action, key, value, valueText, expected, expectedText, outcome, begin, end
   case trouble, peer, duration, detail
   case message, before, after
-  case clock, time, at, joinedAt, contextLines
+  case clock, time, at, joinedAt, contextLines, part, source
 
   static var title: String { "a key of an event" }
 }
@@ -46,7 +47,7 @@ enum ObservationKey: UInt8, NativeKey {
 
 /// The keys of an entry of the log.
 enum EntryKey: UInt8, NativeKey {
-  case index, term, payload
+  case index, term, payload, payloadText
 
   static var title: String { "a key of an entry" }
 }
@@ -63,6 +64,13 @@ enum HeaderKey: UInt8, NativeKey {
   case format, version, dialect, producer
 
   static var title: String { "a key of the header" }
+}
+
+/// The keys of a directive, in the order in which they are written.
+enum DirectiveKey: UInt8, NativeKey {
+  case directive, source, dialect, server, other, name, file, reason, at
+
+  static var title: String { "a key of a directive" }
 }
 
 /// The keys of the header's dialect.

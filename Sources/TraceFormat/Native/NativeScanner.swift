@@ -80,9 +80,14 @@ struct NativeScanner {
     try vocabulary.value(line, try string(line))
   }
 
-  /// A digest: sixteen lower-case hexadecimal digits are one, any other string is digested.
-  mutating func payload(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
-    try string(line).withUTF8(in: line) { PayloadHash(hexadecimal: $0) ?? PayloadHash(of: $0) }
+  /// The number of a source or a part.
+  mutating func smallNumber(_ line: Span<UInt8>) throws(ReadingError) -> Int {
+    let column = position + 1
+    let number = try number(line)
+    guard number < 1 << 20 else {
+      throw Self.malformed("\(number)", expected: "a number below \(1 << 20)", column: column)
+    }
+    return Int(number)
   }
 
   mutating func time(_ line: Span<UInt8>) throws(ReadingError) -> WallTime {

@@ -12,7 +12,7 @@ struct EventShape: Sendable {
   }
 
   private static let common: KeySet<EventKey> = [
-    .event, .server, .group, .before, .after, .clock, .time, .at, .joinedAt, .contextLines,
+    .event, .server, .group, .before, .after, .clock, .time, .at, .joinedAt, .contextLines, .part, .source,
   ]
 
   private static func details(_ name: EventName) -> KeySet<EventKey> {
@@ -28,10 +28,11 @@ struct EventShape: Sendable {
     case .logTruncated: [.index]
     case .persisted: [.termAndVote, .lastLogIndex]
     case .committed: [.index, .term]
-    case .applied: [.index, .term, .payload]
-    case .snapshotTaken, .snapshotInstalled: [.index, .term, .configuration, .payload]
+    case .applied: [.index, .term, .payload, .payloadText]
+    case .snapshotTaken, .snapshotInstalled: [.index, .term, .configuration, .payload, .payloadText]
     case .configurationProposed, .configurationInUse: [.configuration, .index]
-    case .clientCalled, .clientReturned: [.client, .request, .action, .key, .value, .outcome, .index]
+    case .clientCalled, .clientReturned:
+      [.client, .request, .action, .key, .value, .valueText, .expected, .expectedText, .outcome, .index]
     case .leaseHeld: [.begin, .end]
     case .troubleReported: [.trouble, .peer, .duration, .count, .index, .detail]
     }

@@ -59,7 +59,7 @@ extension NativeTraceWriter {
     write("index", snapshot.lastIncludedIndex)
     write("term", snapshot.lastIncludedTerm)
     write("configuration", snapshot.configuration)
-    write("payload", snapshot.content)
+    write("payload", snapshot.content, textKey: "payloadText")
   }
 
   private mutating func write(_ change: ConfigurationChange) {
@@ -74,9 +74,15 @@ extension NativeTraceWriter {
     if let action = operation.action.value {
       json.key("action")
       json.value(action.word)
+    } else if operation.isAppend {
+      requireLatestVersion()
+      json.key("action")
+      json.value("append")
     }
     if let key = operation.key.value { write("key", key) }
-    write("value", operation.value)
+    write("value", value: operation.value, textKey: "valueText")
+    if operation.expected.isKnown { requireLatestVersion() }
+    write("expected", value: operation.expected, textKey: "expectedText")
     if let outcome = operation.outcome.value {
       json.key("outcome")
       json.value(outcome.word)
@@ -107,6 +113,6 @@ extension NativeTraceWriter {
   private mutating func writeKeys(of entry: LogEntry) {
     write("index", entry.index)
     write("term", entry.term)
-    write("payload", entry.payload)
+    write("payload", entry.payload, textKey: "payloadText")
   }
 }

@@ -27,16 +27,6 @@ extension NativeTraceWriter {
     json.value(role.word)
   }
 
-  mutating func write(_ key: StaticString, _ payload: Observed<PayloadHash>) {
-    guard case .known(let payload) = payload else { return }
-    let digits = InlineArray<16, UInt8> { place in
-      let digit = UInt8(payload.rawValue >> UInt64(60 - 4 * place) & 0xf)
-      return digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
-    }
-    json.key(key)
-    json.value(utf8: digits.span)
-  }
-
   mutating func write(_ key: StaticString, _ time: Observed<WallTime>) {
     guard case .known(let time) = time else { return }
     var text: [UInt8] = []
@@ -47,6 +37,7 @@ extension NativeTraceWriter {
   }
 
   mutating func write(_ key: StaticString, _ server: ServerID) {
+    mentionedServers?.insert(server)
     json.key(key)
     write(server.rawValue, in: symbols.serverNames)
   }
@@ -99,6 +90,7 @@ extension NativeTraceWriter {
   }
 
   private mutating func write(_ key: StaticString, _ servers: [ServerID]) {
+    mentionedServers?.formUnion(servers)
     json.key(key)
     json.beginArray()
     for server in symbols.sortedByName(servers) { write(server.rawValue, in: symbols.serverNames) }

@@ -1,14 +1,24 @@
 /// Writes the native format into bytes, which the caller takes from time to time.
 ///
-/// Normative: `Documentation/TraceFormat.md`. The same events make the same bytes, and reading them back
-/// makes the same events.
+/// Normative: `Documentation/TraceFormat.md`. The same events give the same bytes, and reading them back gives the same events.
+/// To keep gaps and everything else that a verdict depends on, pass each batch of a `TraceInput` to `write(_:in:)`.
 public struct NativeTraceWriter {
   let symbols: TraceSymbols
   var json = JSONWriter()
+  /// The servers that were written, if they are being collected.
+  var mentionedServers: Set<ServerID>?
 
   private let file: FileID?
   /// The number of the line that is written next.
   private var line: UInt32 = 2
+  private var recorder: DirectiveRecorder
+  /// The number of the source whose events are being written.
+  private var source = 0
+  /// The numbers of the unordered parts of files, in the order of their first appearance.
+  private var parts: [FileID: Int] = [:]
+  private var headerWasTaken = false
+  /// Whether batches are being written, of which a later one may need a directive.
+  private var expectsBatches = false
 
   /// Begins a trace with its header.
   ///
@@ -19,6 +29,7 @@ public struct NativeTraceWriter {
   ) {
     self.symbols = symbols
     file = fileName.map { symbols.file($0) }
+    recorder = DirectiveRecorder(symbols: symbols, headerDialect: dialect)
     NativeHeader(dialect: dialect, producer: producer).write(to: &json)
   }
 
@@ -27,11 +38,19 @@ public struct NativeTraceWriter {
 
   /// What was written since the last time.
   public mutating func takeBytes() -> [UInt8] {
+    if expectsBatches { requireLatestVersion() }
+    headerWasTaken = true
     defer { json.bytes = [] }
     return json.bytes
   }
 
+  /// Raises the version in the header, unless the caller has already taken it.
+  mutating func requireLatestVersion() {
+    if !headerWasTaken { NativeHeader.raiseVersion(in: &json.bytes) }
+  }
+
   public mutating func write(_ event: TraceEvent) {
+    recorder.note(event)
     json.beginObject()
     json.key("event")
     json.value(event.kind.name.rawValue)
@@ -41,22 +60,92 @@ public struct NativeTraceWriter {
     writeObservation(event.observation)
     if case .known(let clock) = event.clock { write("clock", clock) }
     write("time", event.time)
-    if needsOrigin(event.position) {
-      write("at", event.position)
-      if symbols.located(event.position) != event.position {
-        json.key("joinedAt")
-        json.value(symbols.legibleDescription(event.position, isLocated: false))
-      }
-      if case let lines = event.position.context.numbers, !lines.isEmpty {
-        json.key("contextLines")
-        json.beginArray()
-        for line in lines { json.value(line) }
-        json.endArray()
-      }
-    }
+    if needsOrigin(event.position) { writeOrigin(event.position) }
+    if source != 0 { write("source", number: source) }
     json.endObject()
     json.newline()
-    line += 1
+    line &+= 1
+  }
+
+  /// Writes the events of a batch, with the directives that make a check of the output agree with a check of the input.
+  public mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    expectsBatches = true
+    writeIdentityChanges()
+    if !events.isEmpty { write(events, ofSource: batch.source, dialect: batch.dialect) }
+    for (source, note) in batch.notes { write(note, ofSource: source) }
+  }
+
+  /// Ends a trace that was written in batches with the display names that no event gives.
+  public mutating func finish() {
+    guard expectsBatches else { return }
+    expectsBatches = false
+    writeDisplayNames()
+  }
+
+  package mutating func write(
+    _ events: some Sequence<TraceEvent>, ofSource input: Int, dialect: SourceDialect
+  ) {
+    source = recorder.number(ofSource: input)
+    declare(dialect, ofSource: source)
+    write(events)
+  }
+
+  package mutating func write(_ note: ReadingNote, ofSource input: Int) {
+    let source = recorder.number(ofSource: input)
+    write(recorder.directive(for: note, ofSource: source))
+  }
+
+  /// Writes what a verdict needs to know about the servers and files of a few events, before those are written.
+  package mutating func writeIdentities(ofServersIn events: [TraceEvent]) {
+    var trial = NativeTraceWriter(symbols: symbols, dialect: SourceDialect())
+    trial.mentionedServers = []
+    trial.write(events)
+    let files = Set(events.map { symbols[$0.position.file] })
+    for directive in recorder.identityDirectives(servers: trial.mentionedServers ?? [], files: files) {
+      write(directive)
+    }
+  }
+
+  mutating func declare(_ dialect: SourceDialect, ofSource source: Int) {
+    if let directive = recorder.directive(for: dialect, ofSource: source) { write(directive) }
+  }
+
+  mutating func writeIdentityChanges() {
+    for directive in recorder.identityDirectives() { write(directive) }
+  }
+
+  mutating func writeDisplayNames() {
+    for directive in recorder.displayNameDirectives() { write(directive) }
+  }
+
+  private mutating func write(_ directive: NativeDirective) {
+    requireLatestVersion()
+    directive.write(to: &json)
+    line &+= 1
+  }
+
+  private mutating func writeOrigin(_ position: SourcePosition) {
+    write("at", position)
+    if symbols.located(position) != position {
+      json.key("joinedAt")
+      json.value(symbols.legibleDescription(position, isLocated: false))
+    }
+    if case let lines = position.context.numbers, !lines.isEmpty {
+      json.key("contextLines")
+      json.beginArray()
+      for line in lines { json.value(line) }
+      json.endArray()
+    }
+    guard symbols.isPart(position.file) else { return }
+    let part = parts[position.file] ?? parts.count + 1
+    parts[position.file] = part
+    write("part", number: part)
+  }
+
+  private mutating func write(_ key: StaticString, number: Int) {
+    requireLatestVersion()
+    json.key(key)
+    json.value(number)
   }
 
   /// Line 0 is no line: an event that was made, not read, comes from nowhere.

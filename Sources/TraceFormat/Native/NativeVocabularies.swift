@@ -11,7 +11,9 @@ struct NativeVocabularies: Sendable {
   let messages = NativeVocabulary(
     "the type of a message", MessageType.allCases.map { ($0.rawValue, MessageShape($0)) })
   let roles = NativeVocabulary("a role", Role.allCases.map { ($0.word, $0) })
-  let actions = NativeVocabulary("an action", ClientOperation.Action.allCases.map { ($0.word, $0) })
+  /// An append is an operation of unknown action that is marked `isAppend`.
+  let actions = NativeVocabulary<Observed<ClientOperation.Action>>(
+    "an action", ClientOperation.Action.allCases.map { ($0.word, .known($0)) } + [("append", .unknown)])
   let outcomes = NativeVocabulary("an outcome", ClientOperation.Outcome.allCases.map { ($0.word, $0) })
   let troubles = NativeVocabulary("a trouble", TroubleReport.Trouble.allCases.map { ($0.word, $0) })
 }

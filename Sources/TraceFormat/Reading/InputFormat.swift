@@ -22,7 +22,7 @@ public enum InputFormat: Sendable {
   case speculaRaft
   /// What clients asked and were answered, one JSON object a line.
   case clients
-  /// What clients asked and were answered, in Jepsen's EDN.
+  /// What clients asked and were answered, in Jepsen's EDN or console output.
   case jepsen
   /// The database file of a server of a cluster of OVSDB.
   case ovsdbFile
@@ -81,7 +81,7 @@ public enum InputFormat: Sendable {
     case .ccf: "traces of CCF's consensus, as its driver writes them (NDJSON)"
     case .speculaRaft: "traces of hashicorp/raft with Specula's instrumentation (NDJSON)"
     case .clients: "histories of clients: operations with their outcomes (NDJSON)"
-    case .jepsen: "histories of clients as Jepsen writes them (EDN)"
+    case .jepsen: "histories of clients as Jepsen writes them (EDN, console output)"
     case .ovsdbFile: "database files of OVSDB in a cluster: what a server has on disk"
     case .etcdWAL: "write-ahead logs of etcd (*.wal, or a directory with them): what a server has on disk"
     case .etcdWALDump: "dumps of write-ahead logs of etcd (NDJSON)"

@@ -24,7 +24,9 @@ public struct TraceInput {
   /// Why files are left out that are empty or of no known format, beside others that are read.
   public private(set) var refusals: [ReadingError] = []
   var sources: [Source] = []
-  private let continuesBehindBadLines: Bool
+  private let options: ReadingOptions
+  /// The number of sources so far: one for each file, and one for each further source of a converted trace.
+  private var sourceCount = 0
 
   struct Source {
     let lines: LineReader
@@ -38,6 +40,8 @@ public struct TraceInput {
     var awaitsPredecessor = false
     /// The oldest of the files that this one goes on from.
     var head: Int?
+    /// The further sources of a converted trace: their numbers in the whole input, by their numbers in the file.
+    var sections: [Int: Int] = [:]
   }
 
   /// Opens all files before any is read.
@@ -61,7 +65,18 @@ public struct TraceInput {
     sources: [ByteSource], format: InputFormat? = nil, table: FormatTable, symbols: TraceSymbols,
     continuesBehindBadLines: Bool = false
   ) throws(ReadingError) {
-    self.continuesBehindBadLines = continuesBehindBadLines
+    try self.init(
+      sources: sources,
+      options: ReadingOptions(table: table, format: format, skipsBadLines: continuesBehindBadLines),
+      symbols: symbols)
+  }
+
+  /// Detects the format of each source and prepares its reader.
+  ///
+  /// - Throws: why the first source was not recognized, if none was.
+  public init(sources: [ByteSource], options: ReadingOptions, symbols: TraceSymbols) throws(ReadingError) {
+    self.options = options
+    let (format, table) = (options.format, options.table)
     let aliases = ServerAliases(symbols: symbols)
     let readers = sources.map { LineReader($0) }
     let guesses = readers.map { lines in
@@ -102,6 +117,7 @@ public struct TraceInput {
       }
     }
     if files.isEmpty, let refusal = refusals.first { throw refusal }
+    sourceCount = files.count
     linkRotatedFiles()
   }
 
@@ -127,24 +143,50 @@ public struct TraceInput {
   /// Whether any file held a line that could not be read.
   public var hasErrors: Bool { files.contains { $0.errorCount > 0 } }
 
-  /// The dialect of a file's source; a file with a line that could not be read is not complete.
+  /// Whether every file was recognized and read to its end. Lines that were skipped do not count against it.
+  public var wasReadToEnd: Bool { refusals.isEmpty && files.allSatisfy(\.wasReadToEnd) }
+
+  /// The dialect of a file as a whole; a file with a line that could not be read is not complete.
+  ///
+  /// `Batch.dialect` is more exact for a trace that was converted from several sources.
   public func dialect(of file: Int) -> SourceDialect {
+    var dialect = currentDialect(of: file)
+    if !sources[file].sections.isEmpty { dialect.isOrdered = false }
+    return dialect
+  }
+
+  private func currentDialect(of file: Int) -> SourceDialect {
     var dialect = sources[file].reader.dialect
     if files[file].errorCount > 0 { dialect.isComplete = false }
-    return dialect
+    return options.overriding(dialect)
   }
 
   /// What made a file, in the words of its header; nil where it does not say so, or before its first events are read.
   public func producer(of file: Int) -> String? { sources[file].reader.producer }
 
-  /// Some consecutive events of one file.
+  /// The origin of some consecutive events of one file.
   public struct Batch: Sendable {
     /// The number of the file; of a rotated log that is read as one, that of its oldest.
     public let file: Int
-    /// Whether a line that could not be read comes behind them.
-    ///
-    /// It could have been anything, a restart too.
+    /// The number of the source. It equals `file`, except in a trace that was converted from several files.
+    public internal(set) var source: Int
+    /// The assumptions under which the events are checked.
+    public internal(set) var dialect = SourceDialect()
+    /// Whether a line that could not be read follows the events. It could have been anything, even a restart.
     public internal(set) var endsInGap = false
+    /// What happened after the events, with the source that it affects.
+    package internal(set) var notes: [(source: Int, note: ReadingNote)] = []
+  }
+
+  /// Reads the input to its end and passes each batch to a closure.
+  public mutating func forEachBatch<Failure>(
+    _ body: (_ events: [TraceEvent], _ batch: Batch) throws(Failure) -> Void
+  ) throws(Failure) {
+    var events: [TraceEvent] = []
+    while let batch = read(into: &events) {
+      try body(events, batch)
+      events.removeAll(keepingCapacity: true)
+    }
   }
 
   /// Appends the next events, all of one file.
@@ -152,30 +194,82 @@ public struct TraceInput {
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
     guard let next = nextSource else { return nil }
-    var batch = Batch(file: sources[next].head ?? next)
     defer { if sources[next].hasEnded { goOn(from: next) } }
     let start = events.count
-    if sources[next].isStopped {
+    let isStopped = sources[next].isStopped
+    var fault: ReadingError?
+    if isStopped {
       sources[next].reader.release(into: &events)
       sources[next].hasEnded = true
-      return batch
+    } else {
+      fault = readBatch(of: next, into: &events)
     }
-    do throws(ReadingError) {
-      if try !sources[next].reader.read(into: &events) { sources[next].hasEnded = true }
-    } catch {
-      // A last line that is cut because the file was is told as what it is.
-      note(sources[next].lines.faultBehind ?? error, in: next)
-      batch.endsInGap = true
+    let file = sources[next].head ?? next
+    var batch = Batch(file: file, source: file)
+    if let section = (sources[next].reader as? any SectionedReader)?.section {
+      batch.source = number(ofSection: section.source, in: file)
+      if !isStopped { for note in section.notes { take(note, into: &batch) } }
+    } else {
+      for line in sources[next].reader.tally.assumedStarts.dropFirst(files[next].tally.assumedStarts.count) {
+        batch.notes.append((file, .assumedStart(location: "\(files[next].name):\(line)")))
+      }
     }
+    if let fault { take(fault, of: next, into: &batch) }
+    batch.dialect = currentDialect(of: file)
     files[next].tally = sources[next].reader.tally
     for event in events[start...] { sources[next].progress.advance(past: event) }
+    if nextSource == nil { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
     return batch
+  }
+
+  /// Reads the next events of a file and returns the error that ended them, if any.
+  private mutating func readBatch(of file: Int, into events: inout [TraceEvent]) -> ReadingError? {
+    do throws(ReadingError) {
+      if try !sources[file].reader.read(into: &events) { sources[file].hasEnded = true }
+      return nil
+    } catch {
+      // If the file was cut, report that instead of its incomplete last line.
+      return sources[file].lines.faultBehind ?? error
+    }
+  }
+
+  private mutating func number(ofSection section: Int, in file: Int) -> Int {
+    if section == 0 { return file }
+    if let number = sources[file].sections[section] { return number }
+    sources[file].sections[section] = sourceCount
+    sourceCount += 1
+    return sourceCount - 1
+  }
+
+  /// Takes in what a converted trace records about the reading of its sources.
+  private mutating func take(_ note: ReadingNote, into batch: inout Batch) {
+    guard case .unread(let reason) = note else {
+      if case .gap = note { batch.endsInGap = true }
+      return batch.notes.append((batch.source, note))
+    }
+    let found = "a note that the conversion could not read all of its input (\(ReadingError.escape(reason)))"
+    files[batch.file].wasReadToEnd = false
+    files[batch.file].errorCount += 1
+    files[batch.file].errors.append(
+      ReadingError(file: files[batch.file].name, kind: .malformed(found: found, expected: "a whole trace")))
+  }
+
+  /// Takes in a line that could not be read. It may belong to any source of its file.
+  private mutating func take(_ fault: ReadingError, of file: Int, into batch: inout Batch) {
+    note(fault, in: file)
+    batch.endsInGap = true
+    let gap = ReadingNote.gap(location: fault.line.map { "\(fault.file):\($0)" })
+    batch.notes += ([batch.file] + sources[batch.file].sections.values.sorted()).map { ($0, gap) }
+  }
+
+  private var reasonsForUnreadInput: [String] {
+    (refusals + files.filter { !$0.wasReadToEnd }.compactMap(\.errors.last)).map(\.description)
   }
 
   private mutating func note(_ error: ReadingError, in file: Int) {
     files[file].errorCount += 1
     if files[file].errors.count < Self.errorMaximum { files[file].errors.append(error) }
-    if continuesBehindBadLines || files[file].format.toleratesBadLines, error.linesBehindAreReadable {
+    if options.skipsBadLines || files[file].format.toleratesBadLines, error.linesBehindAreReadable {
       return
     }
     sources[file].isStopped = true

@@ -6,10 +6,11 @@
 ///
 /// What `ShiVizTraceWriter` wrote is read back event by event. Of other logs the clock is read, and of the event what it says
 /// of its server in the words of the native format (`ShiVizText`); nothing else is guessed. Executions become groups.
-public struct ShiVizTraceReader: TraceReader {
+public struct ShiVizTraceReader: TraceReader, SectionedReader {
   private static let batchSize = 256
 
-  public private(set) var dialect = SourceDialect()
+  public var dialect: SourceDialect { directives.dialect }
+  package var section: TraceSection { directives.section }
   public private(set) var tally = ReadingTally()
 
   private let lines: LineReader
@@ -22,25 +23,42 @@ public struct ShiVizTraceReader: TraceReader {
   private var group = TraceSymbols.defaultGroup
   private var executionCount = 1
   private var interpreter: ShiVizInterpreter
+  private var directives: DirectiveInterpreter
 
   private typealias Line = ShiVizInterpreter.Line
 
   public init(_ lines: LineReader, symbols: TraceSymbols) {
     self.lines = lines
     self.symbols = symbols
+    directives = DirectiveInterpreter(symbols: symbols)
     interpreter = ShiVizInterpreter(symbols: symbols, file: symbols.file(lines.name))
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    let end = events.count + Self.batchSize
-    while events.count < end {
+    directives.section.notes = []
+    let start = events.count
+    while events.count < start + Self.batchSize {
       if !hasBegun { try readHeader() }
       guard let header else { return false }
       try fill(header.expression.lineCount)
       guard let first = window.first else { return false }
+      if interpreter.isOwn, NativeDirective.isDirective(first.bytes.span) {
+        if events.count == start { try readDirective(first) }
+        return true
+      }
       if try !readDelimiter(header, first) { try readRecord(header, first, into: &events) }
     }
     return true
+  }
+
+  private mutating func readDirective(_ line: Line) throws(ReadingError) {
+    drop(1)
+    tally.linesWithoutEvents -= 1
+    do throws(ReadingError) {
+      directives.apply(try NativeDirective(line.bytes.span), line: line.number, tally: &tally)
+    } catch {
+      throw located(error, line.number)
+    }
   }
 
   private mutating func readHeader() throws(ReadingError) {
@@ -84,7 +102,7 @@ public struct ShiVizTraceReader: TraceReader {
     if !interpreter.isOwn, tally.events == 0, NativeHeader.isHeader(line.bytes.span) {
       drop(1)
       do throws(ReadingError) {
-        dialect = try NativeHeader(line.bytes.span).dialect
+        directives.headerDialect = try NativeHeader(line.bytes.span).dialect
       } catch {
         throw located(error, line.number)
       }
@@ -175,7 +193,7 @@ public struct ShiVizTraceReader: TraceReader {
     error.file = lines.name
     error.line = line
     tally.badLines += 1
-    dialect.isComplete = false
+    directives.headerDialect.isComplete = false
     return error
   }
 }

@@ -2,7 +2,7 @@
 ///
 /// The first line is the regular expression that finds the records, the second, which would separate executions, is empty.
 /// The third is the native header, which the expression does not match. A record is two lines: the host with its clock, and
-/// the event in native JSON.
+/// the event in native JSON. Native directives stand between the records, where the expression skips them.
 ///
 /// A receipt that is met before its sending, as it happens with a log per server, waits for it with all its server's later
 /// events; where the source is ordered already, nothing waits. At most 65,536 events wait.
@@ -11,7 +11,7 @@ public struct ShiVizTraceWriter: TraceWriter {
   private static let heldMaximum = 1 << 16
 
   private let symbols: TraceSymbols
-  private let isOrdered: Bool
+  private var dialect: SourceDialect
   private var bytes: [UInt8]
   private var native: NativeTraceWriter
   private var clocks = ShiVizClocks()
@@ -22,7 +22,7 @@ public struct ShiVizTraceWriter: TraceWriter {
 
   public init(symbols: TraceSymbols, dialect: SourceDialect, producer: String? = nil) {
     self.symbols = symbols
-    isOrdered = dialect.isOrdered
+    self.dialect = dialect
     native = NativeTraceWriter(symbols: symbols, dialect: dialect, producer: producer)
     bytes = Array("\(Self.expression)\n\n".utf8)
     appendOneLine(native.takeBytes())
@@ -36,7 +36,7 @@ public struct ShiVizTraceWriter: TraceWriter {
   }
 
   public mutating func write(_ event: TraceEvent) {
-    if held[event.server] == nil, isOrdered || clocks.canAdvance(past: event) {
+    if held[event.server] == nil, dialect.isOrdered || clocks.canAdvance(past: event) {
       record(event)
       releaseWaiting()
       return
@@ -47,7 +47,25 @@ public struct ShiVizTraceWriter: TraceWriter {
     if heldCount > Self.heldMaximum { releaseFirst() }
   }
 
-  public mutating func finish() {
+  /// Writes a batch. The log is one source, so a gap applies to all of its servers.
+  public mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    native.writeIdentityChanges()
+    if !batch.dialect.isComplete, !events.isEmpty, dialect.isComplete {
+      dialect.isComplete = false
+      native.declare(dialect, ofSource: 0)
+    }
+    appendOneLine(native.takeBytes())
+    write(events)
+    for (_, note) in batch.notes {
+      releaseAll()
+      native.write(note, ofSource: 0)
+      appendOneLine(native.takeBytes())
+    }
+  }
+
+  public mutating func finish() { releaseAll() }
+
+  private mutating func releaseAll() {
     while !waiting.isEmpty { releaseFirst() }
   }
 

@@ -212,7 +212,7 @@ struct SpecReading {
     case .null, .boolean, .integer, .text, .set: return .unknown
     case .sequence(let parts):
       guard parts.count == 2 else { return .unknown }
-      return .known(PayloadHash(of: parts[parts[0].integer == nil ? 0 : 1].canonical.span))
+      return .known(digest(parts[parts[0].integer == nil ? 0 : 1]))
     case .function(let pairs):
       let position = (vocabulary.entryFields[.term] ?? []) + (vocabulary.entryFields[.index] ?? [])
       let rest = pairs.filter { pair in
@@ -220,8 +220,18 @@ struct SpecReading {
         return !position.contains(word) && !SpecVocabulary.isOfProgress(word)
       }
       guard !rest.isEmpty else { return .unknown }
-      return .known(PayloadHash(of: SpecValue.function(rest).canonical.span))
+      return .known(digest(.function(rest), shownAs: rest.count == 1 ? rest[0].value : nil))
     }
+  }
+
+  /// Digests a command and remembers its text for reports.
+  private func digest(_ command: SpecValue, shownAs shown: SpecValue? = nil) -> PayloadHash {
+    let digest = PayloadHash(of: command.canonical.span)
+    if !symbols.payloadTexts.contains(digest) {
+      let text = Array((shown ?? command).textTLA.utf8)
+      symbols.payloadTexts.describe(digest, as: text.span)
+    }
+    return digest
   }
 
   private func configuration(of name: String, in state: SpecState) -> Observed<ConfigurationID> {

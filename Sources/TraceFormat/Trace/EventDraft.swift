@@ -26,7 +26,9 @@ public struct EventDraft: Sendable {
   public var client: Observed<NameID> = .unknown
   public var request: Observed<UInt64> = .unknown
   public var action: Observed<ClientOperation.Action> = .unknown
+  public var isAppend = false
   public var key: Observed<NameID> = .unknown
+  public var expected: Observed<PayloadHash> = .unknown
   public var outcome: Observed<ClientOperation.Outcome> = .unknown
   public var leaseBegin: Observed<WallTime> = .unknown
   public var leaseEnd: Observed<WallTime> = .unknown
@@ -122,9 +124,12 @@ public struct EventDraft: Sendable {
   }
 
   private func clientOperation() throws(MissingField) -> ClientOperation {
-    ClientOperation(
+    var operation = ClientOperation(
       client: try require(client, "client"), request: try require(request, "request"), action: action,
       key: key, value: payload, outcome: outcome, index: index)
+    operation.expected = expected
+    operation.isAppend = isAppend
+    return operation
   }
 }
 

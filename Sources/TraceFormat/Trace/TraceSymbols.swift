@@ -8,7 +8,12 @@ public final class TraceSymbols {
   public internal(set) var fileNames = NameTable()
   public internal(set) var names = NameTable()
   public private(set) var configurations: [Configuration] = []
+  /// The text of commands and client values, by their digests.
+  package var payloadTexts = PayloadTexts()
+  /// What was learned about servers and files, in order; a writer records it beside the events.
+  package private(set) var identityChanges: [IdentityChange] = []
   private var turnedFiles: Set<FileID> = []
+  private var parts: Set<FileID> = []
   /// By the name of the oldest file of a rotated log, the others in their order.
   var sequels: [String: [Sequel]] = [:]
   /// By the server that stands for them, all others that are the same.
@@ -42,11 +47,17 @@ public final class TraceSymbols {
   public func part(of file: FileID) -> FileID {
     let part = FileID(fileNames.addAgain(file.rawValue))
     if turnedFiles.contains(file) { turnedFiles.insert(part) }
+    parts.insert(part)
     return part
   }
 
+  /// Whether `part(of:)` made this number.
+  func isPart(_ file: FileID) -> Bool { !parts.isEmpty && parts.contains(file) }
+
   /// Takes note that the file's events come from its last line to its first.
-  func noteTurned(_ file: FileID) { turnedFiles.insert(file) }
+  func noteTurned(_ file: FileID) {
+    if turnedFiles.insert(file).inserted { identityChanges.append(.reversed(file)) }
+  }
 
   /// A number that grows with the events of a file as they happened; that of such a number is the line.
   public func ordinal(ofLine line: UInt32, in file: FileID) -> UInt32 {
@@ -84,6 +95,13 @@ public final class TraceSymbols {
   /// Errors name ports and times: their number may grow with the input.
   private static let detailMaximum = 1 << 12
 
+  /// The command or value behind a digest, shortened if it is long; nil if the trace gave only the digest.
+  ///
+  /// Of a long trace, only the most recent commands are remembered.
+  public func text(of payload: PayloadHash) -> String? {
+    payloadTexts[payload].map { String(decoding: $0.shortened.bytes, as: UTF8.self) }
+  }
+
   /// Whether the name stands for clients and not for a server.
   public func areClients(_ server: ServerID) -> Bool { self[server] == Self.clientsName }
 
@@ -98,6 +116,9 @@ public final class TraceSymbols {
   /// Remembers a server's name for people, as a trace tells it; nil takes it back.
   public func setDisplayName(_ name: NameID?, of server: ServerID) { displayNames[canonical(server)] = name }
 
+  /// The display name that a trace gave the server, if any.
+  func declaredDisplayName(_ server: ServerID) -> NameID? { displayNames[canonical(server)] }
+
   /// Remembers a name for people, unless the server has one, or the name is another's.
   ///
   /// A machine that is made anew keeps its name, but is another server.
@@ -108,7 +129,11 @@ public final class TraceSymbols {
   }
 
   /// Remembers an address or another name by which others know the server.
-  func addOtherName(_ name: String, of server: ServerID) { otherNames[server, default: []].append(name) }
+  func addOtherName(_ name: String, of server: ServerID) {
+    guard otherNames[server]?.contains(name) != true else { return }
+    otherNames[server, default: []].append(name)
+    identityChanges.append(.alias(server, name))
+  }
 
   /// The names by which lines call the server, its identity first.
   public func allNames(of server: ServerID) -> [String] { [self[server]] + (otherNames[server] ?? []) }
@@ -120,7 +145,12 @@ public final class TraceSymbols {
   }
 
   /// Remembers that two servers had one name: whose the lines are that use it cannot be told.
-  func doubt(_ a: ServerID, _ b: ServerID) { doubtful.formUnion([canonical(a), canonical(b)]) }
+  func doubt(_ a: ServerID, _ b: ServerID) {
+    let servers = [canonical(a), canonical(b)]
+    guard !doubtful.isSuperset(of: servers) else { return }
+    doubtful.formUnion(servers)
+    identityChanges.append(.ambiguous(servers[0], with: servers[1]))
+  }
 
   /// Whether lines of the server may be another's.
   public func isDoubtful(_ server: ServerID) -> Bool {
@@ -132,6 +162,7 @@ public final class TraceSymbols {
     let (first, second) = (canonical(a), canonical(b))
     guard first != second else { return }
     unions[first] = second
+    identityChanges.append(.sameServer(first, as: second))
     united[second, default: []] += [first] + (united.removeValue(forKey: first) ?? [])
     if displayNames[second] == nil { displayNames[second] = displayNames[first] }
   }

@@ -9,11 +9,20 @@ public struct PayloadHash: Hashable, Sendable, BitwiseCopyable {
 
   /// Digests bytes with FNV-1a, the same in every run and on every machine.
   public init(of bytes: Span<UInt8>) {
-    var hash: UInt64 = 0xcbf2_9ce4_8422_2325
+    self = Self.ofEmptyText.appending(bytes)
+  }
+
+  package static let ofEmptyText = PayloadHash(0xcbf2_9ce4_8422_2325)
+  /// Stands for the value of a key that does not exist.
+  package static let absent = PayloadHash(0)
+
+  /// The digest of this digest's text followed by more bytes.
+  package func appending(_ bytes: Span<UInt8>) -> PayloadHash {
+    var hash = rawValue
     for i in bytes.indices {
       hash = (hash ^ UInt64(bytes[i])) &* 0x100_0000_01b3
     }
-    self.init(hash)
+    return PayloadHash(hash)
   }
 }
 

@@ -8,7 +8,10 @@ public protocol TraceWriter {
 
   mutating func write(_ event: TraceEvent)
 
-  /// Writes what comes behind the last event.
+  /// Writes the events of a batch, and as much of its gaps and its origin as the format can record.
+  mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch)
+
+  /// Writes what comes after the last event.
   mutating func finish()
 }
 
@@ -16,9 +19,8 @@ extension TraceWriter {
   public mutating func write(_ events: some Sequence<TraceEvent>) {
     for event in events { write(event) }
   }
+
+  public mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) { write(events) }
 }
 
-extension NativeTraceWriter: TraceWriter {
-  /// A native trace ends with its last event.
-  public mutating func finish() {}
-}
+extension NativeTraceWriter: TraceWriter {}

@@ -138,7 +138,8 @@ extension ServerAliases {
     case .name: return UInt64(symbols.name(text.extracting(content(of: capture, type))).rawValue)
     case .detail:
       return symbols.detail(text.extracting(content(of: capture, type))).map { UInt64($0.rawValue) }
-    case .digest: return PayloadHash(of: text.extracting(content(of: capture, type))).rawValue
+    case .digest:
+      return symbols.payloadTexts.digest(command: text.extracting(content(of: capture, type))).rawValue
     }
   }
 

@@ -1,0 +1,39 @@
+/// Applies the directives of a converted trace, so that its events are checked as those of its sources were.
+struct DirectiveInterpreter {
+  /// The dialect of the sources that declare none.
+  var headerDialect = SourceDialect()
+  var section = TraceSection()
+
+  private let symbols: TraceSymbols
+  private var dialects: [Int: SourceDialect] = [:]
+
+  init(symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// The dialect of the current source.
+  var dialect: SourceDialect { dialects[section.source] ?? headerDialect }
+
+  /// Applies a directive. It must be the only content of its batch, because it does not hold for earlier events.
+  mutating func apply(_ directive: NativeDirective, line: Int, tally: inout ReadingTally) {
+    let strings = directive.strings
+    var server: ServerID { symbols.server(strings[.server] ?? "") }
+    var other: ServerID { symbols.server(strings[.other] ?? "") }
+    switch directive.kind {
+    case .source: dialects[directive.source] = directive.dialect
+    case .gap:
+      section = TraceSection(source: directive.source, notes: [.gap(location: strings[.at])])
+      dialects[directive.source, default: headerDialect].isComplete = false
+      tally.badLines += 1
+      return
+    case .assumedStart:
+      section = TraceSection(source: directive.source, notes: [.assumedStart(location: strings[.at])])
+      if tally.assumedStarts.count < ReadingTally.assumedStartMaximum { tally.assumedStarts.append(line) }
+    case .unread: section.notes = [.unread(reason: strings[.reason] ?? "")]
+    case .sameServer: symbols.unite(server, other)
+    case .alias: symbols.addOtherName(strings[.name] ?? "", of: server)
+    case .ambiguous: symbols.doubt(server, other)
+    case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
+    case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
+    }
+    tally.linesWithoutEvents += 1
+  }
+}

@@ -1,0 +1,101 @@
+/// Chooses the directives that a writer needs so that its output is checked exactly as its input was.
+///
+/// It tracks what a reader of the output knows so far, and records only what that reader could not derive.
+struct DirectiveRecorder {
+  private let symbols: TraceSymbols
+  private let headerDialect: SourceDialect
+  /// The sources of the input, numbered in the order of their first appearance.
+  private var sources: [Int: Int] = [:]
+  private var dialects: [Int: SourceDialect] = [:]
+  private var recordedChanges = 0
+  private var displayNames: [ServerID: NameID] = [:]
+
+  init(symbols: TraceSymbols, headerDialect: SourceDialect) {
+    self.symbols = symbols
+    self.headerDialect = headerDialect
+  }
+
+  /// The number under which a source of the input is written.
+  mutating func number(ofSource source: Int) -> Int {
+    if let number = sources[source] { return number }
+    sources[source] = sources.count
+    return sources.count - 1
+  }
+
+  /// The directive that declares a source's dialect; nil if the reader already has it.
+  mutating func directive(for dialect: SourceDialect, ofSource source: Int) -> NativeDirective? {
+    guard dialect != dialects[source] ?? headerDialect else { return nil }
+    dialects[source] = dialect
+    return NativeDirective(.source, source: source, dialect: dialect)
+  }
+
+  mutating func directive(for note: ReadingNote, ofSource source: Int) -> NativeDirective {
+    switch note {
+    case .gap(let location):
+      dialects[source, default: headerDialect].isComplete = false
+      return NativeDirective(.gap, source: source, [.at: location])
+    case .assumedStart(let location): return NativeDirective(.assumedStart, source: source, [.at: location])
+    case .unread(let reason): return NativeDirective(.unread, [.reason: reason])
+    }
+  }
+
+  /// The directives for what the readers have learned about servers and files since the last call.
+  mutating func identityDirectives() -> [NativeDirective] {
+    let changes = symbols.identityChanges[recordedChanges...]
+    recordedChanges = symbols.identityChanges.count
+    for case .sameServer(let first, let second) in changes where displayNames[second] == nil {
+      displayNames[second] = displayNames[first]
+    }
+    return changes.map(directive(for:))
+  }
+
+  /// The directives that a verdict on an excerpt needs, given the servers and the files that the excerpt mentions.
+  func identityDirectives(servers: Set<ServerID>, files: Set<String>) -> [NativeDirective] {
+    var changes: [IdentityChange] = []
+    for case .reversed(let file) in symbols.identityChanges where files.contains(symbols[file]) {
+      changes.append(.reversed(file))
+    }
+    for server in symbols.sortedByName(Array(servers)) where symbols.canonical(server) != server {
+      changes.append(.sameServer(server, as: symbols.canonical(server)))
+    }
+    for server in symbols.sortedByName(Array(Set(servers.map(symbols.canonical)))) {
+      if symbols.isDoubtful(server) { changes.append(.ambiguous(server, with: server)) }
+      // An alias shows that a server which is named after its file can be recognized in the lines of others.
+      if symbols[server].hasPrefix(FileServers.prefix),
+        let alias = symbols.allNames(of: server).dropFirst().first
+      {
+        changes.append(.alias(server, alias))
+      }
+    }
+    return changes.map(directive(for:))
+  }
+
+  /// Notes the display name that a reader takes from an event.
+  mutating func note(_ event: TraceEvent) {
+    if case .serverNamed(let name) = event.kind { displayNames[symbols.canonical(event.server)] = name }
+  }
+
+  /// The directives for the display names that no event gives.
+  func displayNameDirectives() -> [NativeDirective] {
+    let servers = symbols.servers.filter {
+      symbols.canonical($0) == $0 && symbols.declaredDisplayName($0) != displayNames[$0]
+    }
+    return symbols.sortedByName(servers).map { server in
+      let name = symbols.declaredDisplayName(server).map { symbols.names.legible($0.rawValue) }
+      return NativeDirective(.displayName, [.server: symbols.legibleName(server), .name: name])
+    }
+  }
+
+  private func directive(for change: IdentityChange) -> NativeDirective {
+    switch change {
+    case .sameServer(let server, let other):
+      NativeDirective(
+        .sameServer, [.server: symbols.legibleName(server), .other: symbols.legibleName(other)])
+    case .alias(let server, let name):
+      NativeDirective(.alias, [.server: symbols.legibleName(server), .name: name])
+    case .ambiguous(let server, let other):
+      NativeDirective(.ambiguous, [.server: symbols.legibleName(server), .other: symbols.legibleName(other)])
+    case .reversed(let file): NativeDirective(.reversed, [.file: symbols.fileNames.legible(file.rawValue)])
+    }
+  }
+}

@@ -1,0 +1,97 @@
+/// A line of a native trace that is not an event: it records what a verdict depends on besides the events.
+///
+/// Normative: `Documentation/TraceFormat.md`.
+struct NativeDirective: Equatable {
+  enum Kind: String, CaseIterable {
+    case source, gap, assumedStart, unread, sameServer, alias, ambiguous, displayName, reversed
+
+    fileprivate var required: [DirectiveKey] {
+      switch self {
+      case .source: [.dialect]
+      case .gap, .assumedStart: []
+      case .unread: [.reason]
+      case .sameServer, .ambiguous: [.server, .other]
+      case .alias: [.server, .name]
+      case .displayName: [.server]
+      case .reversed: [.file]
+      }
+    }
+
+    fileprivate var optional: [DirectiveKey] {
+      switch self {
+      case .source: [.source]
+      case .gap, .assumedStart: [.source, .at]
+      case .displayName: [.name]
+      case .unread, .sameServer, .alias, .ambiguous, .reversed: []
+      }
+    }
+  }
+
+  var kind: Kind
+  var source = 0
+  var dialect: SourceDialect?
+  /// The keys whose values are strings.
+  var strings: [DirectiveKey: String] = [:]
+
+  init(_ kind: Kind, source: Int = 0, dialect: SourceDialect? = nil, _ strings: [DirectiveKey: String?] = [:])
+  {
+    self.kind = kind
+    self.source = source
+    self.dialect = dialect
+    self.strings = strings.compactMapValues { $0 }
+  }
+
+  /// Whether a line is meant to be a directive: an object with the key `directive`.
+  static func isDirective(_ line: Span<UInt8>) -> Bool {
+    (try? NativeHeader.value(of: "directive", line)) != nil
+  }
+
+  /// Parses a line for which `isDirective` holds.
+  ///
+  /// - Throws: what is wrong with the line, without file and line number.
+  init(_ line: Span<UInt8>) throws(ReadingError) {
+    self.init(.gap)
+    var scanner = NativeScanner()
+    var seen: KeySet<DirectiveKey> = []
+    try scanner.enterObject(line)
+    while let key = try scanner.nextKey(Self.keys, seen: &seen, line) {
+      switch key {
+      case .directive: kind = try scanner.word(of: Self.kinds, line)
+      case .source: source = try scanner.smallNumber(line)
+      case .dialect: dialect = try NativeHeader.dialect(&scanner, line)
+      case .server, .other, .name, .file, .reason, .at: strings[key] = try scanner.string(line).text(in: line)
+      }
+    }
+    try scanner.end(line)
+    if let missing = kind.required.first(where: { !seen.contains($0) }) {
+      throw NativeScanner.malformed("\"\(kind.rawValue)\" without \"\(missing.name)\"", expected: "this key")
+    }
+    let allowed = [.directive] + kind.required + kind.optional
+    if let stray = DirectiveKey.allCases.first(where: { seen.contains($0) && !allowed.contains($0) }) {
+      throw NativeScanner.malformed(
+        "the key \"\(stray.name)\" in \"\(kind.rawValue)\"",
+        expected: allowed.map(\.name).joined(separator: ", "))
+    }
+  }
+
+  func write(to json: inout JSONWriter) {
+    json.beginObject()
+    json.key("directive")
+    json.value(kind.rawValue)
+    if source != 0 {
+      json.key("source")
+      json.value(source)
+    }
+    if let dialect { NativeHeader(dialect: dialect).writeDialect(to: &json) }
+    for key in DirectiveKey.allCases {
+      guard let value = strings[key] else { continue }
+      json.key(text: key.name)
+      json.value(value)
+    }
+    json.endObject()
+    json.newline()
+  }
+
+  private static let keys = DirectiveKey.vocabulary
+  private static let kinds = NativeVocabulary<Kind>("a directive", of: Kind.allCases)
+}

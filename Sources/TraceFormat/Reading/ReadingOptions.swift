@@ -1,0 +1,34 @@
+/// How to read the files of a trace.
+public struct ReadingOptions: Sendable {
+  /// The formats to choose from, including the user's own mappings.
+  public var table: FormatTable
+  /// The format of all files; nil detects the format of each file from its content.
+  public var format: InputFormat?
+  /// Whether to skip lines of a trace that cannot be parsed, instead of stopping there. Such lines of server logs are always skipped.
+  public var skipsBadLines: Bool
+
+  private var overrides: [(parameter: String, value: String)] = []
+
+  public init(table: FormatTable = FormatTable(), format: InputFormat? = nil, skipsBadLines: Bool = false) {
+    self.table = table
+    self.format = format
+    self.skipsBadLines = skipsBadLines
+  }
+
+  /// Overrides a dialect parameter of every file, as `--dialect isComplete=true` does.
+  ///
+  /// - Returns: false if there is no such parameter or value.
+  public mutating func overrideDialect(_ parameter: String, with value: String) -> Bool {
+    var dialect = SourceDialect()
+    guard dialect.set(parameter, to: value) else { return false }
+    overrides.append((parameter, value))
+    return true
+  }
+
+  /// A file's dialect with the overrides applied.
+  func overriding(_ dialect: SourceDialect) -> SourceDialect {
+    var dialect = dialect
+    for (parameter, value) in overrides { _ = dialect.set(parameter, to: value) }
+    return dialect
+  }
+}

@@ -1,0 +1,22 @@
+/// Something that happened while a file was read, which affects a verdict but is not an event.
+package enum ReadingNote: Equatable, Sendable {
+  /// A line could not be read. The location is `file:line`.
+  case gap(location: String?)
+  /// A restart was assumed because a server's term or commit index was reset.
+  case assumedStart(location: String?)
+  /// Part of the input was not read, for this reason.
+  case unread(reason: String)
+}
+
+/// The origin of the latest batch of a file that was converted from several sources.
+package struct TraceSection {
+  /// The number of the source within the file.
+  package var source = 0
+  /// What was noted after the events of the batch.
+  package var notes: [ReadingNote] = []
+}
+
+/// A reader of traces that raft-trace converted, which record their sources and what happened when those were read.
+package protocol SectionedReader {
+  var section: TraceSection { get }
+}

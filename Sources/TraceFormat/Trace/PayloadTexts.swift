@@ -1,0 +1,124 @@
+/// The text behind payload digests, so that a report can print `3` instead of a hash.
+///
+/// Events hold only digests. Commands are kept shortened, and the oldest are forgotten once there are many, so that memory stays
+/// bounded. Client values are kept whole, because the effect of an append depends on them.
+package struct PayloadTexts {
+  /// What is known of the content behind a digest.
+  package struct Text: Equatable {
+    package var bytes: [UInt8]
+    /// Whether the bytes are the content that was digested, and not a shortened form or a description of it.
+    package var isExact: Bool
+
+    /// The text as a report prints it.
+    package var shortened: Text {
+      bytes.count > PayloadTexts.shortLengthMaximum
+        ? Text(bytes: PayloadTexts.shorten(bytes.span), isExact: false) : self
+    }
+
+    /// Whether the middle of the content was left out.
+    package var isShortened: Bool { !isExact && bytes.contains(PayloadTexts.ellipsis) }
+  }
+
+  /// The longest text, in bytes, that is printed whole.
+  static let shortLengthMaximum = 60
+  private static let ellipsis = Array("…".utf8)
+  /// The number of commands in one generation; two generations are kept.
+  private static let generationMaximum = 1 << 16
+  /// The number of bytes that client values may take; further values are stored like commands.
+  private static let valueBytesMaximum = 256 << 20
+
+  /// Whether a writer must keep client values whole, because a verdict may depend on their content.
+  package var needsWholeValues = false
+  /// Whether old commands may be forgotten to make room. Otherwise new ones are ignored once the table is full.
+  package var forgetsOldCommands = true
+  /// Whether the number of commands is limited. A caller that holds the whole trace in memory needs no limit.
+  package var isBounded = true
+
+  private var recent = Table()
+  private var older = Table()
+  private var values = Table()
+
+  package subscript(digest: PayloadHash) -> Text? { values[digest] ?? recent[digest] ?? older[digest] }
+
+  package func contains(_ digest: PayloadHash) -> Bool { values.contains(digest) || recent.contains(digest) }
+
+  /// Digests a command or a state and remembers its text.
+  package mutating func digest(command text: Span<UInt8>) -> PayloadHash {
+    let digest = PayloadHash(of: text)
+    note(text, for: digest, isExact: true)
+    return digest
+  }
+
+  /// Digests a value that a client wrote or read and remembers its whole text.
+  package mutating func digest(value text: Span<UInt8>) -> PayloadHash {
+    let digest = PayloadHash(of: text)
+    if values.byteCount + text.count + Table.overhead * values.count > Self.valueBytesMaximum {
+      note(text, for: digest, isExact: true)
+    } else if !values.contains(digest) {
+      values.insert(text, for: digest, isExact: true)
+    }
+    return digest
+  }
+
+  /// Remembers how to describe a payload whose digest was computed elsewhere.
+  package mutating func describe(_ digest: PayloadHash, as text: Span<UInt8>) {
+    note(text, for: digest, isExact: false)
+  }
+
+  private mutating func note(_ text: Span<UInt8>, for digest: PayloadHash, isExact: Bool) {
+    guard !recent.contains(digest) else { return }
+    if isBounded, recent.count >= Self.generationMaximum {
+      guard forgetsOldCommands else { return }
+      swap(&recent, &older)
+      recent.removeAll()
+    }
+    guard text.count > Self.shortLengthMaximum else {
+      return recent.insert(text, for: digest, isExact: isExact)
+    }
+    let short = Self.shorten(text)
+    recent.insert(short.span, for: digest, isExact: false)
+  }
+
+  /// Keeps the start and the end of a long text, without splitting a character.
+  static func shorten(_ text: Span<UInt8>) -> [UInt8] {
+    text.withUnsafeBufferPointer { text in
+      guard text.count > shortLengthMaximum else { return Array(text) }
+      let half = (shortLengthMaximum - ellipsis.count) / 2
+      var (end, start) = (half, text.count - half)
+      while end > 0, text[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
+      while start < text.count, text[start] & 0b1100_0000 == 0b1000_0000 { start += 1 }
+      return Array(text[..<end]) + ellipsis + text[start...]
+    }
+  }
+
+  /// Texts by digest, stored in one buffer so that adding one allocates nothing.
+  private struct Table {
+    /// The approximate number of bytes that an entry takes besides its text.
+    static let overhead = 48
+
+    private var bytes: [UInt8] = []
+    private var places: [PayloadHash: (start: UInt32, count: UInt32, isExact: Bool)] = [:]
+
+    var count: Int { places.count }
+    var byteCount: Int { bytes.count }
+
+    func contains(_ digest: PayloadHash) -> Bool { places[digest] != nil }
+
+    subscript(digest: PayloadHash) -> Text? {
+      places[digest].map {
+        Text(bytes: Array(bytes[Int($0.start)...].prefix(Int($0.count))), isExact: $0.isExact)
+      }
+    }
+
+    mutating func insert(_ text: Span<UInt8>, for digest: PayloadHash, isExact: Bool) {
+      guard let start = UInt32(exactly: bytes.count) else { return }
+      places[digest] = (start, UInt32(text.count), isExact)
+      text.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
+    }
+
+    mutating func removeAll() {
+      bytes.removeAll(keepingCapacity: true)
+      places.removeAll(keepingCapacity: true)
+    }
+  }
+}
