@@ -2,7 +2,7 @@ public import TraceFormat
 
 /// Checks a trace: takes events one by one and ends with a report.
 ///
-/// Events of one server must come in the order of its lines; events of different servers may come in any order. Memory grows
+/// To check files, call `check(paths:options:)`. Events of one server must come in the order of its lines; events of different servers may come in any order. Memory grows
 /// with servers, groups and terms, not with the length of the trace.
 public struct TraceChecker {
   private let symbols: TraceSymbols
@@ -16,17 +16,17 @@ public struct TraceChecker {
   private var troubles = ToldTroubles()
   private var abandonments = Abandonments()
   private var nameless = NamelessServers()
-  private var calls = OpenCalls()
+  private var clients = ClientEvents()
   private var voteTerms = VoteTerms()
   private var setbacks = Setbacks()
   private var claims = LeadershipClaims()
-  private var requests = ToldRequests()
   private var slots: [SlotKey: Int] = [:]
   private var lastSlot: (key: SlotKey, slot: Int)?
   private var lives = SlotArray<ServerLife>(ServerLife())
   private var servers: Set<ServerID> = []
   private var groups: Set<GroupID> = []
   private var events = 0
+  private var hasAssumedStarts = false
 
   /// Lines of one server in two files are not ordered, so each file's are a history of their own.
   private struct SlotKey: Hashable {
@@ -51,9 +51,22 @@ public struct TraceChecker {
     PropertySet.description(of: name)
   }
 
-  /// Takes in the next event of a source that departs from the plainest reading by `dialect`.
+  /// Takes in the events of a batch, with its gaps and assumed restarts.
+  public mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    for event in events { consider(event, dialect: batch.dialect, input: batch.source) }
+    for (source, note) in batch.notes {
+      switch note {
+      case .gap: noteGap(dialect: batch.dialect, input: source)
+      case .assumedStart: hasAssumedStarts = true
+      case .unread: break
+      }
+    }
+    if properties?.hasViolationWithPayloads == true { symbols.payloadTexts.forgetsOldCommands = false }
+  }
+
+  /// Takes in the next event of a source with this dialect.
   ///
-  /// - Parameter input: tells the inputs of one trace apart, as in `TraceInput.Batch.file`.
+  /// - Parameter input: distinguishes the sources of one trace, as `TraceInput.Batch.source` does.
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int = 0) {
     events += 1
     let kind = event.kind
@@ -61,9 +74,10 @@ public struct TraceChecker {
     reusedGroups.consider(event)
     troubles.consider(event)
     guard var event = Self.judged(event) else { return }
-    calls.complete(&event)
+    if clients.accepts(&event, dialect: dialect, symbols) { takeClients(event, dialect, input) }
     abandonments.consider(event)
-    if takeClients(event, dialect) { return }
+    // Clients are not servers, and nothing about a server follows from their lines.
+    if event.clientOperation != nil, symbols.areClients(event.server) { return }
     take(event, dialect, input)
     // A line on a trouble may come while a message is being handled.
     if case .troubleReported = kind { event.kind = kind }
@@ -79,21 +93,10 @@ public struct TraceChecker {
     return event
   }
 
-  /// Takes in what clients tell; they are no servers, and nothing of a server follows from it.
-  private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect) -> Bool {
-    switch event.kind {
-    case .clientCalled, .clientReturned:
-      let context = EventContext(
-        slot: 0, life: ServerLife(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols)
-      let isOfClients = symbols.areClients(event.server)
-      // Servers' lines are a history of their clients where all of them are there, in one order.
-      let isHistory = dialect.isOrdered && dialect.isComplete
-      if isOfClients || isHistory && requests.isNews(event) {
-        properties?.considerClients(event, context)
-      }
-      return isOfClients
-    default: return false
-    }
+  private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+    let context = EventContext(
+      slot: 0, life: ServerLife(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols)
+    properties?.considerClients(event, context, followsGap: clients.hasGap(input: input))
   }
 
   private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
@@ -120,6 +123,7 @@ public struct TraceChecker {
   ///
   /// What was proven before stays proven; what would have to be the same life is no longer compared.
   public mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
+    clients.noteGap(input: input)
     let keys = slots.keys.filter { $0.input == input }
     for key in keys.sorted(by: { ($0.group, $0.server, $0.file) < ($1.group, $1.server, $1.file) }) {
       let unseenStart = TraceEvent(
@@ -161,6 +165,9 @@ public struct TraceChecker {
       return first == second ? a.position < b.position : first < second
     }
     report.leaveDoubtsOpen()
+    for name in [PropertyName.termMonotonic, .commitMonotonic] where hasAssumedStarts {
+      report.leaveOpen(name, forWantOf: "whether a server that counts anew has restarted")
+    }
     return report
   }
 
@@ -215,5 +222,6 @@ extension PropertyResult {
       name: description.name, status: status, facts: findings.facts, violationCount: findings.violationCount,
       missing: status != .notObservable
         ? [] : findings.lacking.isEmpty ? description.needs : findings.lacking)
+    if status == .notObservable { gaveUp = findings.abandonment }
   }
 }

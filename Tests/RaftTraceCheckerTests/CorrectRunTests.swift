@@ -9,17 +9,9 @@ import TraceFormat
 struct CorrectRunTests {
   @Test("A correct run conforms", arguments: CorrectRuns.names)
   func conforms(_ name: String) throws {
-    let symbols = TraceSymbols()
-    let path = "\(CorrectRuns.folder)/\(name)"
-    var input = try TraceInput(paths: [path], table: FormatTable(), symbols: symbols)
-    var checker = TraceChecker(symbols: symbols)
-    var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
-      for event in events { checker.consider(event, dialect: input.dialect(of: batch.file)) }
-      events.removeAll()
-    }
-    #expect(input.hasErrors == false)
-    #expect(checker.finish().violated == [])
+    let result = try TraceChecker.check(paths: ["\(CorrectRuns.folder)/\(name)"])
+    #expect(result.readErrors == [])
+    #expect(result.report.violated == [])
   }
 
   @Test("The correct runs are there")

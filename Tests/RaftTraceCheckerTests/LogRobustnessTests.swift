@@ -45,20 +45,13 @@ struct LogRobustnessTests {
 
   /// Checks the logs that are left of what can be recognized.
   private static func check(_ logs: [[UInt8]]) throws -> CheckReport {
-    let symbols = TraceSymbols()
     let table = FormatTable()
     let sources = logs.enumerated().filter { log in
       (try? table.guess(Array(log.element.prefix(FormatTable.prefixLength)), file: "log")) != nil
     }.map { ByteSource(bytes: $0.element, name: "x\($0.offset).log") }
-    var checker = TraceChecker(symbols: symbols)
-    var input = try TraceInput(
-      sources: sources, table: table, symbols: symbols, continuesBehindBadLines: true)
-    var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
-      for event in events { checker.consider(event, dialect: input.dialect(of: batch.file)) }
-      events.removeAll(keepingCapacity: true)
-    }
-    return checker.finish()
+    return try TraceChecker.check(
+      sources: sources, options: CheckOptions(reading: ReadingOptions(skipsBadLines: true))
+    ).report
   }
 
   private static func damaged(

@@ -29,16 +29,11 @@ struct RealDraftTests {
       sources: files.map { try ByteSource(path: $0) }, format: .mapped(mapping), table: FormatTable(),
       symbols: symbols)
     var checker = TraceChecker(symbols: symbols)
-    var events: [TraceEvent] = []
     var terms: Set<Term> = []
-    while let batch = input.read(into: &events) {
-      for event in events {
-        checker.consider(event, dialect: input.dialect(of: batch.file))
-        if event.kind == .roleChanged(.leader), case .known(let term) = event.observation.currentTerm {
-          terms.insert(term)
-        }
-      }
-      events.removeAll(keepingCapacity: true)
+    input.forEachBatch { events, batch in
+      checker.consider(events, in: batch)
+      terms.formUnion(
+        events.filter { $0.kind == .roleChanged(.leader) }.compactMap(\.observation.currentTerm.value))
     }
     #expect(checker.finish().violated == [])
     #expect(terms.count == termCount)

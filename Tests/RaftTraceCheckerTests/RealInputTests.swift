@@ -8,15 +8,9 @@ import TraceFormat
   .enabled(if: SharedFiles.root != nil, Comment(rawValue: SharedFiles.absence)))
 struct RealInputTests {
   private func check(_ files: [String], symbols: TraceSymbols = TraceSymbols()) throws -> CheckReport {
-    var input = try TraceInput(paths: files, table: FormatTable(), symbols: symbols)
-    var checker = TraceChecker(symbols: symbols)
-    var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
-      for event in events { checker.consider(event, dialect: input.dialect(of: batch.file)) }
-      events.removeAll(keepingCapacity: true)
-    }
-    #expect(input.hasErrors == false)
-    return checker.finish()
+    let result = try TraceChecker.check(sources: InputFiles(files).open(), symbols: symbols)
+    #expect(result.readErrors == [])
+    return result.report
   }
 
   @Test(

@@ -32,11 +32,8 @@ public struct TestTrace {
   public init(sources: [ByteSource], symbols: TraceSymbols = TraceSymbols()) throws(ReadingError) {
     self.symbols = symbols
     var input = try TraceInput(sources: sources, table: FormatTable(), symbols: symbols)
-    var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
-      let dialect = input.dialect(of: batch.file)
-      lines += events.map { Line(event: $0, dialect: dialect, input: batch.file) }
-      events.removeAll(keepingCapacity: true)
+    input.forEachBatch { events, batch in
+      lines += events.map { Line(event: $0, dialect: batch.dialect, input: batch.source) }
     }
     for file in input.files { if let error = file.errors.first { throw error } }
   }

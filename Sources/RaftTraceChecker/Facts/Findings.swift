@@ -21,6 +21,15 @@ struct Findings {
     if !lacking.contains(reason) { lacking.append(reason) }
   }
 
+  /// Why the check itself was given up, as a clause; nil if it ran to its end.
+  private(set) var abandonment: String?
+
+  /// Notes that a limit of the checker, and not the trace, kept something from being decided.
+  mutating func giveUp(_ reason: String, wanting need: String) {
+    abandonment = abandonment ?? reason
+    lacks(need)
+  }
+
   mutating func violate(_ violation: @autoclosure () -> Violation) {
     violationCount += 1
     if violations.count < Self.violationMaximum { violations.append(violation()) }

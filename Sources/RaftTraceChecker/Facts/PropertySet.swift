@@ -88,9 +88,16 @@ struct PropertySet {
   }
 
   /// Takes in what a client asked or was answered; no server's property looks at it.
-  mutating func considerClients(_ event: TraceEvent, _ context: EventContext) {
+  mutating func considerClients(_ event: TraceEvent, _ context: EventContext, followsGap: Bool) {
     ackedSurvives.consider(event, context)
+    linearizability.property.followsGap = followsGap
     linearizability.consider(event, context)
+  }
+
+  /// Whether a violation was found whose report prints the payloads of entries or states.
+  var hasViolationWithPayloads: Bool {
+    logMatching.isViolated || stateMachineSafety.isViolated || committedNeverOverwritten.isViolated
+      || stateHashAgrees.isViolated
   }
 
   /// Ends every property; in the order of `PropertyName`.
@@ -131,10 +138,12 @@ struct PropertySet {
 
 /// A property and its findings.
 private struct Checked<Property: FactProperty> {
-  private var property: Property
+  var property: Property
   private var findings = Findings()
 
   init(_ property: Property) { self.property = property }
+
+  var isViolated: Bool { findings.violationCount > 0 }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
     property.consider(event, context, &findings)

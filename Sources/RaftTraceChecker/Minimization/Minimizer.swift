@@ -45,6 +45,9 @@ public struct Minimizer {
   /// - Returns: nil where the approach was to execute the trace again, and that does not lead to the violation.
   public func run(progress: @escaping (MinimizationProgress) -> Bool = { _ in true }) -> Minimization? {
     let report = report ?? trace.check(symbols: symbols)
+    if let history = HistoryMinimization(trace, symbols: symbols, target: target) {
+      return approach == .rerun ? nil : history.run(report, progress: progress) ?? untouched(report, 0)
+    }
     if let minimization = withinGroup(report, progress) ?? inOrder(progress) { return minimization }
     var effort = Effort()
     switch approach {

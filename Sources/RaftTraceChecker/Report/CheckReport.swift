@@ -109,6 +109,8 @@ public struct PropertyResult: Sendable {
   public var violationCount: Int
   /// What no event showed, where the property was not observable.
   public var missing: [String]
+  /// Why the check was given up, if a limit of the checker left the property undecided.
+  public var gaveUp: String?
 
   public init(name: PropertyName, status: PropertyStatus, facts: Int, violationCount: Int, missing: [String])
   {

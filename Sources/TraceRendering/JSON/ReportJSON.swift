@@ -81,6 +81,7 @@ public struct ReportJSON {
       writer.member("status", property.status.rawValue)
       writer.member("facts", property.facts)
       if !property.missing.isEmpty { writer.member("missing", property.missing) }
+      if let reason = property.gaveUp { writer.member("gaveUp", reason) }
       if property.violationCount > 0 { writer.member("violations", property.violationCount) }
       writer.endObject()
     }

@@ -75,11 +75,10 @@ public struct ReportSARIF {
     invocation.value(context.inputs.allSatisfy(\.wasReadToEnd))
     invocation.array("toolExecutionNotifications") { notifications in
       for property in report.properties where property.status == .notObservable {
-        let missing = Numerals.list(property.missing, "or")
         notifications.object { notification in
           notification.member("level", "note")
           notification.object("message") {
-            $0.member("text", "\(property.name.rawValue) is not observable: no event shows \(missing)")
+            $0.member("text", "\(property.name.rawValue) is not observable: \(property.whyUndecided)")
           }
         }
       }

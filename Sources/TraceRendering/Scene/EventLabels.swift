@@ -107,7 +107,8 @@ struct EventLabels {
   private func words(_ operation: ClientOperation) -> String {
     let client = "\(text(symbols[operation.client])) #\(operation.request)"
     let parts = [
-      operation.action.value?.word, operation.key.value.map { text(symbols[$0]) },
+      operation.isAppend ? "append" : operation.action.value?.word,
+      operation.key.value.map { text(symbols[$0]) },
       operation.outcome.value?.word,
     ]
     return ([client] + parts.compactMap { $0 }).joined(separator: " ")

@@ -19,6 +19,10 @@ public struct ReportContext {
       self.tally = tally
       self.wasReadToEnd = wasReadToEnd
     }
+
+    public init(_ file: TraceInput.File) {
+      self.init(file: file.name, format: file.format.name, tally: file.tally, wasReadToEnd: file.wasReadToEnd)
+    }
   }
 
   public var symbols: TraceSymbols
@@ -36,6 +40,11 @@ public struct ReportContext {
     self.symbols = symbols
     self.inputs = inputs
     self.describe = describe
+  }
+
+  /// The context of a check of files.
+  public init(_ result: CheckResult) {
+    self.init(symbols: result.symbols, inputs: result.files.map(Input.init))
   }
 
   /// The sum over all files.

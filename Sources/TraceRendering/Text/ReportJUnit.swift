@@ -66,9 +66,7 @@ public struct ReportJUnit {
     switch result.status {
     case .held: break
     case .notObservable:
-      testCase.outcome = (
-        "skipped", "not observable: no event shows \(Numerals.list(result.missing, "or"))", []
-      )
+      testCase.outcome = ("skipped", "not observable: \(result.whyUndecided)", [])
     case .violated:
       let violations = report.violations.filter { $0.property == result.name }.map {
         ReportedViolation.property($0)

@@ -45,7 +45,11 @@ public struct ReportMarkdown {
       ]
     case (.violates, nil): return ["**VIOLATES Raft**", ""]
     case (.conforms, _): return ["**CONFORMS** – nothing that the trace shows contradicts Raft", ""]
-    case (.inconclusive, _): return ["**INCONCLUSIVE** – the trace shows too little to decide anything", ""]
+    case (.inconclusive, _):
+      return [
+        "**INCONCLUSIVE** – \(MarkdownText.escaped(report.reasonForGivingUp ?? "the trace shows too little to decide anything"))",
+        "",
+      ]
     }
   }
 

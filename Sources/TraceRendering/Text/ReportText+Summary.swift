@@ -105,7 +105,15 @@ extension ReportText {
   }
 
   private func writeUndecided(to page: inout TextPage) {
-    let undecided = report.properties.filter { $0.status == .notObservable }
+    for property in report.properties where property.gaveUp != nil {
+      page.flow(
+        [
+          TextSpan("Not decided:", .undecided),
+          TextSpan("\(property.name.rawValue), because \(property.whyUndecided)"),
+        ],
+        indent: 2, hanging: 4)
+    }
+    let undecided = report.properties.filter { $0.status == .notObservable && $0.gaveUp == nil }
     guard !undecided.isEmpty else { return }
     page.flow([TextSpan("Not observable, because no event shows", .undecided)], indent: 2)
     let column = 6 + (undecided.map { $0.name.rawValue.count }.max() ?? 0)

@@ -37,7 +37,7 @@ extension ReportText {
   func writeIndecision(to page: inout TextPage) {
     let reason =
       report.layers.contains(.facts)
-      ? "– the trace shows too little to decide any property"
+      ? "– \(report.reasonForGivingUp ?? "the trace shows too little to decide any property")"
       : "– the trace shows too little to compare it with Raft's steps"
     page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan(reason)], hanging: 4)
     if report.events == 0 {

@@ -14,6 +14,11 @@ public struct ReportText {
     self.sentences = Sentences(symbols: context.symbols)
   }
 
+  /// The report that `raft-trace check` prints for this result.
+  public init(_ result: CheckResult, options: TextOptions = TextOptions()) {
+    self.init(result.report, context: ReportContext(result), options: options)
+  }
+
   /// The whole text; every line ends with a newline and fits into the options' width, unless a `file:line` does not.
   ///
   /// What is violated is told on one screen, unless all was asked for; a report without a violation is whole, because

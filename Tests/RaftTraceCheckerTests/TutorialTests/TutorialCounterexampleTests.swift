@@ -79,17 +79,10 @@ struct TutorialCounterexampleTests {
     let trace = try #require(model.trace(of: path.steps.map(\.action), symbols: symbols))
     var writer = NativeTraceWriter(symbols: symbols, dialect: TutorialTrace.dialect)
     writer.write(trace.events)
-    let readSymbols = TraceSymbols()
-    var input = try TraceInput(
-      sources: [ByteSource(bytes: writer.takeBytes(), name: "tutorial.ndjson")], table: FormatTable(),
-      symbols: readSymbols)
-    var checker = TraceChecker(symbols: readSymbols)
-    var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
-      for event in events { checker.consider(event, dialect: input.dialect(of: batch.file)) }
-      events.removeAll(keepingCapacity: true)
-    }
-    #expect(!input.hasErrors)
-    return checker.finish()
+    let result = try TraceChecker.check(sources: [
+      ByteSource(bytes: writer.takeBytes(), name: "tutorial.ndjson")
+    ])
+    #expect(result.readErrors == [])
+    return result.report
   }
 }

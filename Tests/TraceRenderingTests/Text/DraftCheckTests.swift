@@ -12,16 +12,9 @@ struct DraftCheckTests {
       LineReader(source())
     }
     let mapping = try LogMapping(yaml: Array(draft.text.utf8), file: "draft.yaml")
-    let symbols = TraceSymbols()
-    var input = try TraceInput(
-      sources: [source()], format: .mapped(mapping), table: FormatTable(), symbols: symbols)
-    var checker = TraceChecker(symbols: symbols)
-    var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
-      for event in events { checker.consider(event, dialect: input.dialect(of: batch.file)) }
-      events.removeAll(keepingCapacity: true)
-    }
-    return (checker.finish().properties.filter { $0.status == .violated }.map(\.name), draft)
+    let result = try TraceChecker.check(
+      sources: [source()], options: CheckOptions(reading: ReadingOptions(format: .mapped(mapping))))
+    return (result.report.properties.filter { $0.status == .violated }.map(\.name), draft)
   }
 
   /// An election of five servers, of which `leader` wins the term.

@@ -1,38 +1,51 @@
 import TraceFormat
 
-/// An operation of a client on one register, with the moments between which it took effect.
+/// An operation of a client on one register, with the interval in which it took effect.
 struct ClientCall: Hashable {
   /// What the operation does to the register.
   enum Effect: Hashable {
-    /// nil: the answer did not tell, so it says nothing.
     case read(PayloadHash)
     case write(PayloadHash)
     case swap(from: PayloadHash, to: PayloadHash)
+    case append(PayloadHash)
+
+    /// The same effect on other values.
+    func map(_ transform: (PayloadHash) -> PayloadHash) -> Effect {
+      switch self {
+      case .read(let value): .read(transform(value))
+      case .write(let value): .write(transform(value))
+      case .swap(let old, let new): .swap(from: transform(old), to: transform(new))
+      case .append(let piece): .append(transform(piece))
+      }
+    }
   }
 
   var effect: Effect
-  /// Counted over calls and returns of one file.
+  /// The moment of the call. Moments count the calls and returns of a history.
   var called: Int
-  /// `Int.max` where it is not known when, or whether, it took effect.
+  /// The moment of the return; `Int.max` if it is unknown when, or whether, the operation took effect.
   var returned: Int
   var operation: ClientOperation
+  /// The line of the return, or of the call if the operation is indefinite.
   var position: SourcePosition
 
   var isIndefinite: Bool { returned == Int.max }
 
-  /// The value that it writes.
+  /// The value with which it replaces that of the register.
   var written: PayloadHash? {
     switch effect {
-    case .read: nil
     case .write(let value), .swap(_, let value): value
+    case .read, .append: nil
     }
   }
 
-  /// The value that it finds.
+  /// The value that it finds in the register.
   var found: PayloadHash? {
     switch effect {
     case .read(let value), .swap(let value, _): value
-    case .write: nil
+    case .write, .append: nil
     }
   }
+
+  var appended: PayloadHash? { if case .append(let piece) = effect { piece } else { nil } }
 }

@@ -15,18 +15,18 @@ struct ClientRequest: Hashable {
   }
 }
 
-/// The requests that servers' lines tell of, each once.
+/// The requests that appear in the lines of servers, each once.
 ///
-/// Raft §8: a client that got no answer asks again with the same number, and is told what came of the first request.
-struct ToldRequests {
-  /// The most that are held; what comes behind them is not judged.
+/// Raft §8: a client that got no answer asks again with the same number, and receives the result of the first request.
+struct SeenRequests {
+  /// The most that are held; later ones are not checked.
   private static let maximum = 1 << 20
 
   private var open: Set<ClientRequest> = []
   private var answered: Set<ClientRequest> = []
 
-  /// Whether a line tells of a request for the first time, or of the end of one that it has told of.
-  mutating func isNews(_ event: TraceEvent) -> Bool {
+  /// Whether an event is the first call of a request, or the return of such a call.
+  mutating func isNew(_ event: TraceEvent) -> Bool {
     guard open.count + answered.count < Self.maximum else { return false }
     switch event.kind {
     case .clientCalled(let operation):
@@ -60,6 +60,9 @@ struct OpenCalls {
       operation.action = operation.action.or(call.action)
       operation.key = operation.key.or(call.key)
       operation.expected = operation.expected.or(call.expected)
+      operation.isAppend = operation.isAppend || call.isAppend
+      // The return of an append may carry the resulting string instead of the piece.
+      if call.isAppend { operation.value = call.value }
       if operation.action != .known(.read) { operation.value = operation.value.or(call.value) }
       event.kind = .clientReturned(operation)
     default: return

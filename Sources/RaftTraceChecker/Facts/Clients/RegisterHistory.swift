@@ -1,92 +1,125 @@
 import TraceFormat
 
-/// What clients did to one register, as far as one history tells.
+/// Collects the calls and returns of the operations on one key.
 struct RegisterHistory {
-  private(set) var calls: [ClientCall] = []
-  /// Operations that have not returned yet.
-  private var open: [ClientRequest: Int] = [:]
-  /// Whether something was done to it that is neither a read nor a write nor a compare-and-swap.
-  private(set) var hasUnknownEffects = false
+  private struct Record {
+    var operation: ClientOperation
+    var position: SourcePosition
+    var called: Int
+    /// The moment at which success or failure was reported.
+    var returned = Int.max
+  }
 
-  var hasReads: Bool { calls.contains { $0.found.map { $0 != ClientCall.toldNothing } ?? false } }
+  private var records: [Record] = []
+  /// The places of the operations that have not returned yet.
+  private var open: [ClientRequest: Int] = [:]
+
+  /// Whether any answer shows a value of the register.
+  var hasReads: Bool {
+    records.contains {
+      $0.operation.outcome == .known(.succeeded) && $0.operation.effect.map(Self.finds) == true
+    }
+  }
+
+  /// The moment of the first call with an unknown effect; nothing that returns later can be checked.
+  var firstUnknownEffect: Int? {
+    records.lazy.filter { record in
+      let operation = record.operation
+      return operation.effect == nil && operation.action != .known(.read)
+        && operation.outcome != .known(.failed)
+    }.map(\.called).min()
+  }
 
   mutating func call(
     _ operation: ClientOperation, _ request: ClientRequest, at moment: Int, _ position: SourcePosition
   ) {
-    guard let effect = Self.effect(of: operation) else {
-      if operation.action != .known(.read) { open[request] = -1 }
-      return
-    }
-    open[request] = calls.count
-    calls.append(
-      ClientCall(
-        effect: effect, called: moment, returned: Int.max, operation: operation, position: position))
+    var operation = operation
+    operation.outcome = .unknown
+    open[request] = records.count
+    records.append(Record(operation: operation, position: position, called: moment))
   }
 
+  /// Takes in a return. If its call is missing, the operation may have started before the history did.
   mutating func answer(
-    _ operation: ClientOperation, _ request: ClientRequest, called: Int, at moment: Int,
-    _ position: SourcePosition
+    _ operation: ClientOperation, _ request: ClientRequest, at moment: Int, _ position: SourcePosition
   ) {
-    let known = open.removeValue(forKey: request)
-    switch operation.outcome.value {
-    case .failed:
-      // It has not happened: as a read, it says nothing.
-      if let known, known >= 0 { calls[known].effect = .read(ClientCall.toldNothing) }
-    case .succeeded:
-      if known == -1 { hasUnknownEffects = true }
-      if operation.action == .known(.read), let value = operation.value.value {
-        calls.append(
-          ClientCall(
-            effect: .read(value), called: called, returned: moment, operation: operation, position: position))
-      } else if let known, known >= 0 {
-        calls[known].returned = moment
-        calls[known].operation = operation
-        calls[known].position = position
-      }
-    case .indefinite, nil:
-      if known == -1 { hasUnknownEffects = true }
+    let place = open.removeValue(forKey: request) ?? records.count
+    if place == records.count {
+      records.append(Record(operation: operation, position: position, called: -moment))
     }
+    guard operation.outcome == .known(.succeeded) || operation.outcome == .known(.failed) else { return }
+    records[place] = Record(
+      operation: operation, position: position, called: records[place].called, returned: moment)
   }
 
-  /// The operations in the order of their calls; nil where the register cannot be judged.
-  func judged() -> [ClientCall]? {
-    guard !hasUnknownEffects, !open.values.contains(-1) else { return nil }
-    let told = calls.filter { $0.effect != .read(ClientCall.toldNothing) }.sorted { $0.called < $1.called }
-    return hasUnseenWriter(told) ? nil : withoutIdleWrites(told)
-  }
-
-  /// Leaves out what may not have happened and wrote a value that nobody found: the answer is the same without it.
-  private func withoutIdleWrites(_ calls: [ClientCall]) -> [ClientCall] {
-    let found = Set(calls.compactMap(\.found))
-    return calls.filter { call in
-      if case .write(let value) = call.effect { !call.isIndefinite || found.contains(value) } else { true }
-    }
-  }
-
-  /// Whether a value was found that no client of the history wrote, where it cannot have been there from the beginning.
+  /// The history up to a moment, and the operations that had failed by then.
   ///
-  /// Somebody else writes it then, and may have written anything at any time. That the key is not there is no such value.
-  private func hasUnseenWriter(_ calls: [ClientCall]) -> Bool {
-    let written = Set(calls.compactMap(\.written))
-    let firstReturn = calls.filter { $0.written != nil }.map(\.returned).min() ?? Int.max
-    let foreign = calls.filter { call in
-      call.found.map { $0 != ClientCall.absent && !written.contains($0) } ?? false
+  /// - Returns: nil if the key has appends and the content of its values is not known, or is not all strings.
+  func register(before end: Int, _ texts: PayloadTexts) -> (register: Register, failures: [ClientCall])? {
+    var (calls, failures): ([ClientCall], [ClientCall]) = ([], [])
+    for record in records.sorted(by: { $0.called < $1.called }) where record.called < end {
+      guard let effect = record.operation.effect else { continue }
+      var call = ClientCall(
+        effect: effect, called: record.called, returned: record.returned, operation: record.operation,
+        position: record.position)
+      if call.returned > end {
+        call.returned = .max
+      } else if record.operation.outcome == .known(.failed) {
+        if record.operation.action != .known(.read) { failures.append(call) }
+        continue
+      }
+      if !call.isIndefinite || record.operation.action != .known(.read) { calls.append(call) }
     }
-    return foreign.contains { $0.called > firstReturn } || Set(foreign.compactMap(\.found)).count > 1
+    guard calls.contains(where: { $0.appended != nil }) else { return (Register(calls), failures) }
+    return Self.withStrings(calls, failures, texts)
   }
 
-  /// What a call does if it takes effect; nil where that is not known yet, or never.
-  private static func effect(of operation: ClientOperation) -> ClientCall.Effect? {
-    switch (operation.action.value, operation.value.value, operation.expected.value) {
-    case (.write, let value?, _): .write(value)
-    case (.compareAndSwap, let value?, let expected?): .swap(from: expected, to: value)
-    case (.read, _, _), (.write, _, _), (.compareAndSwap, _, _), (nil, _, _): nil
+  /// Replaces each value by the string that it stands for, so that values can be concatenated.
+  ///
+  /// Histories keep the quotation marks of strings. A key that does not exist holds the empty string.
+  private static func withStrings(
+    _ calls: [ClientCall], _ failures: [ClientCall], _ texts: PayloadTexts
+  ) -> (register: Register, failures: [ClientCall])? {
+    var strings: [PayloadHash: [UInt8]] = [.ofEmptyText: []]
+    var digests: [PayloadHash: PayloadHash] = [.absent: .ofEmptyText]
+    var quotations: Set<Bool> = []
+    let values = (calls + failures).flatMap { [$0.found, $0.written, $0.appended] }
+    for case let value? in values where digests[value] == nil {
+      guard let text = texts[value], text.isExact else { return nil }
+      let quote = UInt8(ascii: "\"")
+      let isQuoted = text.bytes.count >= 2 && text.bytes.first == quote && text.bytes.last == quote
+      quotations.insert(isQuoted)
+      let string = isQuoted ? Array(text.bytes.dropFirst().dropLast()) : text.bytes
+      let digest = PayloadHash(of: string.span)
+      digests[value] = digest
+      strings[digest] = string
+    }
+    guard quotations.count == 1 else { return nil }
+    func replaced(_ call: ClientCall) -> ClientCall {
+      var call = call
+      call.effect = call.effect.map { digests[$0] ?? $0 }
+      return call
+    }
+    return (Register(calls.map(replaced), texts: strings), failures.map(replaced))
+  }
+
+  private static func finds(_ effect: ClientCall.Effect) -> Bool {
+    switch effect {
+    case .read, .swap: true
+    case .write, .append: false
     }
   }
 }
 
-extension ClientCall {
-  /// The digest by which readers of histories say that a key is not there.
-  static let absent = PayloadHash(0)
-  fileprivate static let toldNothing = PayloadHash(UInt64.max)
+extension ClientOperation {
+  /// What the operation does if it takes effect; nil if that is not known.
+  fileprivate var effect: ClientCall.Effect? {
+    guard let value = value.value else { return nil }
+    return switch action.value {
+    case .read: .read(value)
+    case .write: .write(value)
+    case .compareAndSwap: expected.value.map { .swap(from: $0, to: value) }
+    case nil: isAppend ? .append(value) : nil
+    }
+  }
 }

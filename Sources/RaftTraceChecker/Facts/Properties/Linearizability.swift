@@ -4,10 +4,8 @@ import TraceFormat
 ///
 /// Raft §8; dissertation §6.3 · Herlihy, Wing: Linearizability (1990).
 ///
-/// Keys are judged apart: a history is linearizable if it is for each key. An operation whose outcome is not known may have
-/// taken effect at any later moment, or never; one that failed has not. The first value of a key is not known. A key is not
-/// judged where something else than a read, a write or a compare-and-swap was done to it, where it holds values that no client of
-/// the history wrote, where two histories tell of it, and where too many operations are open at a time.
+/// Keys are checked separately (`KeyHistories`). An operation of unknown outcome may take effect at any later moment, or never;
+/// one that failed has no effect. The initial value of a key is unknown. The property holds only if every read was checked.
 struct Linearizability: FactProperty {
   static let description = PropertyDescription(
     name: .linearizability,
@@ -19,103 +17,94 @@ struct Linearizability: FactProperty {
       """,
     needs: ["reads and writes of one key by clients, with their values"])
 
-  /// The most operations that are held; what comes behind them is not judged.
-  static let operationMaximum = 1 << 20
-
-  private struct Key: Hashable {
-    var group: GroupID
-    /// nil: the history is of one register.
-    var key: NameID?
+  enum Judgement {
+    case linearizable
+    case violated(LinearizabilityProof)
+    case gaveUp
+    case hasUnseenWriter
   }
 
-  private struct Register {
-    var file: FileID
-    var group: GroupID
-    var history = RegisterHistory()
-    var isTold = true
-  }
+  /// The most operations that a report lists.
+  private static let witnessMaximum = 12
+  /// The total size of the candidates that are tried to make the proof of a report short.
+  private static let proofEffortMaximum = 1 << 17
 
-  private var numbers: [Key: Int] = [:]
-  private var registers: [Register] = []
-  private var calledAt: [ClientRequest: Int] = [:]
-  private var moments = 0
-  private var operations = 0
-  /// Files with an operation on a key that is not known: it may have been any.
-  private var unclearFiles: Set<FileID> = []
-  private var filesWithKeys: Set<FileID> = []
+  private var histories = KeyHistories()
+  /// Whether the next event follows a line of its history that could not be read.
+  var followsGap = false
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    guard operations < Self.operationMaximum else { return }
-    moments += 1
-    switch event.kind {
-    case .clientCalled(let operation):
-      operations += 1
-      let request = ClientRequest(operation, in: event)
-      calledAt[request] = moments
-      let register = register(operation, event)
-      registers[register].history.call(operation, request, at: moments, event.position)
-    case .clientReturned(let operation):
-      let request = ClientRequest(operation, in: event)
-      guard let called = calledAt.removeValue(forKey: request) else { return }
-      let register = register(operation, event)
-      registers[register].history.answer(operation, request, called: called, at: moments, event.position)
-    default: return
-    }
-  }
-
-  private mutating func register(_ operation: ClientOperation, _ event: TraceEvent) -> Int {
-    let file = event.position.file
-    if operation.key.isKnown {
-      filesWithKeys.insert(file)
-    } else if operation.action == .unknown {
-      unclearFiles.insert(file)
-    }
-    let key = Key(group: event.group, key: operation.key.value)
-    let number = numbers[key] ?? registers.count
-    if number == registers.count {
-      numbers[key] = number
-      registers.append(Register(file: file, group: event.group))
-    }
-    if registers[number].file != file { registers[number].isTold = false }
-    return number
+    histories.consider(event, followsGap: followsGap)
   }
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
-    for register in registers {
-      let isClear = !unclearFiles.contains(register.file) || !filesWithKeys.contains(register.file)
-      guard register.isTold, isClear, let calls = register.history.judged() else {
-        if register.history.hasReads { findings.lacks("a key that only clients of one history write") }
-        continue
+    let symbols = names.symbols
+    let needs = histories.forEachPartition(symbols) { partition in
+      let register = partition.register
+      guard register.factCount > 0 else { return }
+      switch Self.judge(register) {
+      case .linearizable: findings.tested(register.factCount)
+      case .violated(let proof):
+        findings.tested(register.factCount)
+        findings.violate(Self.violation(proof, of: partition, symbols))
+      case .hasUnseenWriter: findings.lacks("the write of every value that is read")
+      case .gaveUp:
+        let key = partition.key.map { "key \(ReadingError.quote(symbols[$0]))" } ?? "the register"
+        findings.giveUp(
+          "the search for an order of the \(register.calls.count) operations on \(key) was given up after \(register.stepMaximum) steps",
+          wanting: "a history with fewer overlapping operations")
       }
-      judge(calls, register.group, names.symbols, &findings)
+    }
+    for need in needs { findings.lacks(need) }
+    if histories.isFull {
+      findings.giveUp(
+        "only the first \(KeyHistories.operationMaximum) operations were checked",
+        wanting: "a shorter history")
+    }
+    if findings.violationCount == 0, let need = findings.lacking.first {
+      findings.retract(findings.facts, forWantOf: need)
     }
   }
 
-  private func judge(
-    _ calls: [ClientCall], _ group: GroupID, _ symbols: TraceSymbols, _ findings: inout Findings
-  ) {
-    let facts = calls.count { $0.found != nil && !$0.isIndefinite }
-    guard facts > 0 else { return }
-    var search = LinearizabilitySearch(calls)
-    switch search.run() {
-    case .linearizable: findings.tested(facts)
-    case .tooConcurrent: findings.lacks("a key with at most 64 operations open at a time")
-    case .refuted(let last):
-      findings.tested(facts)
-      let refuted = RefutedHistory(calls, last: last).calls
-      let clients = symbols.server(TraceSymbols.clientsName)
-      let shown = refuted.suffix(Self.witnessMaximum)
-      findings.violate(
-        Violation(
-          property: Self.name, group: group,
-          clash: .notLinearizable(calls[last].operation.key.value, operations: refuted.count),
-          witnesses: shown.map { call in
-            Witness(
-              position: call.position, server: clients,
-              statement: call.isIndefinite ? .clientCalled(call.operation) : .clientAnswered(call.operation))
-          }, firstUnexplained: calls[last].position))
+  /// Searches the whole register. If the search is given up, a small part near where it got stuck may still be a proof.
+  static func judge(_ register: Register) -> Judgement {
+    var budget = register.stepMaximum
+    let verdict = register.verdict(budget: &budget)
+    switch verdict {
+    case .linearizable: return .linearizable
+    case .hasUnseenWriter: return .hasUnseenWriter
+    case .violated(let moment), .gaveUp(let moment):
+      var proof = LinearizabilityProof(register)
+      return proof.findWindow(around: moment) || verdict == .violated(after: moment)
+        ? .violated(proof) : .gaveUp
     }
   }
 
-  private static let witnessMaximum = 12
+  private static func violation(
+    _ proof: LinearizabilityProof, of partition: KeyHistories.Partition, _ symbols: TraceSymbols
+  ) -> Violation {
+    var (proof, effort) = (proof, 0)
+    proof.reduce { _, size in
+      effort += size
+      return effort <= proofEffortMaximum
+    }
+    let calls = proof.calls + proof.neededFailures(among: partition.failures)
+    let last = proof.calls.filter { $0.found != nil && !$0.isIndefinite }.max { $0.returned < $1.returned }
+    let clients = symbols.server(TraceSymbols.clientsName)
+    let witnesses = calls.sorted { $0.shownMoment < $1.shownMoment }.suffix(witnessMaximum).map { call in
+      let hasAnswer =
+        call.operation.outcome == .known(.succeeded) || call.operation.outcome == .known(.failed)
+      return Witness(
+        position: call.position, server: clients,
+        statement: hasAnswer ? .clientAnswered(call.operation) : .clientCalled(call.operation))
+    }
+    return Violation(
+      property: name, group: partition.group, clash: .notLinearizable(partition.key, operations: calls.count),
+      witnesses: witnesses, firstUnexplained: last?.position)
+  }
+}
+
+extension ClientCall {
+  /// The moment of the line that a report shows for the operation.
+  fileprivate var shownMoment: Int { isIndefinite ? called : returned }
 }

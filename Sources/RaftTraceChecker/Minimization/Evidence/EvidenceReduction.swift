@@ -50,6 +50,10 @@ public struct EvidenceReduction {
     let whole = report ?? trace.check(symbols: symbols)
     var calls = earlierCalls + 1
     guard target.isShown(by: whole) else { return (trace, calls, false) }
+    if let history = HistoryMinimization(trace, symbols: symbols, target: target) {
+      guard let found = history.run(whole, progress: progress) else { return (trace, calls, false) }
+      return (found.result, calls + found.oracleCalls, found.isOneMinimal)
+    }
     for form in forms {
       var oracle = oracle(form, whole, calls, progress)
       let report = oracle.evidence(Array(form.lines.indices))

@@ -97,17 +97,17 @@ struct ComparisonWords {
     case .role(let role): role.word
     case .server(let server): server.map { sentences[side].name($0) } ?? "none"
     case .configuration(let id): sentences[side].phrase(id)
-    case .hash(let hash): "\(hash)"
+    case .hash(let hash): sentences[side].phrase(hash)
     case .name(let name): VisibleText.name(context.sides[side].symbols[name])
-    case .entries(let entries): Self.list(entries)
+    case .entries(let entries): list(entries, side)
     }
   }
 
   /// Entries as `5@2, 6@3`; of many the first few.
-  private static func list(_ entries: [LogEntry]) -> String {
+  private func list(_ entries: [LogEntry], _ side: ComparedSide) -> String {
     let first = entries.prefix(4).map { entry in
       "\(entry.index)" + (entry.term.value.map { "@\($0)" } ?? "")
-        + (entry.payload.value.map { " \($0)" } ?? "")
+        + (entry.payload.value.map { " \(sentences[side].phrase($0))" } ?? "")
     }
     return (first + (entries.count > 4 ? ["…"] : [])).joined(separator: ", ")
   }

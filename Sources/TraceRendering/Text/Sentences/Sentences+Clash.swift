@@ -51,7 +51,7 @@ extension Sentences {
     case .appliedOutOfOrder(let server, let index, let previous):
       "\(name(server)) applied entry \(index) right after entry \(previous)"
     case .stateHashesDiffer(let index, let a, let b):
-      "state machines at index \(index) have different hashes, \(a) and \(b)"
+      "state machines at index \(index) have different hashes, \(phrase(a)) and \(phrase(b))"
     case .acknowledgedBehindOther(let server, let index, let previous, let own):
       "\(name(server)) acknowledged entries through \(index) behind entry \(previous.index) of term \(previous.term), "
         + (own.map { "but its own is of term \($0)" } ?? "which it does not have")

@@ -1,26 +1,29 @@
 import TraceFormat
 
 extension Sentences {
-  /// Says what a client asks, with the client first.
+  /// Describes a call, with the client as the subject.
   func asks(_ operation: ClientOperation) -> String {
     let client = "client \(phrase(operation.client))"
     return switch operation.action.value {
     case .read: "\(client) asks for \(object(operation))"
     case .write: "\(client) asks to write \(value(operation)) to \(object(operation))"
-    case .compareAndSwap: "\(client) asks to swap \(value(operation)) into \(object(operation))"
+    case .compareAndSwap: "\(client) asks to swap \(swapped(operation))"
+    case nil where operation.isAppend: "\(client) asks to append \(value(operation)) to \(object(operation))"
     case nil: "\(client) asks"
     }
   }
 
-  /// Says how a client is answered, with the client first.
+  /// Describes a return, with the client as the subject.
   func isAnswered(_ operation: ClientOperation) -> String {
     let client = "client \(phrase(operation.client))"
     let place = operation.index.value.map { " at index \($0)" } ?? ""
+    let outcome = operation.outcome == .known(.failed) ? "fails" : "is acknowledged" + place
     return switch operation.action.value {
     case .read: "\(client) reads \(value(operation)) from \(object(operation))" + place
-    case .write: "\(client)'s write of \(value(operation)) to \(object(operation)) is acknowledged" + place
-    case .compareAndSwap:
-      "\(client)'s swap of \(value(operation)) into \(object(operation)) is acknowledged" + place
+    case .write: "\(client)'s write of \(value(operation)) to \(object(operation)) \(outcome)"
+    case .compareAndSwap: "\(client)'s swap of \(swapped(operation)) \(outcome)"
+    case nil where operation.isAppend:
+      "\(client)'s append of \(value(operation)) to \(object(operation)) \(outcome)"
     case nil: "\(client) is answered" + place
     }
   }
@@ -32,9 +35,20 @@ extension Sentences {
     operation.key.value.map { phrase($0) } ?? "the register"
   }
 
+  private func swapped(_ operation: ClientOperation) -> String {
+    guard let expected = operation.expected.value else {
+      return "\(value(operation)) into \(object(operation))"
+    }
+    return "\(value(expected)) for \(value(operation)) in \(object(operation))"
+  }
+
   private func value(_ operation: ClientOperation) -> String {
-    if let name = operation.shownValue.value { return phrase(name) }
-    return operation.value.value.map { $0 == PayloadHash(0) ? "nothing" : "a value of hash \($0)" }
+    if let value = operation.value.value, let text = text(of: value) { return text }
+    return operation.shownValue.value.map { phrase($0) } ?? operation.value.value.map { value($0) }
       ?? "a value"
+  }
+
+  private func value(_ value: PayloadHash) -> String {
+    value == .absent ? "nothing" : text(of: value) ?? "a value of hash \(value)"
   }
 }

@@ -10,9 +10,19 @@ extension Sentences {
 
   /// What tells an entry from another of the same index; nil where nothing is known.
   func details(_ entry: LogEntry) -> String? {
-    let parts = [entry.term.map { "term \($0)" }.value, entry.payload.map { "payload \($0)" }.value]
+    let parts = [entry.term.map { "term \($0)" }.value, entry.payload.map { "payload \(phrase($0))" }.value]
     let known = parts.compactMap { $0 }
     return known.isEmpty ? nil : known.joined(separator: ", ")
+  }
+
+  /// A command or a state as the trace gave it, or its digest if the text is not known.
+  func phrase(_ payload: PayloadHash) -> String { text(of: payload) ?? payload.description }
+
+  /// The text of a payload, safe to print. A shortened text is followed by part of its digest, so that different ones differ.
+  func text(of payload: PayloadHash) -> String? {
+    guard let text = symbols.payloadTexts[payload]?.shortened else { return nil }
+    let visible = VisibleText.name(String(decoding: text.bytes, as: UTF8.self))
+    return text.isShortened ? "\(visible) [\(payload.description.suffix(6))]" : visible
   }
 
   /// The end of a log, to follow "log"; nil where nothing is known.

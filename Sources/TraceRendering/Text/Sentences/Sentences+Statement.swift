@@ -33,7 +33,7 @@ extension Sentences {
     case .appliedThrough(let index):
       index == .zero ? "\(n) has applied nothing" : "\(n) has applied through entry \(index)"
     case .persisted(let persistence): "\(n) \(phrase(persistence))"
-    case .stateHash(let index, let hash): "\(n)'s state machine has hash \(hash) at index \(index)"
+    case .stateHash(let index, let hash): "\(n)'s state machine has hash \(phrase(hash)) at index \(index)"
     case .received(let message): receives(message, server)
     case .sent(let message): sends(message, server)
     case .roleIs(let role, let term): "\(n) is \(phrase(role))" + phrase(term, after: "in")

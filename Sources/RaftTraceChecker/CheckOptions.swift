@@ -1,0 +1,18 @@
+public import TraceFormat
+
+/// How to read a trace, and what to check.
+public struct CheckOptions: Sendable {
+  public var reading: ReadingOptions
+  public var layers: Set<CheckLayer>
+  /// The properties to report; nil reports all.
+  public var properties: [PropertyName]?
+
+  public init(
+    reading: ReadingOptions = ReadingOptions(), layers: Set<CheckLayer> = Set(CheckLayer.allCases),
+    properties: [PropertyName]? = nil
+  ) {
+    self.reading = reading
+    self.layers = layers
+    self.properties = properties
+  }
+}

@@ -1,0 +1,85 @@
+public import TraceFormat
+
+/// The outcome of checking files: the report, the names that it refers to, and what could not be read.
+public struct CheckResult {
+  /// A violation with its names resolved.
+  public struct NamedViolation: Hashable, Sendable {
+    /// The property, or for an event that no step of Raft explains, the requirement that it fails.
+    public let name: String
+    public let group: String
+    /// The servers of the lines that prove it, without repetitions.
+    public let servers: [String]
+    /// The lines that prove it, as `file:line`.
+    public let locations: [String]
+  }
+
+  public let report: CheckReport
+  /// Resolves the numbers of servers, groups and files in the report.
+  public let symbols: TraceSymbols
+  /// The format and the line counts of each file that was read.
+  public let files: [TraceInput.File]
+  /// Why other files were not read: they are empty, or no format recognizes them.
+  public let refusals: [ReadingError]
+  /// The files that were skipped on purpose, such as duplicates.
+  public internal(set) var omissions: [InputFiles.Omission] = []
+  /// Whether every file was read to its end. If not, `conforms` holds only for the part that was read.
+  public let wasReadToEnd: Bool
+
+  public var verdict: Verdict { report.verdict }
+
+  /// The refused files, and the first few lines of each file that could not be read.
+  public var readErrors: [ReadingError] { refusals + files.flatMap(\.errors) }
+
+  /// The display names of the servers.
+  public var servers: [String] { report.servers.map(symbols.displayName) }
+
+  /// The violations of properties, then the events that no step of Raft explains.
+  public var violations: [NamedViolation] {
+    let ofProperties = report.violations.map { named($0.property.rawValue, $0.group, $0.witnesses) }
+    let ofSteps = report.ownRefutations.map { refutation in
+      let line = Witness(
+        position: refutation.position, server: refutation.server, statement: refutation.shown)
+      let name = refutation.nearMisses.first?.requirement.rawValue ?? ConformanceDescription.name
+      return named(name, refutation.group, refutation.causes + [line])
+    }
+    return ofProperties + ofSteps
+  }
+
+  private func named(_ name: String, _ group: GroupID, _ witnesses: [Witness]) -> NamedViolation {
+    var seen: Set<String> = []
+    return NamedViolation(
+      name: name, group: symbols[group],
+      servers: witnesses.map { symbols.displayName($0.server) }.filter { seen.insert($0).inserted },
+      locations: witnesses.map { symbols.describe($0.position) })
+  }
+}
+
+/// The one path from files to a verdict.
+extension TraceChecker {
+  /// Checks files, or folders of files, as one trace, exactly as `raft-trace check` does; `-` is standard input.
+  ///
+  /// - Throws: why a file cannot be opened, or why none was recognized. Errors within a file are in `readErrors`.
+  public static func check(paths: [String], options: CheckOptions = CheckOptions()) throws(ReadingError)
+    -> CheckResult
+  {
+    let files = try InputFiles(paths, options: options.reading)
+    var result = try check(sources: try files.open(), options: options)
+    result.omissions = files.omissions
+    return result
+  }
+
+  /// Checks streams or bytes in memory as one trace.
+  ///
+  /// - Throws: why no source was recognized. Errors within a source are in `readErrors`.
+  public static func check(
+    sources: [ByteSource], options: CheckOptions = CheckOptions(), symbols: TraceSymbols = TraceSymbols()
+  ) throws(ReadingError) -> CheckResult {
+    var input = try TraceInput(sources: sources, options: options.reading, symbols: symbols)
+    var checker = TraceChecker(symbols: symbols, layers: options.layers)
+    input.forEachBatch { checker.consider($0, in: $1) }
+    let report = checker.finish()
+    return CheckResult(
+      report: options.properties.map(report.restricted(to:)) ?? report, symbols: symbols, files: input.files,
+      refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
+  }
+}

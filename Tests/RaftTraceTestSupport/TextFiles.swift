@@ -1,0 +1,38 @@
+public import RaftTraceChecker
+public import TraceFormat
+
+/// Files in memory, checked and converted through the same calls as the commands use.
+public struct TextFiles {
+  public var files: [(name: String, text: String)]
+  public var options = ReadingOptions(skipsBadLines: true)
+
+  public init(_ files: [(name: String, text: String)]) { self.files = files }
+
+  public init(_ text: String, name: String = "history.edn") { self.init([(name, text)]) }
+
+  public func check() throws -> CheckResult {
+    try TraceChecker.check(sources: sources, options: CheckOptions(reading: options))
+  }
+
+  /// The native trace of these files.
+  public func converted() throws -> TextFiles {
+    let symbols = TraceSymbols()
+    var input = try TraceInput(sources: sources, options: options, symbols: symbols)
+    var writer = NativeTraceWriter(symbols: symbols, dialect: SourceDialect())
+    input.forEachBatch { writer.write($0, in: $1) }
+    writer.finish()
+    return TextFiles(String(decoding: writer.takeBytes(), as: UTF8.self), name: "converted.ndjson")
+  }
+
+  /// The minimization of the first violation; nil if there is none.
+  public func minimized() throws -> Minimization? {
+    let symbols = TraceSymbols()
+    var input = try TraceInput(sources: sources, options: options, symbols: symbols)
+    let trace = RecordedTrace.read(&input).whole
+    return ViolationTarget.all(of: trace.check(symbols: symbols)).first.flatMap {
+      Minimizer(trace, symbols: symbols, target: $0).run()
+    }
+  }
+
+  private var sources: [ByteSource] { files.map { ByteSource(bytes: Array($0.text.utf8), name: $0.name) } }
+}
