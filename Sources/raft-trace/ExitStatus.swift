@@ -28,6 +28,14 @@ enum ExitStatus: Int32 {
     }
   }
 
+  init(_ error: OutputError) {
+    switch error {
+    case .isInput, .isInInputFolder: self = .usage
+    case .failed: self = .cannotWrite
+    case .closedPipe: self = .closedPipe
+    }
+  }
+
   /// The status of a check: a proven violation outweighs lines that could not be read.
   init(_ report: CheckReport, hasBadInput: Bool, isStrict: Bool) {
     switch report.verdict {

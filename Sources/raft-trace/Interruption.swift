@@ -1,24 +1,21 @@
-import Glibc
 import Synchronization
+import TraceFormat
 
-/// Whether Ctrl-C was pressed since it was asked for: the first one ends the work with what there is, the second ends
-/// the process.
+/// Lets the first Ctrl-C end a search with its best result so far; the second ends the process.
 enum Interruption {
   private static let flag = Atomic<Bool>(false)
 
-  /// From now on the first SIGINT is only noted.
+  /// From now on, the first Ctrl-C is only recorded.
   static func begin() {
     flag.store(false, ordering: .relaxed)
-    var action = sigaction()
-    action.__sigaction_handler.sa_handler = { _ in Interruption.note() }
-    action.sa_flags = Int32(bitPattern: UInt32(SA_RESETHAND)) | SA_RESTART
-    sigaction(SIGINT, &action, nil)
+    Platform.onInterrupt { _ in
+      Interruption.flag.store(true, ordering: .relaxed)
+      Interruption.end()
+    }
   }
 
-  /// Back to what SIGINT does to any process.
-  static func end() { signal(SIGINT, SIG_DFL) }
+  /// Restores the default action of Ctrl-C.
+  static func end() { Platform.onInterrupt(nil) }
 
   static var isWanted: Bool { flag.load(ordering: .relaxed) }
-
-  private static func note() { flag.store(true, ordering: .relaxed) }
 }

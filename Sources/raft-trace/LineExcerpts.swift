@@ -1,4 +1,4 @@
-import Glibc
+import ArgumentParser
 import RaftTraceChecker
 import TraceFormat
 
@@ -40,12 +40,8 @@ struct LineExcerpts {
       guard let lines = kept[name] ?? (kept.keys.count { RotatedName($0).log == log } > 1 ? [] : nil) else {
         continue
       }
-      do throws(ReadingError) {
-        sources.append(
-          try Self.read(LineReader(try files.source(number)), Source(file: name, kept: Set(lines))))
-      } catch {
-        throw Console.fail(error.description, ExitStatus(error))
-      }
+      sources.append(
+        try Self.read(LineReader(try files.source(number)), Source(file: name, kept: Set(lines))))
     }
   }
 
@@ -105,23 +101,22 @@ struct LineExcerpts {
         .joined(separator: [UInt8(ascii: "\n")]))
   }
 
-  /// Writes a file for each, of the original's name, into the folder, which is made where it is missing.
-  func write(toFolder folder: String) throws {
-    if mkdir(folder, 0o777) != 0, errno != EEXIST { throw Console.cannotWrite(folder) }
+  /// One file for each excerpt, in a folder and under the name of the original.
+  func files(in folder: String) -> [(path: String, bytes: [UInt8])] {
     let names = excerpts.map { Self.baseName($0.file) }
     let logs = sources.map { RotatedName($0.file).log }
-    for (number, excerpt) in excerpts.enumerated() {
+    return excerpts.enumerated().map { number, excerpt in
       // The files of a rotated log stay those of one.
       let own = logs.indices.filter { logs[$0] == logs[number] }
       let isUnique = logs.count { Self.baseName($0) == Self.baseName(logs[number]) } == own.count
       let isCopy = own.contains { $0 < number && names[$0] == names[number] }
       let name = isUnique && !isCopy ? names[number] : "\((isCopy ? number : own[0]) + 1)-\(names[number])"
-      try Console.write(excerpt.bytes, toFile: folder + name)
+      return (folder + name, excerpt.bytes)
     }
   }
 
   /// The name without its folders, and without the ending of a compressed file.
-  private static func baseName(_ path: String) -> String {
+  static func baseName(_ path: String) -> String {
     if path == ByteSource.standardInputName { return "standard-input" }
     let name = path.split(separator: "/").last.map(String.init) ?? path
     let ending = [".gz", ".zst"].first { name.hasSuffix($0) && name.count > $0.count }

@@ -16,17 +16,11 @@ enum PictureFile: String, CaseIterable, ExpressibleByArgument {
 
   var picture: PictureKind { self == .mmd ? .sequenceDiagram : .stateGraph }
 
-  /// Draws the events and writes the file.
-  func write(_ selection: EventSelection, symbols: TraceSymbols, to path: String) throws {
-    try Console.write(try bytes(selection, symbols), toFile: path)
-  }
+  /// Draws a graph that is given in the DOT language.
+  func bytes(dot: String) throws -> [UInt8] { self == .dot ? Array(dot.utf8) : try layOut(dot) }
 
-  /// Draws a graph in the DOT language and writes the file.
-  func write(dot: String, to path: String) throws {
-    try Console.write(self == .dot ? Array(dot.utf8) : try layOut(dot), toFile: path)
-  }
-
-  private func bytes(_ selection: EventSelection, _ symbols: TraceSymbols) throws -> [UInt8] {
+  /// Draws the events.
+  func bytes(_ selection: EventSelection, _ symbols: TraceSymbols) throws -> [UInt8] {
     switch self {
     case .mmd: Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
     case .dot: Array(StateGraph(selection, symbols: symbols).dot().utf8)

@@ -1,9 +1,9 @@
-import Glibc
 import RaftTraceChecker
+import TraceFormat
 
 /// How far a long command has come, on standard error: one line that is written over on a terminal, otherwise many.
 final class ProgressLine {
-  private let isTerminal = Console.isTerminal(STDERR_FILENO)
+  private let isTerminal = Console.isTerminal(Platform.standardError)
   private let isWanted: Bool
   private let clock = ContinuousClock()
   private var due: ContinuousClock.Instant
@@ -26,14 +26,13 @@ final class ProgressLine {
     guard isWanted, clock.now >= due else { return }
     due = clock.now.advanced(by: .milliseconds(500))
     let text = words()
-    try? Console.write(
-      Array((isTerminal ? "\r\u{1B}[K\(text)" : text + "\n").utf8), to: STDERR_FILENO, name: "standard error")
+    try? Console.write(isTerminal ? "\r\u{1B}[K\(text)" : text + "\n", to: Platform.standardError)
     hasOpenLine = isTerminal
   }
 
   /// Clears the line before anything else is written.
   func end() {
-    if hasOpenLine { try? Console.write(Array("\r\u{1B}[K".utf8), to: STDERR_FILENO, name: "standard error") }
+    if hasOpenLine { try? Console.write("\r\u{1B}[K", to: Platform.standardError) }
     hasOpenLine = false
   }
 }

@@ -1,54 +1,57 @@
-import ArgumentParser
-import Glibc
 import TraceFormat
 
 /// Files that can be read twice: what comes from standard input or a pipe is first copied to a temporary file.
 final class RereadableFiles {
-  private(set) var paths: [String] = []
-  /// What each is called in a report.
+  /// The name of each file in a report.
   let names: [String]
-  private var descriptors: [CInt] = []
+  /// The descriptors of the copies, by the number of the file.
+  private var copies: [Int: CInt] = [:]
 
-  init(_ files: [String]) throws {
-    names = files.map { $0 == "-" ? ByteSource.standardInputName : $0 }
-    for file in files {
-      let source = file == "-" ? STDIN_FILENO : open(file, O_RDONLY | O_CLOEXEC)
-      defer { if source > STDERR_FILENO { close(source) } }
-      paths.append(source >= 0 && (file == "-" || !Self.isRegular(source)) ? try copy(source, file) : file)
+  init(_ paths: [String]) throws {
+    names = paths.map { $0 == "-" ? ByteSource.standardInputName : $0 }
+    for (number, path) in paths.enumerated() where path == "-" || Platform.status(of: path)?.kind == .other {
+      try copy(path, as: number)
     }
   }
 
-  /// Opens the file of that number once more, under its name.
+  deinit { for descriptor in copies.values { try? Platform.close(descriptor) } }
+
+  /// Opens a file at its start. An earlier source of the same file must not be read any more.
   func source(_ file: Int) throws(ReadingError) -> ByteSource {
-    guard paths[file] != names[file] else { return try ByteSource(path: paths[file]) }
-    let descriptor = open(paths[file], O_RDONLY | O_CLOEXEC)
-    return ByteSource(descriptor: descriptor, name: names[file], closesDescriptor: true)
+    guard let copy = copies[file] else { return try ByteSource(path: names[file]) }
+    do {
+      return ByteSource(
+        descriptor: try Platform.rewoundCopy(of: copy), name: names[file], closesDescriptor: true)
+    } catch {
+      throw ReadingError(error, file: names[file])
+    }
   }
 
-  deinit { for descriptor in descriptors { close(descriptor) } }
-
-  /// A pipe or a terminal; a directory is left for the reader to refuse.
-  private static func isRegular(_ descriptor: CInt) -> Bool {
-    var status = stat()
-    guard fstat(descriptor, &status) == 0 else { return true }
-    return status.st_mode & S_IFMT == S_IFREG || status.st_mode & S_IFMT == S_IFDIR
+  func sources() throws(ReadingError) -> [ByteSource] {
+    try names.indices.map { (file) throws(ReadingError) in try source(file) }
   }
 
-  /// Copies all bytes to a file without a name, which ends with the process.
-  private func copy(_ source: CInt, _ name: String) throws -> String {
-    let folder = Console.environment("TMPDIR") ?? "/tmp"
-    var path = Array("\(folder)/raft-trace-XXXXXX".utf8CString)
-    let target = mkstemp(&path)
-    guard target >= 0 else { throw Console.cannotWrite(folder) }
-    unlink(path)
-    descriptors.append(target)
+  /// Copies all bytes to a file without a name, which disappears with the process.
+  private func copy(_ path: String, as number: Int) throws {
+    let folder = Platform.environment("TMPDIR") ?? "/tmp"
+    func reading<Result>(_ call: () throws(Platform.Failure) -> Result) throws -> Result {
+      do { return try call() } catch { throw ReadingError(error, file: names[number]) }
+    }
+    func writing<Result>(_ call: () throws(Platform.Failure) -> Result) throws -> Result {
+      do { return try call() } catch { throw OutputError(error, path: folder) }
+    }
+    let source =
+      path == "-"
+      ? Platform.standardInput
+      : try reading { () throws(Platform.Failure) in try Platform.openForReading(path) }
+    defer { if path != "-" { try? Platform.close(source) } }
+    let target = try writing { () throws(Platform.Failure) in try Platform.createUnnamed(in: folder) }
+    copies[number] = target
     var buffer = [UInt8](repeating: 0, count: 1 << 20)
     while true {
-      let count = read(source, &buffer, buffer.count)
-      if count < 0, errno == EINTR { continue }
-      if count < 0 { throw Console.fail("\(name): \(String(cString: strerror(errno)))", .missingInput) }
-      if count == 0 { return "/proc/self/fd/\(target)" }
-      try Console.write(Array(buffer[..<count]), to: target, name: folder)
+      let count = try reading { () throws(Platform.Failure) in try Platform.read(source, into: &buffer) }
+      if count == 0 { return }
+      try writing { () throws(Platform.Failure) in try Platform.write(Array(buffer[..<count]), to: target) }
     }
   }
 }

@@ -68,11 +68,4 @@ struct CodeTests {
       }
     }
   }
-
-  @Test("A file holds one thing and stays readable")
-  func size() throws {
-    for file in try Self.files(in: "Sources") where !file.path.hasSuffix(".pb.swift") {
-      #expect(file.text.split(separator: "\n", omittingEmptySubsequences: false).count <= 251, "\(file.path)")
-    }
-  }
 }

@@ -18,10 +18,22 @@ struct ConvertTests {
     #expect(try sandbox.run("raft-trace convert -o converted.ndjson \(files)").status == 0)
     let converted = try sandbox.run("raft-trace check --output json converted.ndjson")
     #expect(converted.status == original.status)
-    let expected = try verdict(original.output)
-    // A native trace is read from the very file; every other keeps the file and line it came from.
-    let found = try verdict(converted.output)
-    #expect(found == expected || files.hasSuffix(".ndjson"))
+    #expect(try verdict(converted.output) == verdict(original.output))
+  }
+
+  @Test("A gap survives the conversion", arguments: ["native", "shiviz"])
+  func gap(_ format: String) throws {
+    let outcome = try Sandbox().run(
+      "raft-trace convert Tests/Fixtures/Gaps/n2.log --to \(format) -o t && raft-trace check t")
+    #expect(outcome.status == 0)
+    #expect(outcome.output.contains("1 bad line"))
+  }
+
+  @Test("A report on a converted history prints values, not hashes")
+  func values() throws {
+    let outcome = try Sandbox().run(
+      "raft-trace convert Tests/Fixtures/Histories/two-swaps.edn | raft-trace check -")
+    #expect(outcome.output.contains("swap of 1 for 3 in the register"))
   }
 
   @Test("Converting a converted trace changes no byte", arguments: Samples.traces)

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Glibc
+import TraceFormat
 import TraceRendering
 
 /// When to colour a report.
@@ -13,7 +13,7 @@ struct ColourOptions: ParsableArguments {
   @Option(help: "auto colours only on a terminal, and not where NO_COLOR is set.")
   var color: Colour = .auto
 
-  var textOptions: TextOptions { textOptions(on: STDOUT_FILENO) }
+  var textOptions: TextOptions { textOptions(on: Platform.standardOutput) }
 
   /// - Parameter file: where the text goes.
   func textOptions(on file: CInt) -> TextOptions {
@@ -27,7 +27,7 @@ struct ColourOptions: ParsableArguments {
     switch color {
     case .always: true
     case .never: false
-    case .auto: Console.environment("NO_COLOR") == nil && Console.isTerminal(file)
+    case .auto: Platform.environment("NO_COLOR") == nil && Console.isTerminal(file)
     }
   }
 }

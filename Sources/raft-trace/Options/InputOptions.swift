@@ -23,7 +23,7 @@ struct InputOptions: ParsableArguments {
       valueName: "parameter=value"))
   var dialect: [String] = []
 
-  @Flag(help: "Read on behind lines that cannot be read, and say how many there were.")
+  @Flag(help: "Skip lines that cannot be parsed, and report how many.")
   var keepGoing = false
 
   /// The options that say how the files are to be read, as they were given.
@@ -32,42 +32,28 @@ struct InputOptions: ParsableArguments {
       + dialect.flatMap { ["--dialect", $0] } + (keepGoing ? ["--keep-going"] : [])
   }
 
-  /// Opens all files.
-  func open(_ paths: [String]? = nil, symbols: TraceSymbols) throws -> TraceInput {
-    try open(symbols: symbols) { try (paths ?? self.distinctFiles).map { try ByteSource(path: $0) } }
-  }
-
-  /// Opens all files once more, or for the first time.
-  func open(_ files: RereadableFiles, symbols: TraceSymbols) throws -> TraceInput {
-    try open(symbols: symbols) { try files.paths.indices.map { try files.source($0) } }
-  }
-
-  /// Opens parts of what was read before; nil where they are not recognized by themselves.
-  func reopen(_ sources: [ByteSource], symbols: TraceSymbols) throws -> TraceInput? {
-    let table = try formatTable()
-    let format = try format.map { try Self.format($0, in: table) }
-    return try? TraceInput(
-      sources: sources, format: format, table: table, symbols: symbols, continuesBehindBadLines: keepGoing)
-  }
-
-  func open(symbols: TraceSymbols, _ sources: () throws -> [ByteSource]) throws -> TraceInput {
-    let table = try formatTable()
-    do {
-      let sources = try sources()
-      return try TraceInput(
-        sources: sources, format: try format.map { try Self.format($0, in: table) }, table: table,
-        symbols: symbols, continuesBehindBadLines: keepGoing)
-    } catch let error as ReadingError {
-      throw Console.fail(error.description, ExitStatus(error))
+  /// Loads the mappings and lists the files.
+  func resolved() throws -> CommandInput {
+    let table = try Self.formatTable(mappings: mapping)
+    var options = ReadingOptions(
+      table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
+    for text in dialect {
+      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+      guard parts.count == 2, options.overrideDialect(parts[0], with: parts[1]) else {
+        throw ValidationError(
+          "Unknown dialect parameter '\(text)'; known are: \(SourceDialect.parameterHelp.joined(separator: ", "))."
+        )
+      }
     }
+    return try CommandInput(files, options: options, mappings: mapping)
   }
 
   /// The formats, with the user's own mappings.
-  func formatTable() throws -> FormatTable {
+  static func formatTable(mappings: [String]) throws -> FormatTable {
     var logs: [LogMapping] = []
     var states: [SpecMapping] = []
-    for path in mapping {
-      switch try Self.loadMapping(path) {
+    for path in mappings {
+      switch try loadMapping(path) {
       case .log(let mapping): logs.append(mapping)
       case .states(let mapping): states.append(mapping)
       }
@@ -80,53 +66,16 @@ struct InputOptions: ParsableArguments {
     do {
       let bytes = try ByteSource(path: path).readToEnd(lengthMaximum: LogMapping.lengthMaximum)
       return try MappingFile(yaml: bytes, file: path)
-    } catch let error as ReadingError {
-      throw Console.fail(error.description, ExitStatus(error))
     } catch let error as MappingError {
       throw Console.fail(error.description, .malformedInput)
     }
   }
 
-  private static func format(_ name: String, in table: FormatTable) throws -> InputFormat {
+  static func format(_ name: String, in table: FormatTable) throws -> InputFormat {
     guard let format = table[name] else {
       let names = table.formats.map(\.name).joined(separator: ", ")
       throw ValidationError("Unknown format '\(name)'; known are: \(names).")
     }
     return format
-  }
-
-  /// The files, and those of the folders, without repetition: the same lines twice would be two events each.
-  ///
-  /// Two servers of etcd may have written the same snapshot, and its folder says whose each is.
-  var distinctFiles: [String] {
-    get throws {
-      var seen: Set<String> = []
-      var copies = FileCopies()
-      return try InputFolder.expand(files, table: format == nil ? formatTable() : nil).filter { file in
-        let name = ReadingError.escape(file)
-        if !seen.insert(file).inserted {
-          Console.say("raft-trace: \(name) is named twice; it is read once")
-        } else if !file.hasSuffix(".snap"), let original = copies.original(of: file) {
-          Console.say("raft-trace: \(name) is a copy of \(ReadingError.escape(original)); it is not read")
-        } else {
-          return true
-        }
-        return false
-      }
-    }
-  }
-
-  /// The source's dialect with what the user declared.
-  func dialect(_ source: SourceDialect) throws -> SourceDialect {
-    var result = source
-    for text in dialect {
-      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-      guard parts.count == 2, result.set(parts[0], to: parts[1]) else {
-        throw ValidationError(
-          "Unknown dialect parameter '\(text)'; known are: \(SourceDialect.parameterHelp.joined(separator: ", "))."
-        )
-      }
-    }
-    return result
   }
 }

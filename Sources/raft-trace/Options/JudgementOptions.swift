@@ -27,10 +27,8 @@ struct JudgementOptions: ParsableArguments {
     try only.isEmpty ? layer.map { [$0] } ?? Set(CheckLayer.allCases) : chosenLayers
   }
 
-  /// What was asked for of a report by these layers.
-  func chosen(of report: CheckReport) throws -> CheckReport {
-    try only.isEmpty ? report : report.restricted(to: properties)
-  }
+  /// The properties to report; nil for all.
+  func chosenProperties() throws -> [PropertyName]? { try only.isEmpty ? nil : properties }
 
   private var chosenLayers: Set<CheckLayer> {
     get throws {

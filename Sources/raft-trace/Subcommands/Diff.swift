@@ -78,15 +78,16 @@ struct Diff: ParsableCommand {
   @Flag(help: "Print every server and every place that differs, not only what fits on a screen.")
   var details = false
 
-  @Flag(help: "Read on behind lines that cannot be read, and say how many there were.")
+  @Flag(help: "Skip lines that cannot be parsed, and report how many.")
   var keepGoing = false
 
   @OptionGroup var colour: ColourOptions
 
   func run() throws {
     let paths = try sides()
-    let a = try ComparedInput(paths.a, inputOptions(formatA))
-    let b = try ComparedInput(paths.b, inputOptions(formatB))
+    let table = try InputOptions.formatTable(mappings: mapping)
+    let a = try ComparedInput(input(paths.a, format: formatA, table))
+    let b = try ComparedInput(input(paths.b, format: formatB, table))
     let options = try comparisonOptions(a, b)
     let report = TraceComparison(a: a.trace, b: b.trace, options: options).report()
     let context = ComparisonContext(a: a.context, b: b.context)
@@ -102,30 +103,21 @@ struct Diff: ParsableCommand {
 
   /// The files of both sides.
   private func sides() throws -> Sides<[String]> {
-    guard withFiles.isEmpty else { return try expanded(files, withFiles) }
+    guard withFiles.isEmpty else { return Sides(a: files, b: withFiles) }
     guard files.count == 2 else {
       throw ValidationError(
         "Two traces are compared, and \(files.count) were given; several files of one trace stand before --with, those of the other behind it."
       )
     }
     guard files != ["-", "-"] else { throw ValidationError("Only one side can be standard input.") }
-    return try expanded([files[0]], [files[1]])
+    return Sides(a: [files[0]], b: [files[1]])
   }
 
-  private func expanded(_ a: [String], _ b: [String]) throws -> Sides<[String]> {
-    Sides(
-      a: try InputFolder.expand(a, table: formatA == nil ? inputOptions(nil).formatTable() : nil),
-      b: try InputFolder.expand(b, table: formatB == nil ? inputOptions(nil).formatTable() : nil))
-  }
-
-  private func inputOptions(_ format: String?) -> InputOptions {
-    var options = InputOptions()
-    options.files = []
-    options.format = format
-    options.mapping = mapping
-    options.dialect = []
-    options.keepGoing = keepGoing
-    return options
+  private func input(_ paths: [String], format: String?, _ table: FormatTable) throws -> CommandInput {
+    let format = try format.map { try InputOptions.format($0, in: table) }
+    return try CommandInput(
+      paths, options: ReadingOptions(table: table, format: format, skipsBadLines: keepGoing),
+      mappings: mapping)
   }
 
   private func comparisonOptions(_ a: ComparedInput, _ b: ComparedInput) throws -> ComparisonOptions {
@@ -169,18 +161,14 @@ private struct ComparedInput {
   let context: ReportContext
   let wasReadToEnd: Bool
 
-  init(_ paths: [String], _ options: InputOptions) throws {
+  init(_ files: CommandInput) throws {
     let symbols = TraceSymbols()
-    var input = try options.open(paths, symbols: symbols)
     var trace = ComparedTrace(symbols: symbols)
-    var events: [TraceEvent] = []
-    while input.read(into: &events) != nil {
+    let input = try files.read(symbols: symbols) { events, _ in
       for event in events { trace.append(event) }
-      events.removeAll(keepingCapacity: true)
     }
-    Console.say(errorsOf: input, continued: options.keepGoing)
     self.trace = trace
-    context = ReportContext(symbols: symbols, files: input.files)
+    context = ReportContext(symbols: symbols, inputs: input.files.map(ReportContext.Input.init))
     wasReadToEnd = input.wasReadToEnd
   }
 

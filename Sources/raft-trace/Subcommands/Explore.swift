@@ -1,5 +1,4 @@
 import ArgumentParser
-import Glibc
 import RaftModel
 import RaftTraceChecker
 import TraceFormat
@@ -125,7 +124,7 @@ struct Explore: ParsableCommand {
       let note =
         model == .raft && !noSymmetry ? "states that differ only in the names of servers are one" : nil
       let dot = StateSpaceDOT(space, note: note, stateLines: lines, actionWords: words)
-      try file.write(dot: dot.text(), to: graph)
+      try OutputFile.write([(graph, try file.bytes(dot: dot.text()))], protecting: .none)
     }
     try Console.write(ExplorationText(report, next: next(report), options: colour.textOptions).text)
     if let counterexample, shortest == nil {
@@ -136,7 +135,7 @@ struct Explore: ParsableCommand {
 
   private func explore<System: TransitionSystem>(_ system: System) -> Exploration<System> {
     var explorer = Explorer(system)
-    explorer.workerCount = workers ?? max(1, Int(sysconf(CInt(_SC_NPROCESSORS_ONLN))))
+    explorer.workerCount = workers ?? Platform.processorCount
     explorer.depthMaximum = bounds.depth
     explorer.distinctMaximum = bounds.states
     explorer.findsAllBreaks = keepGoing
@@ -155,7 +154,7 @@ struct Explore: ParsableCommand {
     for i in events.indices { events[i].position.line = 0 }
     var writer = NativeTraceWriter(symbols: symbols, dialect: dialect, producer: "raft-trace explore")
     writer.write(events)
-    try Console.write(writer.takeBytes(), toFile: path)
+    try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
   }
 
   /// What leads on from a counterexample.

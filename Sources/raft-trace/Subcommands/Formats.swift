@@ -39,11 +39,7 @@ struct Formats: ParsableCommand {
     if draft { return try writeDraft() }
     guard let test, let log = log.first else { return try list() }
     let mapping = try LogMappings.builtIn.first { $0.name == test } ?? Self.logMapping(test)
-    do {
-      try show(mapping, on: log)
-    } catch let error as ReadingError {
-      throw Console.fail(error.description, ExitStatus(error))
-    }
+    try show(mapping, on: log)
   }
 
   /// Writes the mapping to standard output, and what to know of it to standard error.

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Glibc
 import RaftModel
 import RaftTraceChecker
 import TraceFormat
@@ -48,7 +47,7 @@ struct HuntCommand: ParsableCommand {
     hunt.walkMaximum = walks
     hunt.stepMaximum = steps
     hunt.seed = seed
-    hunt.workerCount = workers ?? max(1, Int(sysconf(CInt(_SC_NPROCESSORS_ONLN))))
+    hunt.workerCount = workers ?? Platform.processorCount
     let result = hunt.run()
     if let find = result.find, let counterexample { try write(find.behavior, of: model, to: counterexample) }
     try Console.write(
@@ -65,7 +64,7 @@ struct HuntCommand: ParsableCommand {
     var writer = NativeTraceWriter(
       symbols: symbols, dialect: BehaviorTrace.dialect, producer: "raft-trace hunt")
     writer.write(events)
-    try Console.write(writer.takeBytes(), toFile: path)
+    try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
   }
 
   private func next(_ result: Hunt.Result) -> [[String]] {

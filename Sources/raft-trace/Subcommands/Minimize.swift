@@ -1,5 +1,4 @@
 public import ArgumentParser
-import Glibc
 public import RaftTraceChecker
 import TraceFormat
 import TraceRendering
@@ -68,16 +67,17 @@ struct Minimize: ParsableCommand {
     if writesLogs, approach == .rerun {
       throw ValidationError("--to logs writes lines of the files, and --approach rerun has none.")
     }
-    if input.files.contains(where: { Console.isSameFile($0, counterexample) }) {
-      throw ValidationError("'\(counterexample)' is a file to read; the whole trace would be lost.")
-    }
   }
 
   func run() throws {
-    let files = writesLogs ? try RereadableFiles(input.distinctFiles) : nil
+    var options = input
+    if options.format == ResultFormat.logsName { options.format = nil }
+    let input = try options.resolved()
+    // An output that would be refused is refused before the work, not after it.
+    for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
+    let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
     let symbols = TraceSymbols()
-    let (trace, wasReadToEnd) = try read(files, symbols)
-    let whole = trace.check(symbols: symbols)
+    let (trace, whole, wasReadToEnd) = try read(input, files, symbols)
     let wanted = try target(in: whole, wasReadToEnd: wasReadToEnd)
 
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
@@ -94,16 +94,25 @@ struct Minimize: ParsableCommand {
     let result = ResultTrace(minimization, symbols: symbols)
     let isTraceFile = counterexample != "-" && to.isReadable
     let (report, context) = try result.check(as: isTraceFile ? counterexample : ResultTrace.nameWithoutFile)
-    try write(minimization, result, symbols, files)
-    try tell(
+    guard target.isShown(by: report) else {
+      throw Console.fail(
+        "the result does not violate \(target.name) when it is read back, so nothing was written; this is a bug in raft-trace, please report it",
+        .internalError)
+    }
+    if let files {
+      try writeExcerpts(of: minimization, symbols, files, input)
+    } else if case .trace(let format) = to {
+      try OutputFile.write([(counterexample, try result.bytes(format))], protecting: input.protected)
+    }
+    try writeReport(
       MinimizationSummary(
         minimization, symbols: symbols, report: report, context: context, ending: work.ending,
         seconds: seconds))
-    if !target.isShown(by: report) {
-      throw Console.fail(
-        "the trace that was written does not by itself violate \(target.name): a fault of raft-trace, please report it",
-        .internalError)
-    }
+  }
+
+  private func possibleOutputs(of input: CommandInput) -> [String] {
+    guard counterexample.hasSuffix("/") else { return [counterexample] }
+    return input.files.paths.map { counterexample + LineExcerpts.baseName($0) }
   }
 
   /// What proves that a line is wrong may be most of the lines before it; what became of it is then told by fewer.
@@ -128,52 +137,50 @@ struct Minimize: ParsableCommand {
   /// `--format` names the input's format, and `logs` is none.
   private var writesLogs: Bool { to == .logs || input.format == ResultFormat.logsName }
 
+  /// Reads the trace into memory and checks it.
   private func read(
-    _ files: RereadableFiles?, _ symbols: TraceSymbols
-  ) throws -> (trace: RecordedTrace, wasReadToEnd: Bool) {
-    var options = input
-    if options.format == ResultFormat.logsName { options.format = nil }
-    var source = try options.open(symbols: symbols) {
-      if let files { return try files.names.indices.map { try files.source($0) } }
-      return try options.distinctFiles.map { try ByteSource(path: $0) }
+    _ input: CommandInput, _ files: RereadableFiles?, _ symbols: TraceSymbols
+  ) throws -> (trace: RecordedTrace, report: CheckReport, wasReadToEnd: Bool) {
+    symbols.payloadTexts.isBounded = false
+    var source = try input.open(files, symbols: symbols)
+    var (trace, prefix) = RecordedTrace.read(&source)
+    Console.say(errorsOf: source, continued: input.options.skipsBadLines)
+    var report = trace.check(symbols: symbols)
+    // `check` replays a complete trace until it meets a line that it cannot read, so the violation may be there alone.
+    if report.verdict != .violates, let prefix, case let early = prefix.check(symbols: symbols),
+      early.verdict == .violates
+    {
+      (trace, report) = (prefix, early)
     }
-    let trace = try RecordedTrace(reading: &source) { try options.dialect($0) }
-    Console.say(errorsOf: source, continued: options.keepGoing)
-    return (trace, source.wasReadToEnd)
+    trace.isMinimized = source.files.indices.allSatisfy { source.producer(of: $0) == ResultTrace.producer }
+    return (trace, report, source.wasReadToEnd)
   }
 
-  private func write(
-    _ minimization: Minimization, _ result: ResultTrace, _ symbols: TraceSymbols, _ files: RereadableFiles?
+  private func writeExcerpts(
+    of minimization: Minimization, _ symbols: TraceSymbols, _ files: RereadableFiles, _ input: CommandInput
   ) throws {
-    if let files {
-      var excerpts = try LineExcerpts(of: minimization.result, symbols: symbols, files: files)
-      if try !excerpts.complete(shows: { try shows(minimization.target, $0) }) {
-        Console.say(
-          "raft-trace: the excerpts leave out what other lines tell of these; check the whole files to see it again"
-        )
-      }
-      if counterexample.hasSuffix("/") { return try excerpts.write(toFolder: counterexample) }
-      return try Console.write(excerpts.joined, toFile: counterexample)
+    var excerpts = try LineExcerpts(of: minimization.result, symbols: symbols, files: files)
+    let isShown = excerpts.complete { excerpts in
+      // A few lines may not be enough to detect the format.
+      let sources = excerpts.map { ByteSource(bytes: $0.bytes, name: $0.file) }
+      let result = try? TraceChecker.check(sources: sources, options: CheckOptions(reading: input.options))
+      return result.map { minimization.target.isShown(by: $0.report) } ?? false
     }
-    guard case .trace(let format) = to else { return }
-    try Console.write(try result.bytes(format), toFile: counterexample)
+    if !isShown {
+      Console.say(
+        "raft-trace: the excerpts lack context that other lines provide; check the whole files to see the violation again"
+      )
+    }
+    guard counterexample.hasSuffix("/") else {
+      return try OutputFile.write([(counterexample, excerpts.joined)], protecting: input.protected)
+    }
+    do { try Platform.makeFolder(counterexample) } catch { throw OutputError(error, path: counterexample) }
+    try OutputFile.write(excerpts.files(in: counterexample), protecting: input.protected)
   }
 
-  /// Whether excerpts, read as the files were, show the violation.
-  private func shows(_ target: ViolationTarget, _ excerpts: [LineExcerpts.Excerpt]) throws -> Bool {
-    var options = input
-    if options.format == ResultFormat.logsName { options.format = nil }
-    let symbols = TraceSymbols()
-    // A few lines may not be enough to tell the format.
-    let sources = excerpts.map { ByteSource(bytes: $0.bytes, name: $0.file) }
-    guard var source = try options.reopen(sources, symbols: symbols) else { return false }
-    let trace = try RecordedTrace(reading: &source) { try options.dialect($0) }
-    return target.isShown(by: trace.check(symbols: symbols))
-  }
-
-  /// Writes the report where the trace is not.
-  private func tell(_ summary: MinimizationSummary) throws {
-    let descriptor = counterexample == "-" ? STDERR_FILENO : STDOUT_FILENO
+  /// Writes the report to the standard stream that the trace does not use.
+  private func writeReport(_ summary: MinimizationSummary) throws {
+    let descriptor = counterexample == "-" ? Platform.standardError : Platform.standardOutput
     let text =
       switch output {
       case .text:
@@ -183,9 +190,7 @@ struct Minimize: ParsableCommand {
         ).text
       case .json: MinimizationJSON(summary).text
       }
-    try Console.write(
-      Array(text.utf8), to: descriptor,
-      name: descriptor == STDERR_FILENO ? "standard error" : "standard output")
+    try Console.write(text, to: descriptor)
   }
 }
 

@@ -52,34 +52,33 @@ struct Render: ParsableCommand {
 
   func run() throws {
     let format = try format
-    let files = try RereadableFiles(input.distinctFiles)
-    let symbols = TraceSymbols()
-    var trace = try input.open(files, symbols: symbols)
-    let report = try input.check(&trace, symbols: symbols, layers: [.facts, .conformance])
-    Console.say(errorsOf: trace, continued: input.keepGoing)
+    let input = try input.resolved()
+    try input.protected.requireUnprotected(output)
+    let files = try RereadableFiles(input.files.paths)
+    let result = try input.check(files)
+    let (report, symbols) = (result.report, result.symbols)
     guard report.events > 0 else { throw Console.fail("no event to draw", .undecided) }
 
-    let selection = try select(format.picture, report, files, symbols)
+    let selection = try input.select(selector(format.picture, report, symbols), files, symbols)
     guard !selection.traceEvents.isEmpty else {
       throw Console.fail("no event is within --from, --to, --server and --group", .undecided)
     }
-    try format.write(selection, symbols: symbols, to: output)
+    try OutputFile.write([(output, try format.bytes(selection, symbols))], protecting: input.protected)
     Console.say("\(ReadingError.escape(output)): \(selection.omission.sentence)")
-    if !trace.wasReadToEnd { throw ExitStatus.malformedInput.code }
+    if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
   }
 
-  /// Reads the trace a second time, now that the witnesses are known.
-  private func select(
-    _ picture: PictureKind, _ report: CheckReport, _ files: RereadableFiles, _ symbols: TraceSymbols
-  ) throws -> EventSelection {
+  /// Chooses the events to draw, now that the witnesses are known.
+  private func selector(_ picture: PictureKind, _ report: CheckReport, _ symbols: TraceSymbols) throws
+    -> EventSelector
+  {
     let filter = EventFilter(
       from: from.flatMap { EventFilter.Bound($0) }, to: to.flatMap { EventFilter.Bound($0) },
       servers: try server.map { try Self.server($0, symbols) },
       group: try group.map { try Self.group($0, symbols) })
-    let selector = EventSelector(
+    return EventSelector(
       for: picture, filter: filter, maximum: max, refutations: report.ownRefutations,
       violations: report.violations)
-    return try input.select(selector, files, symbols)
   }
 
   private static func server(_ name: String, _ symbols: TraceSymbols) throws -> ServerID {
@@ -110,17 +109,14 @@ struct Render: ParsableCommand {
   }
 }
 
-extension InputOptions {
+extension CommandInput {
   /// Reads the trace once more and chooses what to draw.
   func select(
     _ selector: EventSelector, _ files: RereadableFiles, _ symbols: TraceSymbols
   ) throws -> EventSelection {
     var selector = selector
-    var trace = try open(files, symbols: symbols)
-    var events: [TraceEvent] = []
-    while trace.read(into: &events) != nil {
+    _ = try read(files, symbols: symbols, reportsErrors: false) { events, _ in
       for event in events { selector.add(event, symbols: symbols) }
-      events.removeAll(keepingCapacity: true)
     }
     return selector.finish()
   }

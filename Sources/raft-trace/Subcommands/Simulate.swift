@@ -57,7 +57,7 @@ struct Simulate: ParsableCommand {
   /// - Returns: how many events were written.
   private func write(_ simulator: inout Simulator) throws -> Int {
     let (symbols, aspects) = (TraceSymbols(), try aspects)
-    let file = try OutputFile(output)
+    let file = try OutputFile(output, protecting: .none)
     var clock = SimulatedClock(
       seed: seed, serverCount: simulator.state.serverCount, skewMaximum: simulator.options.clockSkewMaximum)
     var trace = BehaviorTrace(of: simulator.model, symbols: symbols)
@@ -84,6 +84,7 @@ struct Simulate: ParsableCommand {
       try write()
     }
     try file.write(writer.takeBytes())
+    try file.commit()
     return count
   }
 

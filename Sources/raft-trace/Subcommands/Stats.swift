@@ -55,12 +55,12 @@ struct Stats: ParsableCommand {
 
   func run() throws {
     let symbols = TraceSymbols()
-    var trace = try input.open(symbols: symbols)
-    var report = collect(&trace, symbols)
-    Console.say(errorsOf: trace, continued: input.keepGoing)
+    let input = try input.resolved()
+    if let timeline { try input.protected.requireUnprotected(timeline) }
+    var (report, trace) = try collect(input, symbols)
     try restrict(&report, symbols)
 
-    let context = ReportContext(symbols: symbols, files: trace.files)
+    let context = ReportContext(symbols: symbols, inputs: trace.files.map(ReportContext.Input.init))
     switch output {
     case .text:
       var options = colour.textOptions
@@ -70,25 +70,26 @@ struct Stats: ParsableCommand {
     case .markdown: try Console.write(StatisticsMarkdown(report, context: context).text)
     }
     if let timeline {
-      try Console.write(Array(TimelineSVG.document(report, context: context).utf8), toFile: timeline)
+      let document = TimelineSVG.document(report, context: context)
+      try OutputFile.write([(timeline, Array(document.utf8))], protecting: input.protected)
     }
     if !trace.wasReadToEnd { throw ExitStatus.malformedInput.code }
     if report.groups.isEmpty { throw ExitStatus.undecided.code }
   }
 
-  private func collect(_ trace: inout TraceInput, _ symbols: TraceSymbols) -> StatisticsReport {
+  private func collect(_ input: CommandInput, _ symbols: TraceSymbols) throws -> (
+    StatisticsReport, TraceInput
+  ) {
     var options = StatisticsOptions()
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
     var collector = StatisticsCollector(symbols: symbols, options: options)
-    var events: [TraceEvent] = []
-    while let batch = trace.read(into: &events) {
-      let dialect = trace.dialect(of: batch.file)
-      for event in events { collector.consider(event, dialect: dialect) }
-      events.removeAll(keepingCapacity: true)
+    let trace = try input.read(symbols: symbols) { events, batch in
+      for event in events { collector.consider(event, dialect: batch.dialect) }
     }
     let files = trace.files.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
-    return collector.finish(
+    let report = collector.finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +))
+    return (report, trace)
   }
 
   /// Leaves the groups that were asked for.

@@ -1,0 +1,83 @@
+import ArgumentParser
+import TraceFormat
+
+/// Streams a trace into the writer of another format.
+struct Conversion {
+  /// The number of events of a complete trace that are read before a header for all sources is written.
+  private static let lookaheadMaximum = 100_000
+
+  let input: CommandInput
+  let destination: OutputFile
+  let symbols = TraceSymbols()
+
+  /// Reads the trace to its end and writes it.
+  ///
+  /// - Parameter joinsSources: whether the format has one dialect for all sources. Otherwise the header has that of the first.
+  func pass<Writer: TraceWriter>(
+    _ files: RereadableFiles? = nil, joinsSources: Bool = false,
+    _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
+  ) throws -> TraceInput {
+    var trace = try input.open(files, symbols: symbols)
+    var first: [(events: [TraceEvent], batch: TraceInput.Batch)] = []
+    var (events, count): ([TraceEvent], Int) = ([], 0)
+    while let batch = trace.read(into: &events) {
+      first.append((events, batch))
+      count += events.count
+      events = []
+      // A trace may turn out to be incomplete only after some of its lines.
+      let mayChange = joinsSources && trace.files.indices.contains { trace.dialect(of: $0).isComplete }
+      if count >= (mayChange ? Self.lookaheadMaximum : 1) { break }
+    }
+    let common = SourceDialect(
+      common: trace.files.indices.map(trace.dialect(of:)) + others(in: first.map(\.batch)))
+    var writer = makeWriter(symbols, joinsSources ? common : first.last?.batch.dialect ?? common)
+    func write(_ events: [TraceEvent], _ batch: TraceInput.Batch) throws {
+      writer.write(events, in: batch)
+      if writer.byteCount > 1 << 20 { try destination.write(writer.takeBytes()) }
+    }
+    for (events, batch) in first { try write(events, batch) }
+    try trace.forEachBatch(write)
+    writer.finish()
+    try destination.write(writer.takeBytes())
+    return trace
+  }
+
+  /// Reads the trace once to see what it shows, and again for each part of the document.
+  func writeStates(as format: OutputFormat) throws -> TraceInput {
+    let files = try RereadableFiles(input.files.paths)
+    var survey = StateSurvey(symbols: symbols)
+    _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, _ in
+      for event in events { survey.consider(event) }
+    }
+    try survey.requireStates(symbols)
+    if format == .itf {
+      return try pass(files, joinsSources: true) { ITFTraceWriter(symbols: $0, survey: survey, dialect: $1) }
+    }
+    _ = try pass(files, joinsSources: true) {
+      TLCTraceWriter(symbols: $0, survey: survey, dialect: $1, part: .steps)
+    }
+    return try pass(files, joinsSources: true) {
+      TLCTraceWriter(symbols: $0, survey: survey, dialect: $1, part: .states)
+    }
+  }
+
+  /// The dialects of the sources that an earlier conversion joined into one of the files.
+  private func others(in batches: [TraceInput.Batch]) -> [SourceDialect] {
+    batches.contains { $0.source != $0.file } ? batches.map(\.dialect) : []
+  }
+}
+
+extension StateSurvey {
+  /// Ends the command if no state can be written.
+  func requireStates(_ symbols: TraceSymbols) throws {
+    if groups.count > 1 {
+      let names = groups.map { ReadingError.escape(symbols[$0]) }.joined(separator: ", ")
+      throw Console.fail("a state is of one group, and the trace has \(names)", .undecided)
+    }
+    guard knowsServers else {
+      throw Console.fail(
+        "no state to write: neither term, role, vote, log nor commit index is known of every server throughout",
+        .undecided)
+    }
+  }
+}
