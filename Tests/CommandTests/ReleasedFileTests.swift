@@ -16,7 +16,7 @@ struct ReleasedFileTests {
     let now = try JSONValue(outcome.output)
     let released = try JSONValue(PackageFile.text("Tests/Fixtures/Released/\(name).json"))
     #expect(outcome.errors == "")
-    for key in ["schema", "verdict", "events", "servers", "inputs"] {
+    for key in ["schema", "verdict", "events", "servers", "files"] {
       #expect(released[key] != nil && now[key] == released[key], "\(key)")
     }
     #expect(violated(in: now).isSuperset(of: violated(in: released)))

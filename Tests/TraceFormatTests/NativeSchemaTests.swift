@@ -33,6 +33,26 @@ struct NativeSchemaTests {
     }
   }
 
+  @Test(
+    "The schema and the reader allow the same keys in each directive",
+    arguments: NativeDirective.Kind.allCases)
+  func directiveKeysAgree(kind: NativeDirective.Kind) throws {
+    let members = [
+      #""source":1"#, #""dialect":{}"#, #""server":"a""#, #""other":"b""#, #""name":"n""#, #""file":"f""#,
+      #""reason":"r""#, #""at":"f:1""#,
+    ]
+    var accepted = 0
+    for (i, first) in members.enumerated() {
+      for chosen in [[first]] + members[(i + 1)...].map({ [first, $0] }) {
+        let line = #"{"directive":"\#(kind.rawValue)",\#(chosen.joined(separator: ","))}"#
+        let isRead = NativeReading.complaint(line) == nil
+        #expect(schema.accepts(try JSONValue(line)) == isRead, "\(line)")
+        if isRead { accepted += 1 }
+      }
+    }
+    #expect(accepted > 0)
+  }
+
   @Test("The validator does not pass over a keyword that it does not know")
   func unknownKeyword() async {
     await #expect(processExitsWith: .failure) {

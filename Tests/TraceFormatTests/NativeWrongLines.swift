@@ -67,6 +67,8 @@ enum NativeWrongLines {
     "trouble": #""slowDisk""#, "peer": #""n2""#, "duration": "1200000000",
     "message": #"{"type":"TimeoutNow","from":"n1"}"#, "before": #"{"role":"leader"}"#, "after": "{}",
     "clock": #"{"n1":1}"#, "time": #""2024-04-05T15:35:29Z""#, "at": #""n1.log:1""#,
+    "payloadText": #""x…y""#, "valueText": #""x…y""#, "expected": #""w""#, "expectedText": #""x…y""#,
+    "part": "1", "source": "2",
   ]
 
   static func requiredKeys(_ name: EventName) -> [String] {

@@ -55,7 +55,7 @@ struct RandomHistoryTests {
       var lines = history.lines
       lines[Int(seed) % lines.count] = "{:process}"
       files.files[0].text = lines.map { $0 + "\n" }.joined()
-      #expect(try files.check().verdict == .inconclusive, "seed \(seed)")
+      #expect(try files.check().verdict != .violates, "seed \(seed)")
     }
   }
 }

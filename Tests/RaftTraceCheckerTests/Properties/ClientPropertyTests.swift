@@ -157,15 +157,14 @@ struct ClientPropertyTests {
     try expectViolations([.linearizability], check(jepsen(history)))
   }
 
-  @Test("Too many open operations are said to be too many")
-  func tooConcurrent() throws {
+  @Test("Seventy open writes are decided")
+  func manyOpenWrites() throws {
     var history: [String] = []
     for i in 0..<70 { history += ["\(i) invoke write \(i)"] }
     for i in 0..<70 { history += ["\(i) ok write \(i)"] }
     history += ["0 invoke read nil", "0 ok read 3"]
     let report = try check(jepsen(history))
     let result = report.properties.first { $0.name == .linearizability }
-    #expect(result?.status == .notObservable)
-    #expect(result?.missing == ["a key with at most 64 operations open at a time"])
+    #expect(result?.status == .held)
   }
 }

@@ -65,7 +65,10 @@ struct Register {
       return bases[0]
     }
     let roots = Set(calls.lazy.filter { !$0.isIndefinite }.compactMap(foreignRoot))
-    return roots.count > 1 || !roots.isSubset(of: earliestFinders.compactMap(foreignRoot))
+    // After an append has returned, the initial value can be found only with pieces after it.
+    let firstReturn = calls.lazy.map(\.returned).min() ?? .max
+    let initial = earliestFinders.filter { $0.called < firstReturn || $0.found != foreignRoot(of: $0) }
+    return roots.count > 1 || !roots.isSubset(of: initial.compactMap(foreignRoot))
   }
 
   /// What clients find in a key that was never written: nothing, or the empty string with or without its quotation marks.
