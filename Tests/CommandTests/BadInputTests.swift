@@ -85,7 +85,7 @@ struct BadInputTests {
         "a line that a rule of the mapping m takes"
       ),
       ("raft-trace check missing.log", 66, "missing.log: no such file"),
-      ("raft-trace check samples", 66, "samples: no file in it is a trace"),
+      ("raft-trace check samples", 66, "samples: cannot be read: no file in it is a trace"),
       ("raft-trace check \(log) missing.log", 66, "missing.log: no such file"),
       ("gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65, "the gzip data end too early"),
       ("raft-trace check", 64, "Missing expected argument"),
