@@ -26,6 +26,12 @@ struct BoundedTable<Key: MixedKey, Value> {
     slots = Array(repeating: nil, count: min(capacity, 256))
   }
 
+  /// The value of a key; nil if the table never had it or has forgotten it.
+  subscript(key: Key) -> Value? {
+    let first = firstSlot(for: key)
+    return slots[first..<first + Self.ways].first { $0?.key == key }??.value
+  }
+
   /// Gives the value of a key to change in place, made by `initial` if the key is not in the table.
   mutating func update<Result>(
     _ key: Key, initial: @autoclosure () -> Value, _ change: (inout Value) -> Result
@@ -40,7 +46,7 @@ struct BoundedTable<Key: MixedKey, Value> {
   /// The slot that holds the key, or the one to put it in.
   private mutating func index(for key: Key) -> Int {
     while true {
-      let first = (Int(truncatingIfNeeded: key.mixed) & (slots.count / Self.ways - 1)) * Self.ways
+      let first = firstSlot(for: key)
       var oldest = first
       for i in first..<first + Self.ways {
         guard let slot = slots[i] else { return i }
@@ -50,6 +56,10 @@ struct BoundedTable<Key: MixedKey, Value> {
       if slots.count >= capacity { return oldest }
       grow()
     }
+  }
+
+  private func firstSlot(for key: Key) -> Int {
+    (Int(truncatingIfNeeded: key.mixed) & (slots.count / Self.ways - 1)) * Self.ways
   }
 
   private mutating func grow() {

@@ -1,11 +1,11 @@
 import TraceFormat
 
-/// The last vote that each server's own lines show, and whether it is on disk for certain.
+/// The votes that each server's own lines show, by term, and whether each is on disk for certain.
 ///
 /// A line shows a vote when it is made in memory. Until it is stored a crash may forget it, and then a second vote is
 /// legal, because the first was never sent (Raft Figure 2: persistent state is updated before responding).
 struct VoteLedger {
-  /// The vote of a server in a term, with the life that it was given in.
+  /// The vote of a server in a term, with the incarnation that gave it.
   struct Vote {
     var candidate: ServerID
     var term: Term
@@ -17,52 +17,84 @@ struct VoteLedger {
     var storage: Witness?
   }
 
-  private var last = SlotArray<Vote?>(nil)
+  private struct Key: MixedKey {
+    var slot: Int
+    var identity: UInt64
+    var term: Term
+
+    var mixed: UInt64 { (term.rawValue.mixed ^ UInt64(slot) << 32 ^ identity).mixed }
+  }
+
+  /// The vote that each server holds now, which is the one that most lines concern.
+  private var current = SlotArray<Vote?>(nil)
+  /// The votes of other terms.
+  private var others = BoundedTable<Key, Vote>(capacity: 1 << 14)
+  /// How often each server's name may have been given to a new server.
+  private var identities = SlotArray<UInt64>(0)
 
   /// Forgets the votes of an identity that an operator has given to a new server: it starts with nothing on disk.
   mutating func forgetReusedIdentity(_ event: TraceEvent, _ context: EventContext) {
-    if context.mayBeNewServer(event) { last[context.slot] = nil }
+    guard context.mayBeNewServer(event) else { return }
+    current[context.slot] = nil
+    identities[context.slot] += 1
   }
 
-  /// The vote that the server's lines showed last, if it is one of this term.
+  /// The last vote of a term that the server's lines showed, unless the table has forgotten it.
   func vote(of slot: Int, in term: Term) -> Vote? {
-    guard let vote = last[slot], vote.term == term else { return nil }
-    return vote
+    guard let vote = current[slot] else { return nil }
+    return vote.term == term ? vote : others[key(slot, term)]
   }
 
-  /// Takes in a vote that a line shows.
+  /// Records a vote that a line shows.
   ///
   /// - Returns: the earlier vote of the same term for another candidate, if there is one.
   mutating func record(_ shown: OwnVote, by event: TraceEvent, _ context: EventContext) -> Vote? {
-    let slot = context.slot
     let incarnation = context.incarnation(of: event)
-    if let vote = vote(of: slot, in: shown.term), vote.candidate == shown.candidate {
-      if vote.isImplied, !shown.isImplied { last[slot]?.isImplied = false }
+    let earlier = vote(of: context.slot, in: shown.term)
+    // A vote that a crash may have lost counts as a new one when it is shown again after the restart.
+    if var vote = earlier, vote.candidate == shown.candidate,
+      vote.isDurable || vote.incarnation == incarnation
+    {
+      guard vote.isImplied, !shown.isImplied else { return nil }
+      vote.isImplied = false
+      store(vote, context.slot)
       return nil
     }
-    let earlier = vote(of: slot, in: shown.term)
-    if let newest = last[slot], newest.term > shown.term { return nil }
-    last[slot] = Vote(
-      candidate: shown.candidate, term: shown.term, incarnation: incarnation,
-      isDurable: context.dialect.durability == .atOnce || event.isStart, isImplied: shown.isImplied,
-      witness: event.witness(
-        shown.isImplied ? .becameCandidate(shown.term) : .voted(candidate: shown.candidate, shown.term)))
-    return earlier
+    let statement: Statement =
+      shown.isImplied ? .becameCandidate(shown.term) : .voted(candidate: shown.candidate, shown.term)
+    store(
+      Vote(
+        candidate: shown.candidate, term: shown.term, incarnation: incarnation,
+        isDurable: context.dialect.durability == .atOnce || event.isStart, isImplied: shown.isImplied,
+        witness: event.witness(statement)), context.slot)
+    return earlier?.candidate == shown.candidate ? nil : earlier
   }
 
-  /// Takes in what proves that the last vote is on disk: a completed write, or another server's answer to the candidate.
+  /// Records proof that the current vote is on disk: a completed write, or another server's reply to the candidate.
   mutating func noteDurability(_ event: TraceEvent, _ context: EventContext) {
-    guard let vote = last[context.slot], vote.incarnation == context.life.incarnation, !vote.isDurable else {
-      return
-    }
+    guard let vote = current[context.slot], vote.incarnation == context.life.incarnation, !vote.isDurable
+    else { return }
     if case .persisted(let write) = event.kind, write.coversTermAndVote {
-      last[context.slot]?.isDurable = true
-      last[context.slot]?.storage = event.witness(.persisted(write))
+      current[context.slot]?.isDurable = true
+      current[context.slot]?.storage = event.witness(.persisted(write))
     } else if vote.candidate == event.server, context.answeredTerm(of: event) == vote.term {
-      last[context.slot]?.isDurable = true
+      current[context.slot]?.isDurable = true
       if case .messageReceived(let answer) = event.kind {
-        last[context.slot]?.storage = event.witness(.received(answer))
+        current[context.slot]?.storage = event.witness(.received(answer))
       }
     }
+  }
+
+  /// A vote of a lower term becomes the current one only after a restart, which may have lost the higher term.
+  private mutating func store(_ vote: Vote, _ slot: Int) {
+    guard let held = current[slot], held.term != vote.term else { return current[slot] = vote }
+    let replaces = vote.term > held.term || vote.incarnation > held.incarnation
+    if replaces { current[slot] = vote }
+    let other = replaces ? held : vote
+    others.update(key(slot, other.term), initial: other) { $0 = other }
+  }
+
+  private func key(_ slot: Int, _ term: Term) -> Key {
+    Key(slot: slot, identity: identities[slot], term: term)
   }
 }
