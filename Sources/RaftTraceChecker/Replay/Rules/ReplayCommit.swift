@@ -24,8 +24,9 @@ extension Replay {
       return refuteCommit(
         shown, [NearMiss(.commitDoesNotFall, expected: .index(floor), found: .index(shown))], line)
     }
-    // Without the index before, the life's first commit index may be an old one.
-    guard shown > floor, servers[s].commitIndex != nil || floor > .zero else { return }
+    // If the previous commit index is unknown, this one may be old, unless the entry is the leader's own.
+    let isOwn = commitsOwnEntry(shown, line)
+    guard shown > floor, isOwn || servers[s].commitIndex != nil || floor > .zero else { return }
     if !line.kinds.tellsCommits, line.termBefore != servers[s].term || line.roleBefore != servers[s].role {
       return
     }
@@ -33,12 +34,21 @@ extension Replay {
       return refuteCommit(
         shown, [NearMiss(.commitWithinLog, expected: .index(last), found: .index(shown))], line)
     }
-    if servers[s].commitMayBeOld { return }
+    if servers[s].commitMayBeOld, !isOwn { return }
     switch servers[s].role {
     case .leader: checkLeader(shown, line)
     case .follower, .learner, .candidate, .preCandidate: checkFollower(shown, line)
     case nil: break
     }
+  }
+
+  /// Whether the event is a leader's commit of an entry of its current term.
+  private func commitsOwnEntry(_ index: LogIndex, _ line: ReplayLine) -> Bool {
+    let s = line.slot
+    guard case .committed(let commit) = line.event.kind, commit.index == index, servers[s].role == .leader,
+      let term = servers[s].term
+    else { return false }
+    return commit.entryTerm.value ?? servers[s].log.term(at: index) == term
   }
 
   /// The commit index with which a line's event happens.

@@ -54,6 +54,9 @@ extension Sentences {
 
   /// What a finished write put on disk, to follow the server's name.
   func phrase(_ persistence: Persistence) -> String {
+    if persistence.lastLogIndex == .known(.zero), !persistence.coversTermAndVote {
+      return "has no entries on disk"
+    }
     let log = persistence.lastLogIndex.map { "log through entry \($0)" }.value
     return switch (persistence.coversTermAndVote, log) {
     case (true, let log?): "has its term, vote and \(log) on disk"

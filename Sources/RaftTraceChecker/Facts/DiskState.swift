@@ -1,0 +1,81 @@
+import TraceFormat
+
+/// How much of a server's log can be on stable storage, according to its own lines in a complete trace.
+///
+/// Dissertation §10.2.1.
+///
+/// The limit assumes that every write has a `persisted` event. `logsEveryWrite` says whether the server's lines
+/// support that assumption, and is final only at the end of the trace.
+struct DiskState {
+  /// The last index that can be on disk, and the line that shows it; nil where any entry may be on disk.
+  private(set) var limit: (index: LogIndex, witness: Witness)?
+  /// Whether the server has a `persisted` event of any kind.
+  private(set) var logsWrites = false
+  /// Whether `durableIndex` rose without an event that explains it.
+  private(set) var hasUnloggedWrite = false
+  private var showsLogOnDisk = false
+  private var durableIndex: LogIndex?
+
+  /// Whether an entry is on disk only after a `persisted` event that may cover it.
+  var logsEveryWrite: Bool { logsWrites && showsLogOnDisk && !hasUnloggedWrite }
+
+  /// Records an event of the server.
+  mutating func consider(_ event: TraceEvent) {
+    if event.isStart {
+      durableIndex = nil
+      limit = event.recoveredIndex.map { ($0, event.witness(.started(Recovered(event.observation)))) }
+    }
+    if event.observation.moment == .before { noteObservation(event) }
+    switch event.kind {
+    case .persisted(let write): note(write, event)
+    case .entriesAppended(let batch):
+      // A new entry is not on disk yet, even if it replaces one that was.
+      guard batch.isWhole, let first = batch.entries.first else { break }
+      lower(to: first.index.previous, event.witness(.appended(first)))
+    case .logTruncated(let index): lower(to: index.previous, event.witness(.truncated(from: index)))
+    case .snapshotTaken(let snapshot): raise(to: snapshot.lastIncludedIndex, event)
+    case .snapshotInstalled(let snapshot): raise(to: snapshot.lastIncludedIndex, event)
+    default: break
+    }
+    if event.observation.moment == .after { noteObservation(event) }
+  }
+
+  private mutating func note(_ write: Persistence, _ event: TraceEvent) {
+    logsWrites = true
+    guard let index = write.lastLogIndex.value else { return limit = nil }
+    showsLogOnDisk = true
+    if index >= limit?.index ?? .zero { limit = (index, event.diskWitness(through: index)) }
+  }
+
+  private mutating func noteObservation(_ event: TraceEvent) {
+    if let covered = event.observation.snapshotIndex.value { raise(to: covered, event) }
+    guard let shown = event.observation.durableIndex.value else { return }
+    defer { durableIndex = shown }
+    showsLogOnDisk = true
+    // The state on the line of a write may not include that write yet.
+    if case .persisted = event.kind, limit.map({ shown < $0.index }) ?? true { return }
+    if let limit, shown > max(limit.index, durableIndex ?? .zero) { hasUnloggedWrite = true }
+    if shown >= limit?.index ?? .zero { limit = (shown, event.diskWitness(through: shown)) }
+  }
+
+  private mutating func lower(to index: LogIndex, _ witness: Witness) {
+    if limit.map({ index < $0.index }) ?? true { limit = (index, witness) }
+  }
+
+  private mutating func raise(to index: LogIndex, _ event: TraceEvent) {
+    if let known = limit, index > known.index { limit = (index, event.diskWitness(through: index)) }
+  }
+}
+
+extension TraceEvent {
+  /// The last index that a start shows to be on disk.
+  var recoveredIndex: LogIndex? {
+    guard let durable = observation.durableIndex.value else { return observation.lastHeldIndex }
+    return max(durable, observation.lastLogIndex.value ?? .zero, observation.snapshotIndex.value ?? .zero)
+  }
+
+  /// This line as a witness that its server's log on disk ends at an index.
+  func diskWitness(through index: LogIndex) -> Witness {
+    witness(.persisted(Persistence(coversTermAndVote: false, lastLogIndex: .known(index))))
+  }
+}
