@@ -18,6 +18,13 @@ struct CommitFrontier<Mark: Comparable> {
     return i == 0 ? nil : (facts[i - 1].mark, facts[i - 1].commit)
   }
 
+  /// The commit with the highest mark among those of the given term or an earlier one.
+  func highest(through term: Term) -> (mark: Mark, commit: CommitFact)? {
+    let i = position(of: term)
+    guard i < facts.count, facts[i].commit.bound == term else { return highest(below: term) }
+    return (facts[i].mark, facts[i].commit)
+  }
+
   /// Adds a commit and drops those that it implies.
   mutating func insert(_ commit: CommitFact, mark: Mark) {
     if isImplied(mark, commit.bound) { return }

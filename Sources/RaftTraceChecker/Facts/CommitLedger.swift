@@ -9,6 +9,16 @@ struct CommitFact {
   var witness: Witness
   /// The lines that prove the entry's term, where the commit's own does not show it.
   var support: [Witness] = []
+  /// The end of the server's log, where the line of the commit shows both its index and its term.
+  var logEnd: LogPosition?
+
+  /// Whether the entry is from a term before the bound, so that the leader of the bound cannot have created it.
+  var isOlderThanBound: Bool {
+    if let term = entryTerm.value { return term < bound }
+    // Some servers show term 0 for an entry that they have compacted.
+    guard let logEnd, logEnd.term > .zero else { return false }
+    return index <= logEnd.index && logEnd.term < bound
+  }
 }
 
 /// Gathers what servers show of commits, and bounds the term in which each happened.
@@ -69,6 +79,7 @@ struct CommitLedger {
     var bounded = Bounded()
     if let (index, entryTerm, witness) = pending[context.slot].highest {
       bounded.highest = CommitFact(index: index, entryTerm: entryTerm, bound: bound, witness: witness)
+      if witness.position == event.position { bounded.highest?.logEnd = event.observation.lastLog.value }
     }
     if let (term, index, witness) = pending[context.slot].latest {
       bounded.latest = CommitFact(index: index, entryTerm: .known(term), bound: bound, witness: witness)

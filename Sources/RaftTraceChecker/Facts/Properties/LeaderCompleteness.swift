@@ -8,6 +8,9 @@ import TraceFormat
 /// entry. The term of a commit is at most the term that its server shows then or next; the log of a
 /// leader is the one it campaigned with. The term of the *entry* is no bound: a stale leader of a term between the two
 /// rightly lacks it (Figure 8).
+///
+/// An entry of an earlier term that is committed by term T must be in the log of T's leader too. Either it was committed
+/// before T, or that leader committed it, and a leader only adds entries of its own term.
 struct LeaderCompleteness: FactProperty {
   static let description = PropertyDescription(
     name: .leaderCompleteness,
@@ -26,12 +29,19 @@ struct LeaderCompleteness: FactProperty {
   private struct Commits {
     var byIndex = CommitFrontier<LogIndex>()
     var byEntryTerm = CommitFrontier<Term>()
+
+    mutating func insert(_ commit: CommitFact) {
+      byIndex.insert(commit, mark: commit.index)
+      if let term = commit.entryTerm.value { byEntryTerm.insert(commit, mark: term) }
+    }
   }
 
   private var ledger = CommitLedger()
   private var elections = ElectionLedger()
   private var ownEntries = LeadersEntries()
   private var commits = SlotArray<Commits>(Commits())
+  /// The commits whose entry is from a term before their bound.
+  private var olderCommits = SlotArray<Commits>(Commits())
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     let bounded = ledger.consider(event, context)
@@ -43,28 +53,38 @@ struct LeaderCompleteness: FactProperty {
   }
 
   private mutating func note(_ commit: CommitFact, _ group: Int) {
-    commits[group].byIndex.insert(commit, mark: commit.index)
-    if let term = commit.entryTerm.value { commits[group].byEntryTerm.insert(commit, mark: term) }
+    commits[group].insert(commit)
+    if commit.isOlderThanBound { olderCommits[group].insert(commit) }
   }
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
     for leader in elections.leaders { judge(leader, &findings) }
   }
 
-  /// Compares a leader's log with the best of what was committed in earlier terms; a leader is one fact, and blamed once.
+  /// Compares a leader's log with the commits that it must contain; each leader is reported at most once.
   private func judge(_ leader: ElectedLeader, _ findings: inout Findings) {
-    let (known, term) = (commits[leader.candidacy.group], leader.candidacy.term)
+    let (group, term) = (leader.candidacy.group, leader.candidacy.term)
+    let earlier = compare(
+      leader, commits[group].byIndex.highest(below: term), commits[group].byEntryTerm.highest(below: term))
+    let older = compare(
+      leader, olderCommits[group].byIndex.highest(through: term),
+      olderCommits[group].byEntryTerm.highest(through: term))
+    let lacking = (earlier + older).first(where: \.lacksIt)
+    if !earlier.isEmpty || lacking != nil { findings.tested() }
+    if let (_, commit, campaign) = lacking { violate(leader, commit, campaign, &findings) }
+  }
+
+  private func compare(
+    _ leader: ElectedLeader, _ highest: (mark: LogIndex, commit: CommitFact)?,
+    _ latest: (mark: Term, commit: CommitFact)?
+  ) -> [(lacksIt: Bool, CommitFact, Witness)] {
     let byIndex = leader.log.index.flatMap { end in
-      known.byIndex.highest(below: term).map { (lacksIt: end.last < $0.mark, $0.commit, end.witness) }
+      highest.map { (lacksIt: end.last < $0.mark, $0.commit, end.witness) }
     }
     let byTerm = leader.log.term.flatMap { end in
-      known.byEntryTerm.highest(below: term).map { (lacksIt: end.last < $0.mark, $0.commit, end.witness) }
+      latest.map { (lacksIt: end.last < $0.mark, $0.commit, end.witness) }
     }
-    let comparisons = [byIndex, byTerm].compactMap { $0 }
-    if comparisons.isEmpty { return }
-    findings.tested()
-    guard let (_, commit, campaign) = comparisons.first(where: \.lacksIt) else { return }
-    violate(leader, commit, campaign, &findings)
+    return [byIndex, byTerm].compactMap { $0 }
   }
 
   private func violate(

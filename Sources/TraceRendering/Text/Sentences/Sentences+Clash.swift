@@ -44,7 +44,8 @@ extension Sentences {
         + (commitIndex > index ? " (\(commitIndex.rawValue - index.rawValue &+ 1) committed entries)" : "")
     case .leaderLacksCommitted(let leader, let term, let log, let committed, let entryTerm, let by):
       "\(name(leader)) won term \(term) without \(phrase(LogEntry(index: committed, term: entryTerm))), "
-        + "committed by term \(by)" + (phrase(log).map { "; its log \($0)" } ?? "")
+        + (by == term ? "which is from an earlier term and was " : "") + "committed by term \(by)"
+        + (phrase(log).map { "; its log \($0)" } ?? "")
     case .differentEntriesCommitted(let index, let a, let b): differentEntriesCommitted(index, a, b)
     case .appliedBeyondCommit(let server, let lastApplied, let commitIndex):
       "\(name(server)) applied through entry \(lastApplied) with commit index \(commitIndex)"
