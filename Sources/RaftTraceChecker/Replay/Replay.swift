@@ -54,6 +54,11 @@ struct Replay {
     {
       return
     }
+    if line.isBackground, precedesAdoption(line),
+      event.observation.currentTerm.isKnown || event.observation.isEmpty
+    {
+      return carryOut(line)
+    }
     switch event.kind {
     case .start: restart(line)
     case .stop, .crash:
@@ -149,7 +154,7 @@ struct Replay {
     servers[line.slot].position = line.event.position
     var isReceived = false
     if case .messageReceived = line.event.kind { isReceived = true }
-    servers[line.slot].causeIsFresh = isReceived
+    if !line.isBackground { servers[line.slot].causeIsFresh = isReceived }
     servers[line.slot].isUpToDate = isReceived || line.event.observation.moment == .after
   }
 
@@ -192,6 +197,19 @@ struct ReplayLine {
       .snapshotTaken, .snapshotInstalled, .configurationProposed, .configurationInUse, .clientCalled,
       .clientReturned, .leaseHeld, .troubleReported, .observed:
       isContinued
+    }
+  }
+
+  /// Whether the event changes no term, vote, role or log entry, and so can happen while a message is being handled.
+  var isBackground: Bool {
+    switch event.kind {
+    case .persisted, .observed, .applied, .snapshotTaken, .serverNamed, .clientCalled, .clientReturned,
+      .leaseHeld, .troubleReported, .messageDropped, .messageDuplicated:
+      true
+    case .start, .stop, .crash, .roleChanged, .campaignStarted, .voteDecided, .leaderObserved, .messageSent,
+      .messageReceived, .entriesAppended, .logTruncated, .committed, .snapshotInstalled,
+      .configurationProposed, .configurationInUse:
+      false
     }
   }
 

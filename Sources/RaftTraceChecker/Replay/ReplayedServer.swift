@@ -46,7 +46,7 @@ struct ReplayedServer {
   var ledTerm: Term?
   /// What the server was told last, and what follows from it.
   var cause: TraceEvent?
-  /// Whether no line has followed on the cause yet.
+  /// Whether only background events have been logged since the cause.
   var causeIsFresh = false
   /// The highest term that the server was told since a line showed its own; it may have followed, or not.
   var toldTerm = Term.zero

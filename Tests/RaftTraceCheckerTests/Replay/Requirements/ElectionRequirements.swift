@@ -111,7 +111,7 @@ extension RequirementPair {
       $0.start("n1")
       $0.campaign("n1")
       $0.get("n1", from: "n2", term: 1, .entries())
-      $0.tell("n1", .observed)
+      $0.tell("n1", .campaignStarted)
     } conforming: {
       $0.start("n1")
       $0.campaign("n1")

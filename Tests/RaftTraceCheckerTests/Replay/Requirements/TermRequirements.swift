@@ -22,7 +22,7 @@ extension RequirementPair {
     RequirementPair(.higherTermIsAdopted) {
       $0.start("n1")
       $0.get("n1", from: "n2", term: 1, .entries())
-      $0.tell("n1", .observed)
+      $0.tell("n1", .campaignStarted)
     } conforming: {
       $0.start("n1")
       $0.get("n1", from: "n2", term: 1, .entries())
