@@ -118,6 +118,9 @@ public struct TraceInput {
     }
     if files.isEmpty, let refusal = refusals.first { throw refusal }
     sourceCount = files.count
+    for file in files where !options.skipsBadLines {
+      if case .etcdWAL = file.format { try EtcdWALReader.verifyCompletedSegment(at: file.name) }
+    }
     linkRotatedFiles()
   }
 

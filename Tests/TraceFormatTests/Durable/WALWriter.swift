@@ -3,7 +3,7 @@ struct WALWriter {
   private(set) var bytes: [UInt8] = []
   /// Where each record ends.
   private(set) var ends: [Int] = []
-  private var sum: UInt32
+  private(set) var sum: UInt32
 
   init(sum: UInt32 = 0) {
     self.sum = sum

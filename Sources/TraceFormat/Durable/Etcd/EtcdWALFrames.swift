@@ -16,6 +16,12 @@ struct EtcdWALFrames {
   private(set) var count = 0
   private var sum: CRC32C?
 
+  /// The running checksum of all records so far.
+  var checkSum: UInt32? { sum?.value }
+
+  /// Whether only unused space follows the records so far.
+  func isAtEnd(of bytes: Span<UInt8>) -> Bool { Self.isBlank(bytes, offset..<bytes.count) }
+
   /// The next frame; nil at the end of the log.
   mutating func next(_ bytes: Span<UInt8>) throws(Fault) -> WALRecord? {
     guard offset + 8 <= bytes.count else {

@@ -41,10 +41,52 @@ public struct EtcdWALReader: TraceReader {
       guard try readRecord(bytes.span, &events) else {
         hasEnded = true
         self.bytes = nil
+        try verifyEnd(bytes.span)
         return false
       }
     }
     return true
+  }
+
+  /// Throws if a segment that is not the last of its folder is damaged, as etcd does when it opens its log.
+  ///
+  /// Such damage has lost synced records, so the rest of the log does not represent the server's history.
+  static func verifyCompletedSegment(at path: String) throws(ReadingError) {
+    let neighbours = EtcdWALNeighbours(of: path)
+    if let error = neighbours.damagedPredecessor { throw error }
+    guard !neighbours.isLast, let source = try? ByteSource(path: path) else { return }
+    var reader = EtcdWALReader(LineReader(source), symbols: TraceSymbols())
+    let bytes = try reader.opened()
+    while (try? reader.frames.next(bytes.span)) != nil {}
+    // The reader reports the record at which the scan stopped, or checks the end of the segment.
+    var events: [TraceEvent] = []
+    _ = try reader.read(into: &events)
+  }
+
+  /// Only the last segment may end in a torn write; in any other, missing bytes are lost records.
+  private mutating func verifyEnd(_ bytes: Span<UInt8>) throws(ReadingError) {
+    let neighbours = EtcdWALNeighbours(of: lines.name)
+    let place = "at byte \(frames.offset + 1)"
+    let error: ReadingError
+    if !neighbours.isLast, !frames.isAtEnd(of: bytes) {
+      error = ReadingError(
+        file: lines.name, line: frames.count + 1,
+        kind: .malformed(
+          found: "a truncated or zeroed record \(place)",
+          expected: "a complete record, because only the last segment can have a torn write"))
+    } else if let expected = neighbours.finalCheckSum, expected != frames.checkSum {
+      error = ReadingError(
+        file: lines.name, line: frames.count + 1,
+        kind: .malformed(
+          found: "the end of the segment \(place)",
+          expected: "more records, because the next segment starts with a different checksum"))
+    } else if let damage = neighbours.damagedPredecessor {
+      error = damage
+    } else {
+      return
+    }
+    tally.badLines += 1
+    throw error
   }
 
   private mutating func opened() throws(ReadingError) -> [UInt8] {
