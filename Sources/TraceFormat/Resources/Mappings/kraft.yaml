@@ -18,7 +18,10 @@ dialect:
 
 # An epoch is a term. "Attempting durable transition" comes before the state is on disk, "Completed" behind it.
 rules:
-  # What a new process begins with; before 3.6 a line does not tell what it came from.
+  # The first state of a new process, with the vote that it recovered. Before 3.5 a line does not name the previous state.
+  # A hole takes the first match, so "votedKey=" is that of the new state, never that of the state after "from".
+  - line: "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text}votedKey={_:word}(id={after.votedFor}, {_:text} from null{_:rest}"
+    event: start
   - line:
       - "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text} from null{_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text} from null{_:rest}"
@@ -35,6 +38,9 @@ rules:
       - "[RaftManager nodeId={server}] Completed transition to CandidateState({_:text}epoch={currentTerm}, {_:rest}"
     event: roleChanged
     set: {role: candidate}
+  - line: "[RaftManager id={server}] Completed transition to ProspectiveState(epoch={currentTerm}, leaderId={_:word} {_:text}votedKey={_:word}(id={after.votedFor}, {_:rest}"
+    event: roleChanged
+    set: {role: preCandidate}
   - line: "[RaftManager id={server}] Completed transition to ProspectiveState({_:text}epoch={currentTerm}, {_:rest}"
     event: roleChanged
     set: {role: preCandidate}
@@ -54,6 +60,7 @@ rules:
       - "[RaftManager id={server}] Completed transition to ResignedState({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to ResignedState({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
       - "[RaftManager id={server}] Completed transition to Unattached({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
+      - "[RaftManager id={server}] Completed transition to UnattachedState({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to Unattached({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
     events:
       - event: messageSent
@@ -70,10 +77,16 @@ rules:
       - "[RaftManager id={server}] Completed transition to Voted(epoch={term}, votedId={candidate}, {_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to Voted(epoch={term}, votedId={candidate}, {_:rest}"
       - "[RaftManager id={server}] Completed transition to Voted(epoch={term}, votedKey=ReplicaKey(id={candidate}, {_:rest}"
-      # Kafka 4 has no state for it.
+      # Kafka 3.9 has no state for it.
       - "[RaftManager id={server}] Completed transition to Unattached(epoch={term}, votedKey=ReplicaKey(id={candidate}, {_:rest}"
       - "[RaftManager id={server}] Completed transition to Unattached(epoch={term}, leaderId={_:word} votedKey=Optional[ReplicaKey(id={candidate}, {_:rest}"
     event: voteGranted
+  # Kafka 4 keeps the vote as a field of the unattached, prospective and follower states.
+  - line: "[RaftManager id={server}] Completed transition to UnattachedState(epoch={$epoch}, leaderId={_:word} votedKey=Optional[ReplicaKey(id={candidate}, {_:rest}"
+    event: voteGranted
+    set: {term: $epoch, currentTerm: $epoch}
+  - line: "[RaftManager id={server}] Completed transition to FollowerState(fetchTimeoutMs={_:int}, epoch={currentTerm}, leader={leader}, leaderEndpoints={_:text}), votedKey={_:word}(id={after.votedFor}, {_:rest}"
+    event: leaderObserved
   - line:
       - "[RaftManager {_:word}={server}] Vote request {_:text}candidateEpoch={term}, candidateId={candidate}, {_:text}lastOffsetEpoch={lastLogTerm}, lastOffset={lastLogIndex})]{_:text} is rejected{_:rest}"
       - "[RaftManager {_:word}={server}] Vote request {_:text}replicaEpoch={term}, replicaId={candidate}, {_:text}lastOffsetEpoch={lastLogTerm}, lastOffset={lastLogIndex}, preVote=false)]{_:text} is rejected{_:rest}"

@@ -68,8 +68,12 @@ rules:
   - line: ["my id: {server}, leader: {leader}, term: {_:int}", "my id: {server}, leader: {leader}, term: {_:int}\t[{_}"]
     where: {leader: $server}
     event: observed
-  - line: ["my id: {server}, leader: {leader}, term: {currentTerm}", "my id: {server}, leader: {leader}, term: {currentTerm}\t[{_}"]
-    event: leaderObserved
+  - line: ["my id: {server}, leader: -1, term: {currentTerm}", "my id: {server}, leader: -1, term: {currentTerm}\t[{_}"]
+    event: observed
+  # NuRaft keeps the previous leader's ID in a new term until it accepts an append, so the two fields may not belong together.
+  - line: ["my id: {server}, leader: {peer}, term: {currentTerm}", "my id: {server}, leader: {peer}, term: {currentTerm}\t[{_}"]
+    event: troubleReported
+    set: {trouble: leaderAssumed}
   - line: "my id: {server}, {$named:word}"
     event: observed
     mayPrecedeStart: true
