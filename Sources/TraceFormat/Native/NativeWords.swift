@@ -32,7 +32,7 @@ extension ClientOperation.Outcome {
 }
 
 extension TroubleReport.Trouble {
-  var word: String {
+  package var word: String {
     switch self {
     case .panic: "panic"
     case .slowDisk: "slowDisk"

@@ -31,7 +31,10 @@ extension ExplainText {
       hanging: 4)
     page.flow([TextSpan("i is the server, and ′ marks a value after the step.", .remark)], indent: 2)
     page.blank()
-    page.flow([TextSpan("Source", .heading), TextSpan(requirement.step.sourceFile, .location)])
+    for file in requirement.sourceFiles {
+      page.flow([TextSpan("Source", .heading), TextSpan(file, .location)])
+    }
+    page.flow([TextSpan("Model", .heading), TextSpan(requirement.step.sourceFile, .location)])
     return page.text(options.colour)
   }
 

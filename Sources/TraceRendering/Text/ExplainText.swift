@@ -23,6 +23,27 @@ public struct ExplainText {
     return page.text(options.colour)
   }
 
+  /// Any topic in full.
+  package func text(_ topic: ExplainTopic) -> String {
+    switch topic {
+    case .property(let name): text(TraceChecker.description(of: name))
+    case .conformance: conformance
+    case .requirement(let requirement): text(requirement)
+    case .other(let explanation): text(explanation)
+    }
+  }
+
+  private func text(_ explanation: Explanation) -> String {
+    var page = TextPage(width: options.width)
+    var heading = [TextSpan(explanation.name, .heading), TextSpan("– \(explanation.sentence)")]
+    if let reference = explanation.reference { heading.append(TextSpan("(\(reference))")) }
+    page.flow(heading, hanging: 4)
+    page.blank()
+    for paragraph in explanation.paragraphs { writeReason(paragraph, to: &page) }
+    page.flow([TextSpan("Source", .heading), TextSpan(explanation.source, .location)])
+    return page.text(options.colour)
+  }
+
   /// A table of properties, in the order given, and of the replay.
   public func table(_ descriptions: [PropertyDescription]) -> String {
     var page = TextPage(width: options.width)

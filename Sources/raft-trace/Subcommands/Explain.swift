@@ -2,35 +2,44 @@ import ArgumentParser
 import RaftTraceChecker
 import TraceRendering
 
-/// Tells what a property, or a requirement of the replay, says, why, and where it is written.
+/// Explains any name that a command prints.
 struct Explain: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract:
-      "Explain a property, or a step's requirement: its sentence, the section of the paper, the file that holds it."
-  )
+      "Explain a property, a requirement, an invariant or any other name that a command prints.",
+    discussion: """
+      Names include the invariants and mutants of the model, "sometimes" \
+      conditions, the questions and findings of stats, formats, events and dialect parameters.
+      """)
 
-  @Argument(
-    help: "Name of a property, Conformance, or a requirement of it, as a report prints it; a table if absent."
-  )
+  @Argument(help: "A name as a command prints it. Without one, the properties are listed.")
   var property: String?
+
+  @Flag(help: "List every name that can be explained, one per line.")
+  var list = false
 
   @OptionGroup var colour: ColourOptions
 
-  func run() throws {
-    let text = ExplainText(options: colour.textOptions)
-    guard let property else { return try Console.write(text.table(TraceChecker.descriptions)) }
-    try Console.write(Self.words(for: property, text))
+  func validate() throws {
+    if list, property != nil { throw ValidationError("--list takes no name.") }
   }
 
-  /// What is explained under that name, whatever its letters' case.
-  private static func words(for name: String, _ text: ExplainText) throws -> String {
-    switch CheckName.named(name) {
-    case .property(let property): return text.text(TraceChecker.description(of: property))
-    case .conformance: return text.conformance
-    case nil: break
+  func run() throws {
+    if list {
+      return try Console.write(Set(ExplainTopic.all.map(\.name)).sorted().map { $0 + "\n" }.joined())
     }
-    let requirement = ReplayRequirement.allCases.first { $0.rawValue.lowercased() == name.lowercased() }
-    guard let requirement else { throw CheckName.unknown(name, "property or requirement") }
-    return text.text(requirement)
+    let text = ExplainText(options: colour.textOptions)
+    guard let property else { return try Console.write(text.table(TraceChecker.descriptions)) }
+    let topics = ExplainTopic.named(property)
+    guard !topics.isEmpty else { throw Self.unknown(property) }
+    try Console.write(topics.map { text.text($0) }.joined(separator: "\n"))
+  }
+
+  private static func unknown(_ name: String) -> ValidationError {
+    let similar = ExplainTopic.names(similarTo: name)
+    return ValidationError(
+      "No property or requirement is called '\(name)'. "
+        + (similar.isEmpty ? "" : "Similar names: \(similar.joined(separator: ", ")). ")
+        + "'raft-trace explain --list' prints all names.")
   }
 }

@@ -1,0 +1,52 @@
+package import RaftTraceChecker
+
+/// Something that a command prints by name and that `raft-trace explain` explains.
+package enum ExplainTopic: Hashable, Sendable {
+  case property(PropertyName)
+  case conformance
+  case requirement(ReplayRequirement)
+  case other(Explanation)
+
+  /// Every topic; several may share a name: `transfer` is a feature of the model and a reason in `stats`.
+  package static let all: [ExplainTopic] =
+    PropertyName.allCases.map(property) + [.conformance] + ReplayRequirement.allCases.map(requirement)
+    + [
+      ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
+    ].joined().map(other)
+
+  /// The name as commands print it.
+  package var name: String {
+    switch self {
+    case .property(let name): name.rawValue
+    case .conformance: ConformanceDescription.name
+    case .requirement(let requirement): requirement.rawValue
+    case .other(let explanation): explanation.name
+    }
+  }
+
+  /// The topics with exactly this name, or else those whose name differs only in case and punctuation.
+  package static func named(_ name: String) -> [ExplainTopic] {
+    let exact = all.filter { $0.name == name }
+    if !exact.isEmpty { return exact }
+    let wanted = folded(name)
+    let matches = all.filter { folded($0.name) == wanted }
+    // `conformance` means the replay, however it is spelled.
+    return matches.contains(.conformance) ? [.conformance] : matches
+  }
+
+  /// The known names that share the longest beginning with an unknown one, or that contain it.
+  package static func names(similarTo name: String) -> [String] {
+    let wanted = folded(name)
+    let scored = Set(all.map(\.name)).map { known in
+      let letters = folded(known)
+      let contains = letters.indices.contains { letters[$0...].starts(with: wanted) }
+      return (name: known, score: contains ? wanted.count : zip(letters, wanted).prefix { $0 == $1 }.count)
+    }
+    guard let best = scored.map(\.score).max(), best >= 4 else { return [] }
+    return Array(scored.filter { $0.score == best }.map(\.name).sorted().prefix(8))
+  }
+
+  private static func folded(_ name: String) -> [Character] {
+    name.lowercased().filter { $0.isLetter || $0.isNumber }.map { $0 }
+  }
+}

@@ -1,0 +1,12 @@
+/// What `raft-trace explain` prints for a name that is neither a property nor a requirement of the replay.
+package struct Explanation: Hashable, Sendable {
+  package var name: String
+  /// One sentence without a full stop, to follow the name and a dash.
+  package var sentence: String
+  /// The section of the paper or the dissertation, if there is one.
+  package var reference: String?
+  /// What kind of name it is, where it is printed, and further details.
+  package var paragraphs: [String]
+  /// The file that defines or documents it, from the package's root.
+  package var source: String
+}

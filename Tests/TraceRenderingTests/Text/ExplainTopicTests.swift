@@ -1,0 +1,72 @@
+import Foundation
+import RaftModel
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@testable import TraceRendering
+
+@Suite("explain knows every name that a command prints")
+struct ExplainTopicTests {
+  private static func names<Name: CaseIterable & RawRepresentable<String>>(_: Name.Type) -> [String] {
+    Name.allCases.map(\.rawValue)
+  }
+
+  private static let catalogues: [[String]] = [
+    names(PropertyName.self), names(ReplayRequirement.self), names(ReplayStep.self),
+    names(RaftTraceChecker.ClashKind.self),
+    names(CheckLayer.self), InvariantCatalogue.all.map { $0.name }, MutationCatalogue.all.map { $0.name },
+    names(SometimesCondition.self), names(ModelFeature.self), names(TutorialProperty.self),
+    TutorialAction.allCases.map(\.name), TutorialModel(.replication).sometimes,
+    names(StatisticsQuestion.self), names(FindingKind.self), names(FindingReason.self), names(EventName.self),
+    names(MessageType.self), TroubleReport.Trouble.allCases.map(\.word), FormatTable().formats.map(\.name),
+    SourceDialect.parameterHelp.map { String($0.prefix { $0 != "=" }) },
+  ]
+
+  private func text(_ name: String) -> String {
+    ExplainTopic.named(name).map { ExplainText().text($0) }.joined()
+  }
+
+  @Test("Every name of every catalogue has an explanation", arguments: catalogues.indices)
+  func catalogue(_ number: Int) {
+    #expect(!Self.catalogues[number].isEmpty)
+    for name in Self.catalogues[number] {
+      #expect(text(name).lowercased().hasPrefix(name.lowercased() + " –"), "\(name)")
+    }
+  }
+
+  @Test("Every explanation fits the page and names sources that exist")
+  func sources() {
+    for topic in ExplainTopic.all {
+      let text = ExplainText().text(topic)
+      #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 }, "\(topic.name)")
+      guard case .other(let explanation) = topic else { continue }
+      #expect(FileManager.default.fileExists(atPath: "\(PackageFile.root)/\(explanation.source)"), "\(text)")
+    }
+  }
+
+  @Test("A requirement names the files that check it", arguments: ReplayRequirement.allCases)
+  func requirementSource(_ requirement: ReplayRequirement) throws {
+    for file in requirement.sourceFiles {
+      #expect(try PackageFile.text(file).contains(".\(requirement.rawValue)"))
+    }
+  }
+
+  @Test("An invariant is explained with its sentence and the mutants that violate it")
+  func invariant() {
+    let words = text("ReadIndexRule").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(words.contains(ReadIndexRule.sentence))
+    #expect(words.contains("read-without-heartbeat"))
+  }
+
+  @Test("The exact spelling decides between similar names, and any other spelling finds both")
+  func spelling() {
+    #expect(ExplainTopic.named("followerCommitBound") == [.requirement(.followerCommitBound)])
+    #expect(ExplainTopic.named("FollowerCommitBound") == [.property(.followerCommitBound)])
+    #expect(ExplainTopic.named("followercommitbound").count == 2)
+    #expect(ExplainTopic.named("VoteTwice").map(\.name) == ["vote-twice"])
+    #expect(ExplainTopic.named("VoteDurably").isEmpty)
+    #expect(ExplainTopic.names(similarTo: "VoteDurably") == ["VoteDurable"])
+  }
+}
