@@ -201,7 +201,7 @@ extension AppendEntriesRequest {
   /// The last index of a follower's log that accepting the request verifies; nil where too little is shown.
   var reach: LogIndex? {
     guard let previous = prevLogIndex.value, let count = entries.count.value else { return nil }
-    return LogIndex(previous.rawValue &+ UInt64(clamping: count))
+    return previous.adding(UInt64(clamping: count))
   }
 }
 

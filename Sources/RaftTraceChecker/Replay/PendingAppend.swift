@@ -26,13 +26,18 @@ struct PendingAppend {
   /// The lowest index at which the log may end from now on.
   private(set) var floor: LogIndex
 
-  /// - Parameter terms: the term of the entry of the request at an index, where it is known.
+  /// The term of a request's entry, where it is known, and the last index for which the same is true.
+  ///
+  /// A request may give only the number of its entries, so it is processed run by run, not entry by entry.
+  typealias Run = (term: Term?, last: LogIndex)
+
+  /// - Parameter terms: the run of the request's entries that begins at an index.
   init(
-    previous: LogIndex, previousTerm: Term?, count: UInt64, log: ReplayedLog, terms: (LogIndex) -> Term?
+    previous: LogIndex, previousTerm: Term?, count: UInt64, log: ReplayedLog, terms: (LogIndex) -> Run
   ) {
     self.previous = previous
     self.previousTerm = previousTerm
-    reach = LogIndex(previous.rawValue &+ count)
+    reach = previous.adding(count)
     isAcceptable = log.contains(previousTerm, at: previous)
     conflict = Self.conflict(previous, reach, log, terms)
     var accepted = Self.accepted(previous, previousTerm, reach, log, terms)
@@ -47,30 +52,33 @@ struct PendingAppend {
   }
 
   private static func conflict(
-    _ previous: LogIndex, _ reach: LogIndex, _ log: ReplayedLog, _ terms: (LogIndex) -> Term?
+    _ previous: LogIndex, _ reach: LogIndex, _ log: ReplayedLog, _ terms: (LogIndex) -> Run
   ) -> Conflict {
-    var index = previous.next
+    var compared = previous
     let end = min(reach, log.last ?? reach)
-    while index <= end {
-      guard let own = log.term(at: index), let term = terms(index) else { return .unknown }
+    while compared < end {
+      let index = compared.next
+      let run = terms(index)
+      guard let own = log.term(at: index), let term = run.term else { return .unknown }
       if own != term { return .at(index) }
-      index = index.next
+      compared = min(run.last, log.endOfRun(at: index))
     }
     return .none
   }
 
   private static func accepted(
     _ previous: LogIndex, _ previousTerm: Term?, _ reach: LogIndex, _ log: ReplayedLog,
-    _ terms: (LogIndex) -> Term?
+    _ terms: (LogIndex) -> Run
   ) -> ReplayedLog {
     var accepted = log
     accepted.truncate(to: previous)
     if let previousTerm { accepted.learn(previousTerm, at: previous) }
     var index = previous
     while index < reach {
-      let term = terms(index.next)
-      accepted.append(1, of: term, behind: index)
-      index = index.next
+      let run = terms(index.next)
+      let last = min(run.last, reach)
+      accepted.append(last.rawValue - index.rawValue, of: run.term, behind: index)
+      index = last
     }
     return accepted
   }

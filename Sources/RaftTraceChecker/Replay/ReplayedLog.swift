@@ -76,13 +76,25 @@ struct ReplayedLog: Hashable {
     return nil
   }
 
-  /// The first index behind another at which the two logs hold entries of different terms for certain.
+  /// The last index through which `term(at:)` stays what it is at an index.
+  func endOfRun(at index: LogIndex) -> LogIndex {
+    if let last, index > last { return LogIndex(.max) }
+    var end = last ?? LogIndex(.max)
+    for run in runs.reversed() {
+      if run.first <= index { break }
+      end = min(end, run.first.previous)
+    }
+    return end
+  }
+
+  /// The first index after another at which the two logs certainly hold entries of different terms.
   func firstDifference(from other: ReplayedLog, behind index: LogIndex) -> LogIndex? {
     guard let last else { return nil }
-    var index = index.next
-    while index <= last {
+    var compared = index
+    while compared < last {
+      let index = compared.next
       if let own = term(at: index), let theirs = other.term(at: index), own != theirs { return index }
-      index = index.next
+      compared = min(endOfRun(at: index), other.endOfRun(at: index))
     }
     return nil
   }
@@ -114,10 +126,10 @@ struct ReplayedLog: Hashable {
 
   /// Adds entries of one term, or of unknown terms, behind an index at which the log ends.
   mutating func append(_ count: UInt64, of term: Term?, behind index: LogIndex) {
-    guard count > 0 else { return }
+    guard count > 0, index < LogIndex(.max) else { return }
     truncate(to: index)
     if runs.last?.term != term || runs.isEmpty { runs.append(Run(first: index.next, term: term)) }
-    last = LogIndex(index.rawValue + count)
+    last = index.adding(count)
     if runs.count > Self.runMaximum { runs.removeFirst(runs.count - Self.runMaximum) }
   }
 

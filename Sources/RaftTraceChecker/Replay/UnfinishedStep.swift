@@ -19,7 +19,7 @@ extension ReplayedServer {
   /// Whether the last step may have brought the server to a higher term.
   func mayHaveRisen(to recovered: Term) -> Bool {
     guard let term, recovered > term else { return false }
-    if recovered.rawValue == term.rawValue + 1 { return true }
+    if recovered == term.next { return true }
     guard isCarryingOut, let message = cause?.message else { return false }
     return message.body.bindsReceiver && message.term.value.map { $0 == recovered } ?? true
   }

@@ -145,7 +145,7 @@ struct SpecReading {
       log.offset = index
       log.offsetTerm = index == .zero ? .known(.zero) : .unknown
     }
-    let first = Int64(clamping: log.offset.rawValue) + (hasSentinel ? 0 : 1)
+    let first = Int64(clamping: log.offset.rawValue) &+ (hasSentinel ? 0 : 1)
     for pair in pairs {
       try append(pair, behind: first, isFunction: value.isFunction, to: &log, name)
     }

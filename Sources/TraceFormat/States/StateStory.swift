@@ -174,7 +174,8 @@ struct StateStory {
     guard let last = after.lastApplied.value, let log = after.log, var index = view.lastApplied.value,
       index < last
     else { return }
-    while index < last {
+    index = max(index, log.offset)
+    while index < min(last, log.lastIndex) {
       index = index.next
       guard let entry = log[index] else { continue }
       view.lastApplied = .known(index)

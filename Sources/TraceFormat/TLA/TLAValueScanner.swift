@@ -53,7 +53,8 @@ struct TLAValueScanner {
     let first = try simpleValue(bytes)
     guard case .integer(let low) = first, take("..", bytes) else { return first }
     let start = position
-    guard case .integer(let high) = try simpleValue(bytes), high < low || high - low < Self.intervalMaximum
+    guard case .integer(let high) = try simpleValue(bytes),
+      Int128(high) - Int128(low) < Self.intervalMaximum
     else {
       throw TLASyntaxError("an interval of at most \(Self.intervalMaximum) numbers", at: start, in: bytes)
     }

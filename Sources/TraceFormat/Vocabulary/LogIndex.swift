@@ -16,6 +16,11 @@ public struct LogIndex: Hashable, Comparable, Sendable, BitwiseCopyable {
   @inlinable
   public var next: LogIndex { LogIndex(rawValue == .max ? .max : rawValue + 1) }
 
+  /// The index so many entries later; stays at the largest value instead of overflowing.
+  package func adding(_ count: UInt64) -> LogIndex {
+    LogIndex(count > .max - rawValue ? .max : rawValue + count)
+  }
+
   /// The index before this one; stays at zero.
   @inlinable
   public var previous: LogIndex { LogIndex(rawValue == 0 ? 0 : rawValue - 1) }

@@ -12,6 +12,9 @@ public struct Term: Hashable, Comparable, Sendable, BitwiseCopyable {
   @inlinable
   public static var zero: Term { Term(0) }
 
+  /// The term that follows; stays at the largest value instead of overflowing.
+  package var next: Term { Term(rawValue == .max ? .max : rawValue + 1) }
+
   @inlinable
   public static func < (a: Term, b: Term) -> Bool { a.rawValue < b.rawValue }
 }

@@ -67,6 +67,7 @@ struct TLAValueTests {
       ("99999999999999999999", 0, "a whole number of 64 bits"),
       ("1 2", 2, "nothing behind the value"), ("<1>", 0, "<<"), ("-x", 0, "a whole number of 64 bits"),
       ("[a |-> 1, 2]", 9, "a field and |->"), ("1..99999999", 3, "an interval of at most 10000 numbers"),
+      ("-1..9223372036854775807", 4, "an interval of at most 10000 numbers"),
     ])
   func mistakes(_ text: String, _ offset: Int, _ expected: String) {
     #expect(mistake(text).map { "\($0.offset) \($0.expected)" } == "\(offset) \(expected)")

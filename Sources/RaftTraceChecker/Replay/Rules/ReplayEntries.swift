@@ -15,7 +15,7 @@ extension Replay {
       }
       return
     }
-    let end = LogIndex(first.rawValue + UInt64(count) - 1)
+    let end = first.adding(UInt64(count - 1))
     if let misses = misses(of: batch, from: first, to: end, line) {
       findings.refute(
         line, .appended(batch.entries[0]), misses,

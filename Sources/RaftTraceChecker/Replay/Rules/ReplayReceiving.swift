@@ -120,7 +120,7 @@ extension Replay {
     let pending = PendingAppend(
       previous: previous, previousTerm: request.prevLogTerm.value ?? leader?.log.term(at: previous),
       count: UInt64(clamping: count), log: servers[s].log,
-      terms: { request.entries.term(at: $0, behind: previous) ?? leader?.log.term(at: $0) })
+      terms: { request.entries.run(at: $0, after: previous, leader?.log) })
     servers[s].pending = pending
     if pending.isAcceptable == false {
       servers[s].following.refuse(
@@ -179,10 +179,15 @@ extension MessageBody {
 }
 
 extension EntryBatch {
-  /// The term of the entry at an index, where it is shown.
-  fileprivate func term(at index: LogIndex, behind previous: LogIndex) -> Term? {
+  /// The run of entries that begins at an index; the leader's log supplies the terms that the batch does not list.
+  fileprivate func run(at index: LogIndex, after previous: LogIndex, _ leader: ReplayedLog?)
+    -> PendingAppend.Run
+  {
     let k = Int(clamping: index.rawValue - previous.rawValue) - 1
-    if k < entries.count, entries[k].index == index { return entries[k].term.value }
-    return entries.first { $0.index == index }?.term.value
+    let next =
+      k < entries.count && entries[k].index == index ? entries[k] : entries.first { $0.index >= index }
+    if let next, next.index == index { return (next.term.value ?? leader?.term(at: index), index) }
+    let end = LogIndex(.max)
+    return (leader?.term(at: index), min(next?.index.previous ?? end, leader?.endOfRun(at: index) ?? end))
   }
 }

@@ -38,7 +38,7 @@ extension Replay {
   /// A candidate that hears of the term's leader becomes a follower.
   private mutating func checkYields(_ line: ReplayLine) {
     let s = line.slot
-    if line.event.observation.moment == .before, servers[s].causeIsFresh { return }
+    if line.event.observation.moment == .before || line.isBackground, servers[s].causeIsFresh { return }
     guard let cause = servers[s].cause, let message = cause.message, message.body.isSentByFollowedLeader,
       message.source != servers[s].server, message.term == Observed(servers[s].term)
     else { return }
@@ -77,7 +77,7 @@ extension Replay {
     guard role != nil else { return beginElection(line) }
     findings.refute(
       line, .becameCandidate(term),
-      [NearMiss(.candidateRaisesTerm, expected: .term(Term(term.rawValue + 1)), found: .term(term))],
+      [NearMiss(.candidateRaisesTerm, expected: .term(term.next), found: .term(term))],
       because: [before])
   }
 

@@ -131,7 +131,7 @@ extension Replay {
   private func tells(_ message: Message, _ term: Term, _ line: ReplayLine) -> Bool {
     guard let told = message.term.value else { return true }
     if case .preVoteRequest = message.body, line.has(.preVoteRaisesTerm) {
-      return told == term || told.rawValue == term.rawValue + 1
+      return told == term || told == term.next
     }
     return told == term && message.body.bindsReceiver
   }
@@ -161,11 +161,11 @@ extension Replay {
     var misses: [NearMiss] = []
     let told = servers[s].cause?.message?.term.value
     let isToldVaguely = servers[s].cause?.message != nil && told == nil
-    if shown.rawValue != term.rawValue + 1, told.map({ $0.rawValue + 1 != shown.rawValue }) ?? !isToldVaguely,
+    if shown != term.next, told.map({ $0.next != shown }) ?? !isToldVaguely,
       line.showsEveryCause, line.kinds.tellsRoles
     {
       misses.append(
-        NearMiss(.candidateRaisesTerm, expected: .term(Term(term.rawValue + 1)), found: .term(shown)))
+        NearMiss(.candidateRaisesTerm, expected: .term(term.next), found: .term(shown)))
     }
     if servers[s].role == .leader, line.shownRole == .candidate, line.kinds.tellsRoles {
       misses.append(

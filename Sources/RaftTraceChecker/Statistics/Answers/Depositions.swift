@@ -93,7 +93,7 @@ struct Depositions {
     guard reign.turn == next.turn else { return nil }
     return group.campaigns.first {
       !$0.isPreVote && $0.server != reign.leader && $0.transferredBy == nil
-        && $0.term?.rawValue == reign.term.rawValue + 1
+        && $0.term.map { $0 > reign.term && $0 == reign.term.next } ?? false
     }
   }
 

@@ -38,7 +38,9 @@ struct LostEntries {
       $0.term = cut.term
       $0.earlierIndex = cut.first
       $0.index = cut.last
-      if let last = cut.last { $0.count = Int(clamping: last.rawValue - cut.first.rawValue + 1) }
+      if let last = cut.last, last >= cut.first {
+        $0.count = Int(clamping: last.rawValue - cut.first.previous.rawValue)
+      }
       if let commit = cut.commit, commit >= cut.first { $0.reason = .wasCommitted }
       $0.evidence = [cut.stamp.position]
     }

@@ -136,7 +136,7 @@ struct NoLeader {
   /// From the line in which a leader gave way to that of the next term's leader, by two clocks as they stand.
   private func estimate(from earlier: Reign, to reign: Reign) -> Int64? {
     guard !earlier.endIsLate, reign.witness == reign.leader, earlier.turn == reign.turn,
-      ledTerms != nil || reign.term.rawValue - earlier.term.rawValue == 1
+      ledTerms != nil || reign.term > earlier.term && reign.term == earlier.term.next
     else { return nil }
     switch earlier.ending {
     case .steppedDown, .higherTerm, .stopped:

@@ -25,8 +25,8 @@ struct KilledServers {
   /// Takes note of an event; returns whether it is of a killed server.
   mutating func areShown(by event: TraceEvent) -> Bool {
     guard let term = event.observation.currentTerm.value else { return false }
-    if let earlier, term > Self.firstTerm, term.rawValue > highest.rawValue + 1,
-      term.rawValue <= earlier.rawValue + 1, highest > .zero || early < Self.earlyMaximum
+    if let earlier, term > Self.firstTerm, term > highest.next,
+      term <= earlier.next, highest > .zero || early < Self.earlyMaximum
     {
       self.earlier = max(earlier, term)
       early += 1

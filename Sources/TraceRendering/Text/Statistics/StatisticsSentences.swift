@@ -150,7 +150,7 @@ struct StatisticsSentences {
   }
 
   private func rounded(_ number: Double) -> String {
-    number >= 10 ? "\(Int(number.rounded()))" : "\((number * 10).rounded() / 10)"
+    number >= 10 ? "\(Int128(number.rounded()))" : "\((number * 10).rounded() / 10)"
   }
 
   private func campaign(_ finding: Finding) -> String {
