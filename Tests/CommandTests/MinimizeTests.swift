@@ -137,18 +137,32 @@ struct MinimizeTests {
     #expect(try sandbox.run("raft-trace check small.out").status == 1)
   }
 
-  @Test("Ctrl-C ends it with what there is, and nothing is claimed that was not tried")
+  /// Runs `minimize` in short slices and sends SIGINT as soon as the process handles that signal.
+  ///
+  /// `minimize` installs its handler when the search begins. SIGINT is the second bit of the mask `SigCgt`. Until the
+  /// child has executed `raft-trace`, that mask is the shell's.
+  private static let interruptedSearch = """
+    raft-trace minimize --output json wrong.ndjson -o small.ndjson & pid=$!
+    until grep -q '^Name:.*raft-trace' /proc/$pid/status; do sleep 0.001; done
+    while kill -STOP $pid && ! grep -q '^SigCgt:.*[2367abef]$' /proc/$pid/status; do
+      kill -CONT $pid; sleep 0.005
+    done
+    kill -INT $pid; kill -CONT $pid; wait $pid
+    """
+
+  @Test("Ctrl-C ends the search, the best result so far is written, and it is not called 1-minimal")
   func interruption() throws {
     let sandbox = try Sandbox()
     let made = try sandbox.run(
-      "raft-trace simulate --mutation vote-twice --seed 2 --timeout 0.01 --steps 4000 -o wrong.ndjson")
+      "raft-trace simulate --mutation commit-old-term --steps 900 --seed 1 --keep-going -o wrong.ndjson")
     #expect(made.status == 1)
-    let outcome = try sandbox.run(
-      "timeout --preserve-status -s INT 2 raft-trace minimize wrong.ndjson -o small.ndjson")
-    // Within two seconds it may also have come to its end, or not yet have begun.
-    guard outcome.status != 130 else { return }
+    try sandbox.write(Self.interruptedSearch, to: "interrupt.sh")
+    // A process that a test thread starts inherits blocked signals; `env` unblocks them.
+    let outcome = try sandbox.run("exec env --default-signal sh interrupt.sh")
     #expect(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.output.contains("1-minimal: verified") != outcome.output.contains("not proven"))
+    let report = try JSONValue(outcome.output)
+    #expect(report["ended"] == .string("interrupted"))
+    #expect(report["oneMinimal"] == .boolean(false))
     #expect(try sandbox.run("raft-trace check small.ndjson").status == 1)
   }
 }

@@ -14,16 +14,23 @@ struct SharedMinimizationTests {
     var testDescription: String { id }
   }
 
-  private static let rows: [Row] = {
-    guard let root = SharedFiles.root,
-      let data = FileManager.default.contents(atPath: "\(root)/verdicts/verdicts.json"),
-      let rows = try? JSONDecoder().decode([Row].self, from: data)
-    else { return [] }
-    return rows.filter { $0.expect == "violates" }
-  }()
+  /// The traces that violate something.
+  ///
+  /// A list that cannot be read or has none fails the suite.
+  private static func rows() throws -> [Row] {
+    let root = try #require(SharedFiles.root)
+    let data = try Data(contentsOf: URL(filePath: "\(root)/verdicts/verdicts.json"))
+    let rows = try JSONDecoder().decode([Row].self, from: data).filter { $0.expect == "violates" }
+    try #require(!rows.isEmpty, "verdicts.json lists no trace that violates anything")
+    return rows
+  }
+
+  @Test("The list of traces can be read and is not empty")
+  func list() throws { _ = try Self.rows() }
 
   @Test(
-    "The same is violated, by no more lines or no more steps, and no step or line can go", arguments: rows)
+    "The result violates the same, has no more lines or steps, and is 1-minimal",
+    arguments: SharedFiles.root == nil ? [] : try rows())
   func minimized(row: Row) throws {
     let root = try #require(SharedFiles.root)
     let files = row.files.map { "'\(root)/\($0)'" }.joined(separator: " ")
