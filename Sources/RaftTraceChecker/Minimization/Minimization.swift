@@ -63,8 +63,17 @@ public struct Minimization {
   public var report: CheckReport
   /// How often a candidate was put to the test.
   public var oracleCalls: Int
-  /// Whether each single event was left out and the violation vanished each time; false where the budget ended first.
+  /// Whether each step or event of the final result was removed in turn and none of them could go.
+  ///
+  /// False if one can go, or if the search was ended before all were tried.
   public var isOneMinimal: Bool
+  /// The number of steps without which the violation remains but no longer arises as it does in the original trace.
+  package var conditionStepCount = 0
+
+  /// Whether the check of the result as it was written shows the target, and nothing that the result in memory does not.
+  package func isConfirmed(by written: CheckReport) -> Bool {
+    target.isShown(by: written) && KeptRules(report).areKept(in: written)
+  }
 }
 
 /// How large a trace is, in what a reader must follow.

@@ -18,8 +18,8 @@ public struct Minimizer {
   public var approach = Approach.automatic
   /// Whether a run may be explained by a mutation of the catalogue; otherwise by Raft and what deviates from it.
   public var knowsMutations = true
-  /// What the trace keeps, where that is not to be taken from its report.
-  private var keptRules: KeptRules?
+  /// The mutations that may explain the trace if `knowsMutations` is set.
+  private var mutations = MutationCatalogue.all
 
   /// - Parameter target: the violation to keep; the check of the trace must show it.
   /// - Parameter report: what the check of the trace says; it is made where it is not given.
@@ -42,7 +42,7 @@ public struct Minimizer {
   /// Minimizes until nothing smaller is found, or until `progress` says no: then the best so far is the result.
   ///
   /// - Parameter progress: called before each candidate is put to the test; false ends the minimization.
-  /// - Returns: nil where the approach was to execute the trace again, and that does not lead to the violation.
+  /// - Returns: nil if the approach is `rerun` and no run shows the violation through the trace's own faults alone.
   public func run(progress: @escaping (MinimizationProgress) -> Bool = { _ in true }) -> Minimization? {
     let report = report ?? trace.check(symbols: symbols)
     if let history = HistoryMinimization(trace, symbols: symbols, target: target) {
@@ -58,18 +58,8 @@ public struct Minimizer {
     // What happened between lines that are missing is not known.
     guard trace.dialects.allSatisfy(\.isComplete) else { return evidence(report, &effort, progress) }
     if trace.dialects.allSatisfy(\.isOrdered) {
-      guard let again = rerun(report, &effort, progress) else {
-        return trace.isMinimized ? untouched(report, effort.calls) : lines(report, &effort, progress)
-      }
-      if trace.isMinimized { return effort.isDoubtful ? untouched(report, effort.calls) : again }
-      // A trace of which no step can go tells its bug as shortly as a run can.
-      let hasShrunk = again.after.steps ?? .max < again.before.steps ?? .max
-      guard effort.isDoubtful, hasShrunk, !effort.isStopped else { return again }
-      // Lines of the trace tell of no other bug; many of them tell nobody anything.
-      let lines = lines(report, &effort, progress)
-      let most = effort.departsOtherwise ? Self.manyLines : max(Self.fewLines, again.after.events / 2)
-      let isFewer = lines.after.events <= most
-      return isFewer || again.after.events > trace.lines.count ? lines : again
+      if let again = rerun(report, &effort, progress) { return again }
+      return trace.isMinimized ? untouched(report, effort.calls) : lines(report, &effort, progress)
     }
     // The order of the steps is guessed from the messages: worth it only where the lines that prove it are many.
     let lines = evidence(report, &effort, progress)
@@ -81,45 +71,40 @@ public struct Minimizer {
 
   /// As many lines are read as easily as a run in words.
   private static let fewLines = 12
-  /// So many are read rather than a run that may tell of another bug.
-  private static let manyLines = 60
 
   private func rerun(
     _ report: CheckReport, _ effort: inout Effort, _ progress: @escaping (MinimizationProgress) -> Bool
   ) -> Minimization? {
     for condensation in condensations(report) where !effort.isStopped {
       if let minimization = rerun(condensation, report, &effort, progress) {
-        return repeated(minimization, KeptRules(of: trace, report), &effort, progress)
+        return repeated(minimization, &effort, progress)
       }
     }
     return nil
   }
 
-  /// Runs what is left again until nothing gets smaller: rules may explain it that other steps of the trace spoke against.
+  /// Minimizes the result again until it no longer shrinks.
+  ///
+  /// Each round repeats only the faults of the round before, and so only those of the original trace.
   private func repeated(
-    _ first: Minimization, _ keptRules: KeptRules, _ effort: inout Effort,
-    _ progress: @escaping (MinimizationProgress) -> Bool
+    _ first: Minimization, _ effort: inout Effort, _ progress: @escaping (MinimizationProgress) -> Bool
   ) -> Minimization {
     var best = first
-    let (isDoubtful, departsOtherwise) = (effort.isDoubtful, effort.departsOtherwise)
     while !effort.isStopped, case .rerun(let earlier) = best.method {
-      // Where it shows more than the trace, a line may turn out to violate a property by itself.
-      let now = ViolationTarget.all(of: best.report).first ?? target
-      var minimizer = Minimizer(best.result, symbols: symbols, target: now, report: best.report)
-      minimizer.knowsMutations = knowsMutations
-      minimizer.keptRules = keptRules
+      var minimizer = Minimizer(best.result, symbols: symbols, target: target, report: best.report)
+      // A short run fits mutations that the original trace contradicts.
+      minimizer.mutations = mutations.filter {
+        $0.name == earlier.mutation || earlier.alternatives.contains($0.name)
+      }
       let again = minimizer.rerun(nil, best.report, &effort, progress)
       best.oracleCalls = effort.calls
-      guard var again, case .rerun(var description) = again.method, isDoubtful || !effort.isDoubtful,
-        again.after.isLess(than: best.after), target.isShown(by: again.report)
+      guard var again, case .rerun(var description) = again.method, again.after.isLess(than: best.after)
       else { break }
-      again.target = target
       description.servers = description.servers.map { earlier.server(called: symbols[$0]) ?? $0 }
       again.method = .rerun(description)
       again.before = best.before
       best = again
     }
-    (effort.isDoubtful, effort.departsOtherwise) = (isDoubtful, departsOtherwise)
     return best
   }
 
@@ -142,15 +127,33 @@ public struct Minimizer {
     var reduction = EvidenceReduction(trace: trace, symbols: symbols, target: target, report: report)
     reduction.earlierCalls = effort.calls
     var hasStopped = false
-    let (result, calls, isOneMinimal) = reduction.run { now in
+    let (result, calls, seemsMinimal) = reduction.run { now in
       if !progress(now) { hasStopped = true }
       return !hasStopped
     }
     effort.calls = calls
     effort.isStopped = hasStopped
+    let finalReport = result.check(symbols: symbols)
+    guard target.isShown(by: finalReport), KeptRules(report).areKept(in: finalReport) else {
+      var whole = untouched(report, calls)
+      whole.method = .evidence
+      return whole
+    }
+    let minimality = seemsMinimal ? minimality(of: result, &effort, progress) : .unverified
     return Minimization(
       target: target, method: .evidence, before: TraceSize(of: trace), after: TraceSize(of: result),
-      result: result, report: result.check(symbols: symbols), oracleCalls: calls, isOneMinimal: isOneMinimal)
+      result: result, report: finalReport, oracleCalls: effort.calls, isOneMinimal: minimality.isVerified)
+  }
+
+  private func minimality(
+    of lines: RecordedTrace, _ effort: inout Effort, _ progress: (MinimizationProgress) -> Bool
+  ) -> Minimality {
+    Minimality(of: lines, symbols: symbols, target: target) {
+      let now = MinimizationProgress(pass: "verification", size: lines.lines.count, oracleCalls: effort.calls)
+      effort.isStopped = effort.isStopped || !progress(now)
+      if !effort.isStopped { effort.calls += 1 }
+      return !effort.isStopped
+    }
   }
 
   private func rerun(
@@ -158,36 +161,48 @@ public struct Minimizer {
     _ progress: @escaping (MinimizationProgress) -> Bool
   ) -> Minimization? {
     guard let schedule = schedule(condensation) else { return nil }
-    var minimization = RerunMinimization(schedule, symbols: symbols, target: target, progress: progress)
-    minimization.knowsMutations = knowsMutations
-    minimization.isCondensed = condensation != nil
-    minimization.keptRules = keptRules ?? KeptRules(of: trace, report)
-    minimization.comparesMessages = trace.dialects.allSatisfy(\.showsMessages)
-    minimization.shape = report.shape(of: target, comparesMessages: minimization.comparesMessages)
-    minimization.isTelling = keptRules == nil && !trace.isMinimized
-    minimization.oracleCalls = effort.calls
-    var found: RerunMinimization.Outcome?
-    if let end = lastLine(report) {
-      found = minimization.run(schedule.steps.filter { $0.lines.lowerBound <= end })
+    var search = RerunMinimization(
+      schedule, symbols: symbols, target: target, keptRules: KeptRules(report), progress: progress)
+    search.mutations = knowsMutations ? mutations : []
+    search.isCondensed = condensation != nil
+    search.comparesMessages = trace.dialects.allSatisfy(\.showsMessages)
+    search.shape = report.shape(of: target, comparesMessages: search.comparesMessages)
+    search.oracleCalls = effort.calls
+    defer { effort = Effort(calls: search.oracleCalls, isStopped: search.isStopped) }
+    for steps in stepsToTry(schedule, report) where !search.isStopped {
+      // Condensing preserves the comparisons between indices only up to the violation.
+      let observed = condensation == nil ? schedule.steps : steps
+      let faults = ObservedFaults(of: observed, in: schedule, trace, report)
+      guard let outcome = search.run(steps, repeating: faults) else { continue }
+      return minimization(outcome, &search, report)
     }
-    // What decides that something is missing may stand behind the lines that show it.
-    if found == nil, !minimization.isStopped { found = minimization.run(schedule.steps) }
-    effort.isStopped = minimization.isStopped
-    effort.calls = minimization.oracleCalls
-    guard let outcome = found, !outcome.executed.isEmpty else { return nil }
-    effort.isDoubtful = outcome.isDoubtful
-    effort.departsOtherwise = outcome.departsOtherwise
+    return nil
+  }
 
+  /// The steps up to the violation, and then all steps: later lines may be what proves that something is missing.
+  private func stepsToTry(_ schedule: Schedule, _ report: CheckReport) -> [[ScheduledStep]] {
+    guard let end = lastLine(report) else { return [schedule.steps] }
+    let first = schedule.steps.filter { $0.lines.lowerBound <= end }
+    return first.count < schedule.steps.count ? [first, schedule.steps] : [first]
+  }
+
+  /// Writes the trace of a run, checks it and verifies that it is 1-minimal.
+  private func minimization(
+    _ outcome: RerunMinimization.Outcome, _ search: inout RerunMinimization, _ report: CheckReport
+  ) -> Minimization? {
+    guard !outcome.executed.isEmpty else { return nil }
+    let schedule = search.schedule
     let names = CanonicalNames(outcome.executed, servers: outcome.problem.rerun.servers)
     let result = RerunTrace(
       outcome.executed, of: outcome.problem.rerun, symbols: symbols, names: names
     ).trace
     let finalReport = result.check(symbols: symbols)
-    guard target.isShown(by: finalReport) else { return nil }
+    guard target.isShown(by: finalReport), search.keptRules.areKept(in: finalReport) else { return nil }
     if outcome.executed.count >= schedule.steps.count, result.lines.count >= trace.lines.count {
-      return untouched(
-        report, steps: schedule.steps.count, minimization.oracleCalls, isOneMinimal: outcome.isOneMinimal)
+      let minimality = search.minimalityOfSchedule(by: outcome.hypothesis)
+      return untouched(report, steps: schedule.steps.count, search.oracleCalls, minimality)
     }
+    let minimality = search.minimality(of: outcome)
     let description = Minimization.RerunDescription(
       mutation: outcome.hypothesis.mutation, alternatives: outcome.alternatives,
       deviationCount: outcome.executed.count { $0.deviates },
@@ -197,17 +212,19 @@ public struct Minimizer {
     return Minimization(
       target: target, method: .rerun(description), before: TraceSize(of: trace, steps: schedule.steps.count),
       after: TraceSize(of: result, steps: outcome.executed.count), result: result, report: finalReport,
-      oracleCalls: minimization.oracleCalls, isOneMinimal: outcome.isOneMinimal)
+      oracleCalls: search.oracleCalls, isOneMinimal: minimality.isVerified,
+      conditionStepCount: minimality.conditionStepCount)
   }
 
-  /// The trace itself, where nothing smaller tells the same.
+  /// The trace itself, for when nothing smaller shows the same fault.
   private func untouched(
-    _ report: CheckReport, steps: Int? = nil, _ calls: Int, isOneMinimal: Bool = false
+    _ report: CheckReport, steps: Int? = nil, _ calls: Int, _ minimality: Minimality = .unverified
   ) -> Minimization {
     let size = TraceSize(of: trace, steps: steps)
     return Minimization(
       target: target, method: .untouched, before: size, after: size, result: trace, report: report,
-      oracleCalls: calls, isOneMinimal: isOneMinimal)
+      oracleCalls: calls, isOneMinimal: minimality.isVerified,
+      conditionStepCount: minimality.conditionStepCount)
   }
 
   private func schedule(_ condensation: LogScale?) -> Schedule? {

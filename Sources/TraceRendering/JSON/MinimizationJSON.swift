@@ -24,7 +24,7 @@ public struct MinimizationJSON {
     writeMethod(to: &writer)
     writer.member("candidates", minimization.oracleCalls)
     writer.key("oneMinimal")
-    writer.value(minimization.isOneMinimal)
+    writer.value(summary.isVerified)
     writer.member("ended", summary.ending.rawValue)
     writer.key("report")
     ReportJSON(summary.report, context: summary.context).write(to: &writer)

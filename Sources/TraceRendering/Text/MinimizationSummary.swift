@@ -35,6 +35,9 @@ public struct MinimizationSummary {
     self.seconds = seconds
   }
 
+  /// Whether the result is verified to be 1-minimal, and the check of the written trace confirms the result.
+  var isVerified: Bool { minimization.isOneMinimal && minimization.isConfirmed(by: report) }
+
   /// The servers of the result that have another name in the trace, with that name.
   var renamed: [(name: String, original: String)] {
     guard case .rerun(let rerun) = minimization.method else { return [] }

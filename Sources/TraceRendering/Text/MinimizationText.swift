@@ -33,7 +33,7 @@ public struct MinimizationText {
     let (before, after) = (minimization.before, minimization.after)
     let isSmaller = before != after
     var verdict = isSmaller ? "MINIMIZED" : "NOT MINIMIZED"
-    if case .untouched = minimization.method, minimization.isOneMinimal { verdict = "ALREADY MINIMAL" }
+    if case .untouched = minimization.method, summary.isVerified { verdict = "ALREADY MINIMAL" }
     var parts = [change("events", before.events, after.events)]
     if let steps = before.steps, let fewer = after.steps { parts.append(change("steps", steps, fewer)) }
     parts.append(change("servers", before.servers, after.servers))
@@ -65,9 +65,9 @@ public struct MinimizationText {
       words = "Evidence: lines of the trace as they are, which by themselves prove the violation"
     case .untouched:
       words =
-        minimization.isOneMinimal
+        summary.isVerified
         ? "Run again in the model, where no step of it could be left out; the trace is written as it is"
-        : "Run again in the model, where nothing shorter tells of the same bug; the trace is written as it is"
+        : "Run again in the model, where nothing shorter shows the same fault; the trace is written as it is"
     case .rerun(let rerun):
       words = "Run again by the rules of \(rules(rerun)), with steps left out" + kept(rerun.deviationCount)
     }
@@ -93,7 +93,7 @@ public struct MinimizationText {
   /// Says whether nothing more can go, and how much was tried.
   private func writeProof(to page: inout TextPage) {
     let label = TextSpan("1-minimal:", .heading)
-    if minimization.isOneMinimal {
+    if summary.isVerified {
       page.flow([label, TextSpan("verified", .held), TextSpan("– \(verification)")], indent: 2, hanging: 4)
     } else {
       page.flow(
@@ -108,14 +108,21 @@ public struct MinimizationText {
     let steps = minimization.after.steps
     let count = steps ?? minimization.after.events
     let (one, rest) = steps == nil ? ("event", ", with what rests on it,") : ("step", "")
-    return count == 1
-      ? "the one \(one) was removed and the violation vanished"
-      : "each of the \(Numerals.count(count, one)) was removed\(rest) and the violation vanished"
+    let removal =
+      count == 1
+      ? "the one \(one) was removed" : "each of the \(Numerals.count(count, one)) was removed\(rest)"
+    let others = minimization.conditionStepCount
+    guard others > 0 else { return "\(removal) and the violation vanished" }
+    return "\(removal) and the violation vanished or, for \(Numerals.count(others, "step")), "
+      + "no longer arose as it does in the trace"
   }
 
   private var excuse: String {
-    switch summary.ending {
-    case .finished: "not everything was removed by itself to see whether the violation vanishes"
+    guard minimization.isConfirmed(by: summary.report) else {
+      return "the check of the written trace does not agree with the result"
+    }
+    return switch summary.ending {
+    case .finished: "not every part of the result was shown to be necessary for the violation"
     case .budget: "the budget was used up; this is the smallest found until then"
     case .interrupted: "interrupted; this is the smallest found until then"
     }

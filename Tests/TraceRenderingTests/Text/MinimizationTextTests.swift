@@ -68,6 +68,23 @@ struct MinimizationTextTests {
     #expect(fixture.text.contains("interrupted") == (ending == .interrupted))
   }
 
+  @Test("does not say verified if the written trace does not show the violation")
+  func unconfirmed() {
+    var summary = MinimizationFixture().summary
+    #expect(MinimizationJSON(summary).text.contains(#""oneMinimal": true"#))
+    summary.report.violations = []
+    #expect(!MinimizationText(summary).text.contains("verified"))
+    #expect(MinimizationJSON(summary).text.contains(#""oneMinimal": false"#))
+  }
+
+  @Test("does not say that the violation vanished without a step that only preserves its conditions")
+  func conditionSteps() {
+    var summary = MinimizationFixture.rerun(mutation: nil).summary
+    summary.minimization.conditionStepCount = 2
+    let words = MinimizationText(summary).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(words.contains("vanished or, for 2 steps, no longer arose as it does in the trace"))
+  }
+
   @Test("says so where nothing is smaller")
   func unchanged() {
     var fixture = MinimizationFixture()

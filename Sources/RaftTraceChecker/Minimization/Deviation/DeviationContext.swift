@@ -53,20 +53,13 @@ struct DeviationContext: Hashable, Sendable {
       let previous = packet.prevLog.index
       atoms.append(
         server.log.contains(packet.prevLog) ? 0 : previous > server.log.lastIndex ? 1 : 2)
-      atoms.append(packet.entries.isEmpty ? 0 : hasConflict(packet, server.log) ? 2 : 1)
+      atoms.append(packet.entries.isEmpty ? 0 : packet.conflicts(with: server.log) ? 2 : 1)
       atoms.append(Self.order(packet.lastNewIndex, server.log.lastIndex))
     case .appendEntriesResponse: atoms.append(packet.success ? 1 : 0)
     case .installSnapshotRequest:
       atoms.append(Self.order(packet.snapshot.position.index, server.log.lastIndex))
       atoms.append(server.log.contains(packet.snapshot.position) ? 1 : 0)
     case .installSnapshotResponse, .timeoutNow: break
-    }
-  }
-
-  private func hasConflict(_ packet: Packet, _ log: ServerLog) -> Bool {
-    (0..<packet.entries.count).contains { k in
-      let own = log[LogIndex(packet.prevLog.index.rawValue + UInt64(k) + 1)]
-      return own.map { $0.term != packet.entries[k].term } ?? false
     }
   }
 
@@ -79,7 +72,8 @@ struct DeviationContext: Hashable, Sendable {
 
   private static func order<Value: Comparable>(_ a: Value, _ b: Value) -> Int8 { a < b ? -1 : a == b ? 0 : 1 }
 
-  private static func number(_ action: Action) -> UInt8 {
+  /// A number for each kind of action, and for each kind of message that is received.
+  static func number(_ action: Action) -> UInt8 {
     switch action {
     case .electionTimeout: 0
     case .clientAppend: 1

@@ -1,24 +1,24 @@
 import TraceFormat
 
-/// What a trace does not break though it could show it: a run that breaks it tells of another bug.
+/// The properties and requirements that a trace is not shown to violate.
+///
+/// A minimized trace must not violate them either.
+///
+/// This includes those that the trace does not make observable: a rerun fills in what the trace omits, and a violation that
+/// rests on those additions is not known to be true of the trace.
 struct KeptRules {
-  /// The properties that held.
-  private let held: Set<PropertyName>
-  /// The requirements that lines of the trace do not meet; nil where it shows too little for the replay to say so.
-  private let unmet: Set<ReplayRequirement>?
+  private let violated: Set<ViolationTarget>
+  /// Every requirement that a line fails, including those of steps other than the closest one.
+  private let unmet: Set<ReplayRequirement>
 
-  init(of trace: RecordedTrace, _ report: CheckReport) {
-    held = Set(report.properties.filter { $0.status == .held }.map(\.name))
-    let refutations = report.conformance?.refutations ?? []
-    unmet =
-      trace.dialects.allSatisfy(\.showsMessages) || !refutations.isEmpty
-      ? Set(refutations.flatMap { $0.nearMisses.map(\.requirement) }) : nil
+  init(_ report: CheckReport) {
+    violated = Set(ViolationTarget.all(of: report))
+    unmet = Set((report.conformance?.refutations ?? []).flatMap { $0.nearMisses.map(\.requirement) })
   }
 
-  /// Whether the run that a report is of breaks none of them; of its lines that no step explains the first counts.
+  /// Whether a report shows only violations that the trace has too.
   func areKept(in report: CheckReport) -> Bool {
-    if report.violations.contains(where: { held.contains($0.property) }) { return false }
-    guard let unmet, let first = report.conformance?.refutations.first else { return true }
-    return !unmet.isDisjoint(with: first.nearMisses.map(\.requirement))
+    let other = KeptRules(report)
+    return violated.isSuperset(of: other.violated) && unmet.isSuperset(of: other.unmet)
   }
 }

@@ -8,6 +8,9 @@ import TraceFormat
 /// which deletions leave many messages in flight, this ends with at most 20 steps where likeness alone ends with up to 108.
 /// Where the sender's step is left out or not known, the very message is taken if it is in flight, and else the oldest of
 /// the same sender, receiver and type, of its term if there is one.
+///
+/// A step departs from Raft only as the original trace does under the same conditions (`ObservedFaults`). Otherwise it is
+/// taken without its deviation, or skipped if the mutation itself causes the departure.
 struct Rerun {
   let rules: RerunRules
   let initialState: ClusterState
@@ -33,6 +36,13 @@ struct Rerun {
     var sent: [Packet]
     /// Whether it was executed as the trace shows it, otherwise than by the rules.
     var deviates: Bool
+    /// How it departs from Raft; nil if it does not, or if the rules allow any departure.
+    var fault: StepFault?
+  }
+
+  /// The same beginning with other rules.
+  func following(_ rules: RerunRules) -> Rerun {
+    Rerun(rules: rules, initialState: initialState, servers: servers, goesBack: goesBack)
   }
 
   func run(_ steps: [ScheduledStep]) -> [Executed] {
@@ -51,6 +61,15 @@ struct Rerun {
     private(set) var executed: [Executed] = []
     /// Messages as steps sent them last, and as the same steps send them now.
     private var successors: [(earlier: Packet, now: Packet)] = []
+    private var monitor: FaultMonitor
+
+    /// The outcome of an action that may be taken.
+    private struct Result {
+      var after: ClusterState
+      var sent: [Packet] = []
+      var deviates = false
+      var finding: FaultMonitor.Finding?
+    }
 
     init(_ rerun: Rerun) {
       rules = rerun.rules
@@ -58,28 +77,42 @@ struct Rerun {
       state = rerun.initialState
       inFlight = state.network.packets
       state.network = Network()
+      monitor = FaultMonitor(options: rules.model.rules.options, initialState: state)
     }
 
     mutating func take(_ wanted: ScheduledStep) {
       guard let action = counterpart(of: wanted.action) else { return }
       if case .lose(let packet) = action {
         inFlight.removeAll { $0 == packet }
-        finish(wanted, action, before: state, after: state, sent: [], deviates: false)
+        finish(wanted, action, Result(after: state))
         return
       }
+      defer { state.network = Network() }
       if let received = action.received { state.network.send(received) }
       goBack(as: wanted)
-      let before = state
-      guard let deviates = rules.take(action, deviation: wanted.deviation, in: &state) else {
-        state.network = Network()
-        return
-      }
-      let sent = state.network.packets.filter { $0 != action.received }
+      guard let result = result(of: action, by: rules, deviation: wanted.deviation) else { return }
       if case .receive(let packet, again: false) = action { inFlight.removeAll { $0 == packet } }
-      inFlight += sent.filter { !inFlight.contains($0) }
-      note(sent, insteadOf: wanted.sentLast)
-      finish(wanted, action, before: before, after: state, sent: sent, deviates: deviates)
-      state.network = Network()
+      inFlight += result.sent.filter { !inFlight.contains($0) }
+      note(result.sent, insteadOf: wanted.sentLast)
+      finish(wanted, action, result)
+    }
+
+    /// Returns nil if the action is not enabled, or departs from Raft in a way that the original trace does not show.
+    private func result(of action: Action, by rules: RerunRules, deviation: StepDeviation?) -> Result? {
+      var after = state
+      guard let deviates = rules.take(action, deviation: deviation, in: &after) else { return nil }
+      let sent = after.network.packets.filter { $0 != action.received }
+      guard let observed = rules.observedFaults else {
+        return Result(after: after, sent: sent, deviates: deviates)
+      }
+      let finding = monitor.examine(ScheduledStep(action, leadingTo: after, sent: sent))
+      if let fault = finding.fault, !observed.contains(fault) {
+        var plain = rules
+        plain.learned = [:]
+        return deviates ? result(of: action, by: plain, deviation: nil) : nil
+      }
+      let followsRaft = finding.fault == nil && rules.model.rules is Raft
+      return Result(after: after, sent: sent, deviates: deviates && !followsRaft, finding: finding)
     }
 
     /// A leader goes back as far as in the trace, where a refusal may have told it how far.
@@ -94,17 +127,16 @@ struct Rerun {
       state[i].nextIndex[j] = previous.next
     }
 
-    private mutating func finish(
-      _ wanted: ScheduledStep, _ action: Action, before: ClusterState, after: ClusterState, sent: [Packet],
-      deviates: Bool
-    ) {
+    private mutating func finish(_ wanted: ScheduledStep, _ action: Action, _ result: Result) {
       var wanted = wanted
       wanted.action = action
-      wanted.sentLast = sent
+      wanted.sentLast = result.sent
       executed.append(
         Executed(
-          wanted: wanted, step: Step(before: before, action: action, after: after), sent: sent,
-          deviates: deviates))
+          wanted: wanted, step: Step(before: state, action: action, after: result.after), sent: result.sent,
+          deviates: result.deviates, fault: result.finding?.fault))
+      if let finding = result.finding { monitor.advance(finding) }
+      state = result.after
     }
 
     /// The action with a message that is in flight; nil where none of its kind is.

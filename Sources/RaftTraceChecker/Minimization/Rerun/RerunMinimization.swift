@@ -1,116 +1,136 @@
 import RaftModel
 import TraceFormat
 
-/// Makes of a schedule that leads to a violation the shortest run found that leads to the same.
+/// Searches for the shortest run that leads to the same violation through the same faults as a schedule.
 struct RerunMinimization {
   struct Outcome {
     var hypothesis: RuleIdentification.Hypothesis
-    /// Other mutations that explain the schedule as well.
+    /// Other mutations that explain the schedule equally well.
     var alternatives: [String] = []
     var problem: RerunProblem
     var executed: [Rerun.Executed]
-    var isOneMinimal: Bool
-    /// Whether it breaks rules that the trace keeps, so that it may tell of another bug.
-    var isDoubtful = false
-    /// Whether its first wrong line departs from Raft in another way than that of the schedule.
-    var departsOtherwise = false
+
+    var steps: [ScheduledStep] { executed.map(\.wanted) }
   }
 
   let schedule: Schedule
   let symbols: TraceSymbols
   let target: ViolationTarget
+  /// What a run must not violate.
+  let keptRules: KeptRules
   let progress: (MinimizationProgress) -> Bool
-  /// Whether mutations of the catalogue are tried.
-  var knowsMutations = true
-  /// How often a candidate was put to the test.
+  /// The mutations that may explain the schedule.
+  var mutations = MutationCatalogue.all
+  /// The number of candidates that were checked.
   var oracleCalls = 0
-  /// Whether the search was ended.
+  /// Whether the caller has ended the search.
   private(set) var isStopped = false
-  /// Whether the logs are condensed, so that a model has room for them.
+  /// Whether the logs were condensed to fit into the model.
   var isCondensed = false
-  /// How the line departs from Raft that no step explains.
+  /// How the wrong line of the trace departs from Raft.
   var shape: RefutationShape?
-  /// Whether the trace shows what servers are told.
+  /// Whether the trace shows the messages that servers receive.
   var comparesMessages = true
-  /// What a run must not break, or it tells of another bug.
-  var keptRules: KeptRules?
-  /// Whether the schedule is long enough for a mutation that explains all of it to be the bug: then all its runs tell of it.
-  var isTelling = true
+  /// How many more reductions may start from a run that violates more than the trace does.
+  private var detoursLeft = 3
 
   init(
-    _ schedule: Schedule, symbols: TraceSymbols, target: ViolationTarget,
+    _ schedule: Schedule, symbols: TraceSymbols, target: ViolationTarget, keptRules: KeptRules,
     progress: @escaping (MinimizationProgress) -> Bool
   ) {
     self.schedule = schedule
     self.symbols = symbols
     self.target = target
+    self.keptRules = keptRules
     self.progress = progress
   }
 
   /// The most hypotheses under which the untouched schedule is executed.
   private static let hypothesisMaximum = 12
 
-  /// - Returns: nil where these steps do not lead to the violation under any rules that explain them.
-  mutating func run(_ steps: [ScheduledStep]) -> Outcome? {
+  /// - Parameter faults: the departures from Raft that a run may repeat.
+  /// - Returns: nil if no run was found that shows the violation and only what the trace shows.
+  mutating func run(_ steps: [ScheduledStep], repeating faults: ObservedFaults) -> Outcome? {
     var schedule = schedule
     schedule.steps = steps
-    let identification = RuleIdentification(
-      schedule: schedule, mutations: knowsMutations ? MutationCatalogue.all : [])
-    let found = identification.hypotheses(atMost: Self.hypothesisMaximum) { goesOn(steps.count) }
-    let hypotheses = found + found.compactMap(\.withCaution)
+    let identification = RuleIdentification(schedule: schedule, mutations: mutations)
+    var found = identification.hypotheses(atMost: Self.hypothesisMaximum) { goesOn(steps.count) }
+    for place in found.indices { found[place].rules.observedFaults = faults }
     for thinning in isCondensed ? [.none] : ScheduleThinning.allCases {
-      for (shape, rules) in demands {
-        for hypothesis in hypotheses {
-          var problem = RerunProblem(
-            rerun: Rerun(
-              rules: hypothesis.rules, initialState: schedule.initialState, goesBack: schedule.refusalsHint),
-            symbols: symbols, target: target)
-          let isExplained = isTelling && hypothesis.explainsAll
-          problem.keptRules = isExplained ? nil : rules
-          problem.shape = shape
-          problem.comparesMessages = comparesMessages
-          let whole = thinning.applied(to: hypothesis.steps(of: schedule))
-          guard let steps = attempt(problem, whole) else { continue }
-          let reduced = smallest(behind: minimize(steps, problem, hypothesis), hypothesis)
-          var outcome = withoutNeedlessMutation(reduced, hypotheses)
-          outcome.alternatives = hypotheses.filter { $0.deviationCount == hypothesis.deviationCount }
-            .compactMap(\.mutation).filter { $0 != outcome.hypothesis.mutation }
-          if outcome.hypothesis.mutation == nil { outcome.alternatives = [] }
-          outcome.departsOtherwise = shape != self.shape
-          outcome.isDoubtful =
-            outcome.departsOtherwise || !isExplained && rules == nil && !tellsOfTrace(outcome)
-          return outcome
-        }
-        if isStopped { return nil }
+      for hypothesis in found + found.compactMap(\.withCaution) where !isStopped {
+        let whole = thinning.applied(to: hypothesis.steps(of: schedule))
+        guard let reduced = reduced(whole, hypothesis) else { continue }
+        var outcome = withoutNeedlessMutation(reduced, found)
+        guard let mutation = outcome.hypothesis.mutation else { return outcome }
+        outcome.alternatives = found.filter { $0.deviationCount == hypothesis.deviationCount }
+          .compactMap(\.mutation).filter { $0 != mutation }
+        return outcome
       }
     }
     return nil
   }
 
-  /// What is asked of a run, less and less: it may break what the trace keeps, or depart from Raft in another way, only if all do.
-  private var demands: [(RefutationShape?, KeptRules?)] {
-    let rules = keptRules == nil ? [nil] : [keptRules, nil]
-    return (shape == nil ? [nil] : [shape, nil]).flatMap { shape in rules.map { (shape, $0) } }
+  /// Executes the result without each of its steps.
+  mutating func minimality(of outcome: Outcome) -> Minimality {
+    minimality(of: outcome.steps, outcome.problem)
   }
 
-  /// A shorter run to which only runs lead that break rules that the trace keeps; it keeps them itself.
-  private mutating func smallest(
-    behind outcome: Outcome, _ hypothesis: RuleIdentification.Hypothesis
-  ) -> Outcome {
-    guard outcome.problem.refusals.count > 0, !isStopped else { return outcome }
-    var free = outcome.problem
-    free.keptRules = nil
-    let shorter = minimize(outcome.executed.map(\.wanted), free, hypothesis)
-    return shorter.executed.count < outcome.executed.count && tellsOfTrace(shorter) ? shorter : outcome
+  /// Executes the whole schedule without each of its steps.
+  mutating func minimalityOfSchedule(by hypothesis: RuleIdentification.Hypothesis) -> Minimality {
+    let problem = problem(for: hypothesis)
+    guard let steps = attempt(problem, hypothesis.steps(of: schedule)), steps.count == schedule.steps.count
+    else { return .unverified }
+    return minimality(of: steps, problem)
   }
 
-  private func tellsOfTrace(_ outcome: Outcome) -> Bool {
-    let run = RerunTrace(outcome.executed, of: outcome.problem.rerun, symbols: symbols)
-    return keptRules?.areKept(in: run.trace.check(symbols: symbols)) ?? true
+  private mutating func minimality(of steps: [ScheduledStep], _ problem: RerunProblem) -> Minimality {
+    Minimality(of: steps, problem) {
+      guard !isStopped, goesOn(steps.count, pass: "verification") else { return false }
+      oracleCalls += 1
+      return true
+    }
   }
 
-  private mutating func goesOn(_ size: Int) -> Bool {
-    if !progress(MinimizationProgress(pass: "rules", size: size, oracleCalls: oracleCalls)) {
+  private func problem(for hypothesis: RuleIdentification.Hypothesis) -> RerunProblem {
+    RerunProblem(
+      rerun: Rerun(
+        rules: hypothesis.rules, initialState: schedule.initialState, goesBack: schedule.refusalsHint),
+      symbols: symbols, target: target, shape: shape, comparesMessages: comparesMessages,
+      keptRules: keptRules)
+  }
+
+  /// The shortest run found under one hypothesis.
+  private mutating func reduced(
+    _ steps: [ScheduledStep], _ hypothesis: RuleIdentification.Hypothesis
+  ) -> Outcome? {
+    let problem = problem(for: hypothesis)
+    guard let start = attempt(problem, steps) else {
+      guard problem.refusals.count > 0, detoursLeft > 0 else { return nil }
+      detoursLeft -= 1
+      return detour(steps, problem, hypothesis)
+    }
+    guard let direct = minimize(start, problem, hypothesis) else { return nil }
+    guard problem.refusals.count > 0, let other = detour(direct.steps, direct.problem, hypothesis) else {
+      return direct
+    }
+    return other.executed.count < direct.executed.count ? other : direct
+  }
+
+  /// Reduces through runs that may violate more than the trace does, and keeps the result only if it does not.
+  private mutating func detour(
+    _ steps: [ScheduledStep], _ problem: RerunProblem, _ hypothesis: RuleIdentification.Hypothesis
+  ) -> Outcome? {
+    var lenient = problem
+    lenient.keptRules = nil
+    guard !isStopped, var shorter = minimize(steps, lenient, hypothesis) else { return nil }
+    shorter.problem.keptRules = keptRules
+    guard let executed = shorter.problem.execute(shorter.steps) else { return nil }
+    shorter.executed = executed
+    return shorter
+  }
+
+  private mutating func goesOn(_ size: Int, pass: StaticString = "rules") -> Bool {
+    if !progress(MinimizationProgress(pass: pass, size: size, oracleCalls: oracleCalls)) {
       isStopped = true
     }
     return !isStopped
@@ -124,16 +144,14 @@ struct RerunMinimization {
 
   private mutating func minimize(
     _ start: [ScheduledStep], _ problem: RerunProblem, _ hypothesis: RuleIdentification.Hypothesis
-  ) -> Outcome {
+  ) -> Outcome? {
     var problem = problem
-    var reduced = reduce(start, problem, hypothesis)
-    while !isStopped, let smaller = simplerBeginning(reduced.steps, problem) {
+    var steps = reduce(start, problem, hypothesis)
+    while !isStopped, let smaller = simplerBeginning(steps, problem) {
       problem = smaller.problem
-      reduced = reduce(smaller.steps, problem, hypothesis)
+      steps = reduce(smaller.steps, problem, hypothesis)
     }
-    return Outcome(
-      hypothesis: hypothesis, problem: problem, executed: problem.execute(reduced.steps) ?? [],
-      isOneMinimal: reduced.isOneMinimal && !isStopped)
+    return problem.execute(steps).map { Outcome(hypothesis: hypothesis, problem: problem, executed: $0) }
   }
 
   /// The same run by the rules of Raft, where what deviates from them is all that a mutation was thought to explain.
@@ -143,22 +161,15 @@ struct RerunMinimization {
     guard outcome.hypothesis.mutation != nil, outcome.hypothesis.deviationCount > 0,
       let raft = hypotheses.first(where: { $0.mutation == nil })
     else { return outcome }
-    var plain = outcome
-    plain.hypothesis = raft
-    plain.problem.rerun = Rerun(
-      rules: raft.rules, initialState: outcome.problem.rerun.initialState,
-      servers: outcome.problem.rerun.servers, goesBack: outcome.problem.rerun.goesBack)
-    oracleCalls += 1
-    guard let executed = plain.problem.execute(outcome.executed.map(\.wanted)),
-      executed.count == outcome.executed.count
-    else { return outcome }
-    plain.executed = executed
-    return plain
+    var plain = outcome.problem
+    plain.rerun = plain.rerun.following(raft.rules)
+    guard let steps = attempt(plain, outcome.steps) else { return outcome }
+    return minimize(steps, plain, raft) ?? outcome
   }
 
   private mutating func reduce(
     _ steps: [ScheduledStep], _ problem: RerunProblem, _ hypothesis: RuleIdentification.Hypothesis
-  ) -> (steps: [ScheduledStep], isOneMinimal: Bool) {
+  ) -> [ScheduledStep] {
     let (earlier, progress) = (oracleCalls, progress)
     var hasStopped = false
     var reduction = ScheduleReduction(problem, start: steps) { now in
@@ -174,9 +185,9 @@ struct RerunMinimization {
     }
     let outcome = reduction.run()
     isStopped = hasStopped
-    guard let outcome else { return (steps, false) }
+    guard let outcome else { return steps }
     oracleCalls += outcome.calls
-    return (outcome.steps, outcome.isOneMinimal)
+    return outcome.steps
   }
 
   /// The run from a simpler beginning: with a server less, or with nothing in the logs.

@@ -1,24 +1,31 @@
 import RaftModel
 import TraceFormat
 
-/// Whether a schedule, executed again, leaves a trace that shows the violation.
+/// Decides whether a schedule, executed again, shows the violation and nothing that the original trace does not show.
 struct RerunProblem: ReductionProblem {
   typealias Element = ScheduledStep
 
   var rerun: Rerun
   let symbols: TraceSymbols
   let target: ViolationTarget
-  /// How the line must depart from Raft that no step explains; nil where that is open, or a property is violated.
+  /// How the wrong line must depart from Raft; nil if the replay of the original does not reject that line.
   var shape: RefutationShape?
-  /// Whether the trace shows what servers are told.
+  /// Whether the original trace shows the messages that servers receive.
   var comparesMessages = true
-  /// What a run must not break, or it tells of another bug; nil where any run counts that shows the violation.
+  /// What a run must not violate; nil for an intermediate search, whose result has to be checked again.
   var keptRules: KeptRules?
-  /// Counts the runs that were not taken for that.
+  /// Counts the runs that showed the violation but were rejected.
   let refusals = Refusals()
 
   final class Refusals {
     var count = 0
+  }
+
+  /// A run, its trace and the check of that trace.
+  private struct CheckedRun {
+    var executed: [Rerun.Executed]
+    var trace: RerunTrace
+    var report: CheckReport
   }
 
   /// The steps that were executed up to the one that completes the violation.
@@ -26,31 +33,45 @@ struct RerunProblem: ReductionProblem {
 
   /// The same, with the states between the steps.
   func execute(_ candidate: [ScheduledStep]) -> [Rerun.Executed]? {
-    let executed = rerun.run(candidate)
-    guard let count = stepsNeeded(executed) else { return nil }
-    var result = executed
-    if count < executed.count {
-      let shorter = Array(executed.prefix(count))
-      if stepsNeeded(shorter) != nil { result = shorter }
+    var run = check(rerun.run(candidate))
+    guard let count = stepsNeeded(run) else { return nil }
+    if count < run.executed.count {
+      let shorter = check(Array(run.executed.prefix(count)))
+      if stepsNeeded(shorter) != nil { run = shorter }
     }
-    if areRulesKept(in: result) { return result }
+    if isFaithful(run) { return run.executed }
     refusals.count += 1
     return nil
   }
 
-  private func areRulesKept(in executed: [Rerun.Executed]) -> Bool {
-    guard let keptRules else { return true }
-    let trace = RerunTrace(executed, of: rerun, symbols: symbols).trace
-    return keptRules.areKept(in: trace.check(symbols: symbols))
+  /// Whether the steps show the violation in any form, even through a fault that the original trace does not have.
+  func showsTargetUnrestricted(_ candidate: [ScheduledStep]) -> Bool {
+    var rules = rerun.rules
+    rules.observedFaults = nil
+    return target.isShown(by: check(rerun.following(rules).run(candidate)).report)
   }
 
-  /// How many steps lead to the end of the first violation that is the target; nil where none is.
-  private func stepsNeeded(_ executed: [Rerun.Executed]) -> Int? {
+  private func check(_ executed: [Rerun.Executed]) -> CheckedRun {
     let trace = RerunTrace(executed, of: rerun, symbols: symbols)
-    let report = trace.trace.check(
-      symbols: symbols, layers: shape == nil ? [target.layer] : Set(CheckLayer.allCases))
-    return target.positions(in: report, like: shape, comparesMessages: comparesMessages).compactMap {
-      $0.map(\.line).max()
-    }.map(trace.steps(upTo:)).min()
+    return CheckedRun(executed: executed, trace: trace, report: trace.trace.check(symbols: symbols))
+  }
+
+  /// Whether the run violates nothing new, and each faulty step that its check reports is reported in the original too.
+  private func isFaithful(_ run: CheckedRun) -> Bool {
+    guard let keptRules else { return true }
+    // A report lists a limited number of rejected lines, and the others could fail any requirement.
+    let isListed = run.report.conformance.map { $0.refutationCount <= ConformanceResult.refutationMaximum }
+    guard isListed ?? true, keptRules.areKept(in: run.report) else { return false }
+    guard let observed = rerun.rules.observedFaults else { return true }
+    return run.report.wrongLines.allSatisfy { position in
+      let count = run.trace.steps(upTo: position.line)
+      return run.executed.prefix(count).last?.fault.map(observed.containsReported) ?? true
+    }
+  }
+
+  /// How many steps lead to the end of the first violation that is the target; nil if there is none.
+  private func stepsNeeded(_ run: CheckedRun) -> Int? {
+    target.positions(in: run.report, like: shape, comparesMessages: comparesMessages)
+      .compactMap { $0.map(\.line).max() }.map(run.trace.steps(upTo:)).min()
   }
 }

@@ -7,6 +7,8 @@ public struct RerunRules: Sendable {
   public let model: RaftModel
   /// What a step in a situation does otherwise, where every step of the trace in that situation did.
   var learned: [DeviationContext: StepDeviation] = [:]
+  /// The only departures from Raft that a step may make; nil allows any.
+  var observedFaults: ObservedFaults?
 
   public init(_ model: RaftModel) { self.model = model }
 

@@ -17,9 +17,6 @@ struct RuleIdentification {
     /// What is learned if every step speaks against it that the rules explain, also where it would make no difference.
     var cautious: [DeviationContext: StepDeviation] = [:]
 
-    /// Whether a mutation leaves no step unexplained.
-    var explainsAll: Bool { mutation != nil && deviationCount == 0 }
-
     /// The same with less that is learned; nil where that is no less.
     var withCaution: Hypothesis? {
       guard cautious.count < rules.learned.count else { return nil }
@@ -42,6 +39,8 @@ struct RuleIdentification {
 
   /// Hypotheses, the best first: fewest deviations, then Raft, then the order of the catalogue.
   ///
+  /// A mutation is left out if it would change a step in which the trace follows Raft: it is broader than the real fault.
+  ///
   /// - Parameters:
   ///   - maximum: the most that are returned.
   ///   - goesOn: asked again and again; after a no nothing more is looked for.
@@ -53,7 +52,8 @@ struct RuleIdentification {
     for type in mutations {
       var mutation: any Mutation = type.init()
       mutation.options = schedule.options
-      if let hypothesis = hypothesis(type.name, mutation, limit: limit(found, maximum), while: goesOn) {
+      let limit = limit(found, maximum)
+      if let hypothesis = hypothesis(type.name, mutation, limit: limit, improving: raft, while: goesOn) {
         insert(hypothesis, into: &found)
       }
       if found.count > maximum { found.removeLast() }
@@ -78,16 +78,19 @@ struct RuleIdentification {
   /// How many steps are considered between two questions whether to go on.
   private static let stride = 256
 
-  /// - Returns: nil where the rules leave more than `limit` steps unexplained, or the search was ended.
+  /// - Returns: nil if the rules leave more than `limit` steps unexplained, if they fail on a step that `raft` explains, or
+  ///   if the search was ended.
   private func hypothesis(
-    _ mutation: String?, _ rules: any RaftRules, limit: Int, while goesOn: () -> Bool
+    _ mutation: String?, _ rules: any RaftRules, limit: Int, improving raft: Hypothesis? = nil,
+    while goesOn: () -> Bool
   ) -> Hypothesis? {
     let model = RaftModel(rules: rules, bounds: Bounds(), initialState: schedule.initialState)
-    var survey = DeviationSurvey(model, schedule.initialState)
+    var survey = DeviationSurvey(model)
     for (number, step) in schedule.steps.enumerated() {
       if number % Self.stride == 0, !goesOn() { return nil }
       survey.consider(step, at: number)
       if survey.deviationCount > limit { return nil }
+      if let raft, raft.deviations[number] == nil, survey.deviations[number] != nil { return nil }
     }
     var rerunRules = RerunRules(model)
     rerunRules.learned = survey.learned
@@ -101,8 +104,7 @@ struct RuleIdentification {
 struct DeviationSurvey {
   private let model: RaftModel
   private let raft: RaftModel
-  private var state: ClusterState
-  private var inFlight: [Packet]
+  private var run: ShownRun
   private(set) var deviations: [Int: StepDeviation] = [:]
   private(set) var deviationCount = 0
   /// What fits all deviations in a situation; nil where nothing does.
@@ -113,12 +115,11 @@ struct DeviationSurvey {
   /// So many of them are kept.
   private static let followedMaximum = 8
 
-  init(_ model: RaftModel, _ initialState: ClusterState) {
+  init(_ model: RaftModel) {
     self.model = model
-    raft = RaftModel(rules: Raft(options: model.rules.options), bounds: Bounds(), initialState: initialState)
-    state = initialState
-    inFlight = state.network.packets
-    state.network = Network()
+    raft = RaftModel(
+      rules: Raft(options: model.rules.options), bounds: Bounds(), initialState: model.initialState)
+    run = ShownRun(model)
   }
 
   /// What the implementation does in a situation: what deviates in some steps, and comes to the same as the rules in others.
@@ -138,19 +139,11 @@ struct DeviationSurvey {
 
   mutating func consider(_ step: ScheduledStep, at place: Int) {
     var step = step
-    if let received = step.action.received { state.network.send(received) }
-    let outcome = RuleOutcome(of: step.action, from: state, by: model)
+    let outcome = run.outcome(of: step.action)
     step.deviation = StepDeviation(step, outcome, mayLag: mayLag(step, outcome))
     note(step, outcome)
     deviations[place] = step.deviation
-    state = outcome.after
-    if let i = step.action.server, let shown = step.shown {
-      if shown.known.contains(.role), shown.state.role == .leader, state[i].role != .leader {
-        model.rules.becomeLeader(i, in: &state)
-      }
-      state[i] = shown.filled(from: state[i])
-    }
-    state.network = Network()
+    run.advance(step, outcome)
   }
 
   /// Whether a server that is behind with committing is so by the rules of Raft, and not only by those that let it commit more.
@@ -159,7 +152,7 @@ struct DeviationSurvey {
       shown.state.commitIndex < outcome.after[i].commitIndex
         || shown.state.lastApplied < outcome.after[i].lastApplied
     else { return false }
-    return RuleOutcome(of: step.action, from: state, by: raft).after[i].commitIndex
+    return run.outcome(of: step.action, by: raft).after[i].commitIndex
       == outcome.after[i].commitIndex
   }
 

@@ -1,0 +1,34 @@
+import RaftTraceTestSupport
+import Testing
+
+/// Traces of a simulator that shares no code with the model, each with one wrong line.
+@Suite("minimize shows the fault of the original trace")
+struct MinimizeFaithfulnessTests {
+  private static let folder = "Tests/Fixtures/Minimizing"
+
+  @Test(
+    "A vote for a shorter log with the same last term stays that vote",
+    arguments: ["automatic", "rerun"])
+  func voteForShorterLog(approach: String) throws {
+    let sandbox = try Sandbox()
+    let outcome = try sandbox.run(
+      "raft-trace minimize --approach \(approach) -o small.ndjson \(Self.folder)/vote-for-shorter-log.ndjson.gz"
+    )
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(outcome.output.contains("\nVIOLATES VoteUpToDate"))
+    let check = try sandbox.run("raft-trace check small.ndjson").output
+    let words = check.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(words.contains("expected at least entry 2 (term 1), seen entry 1 (term 1)"), "\(check)")
+  }
+
+  @Test("An acknowledgement beyond the request is the only violation of the result")
+  func acknowledgementBeyondRequest() throws {
+    let outcome = try Sandbox().run(
+      "raft-trace minimize --candidates 600 -o small.ndjson \(Self.folder)/acknowledgement-beyond-request.ndjson.gz"
+    )
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(outcome.output.hasPrefix("MINIMIZED"))
+    #expect(outcome.output.contains("matchIndex ≤"), "\(outcome.output)")
+    #expect(!outcome.output.contains("Also violated"), "\(outcome.output)")
+  }
+}
