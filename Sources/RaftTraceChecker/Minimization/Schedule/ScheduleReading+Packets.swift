@@ -37,7 +37,7 @@ extension ScheduleReading {
   private func flying(_ message: Message, to destination: ServerID, latest: Bool) -> Packet? {
     guard let source = numbers[message.source], source != destination else { return nil }
     let packets = network.packets(from: source, to: destination)
-    let alike = packets.filter { agrees($0, message) }
+    let alike = packets.filter { MessageMatcher(isOwn: isOwn).agrees($0, message) }
     if let found = latest ? alike.last : alike.first { return found }
     return packet(message, from: source, to: destination, answering: nil)
   }
@@ -50,60 +50,6 @@ extension ScheduleReading {
   }
 
   private func answered(_ step: Int?) -> ServerID? { step.flatMap { steps[$0].action.received?.source } }
-
-  /// Whether all that a message shows is so in a packet; how a refusal hints where to go on is not the model's.
-  private func agrees(_ packet: Packet, _ message: Message) -> Bool {
-    guard message.term.agrees(packet.term) || packet.isGrantedPreVote else { return false }
-    switch message.body {
-    case .requestVoteRequest(let request):
-      return packet.kind == .requestVoteRequest && request.lastLogIndex.agrees(packet.lastLog.index)
-        && request.lastLogTerm.agrees(packet.lastLog.term)
-        && request.isLeadershipTransfer.agrees(packet.isTransfer)
-    case .preVoteRequest(let request):
-      return packet.kind == .preVoteRequest && request.lastLogIndex.agrees(packet.lastLog.index)
-        && request.lastLogTerm.agrees(packet.lastLog.term)
-    case .requestVoteResponse(let response):
-      return packet.kind == .requestVoteResponse && response.voteGranted.agrees(packet.voteGranted)
-    case .preVoteResponse(let response):
-      return packet.kind == .preVoteResponse && response.voteGranted.agrees(packet.voteGranted)
-    case .appendEntriesRequest(let request): return agrees(packet, request)
-    case .appendEntriesResponse(let response):
-      return packet.kind == .appendEntriesResponse && response.success.agrees(packet.success)
-        && (packet.success
-          ? response.matchIndex.agrees(packet.matchIndex) : agreesOnRefusal(packet, response))
-    case .installSnapshotRequest(let request):
-      return packet.kind == .installSnapshotRequest
-        && request.snapshot.lastIncludedIndex == packet.snapshot.position.index
-        && request.snapshot.lastIncludedTerm.agrees(packet.snapshot.position.term)
-        && (!isOwn || request.snapshot.content.agrees(PayloadHash(UInt64(packet.snapshot.content))))
-    case .installSnapshotResponse(let response):
-      return packet.kind == .installSnapshotResponse
-        && response.success.agrees(packet.matchIndex > .zero)
-        && response.matchIndex.agrees(packet.matchIndex)
-    case .timeoutNow: return packet.kind == .timeoutNow
-    case .readIndexRequest, .readIndexResponse: return false
-    }
-  }
-
-  private func agreesOnRefusal(_ packet: Packet, _ response: AppendEntriesResponse) -> Bool {
-    !isOwn || response.conflictIndex.agrees(packet.matchIndex)
-  }
-
-  private func agrees(_ packet: Packet, _ request: AppendEntriesRequest) -> Bool {
-    guard packet.kind == .appendEntriesRequest, request.prevLogIndex.agrees(packet.prevLog.index),
-      request.prevLogTerm.agrees(packet.prevLog.term), request.leaderCommit.agrees(packet.leaderCommit)
-    else { return false }
-    if let count = request.entries.count.value, min(count, EntryList.capacity) != packet.entries.count {
-      return false
-    }
-    for entry in request.entries.entries {
-      guard entry.index > packet.prevLog.index else { return false }
-      let place = entry.index.rawValue - packet.prevLog.index.rawValue - 1
-      if place >= UInt64(packet.entries.count) { break }
-      if !entry.term.agrees(packet.entries[Int(place)].term) { return false }
-    }
-    return true
-  }
 
   // MARK: Packets from messages
 
@@ -223,13 +169,4 @@ extension ScheduleReading {
         term: shown.lastIncludedTerm.value ?? log.term(at: index) ?? self[i].currentTerm, index: index),
       membership: membership, content: content ?? 0)
   }
-}
-
-extension Packet {
-  fileprivate var isGrantedPreVote: Bool { kind == .preVoteResponse && voteGranted }
-}
-
-extension Observed where Value: Equatable {
-  /// Whether a value is not shown to be another.
-  fileprivate func agrees(_ other: Value) -> Bool { value == nil || value == other }
 }
