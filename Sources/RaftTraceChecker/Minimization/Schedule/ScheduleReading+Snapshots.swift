@@ -6,7 +6,7 @@ extension ScheduleReading {
   mutating func takeSnapshotTaken(_ shown: Snapshot, _ line: Line) -> Int? {
     let i = line.server
     options.hasSnapshots = true
-    self[i].log.compact(into: snapshot(shown, of: i), keepsSuffix: true)
+    self[i].log.compact(into: packets.snapshot(shown, of: i), keepsSuffix: true)
     self[i].logChanges()
     return begin(.takeSnapshot(i), at: i, line)
   }
@@ -14,7 +14,7 @@ extension ScheduleReading {
   mutating func takeSnapshotInstalled(_ shown: Snapshot, _ line: Line) -> Int? {
     let i = line.server
     options.hasSnapshots = true
-    var snapshot = snapshot(shown, of: i)
+    var snapshot = packets.snapshot(shown, of: i)
     var step = open(i)
     if survey.hides(.installSnapshotRequest) {
       step = implyInstallation(snapshot, line) ?? step
