@@ -8,30 +8,11 @@ extension ScheduleReading {
     let i = line.server
     if let step = open(i), !steps[step].hasCampaigned, !steps[step].hasOwnVote,
       case .receive(let packet, again: _) = steps[step].action, packet.kind == .timeoutNow,
-      isTransfer(line) ?? (packet.term >= self[i].currentTerm)
+      lookahead(line).campaignIsTransfer ?? (packet.term >= self[i].currentTerm)
     {
       return join(line)
     }
     return begin(.electionTimeout(i), at: i, line)
-  }
-
-  /// Whether the next request for a vote that a server sends says that it was asked to campaign.
-  private func isTransfer(_ line: Line) -> Bool? {
-    for next in trace.lines[(line.place + 1)...] where next.event.server == line.event.server {
-      switch next.event.kind {
-      case .messageSent(let message):
-        if case .requestVoteRequest(let request) = message.body { return request.isLeadershipTransfer.value }
-        if case .preVoteRequest = message.body { return false }
-      case .roleChanged(let role): if role == .preCandidate { return false }
-      case .messageReceived, .campaignStarted, .start, .crash, .stop: return nil
-      case .serverNamed, .voteDecided, .leaderObserved, .messageDropped, .messageDuplicated, .entriesAppended,
-        .logTruncated, .persisted, .committed, .applied, .snapshotTaken, .snapshotInstalled,
-        .configurationProposed, .configurationInUse, .clientCalled, .clientReturned, .leaseHeld,
-        .troubleReported, .observed:
-        break
-      }
-    }
-    return nil
   }
 
   mutating func takeRole(_ role: Role, _ line: Line) -> Int? {

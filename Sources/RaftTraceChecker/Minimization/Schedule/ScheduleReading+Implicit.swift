@@ -24,22 +24,7 @@ extension ScheduleReading {
   /// The request that makes what the next lines of its receiver tell, as far as they stand together.
   private func request(of leader: ServerID, term: Term, _ line: Line) -> Packet {
     let i = line.server
-    var (log, commit) = (self[i].log, LogIndex.zero)
-    var appended: [LogEntry] = []
-    scan: for next in trace.lines[line.place...] where next.event.server == line.event.server {
-      switch next.event.kind {
-      case .logTruncated(let index): log.truncate(from: index)
-      case .entriesAppended(let batch):
-        if !appended.isEmpty { break scan }
-        appended = batch.entries
-      case .committed(let advance): commit = advance.index
-      case .observed, .applied, .configurationInUse, .persisted, .leaderObserved: break
-      case .start, .stop, .crash, .serverNamed, .roleChanged, .campaignStarted, .voteDecided, .messageSent,
-        .messageReceived, .messageDropped, .messageDuplicated, .snapshotTaken, .snapshotInstalled,
-        .configurationProposed, .clientCalled, .clientReturned, .leaseHeld, .troubleReported:
-        break scan
-      }
-    }
+    let (log, appended, commit) = lookahead(line).replication(into: self[i].log)
     let first = appended.first?.index ?? log.lastIndex.next
     let leaderLog = self[leader].log
     let prevLog = LogPosition(

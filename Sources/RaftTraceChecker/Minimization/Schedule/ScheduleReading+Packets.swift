@@ -7,24 +7,9 @@ extension ScheduleReading {
     let i = line.server
     let destination = message.destination.value.map { numbers[$0] } ?? i
     guard destination == i else { return nil }
-    return flying(message, to: i, latest: self[i].role == .leader && servesRead(line))
-  }
-
-  /// Whether a read is answered in the step that a line begins: then the message is of the latest round of heartbeats.
-  private func servesRead(_ line: Line) -> Bool {
-    guard options.hasReads else { return false }
-    for next in trace.lines[(line.place + 1)...] where next.event.server == line.event.server {
-      switch next.event.kind {
-      case .clientReturned: return true
-      case .committed, .applied, .observed: break
-      case .start, .stop, .crash, .serverNamed, .roleChanged, .campaignStarted, .voteDecided, .leaderObserved,
-        .messageSent, .messageReceived, .messageDropped, .messageDuplicated, .entriesAppended, .logTruncated,
-        .persisted, .snapshotTaken, .snapshotInstalled, .configurationProposed, .configurationInUse,
-        .clientCalled, .leaseHeld, .troubleReported:
-        return false
-      }
-    }
-    return false
+    // A response that completes a read belongs to the latest round of heartbeats.
+    let servesRead = self[i].role == .leader && options.hasReads && lookahead(line).servesRead
+    return flying(message, to: i, latest: servesRead)
   }
 
   func lost(_ message: Message, at i: ServerID) -> Packet? {

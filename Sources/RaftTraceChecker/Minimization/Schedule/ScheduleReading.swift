@@ -92,6 +92,8 @@ struct ScheduleReading {
     set { views[Int(i.rawValue)] = newValue }
   }
 
+  func lookahead(_ line: Line) -> Lookahead { Lookahead(from: line.place, in: trace) }
+
   mutating func read(_ place: Int) {
     let event = trace.lines[place].event
     guard let i = numbers[event.server] else { return }
