@@ -6,7 +6,7 @@ extension ScheduleReading {
   /// TimeoutNow or an election timer; of the two the requests that follow tell, and where there are none the term.
   mutating func takeCampaign(_ line: Line) -> Int? {
     let i = line.server
-    if let step = open(i), !steps[step].hasCampaigned, !steps[step].hasOwnVote,
+    if let step = steps.open(of: i), !steps[step].hasCampaigned, !steps[step].hasOwnVote,
       case .receive(let packet, again: _) = steps[step].action, packet.kind == .timeoutNow,
       lookahead(line).campaignIsTransfer ?? (packet.term >= self[i].currentTerm)
     {
@@ -44,7 +44,7 @@ extension ScheduleReading {
 
   /// Whether the open step is a message that makes a leader of an earlier term a follower, and has not yet done so.
   private func isExplained(_ i: ServerID) -> Bool {
-    guard let step = open(i) else { return true }
+    guard let step = steps.open(of: i) else { return true }
     if steps[step].awaitsStart { return true }
     if case .restart = steps[step].action { return true }
     guard case .receive(let packet, again: _) = steps[step].action, packet.bindsReceiver else { return false }
@@ -55,7 +55,7 @@ extension ScheduleReading {
   private func isRemoved(_ i: ServerID) -> Bool {
     let log = self[i].log
     guard !log.membership.voters.isEmpty, !log.membership.allVoters.contains(i) else { return false }
-    guard log.membershipIndex <= self[i].commitIndex, let step = open(i) else { return false }
+    guard log.membershipIndex <= self[i].commitIndex, let step = steps.open(of: i) else { return false }
     return steps[step].hasCommitted
   }
 
@@ -63,7 +63,7 @@ extension ScheduleReading {
     let i = line.server
     if role == .preCandidate { options.hasPreVote = true }
     let isPreCandidate = self[i].role == .preCandidate
-    var step = open(i)
+    var step = steps.open(of: i)
     if let open = step, !(steps[open].mayCampaign && !steps[open].hasRole(role)) { step = nil }
     if role == .candidate, isPreCandidate, survey.hides(.preVoteResponse) {
       step = implyGrants(to: i, isPreVote: true, line) ?? step
@@ -95,7 +95,9 @@ extension ScheduleReading {
 
   private mutating func takeOwnVote(_ vote: VoteDecision, _ line: Line) -> Int? {
     let i = line.server
-    if let step = open(i), steps[step].mayCampaign, !steps[step].hasOwnVote || steps[step].hasCampaigned {
+    if let step = steps.open(of: i), steps[step].mayCampaign,
+      !steps[step].hasOwnVote || steps[step].hasCampaigned
+    {
       steps[step].hasOwnVote = true
       return join(line)
     }
@@ -107,17 +109,19 @@ extension ScheduleReading {
 
   /// The latest campaign of a server that still waits for its own vote.
   private func campaign(of i: ServerID) -> Int? {
-    recent[Int(i.rawValue)].last { steps[$0].mayCampaign && steps[$0].hasCampaigned && !steps[$0].hasOwnVote }
+    steps.latest(of: i, where: { $0.mayCampaign && $0.hasCampaigned && !$0.hasOwnVote })
   }
 
   private mutating func takeGrant(
     _ vote: VoteDecision, _ candidate: ServerID, _ term: Term, _ line: Line
   ) -> Int? {
     let kind: Packet.Kind = vote.isPreVote ? .preVoteRequest : .requestVoteRequest
-    let request = recent[Int(line.server.rawValue)].last {
-      steps[$0].action.received?.kind == kind && steps[$0].action.received?.source == candidate
-        && !steps[$0].isDecided
-    }
+    let request = steps.latest(
+      of: line.server,
+      where: {
+        $0.action.received?.kind == kind && $0.action.received?.source == candidate
+          && !$0.isDecided
+      })
     if let request {
       steps[request].isDecided = true
       return join(line, request)
@@ -146,7 +150,7 @@ extension ScheduleReading {
   mutating func takeWin(_ line: Line) -> Int? {
     let i = line.server
     if let term = line.event.observation.currentTerm.value { self[i].setTerm(term) }
-    var step = open(i)
+    var step = steps.open(of: i)
     if survey.hides(.requestVoteResponse), self[i].role != .leader {
       step = implyGrants(to: i, isPreVote: false, line) ?? step
     }

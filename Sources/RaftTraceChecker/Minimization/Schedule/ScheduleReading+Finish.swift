@@ -6,7 +6,7 @@ extension ScheduleReading {
   func finish() -> Schedule {
     var schedule = Schedule(
       servers: numbers.servers, initialState: initialState, options: finalOptions,
-      steps: steps.filter { !$0.awaitsEntry || !survey.events.contains(.entriesAppended) }.map(scheduled))
+      steps: steps.all.filter { !$0.awaitsEntry || !survey.events.contains(.entriesAppended) }.map(scheduled))
     schedule.refusalsHint = survey.refusalsHint && !isOwn
     return schedule
   }

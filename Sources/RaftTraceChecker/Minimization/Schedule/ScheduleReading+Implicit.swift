@@ -9,7 +9,7 @@ extension ScheduleReading {
   mutating func implyRequest(_ line: Line) -> Int? {
     let i = line.server
     guard survey.hides(.appendEntriesRequest) else { return nil }
-    if let step = open(i), steps[step].isImplied, steps[step].lines.upperBound == line.place {
+    if let step = steps.open(of: i), steps[step].isImplied, steps[step].lines.upperBound == line.place {
       return join(line, step)
     }
     let term = line.event.observation.currentTerm.value ?? self[i].currentTerm

@@ -6,7 +6,7 @@ extension ScheduleReading {
   mutating func takeStart(_ line: Line) -> Int? {
     let i = line.server
     guard seen.contains(i) else { return nil }
-    let isToldBefore = open(i).map { steps[$0].awaitsStart } ?? false
+    let isToldBefore = steps.open(of: i).map { steps[$0].awaitsStart } ?? false
     let step = isToldBefore ? join(line) : begin(.restart(i), at: i, line)
     if let step { steps[step].awaitsStart = false }
     self[i].restart()
@@ -14,7 +14,7 @@ extension ScheduleReading {
   }
 
   mutating func takeCrash(_ line: Line) -> Int? {
-    if let step = open(line.server), steps[step].awaitsStart { return join(line) }
+    if let step = steps.open(of: line.server), steps[step].awaitsStart { return join(line) }
     let step = begin(.restart(line.server), at: line.server, line)
     steps[step].awaitsStart = true
     return step
@@ -72,7 +72,7 @@ extension ScheduleReading {
   }
 
   private mutating func takeUntoldCampaign(_ line: Line) -> Int? {
-    if let step = open(line.server), steps[step].mayCampaign, !steps[step].hasOwnVote {
+    if let step = steps.open(of: line.server), steps[step].mayCampaign, !steps[step].hasOwnVote {
       steps[step].hasOwnVote = true
       return join(line)
     }

@@ -10,7 +10,7 @@ extension ScheduleReading {
     guard self[i].role == .leader || createsEntries(i), !isRequested(batch, i) else {
       return takeFollowerEntries(batch, line)
     }
-    guard let step = open(i) else { return takeCommands(batch, line) }
+    guard let step = steps.open(of: i) else { return takeCommands(batch, line) }
     if steps[step].isProposal, !steps[step].hasAppended { return takeProposedEntry(batch, step, line) }
     if steps[step].hasWon, !steps[step].hasAppended, let entry = batch.entries.first,
       batch.count == .known(1),
@@ -25,12 +25,12 @@ extension ScheduleReading {
   }
 
   private func createsEntries(_ i: ServerID) -> Bool {
-    open(i).map { steps[$0].isProposal && !steps[$0].hasAppended } ?? false
+    steps.open(of: i).map { steps[$0].isProposal && !steps[$0].hasAppended } ?? false
   }
 
   /// Whether entries are of a request that is being handled, as only a wrong leader stores.
   private func isRequested(_ batch: EntryBatch, _ i: ServerID) -> Bool {
-    guard let step = open(i), !steps[step].isAnswered, !steps[step].hasAppended,
+    guard let step = steps.open(of: i), !steps[step].isAnswered, !steps[step].hasAppended,
       let request = steps[step].action.received, request.kind == .appendEntriesRequest,
       let first = batch.entries.first
     else { return false }
@@ -111,7 +111,7 @@ extension ScheduleReading {
   private static let impliedMaximum: UInt64 = 64
 
   private func awaitingStep(_ i: ServerID) -> Int? {
-    open(i).flatMap { steps[$0].awaitsEntry ? $0 : nil }
+    steps.open(of: i).flatMap { steps[$0].awaitsEntry ? $0 : nil }
   }
 
   mutating func beginAppend(_ line: Line, awaitsEntry: Bool = false) -> Int {

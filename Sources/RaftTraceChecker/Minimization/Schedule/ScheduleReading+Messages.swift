@@ -91,7 +91,7 @@ extension ScheduleReading {
     implyCommands(message, i)
     let answered = answeredStep(message, i)
     guard let packet = leaving(message, at: i, answering: answered) else {
-      let step = join(line, answered ?? open(i))
+      let step = join(line, answered ?? steps.open(of: i))
       if let step { steps[step].sendsMore = true }
       return step
     }
@@ -135,9 +135,9 @@ extension ScheduleReading {
       return begin(.transferLeadership(from: i, to: packet.destination), at: i, line)
     case .requestVoteRequest, .preVoteRequest:
       if packet.kind == .preVoteRequest { options.hasPreVote = true }
-      return join(line, recent[Int(i.rawValue)].last { steps[$0].mayCampaign } ?? open(i))
+      return join(line, steps.latest(of: i, where: { $0.mayCampaign }) ?? steps.open(of: i))
     case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse:
-      return join(line, answered ?? open(i))
+      return join(line, answered ?? steps.open(of: i))
     }
   }
 
@@ -167,12 +167,14 @@ extension ScheduleReading {
       return nil
     }
     let destination = message.destination.value.flatMap { numbers[$0] }
-    return recent[Int(i.rawValue)].last {
-      guard let request = steps[$0].action.received, request.kind == kind, !steps[$0].isAnswered else {
-        return false
-      }
-      return destination == nil || request.source == destination
-    }
+    return steps.latest(
+      of: i,
+      where: {
+        guard let request = $0.action.received, request.kind == kind, !$0.isAnswered else {
+          return false
+        }
+        return destination == nil || request.source == destination
+      })
   }
 
   // MARK: What is lost
@@ -185,7 +187,7 @@ extension ScheduleReading {
     }
     guard let packet = lost(message, at: line.server) else { return nil }
     if let remaining = network.take(packet), remaining > 0 { return nil }
-    steps.append(StepDraft(.lose(packet), at: packet.source, lines: line.place..<line.place + 1))
+    steps.addLoss(of: packet, line: line.place)
     return nil
   }
 }

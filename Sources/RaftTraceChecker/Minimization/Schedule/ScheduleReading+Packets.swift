@@ -43,7 +43,7 @@ extension ScheduleReading {
   }
 
   private func campaignsForTransfer(_ i: ServerID) -> Bool {
-    guard let step = recent[Int(i.rawValue)].last(where: { steps[$0].mayCampaign }) else { return false }
+    guard let step = steps.latest(of: i, where: { $0.mayCampaign }) else { return false }
     return steps[step].action.received?.kind == .timeoutNow
   }
 

@@ -15,7 +15,7 @@ extension ScheduleReading {
     let i = line.server
     options.hasSnapshots = true
     var snapshot = packets.snapshot(shown, of: i)
-    var step = open(i)
+    var step = steps.open(of: i)
     if survey.hides(.installSnapshotRequest) {
       step = implyInstallation(snapshot, line) ?? step
     } else if let received = step.flatMap({ steps[$0].action.received }),
@@ -68,7 +68,9 @@ extension ScheduleReading {
     let target = numbers.membership(change.configuration)
     guard target != self[i].log.membership else { return join(line) }
     note(target)
-    guard self[i].role == .leader, !survey.events.contains(.configurationProposed), let step = open(i) else {
+    guard self[i].role == .leader, !survey.events.contains(.configurationProposed),
+      let step = steps.open(of: i)
+    else {
       learn(target, at: change.index.value, i)
       return join(line)
     }

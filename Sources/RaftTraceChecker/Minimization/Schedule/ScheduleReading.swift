@@ -17,9 +17,7 @@ struct ScheduleReading {
   let isOwn: Bool
   let initialViews: [ServerView]
   var views: [ServerView]
-  var steps: [StepDraft] = []
-  /// The latest steps of each server.
-  var recent: [[Int]]
+  var steps: StepDrafts
   var payloads: EntryPayloads
   var network = MessagesInFlight()
   var options = ModelOptions()
@@ -48,9 +46,6 @@ struct ScheduleReading {
     var isPreVote: Bool
   }
 
-  /// How many of a server's steps a late line may belong to.
-  private static let memory = 24
-
   init(
     _ trace: RecordedTrace, _ survey: TraceSurvey, _ numbers: ServerNumbers, _ beginning: ScheduleBeginning
   ) {
@@ -59,7 +54,7 @@ struct ScheduleReading {
     self.numbers = numbers
     views = beginning.views
     initialViews = beginning.views
-    recent = Array(repeating: [], count: numbers.count)
+    steps = StepDrafts(serverCount: numbers.count)
     lastSent = Array(repeating: nil, count: numbers.count)
     payloads = EntryPayloads(serverCount: numbers.count)
     isOwn = Self.isOwn(trace, payloads)
@@ -103,13 +98,13 @@ struct ScheduleReading {
     if event.observation.moment == .after { self[i].absorb(event.observation, numbers) }
     seen.insert(i)
     note(event, i)
-    if let step { show(step, i) }
+    if let step { steps.show(self[i].shown, from: step, of: i) }
   }
 
   /// What a line shows of before it is what the step before it led to, if no line is missing between them.
   private mutating func absorbBefore(_ shown: Observation, _ i: ServerID) {
     self[i].absorb(shown, numbers)
-    if survey.isComplete, let step = recent[Int(i.rawValue)].last { steps[step].shown = self[i].shown }
+    if survey.isComplete, let step = steps.latest(of: i) { steps[step].shown = self[i].shown }
   }
 
   private mutating func note(_ event: TraceEvent, _ i: ServerID) {
@@ -123,28 +118,17 @@ struct ScheduleReading {
     lastSent[Int(i.rawValue)] = nil
   }
 
-  /// The state behind a line is that behind its step and behind those that followed it.
-  private mutating func show(_ step: Int, _ i: ServerID) {
-    let shown = self[i].shown
-    for later in recent[Int(i.rawValue)] where later >= step { steps[later].shown = shown }
-  }
-
   /// Begins a step with a line; nil for an implicit one.
   @discardableResult
   mutating func begin(_ action: Action, at i: ServerID, _ line: Line?) -> Int {
     let place = line?.place ?? 0
-    steps.append(StepDraft(action, at: i, lines: place..<(line == nil ? place : place + 1)))
-    steps[steps.count - 1].termBefore = self[i].currentTerm
-    if recent[Int(i.rawValue)].count >= Self.memory { recent[Int(i.rawValue)].removeFirst() }
-    recent[Int(i.rawValue)].append(steps.count - 1)
-    return steps.count - 1
+    var draft = StepDraft(action, at: i, lines: place..<(line == nil ? place : place + 1))
+    draft.termBefore = self[i].currentTerm
+    return steps.begin(draft)
   }
 
-  /// The latest step of a server that is more than a message sent.
-  func open(_ i: ServerID) -> Int? { recent[Int(i.rawValue)].last { !steps[$0].isSending } }
-
   /// A line without a cause of its own belongs to the latest step of its server.
-  mutating func join(_ line: Line) -> Int? { join(line, open(line.server)) }
+  mutating func join(_ line: Line) -> Int? { join(line, steps.open(of: line.server)) }
 
   mutating func join(_ line: Line, _ step: Int?) -> Int? {
     if let step { steps[step].add(line: line.place) }
