@@ -25,7 +25,7 @@ extension ScheduleReading {
   }
 
   private mutating func takeLearner(_ line: Line) -> Int? {
-    options.hasLearners = true
+    features.note(Role.learner)
     self[line.server].set(Role.learner)
     return join(line)
   }
@@ -38,7 +38,7 @@ extension ScheduleReading {
     let stepsDown = view.role == .leader && term == view.currentTerm && !isExplained(i) && !isRemoved(i)
     self[i].set(Role.follower)
     guard stepsDown else { return join(line) }
-    options.hasCheckQuorum = true
+    features.options.hasCheckQuorum = true
     return begin(.stepDown(i), at: i, line)
   }
 
@@ -61,7 +61,7 @@ extension ScheduleReading {
 
   private mutating func takeCandidate(_ role: Role, _ line: Line) -> Int? {
     let i = line.server
-    if role == .preCandidate { options.hasPreVote = true }
+    features.note(role)
     let isPreCandidate = self[i].role == .preCandidate
     var step = steps.open(of: i)
     if let open = step, !(steps[open].mayCampaign && !steps[open].hasRole(role)) { step = nil }
@@ -141,7 +141,7 @@ extension ScheduleReading {
       isPreVote
       ? .preVoteRequest(from: candidate, to: line.server, term: term, lastLog: lastLog)
       : .requestVoteRequest(from: candidate, to: line.server, term: term, lastLog: lastLog)
-    if isPreVote { options.hasPreVote = true }
+    if isPreVote { features.options.hasPreVote = true }
     let step = receive(network.likest(packet) ?? packet, line)
     steps[step].isDecided = true
     return step

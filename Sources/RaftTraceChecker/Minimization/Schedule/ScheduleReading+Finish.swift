@@ -5,7 +5,7 @@ import TraceFormat
 extension ScheduleReading {
   func finish() -> Schedule {
     var schedule = Schedule(
-      servers: numbers.servers, initialState: initialState, options: finalOptions,
+      servers: numbers.servers, initialState: initialState, options: features.finalOptions,
       steps: steps.all.filter { !$0.awaitsEntry || !survey.events.contains(.entriesAppended) }.map(scheduled))
     schedule.refusalsHint = survey.refusalsHint && !isOwn
     return schedule
@@ -15,13 +15,6 @@ extension ScheduleReading {
     var state = ClusterState(serverCount: numbers.count, membership: .none)
     for i in numbers.all { state[i] = initialViews[Int(i.rawValue)].shown.state }
     return state
-  }
-
-  /// Messages are cut only where more entries were waiting.
-  private var finalOptions: ModelOptions {
-    var options = options
-    if cutsBatches, largestBatch > 0 { options.entriesPerMessageMaximum = UInt8(min(largestBatch, 4)) }
-    return options
   }
 
   private func scheduled(_ draft: StepDraft) -> ScheduledStep {

@@ -24,7 +24,7 @@ extension ScheduleReading {
     let i = line.server
     if operation.action == .known(.read) {
       guard self[i].role == .leader else { return join(line) }
-      options.hasReads = true
+      features.options.hasReads = true
       self[i].beginRound()
       return begin(.requestRead(i), at: i, line)
     }

@@ -16,7 +16,7 @@ extension ScheduleReading {
       batch.count == .known(1),
       isNoOperation(entry, i)
     {
-      options.appendsNoOperation = true
+      features.options.appendsNoOperation = true
       steps[step].hasAppended = true
       store(.noOperation(term: entry.term.value ?? self[i].currentTerm), entry, i)
       return join(line, step)
@@ -172,7 +172,7 @@ extension ScheduleReading {
   mutating func takeApplied(_ entry: LogEntry, _ line: Line) -> Int? {
     let i = line.server
     self[i].set(lastApplied: entry.index)
-    guard options.appliesSeparately else { return join(line) }
+    guard features.options.appliesSeparately else { return join(line) }
     return begin(.apply(i), at: i, line)
   }
 }

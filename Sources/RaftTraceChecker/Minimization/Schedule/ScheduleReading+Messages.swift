@@ -119,38 +119,25 @@ extension ScheduleReading {
     let i = line.server
     switch packet.kind {
     case .appendEntriesRequest:
-      note(request: packet)
+      features.note(request: packet, from: self[packet.source])
       let isHeartbeat = packet.entries.isEmpty && packet.prevLog.index < self[i].log.lastIndex
       return begin(
         isHeartbeat
           ? .sendHeartbeat(from: i, to: packet.destination)
           : .sendAppendEntries(from: i, to: packet.destination), at: i, line)
     case .installSnapshotRequest:
-      options.hasSnapshots = true
+      features.options.hasSnapshots = true
       return begin(.sendInstallSnapshot(from: i, to: packet.destination), at: i, line)
     case .timeoutNow:
-      options.hasLeadershipTransfer = true
+      features.options.hasLeadershipTransfer = true
       if self[i].transferTarget != nil { begin(.abortTransfer(i), at: i, nil) }
       self[i].transferTarget = packet.destination
       return begin(.transferLeadership(from: i, to: packet.destination), at: i, line)
     case .requestVoteRequest, .preVoteRequest:
-      if packet.kind == .preVoteRequest { options.hasPreVote = true }
+      if packet.kind == .preVoteRequest { features.options.hasPreVote = true }
       return join(line, steps.latest(of: i, where: { $0.mayCampaign }) ?? steps.open(of: i))
     case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse:
       return join(line, answered ?? steps.open(of: i))
-    }
-  }
-
-  /// What a request says of how its leader sends: how many entries, and whether before earlier ones are acknowledged.
-  private mutating func note(request: Packet) {
-    let view = self[request.source]
-    let count = request.entries.count
-    largestBatch = max(largestBatch, count)
-    if count > 0, request.lastNewIndex < view.log.lastIndex { cutsBatches = true }
-    if view.role == .leader, view.log.isKnown,
-      request.prevLog.index > view.acknowledged[request.destination]
-    {
-      options.pipelinesEntries = true
     }
   }
 

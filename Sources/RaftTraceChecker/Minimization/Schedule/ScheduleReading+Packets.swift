@@ -8,7 +8,7 @@ extension ScheduleReading {
     let destination = message.destination.value.map { numbers[$0] } ?? i
     guard destination == i else { return nil }
     // A response that completes a read belongs to the latest round of heartbeats.
-    let servesRead = self[i].role == .leader && options.hasReads && lookahead(line).servesRead
+    let servesRead = self[i].role == .leader && features.options.hasReads && lookahead(line).servesRead
     return flying(message, to: i, latest: servesRead)
   }
 

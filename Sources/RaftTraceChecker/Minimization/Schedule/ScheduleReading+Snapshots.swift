@@ -5,7 +5,7 @@ import TraceFormat
 extension ScheduleReading {
   mutating func takeSnapshotTaken(_ shown: Snapshot, _ line: Line) -> Int? {
     let i = line.server
-    options.hasSnapshots = true
+    features.options.hasSnapshots = true
     self[i].log.compact(into: packets.snapshot(shown, of: i), keepsSuffix: true)
     self[i].logChanges()
     return begin(.takeSnapshot(i), at: i, line)
@@ -13,7 +13,7 @@ extension ScheduleReading {
 
   mutating func takeSnapshotInstalled(_ shown: Snapshot, _ line: Line) -> Int? {
     let i = line.server
-    options.hasSnapshots = true
+    features.options.hasSnapshots = true
     var snapshot = packets.snapshot(shown, of: i)
     var step = steps.open(of: i)
     if survey.hides(.installSnapshotRequest) {
@@ -38,7 +38,7 @@ extension ScheduleReading {
   mutating func takeProposal(_ change: ConfigurationChange, _ line: Line) -> Int? {
     let i = line.server
     let target = numbers.membership(change.configuration)
-    note(target)
+    features.note(target)
     let membership = self[i].log.membership
     let leaves =
       membership.isJoint && !target.isJoint && target.voters == membership.voters
@@ -53,21 +53,12 @@ extension ScheduleReading {
     return step
   }
 
-  mutating func note(_ membership: Membership) {
-    if !membership.learners.isEmpty { options.hasLearners = true }
-    if membership.isJoint {
-      options.membershipChange = .joint
-    } else if options.membershipChange == .none {
-      options.membershipChange = .oneServer
-    }
-  }
-
   /// Where no proposal is told, a leader's new configuration is one.
   mutating func takeConfigurationInUse(_ change: ConfigurationChange, _ line: Line) -> Int? {
     let i = line.server
     let target = numbers.membership(change.configuration)
     guard target != self[i].log.membership else { return join(line) }
-    note(target)
+    features.note(target)
     guard self[i].role == .leader, !survey.events.contains(.configurationProposed),
       let step = steps.open(of: i)
     else {

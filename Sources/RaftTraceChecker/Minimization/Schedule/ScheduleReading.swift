@@ -20,7 +20,7 @@ struct ScheduleReading {
   var steps: StepDrafts
   var payloads: EntryPayloads
   var network = MessagesInFlight()
-  var options = ModelOptions()
+  var features = FeatureInference()
   /// Servers of which a line was read.
   var seen = ServerSet()
   /// Messages of which a copy was said to have been made, and that have not arrived since.
@@ -29,8 +29,6 @@ struct ScheduleReading {
   var lastSent: [SentMessage?]
   /// Who has granted a vote to whom in which term.
   var grants: [Campaign: [ServerID]] = [:]
-  var largestBatch = 0
-  var cutsBatches = false
 
   struct SentMessage {
     var message: Message
@@ -58,7 +56,7 @@ struct ScheduleReading {
     lastSent = Array(repeating: nil, count: numbers.count)
     payloads = EntryPayloads(serverCount: numbers.count)
     isOwn = Self.isOwn(trace, payloads)
-    options.appliesSeparately =
+    features.options.appliesSeparately =
       survey.appliesSeparately || survey.waits && survey.events.contains(.applied)
     let recognizes = isOwn
     appendsNoOperation = !recognizes && survey.appendsUponWinning
@@ -108,8 +106,7 @@ struct ScheduleReading {
   }
 
   private mutating func note(_ event: TraceEvent, _ i: ServerID) {
-    if event.observation.role == .known(.learner) { options.hasLearners = true }
-    if event.observation.role == .known(.preCandidate) { options.hasPreVote = true }
+    if let role = event.observation.role.value { features.note(role) }
     if self[i].role == .leader { payloads.note(leader: i, of: self[i].currentTerm) }
     if case .known(let leader?) = event.observation.leader, let j = numbers[leader] {
       payloads.note(leader: j, of: self[i].currentTerm)
