@@ -182,7 +182,8 @@ public struct Minimizer {
   /// The steps up to the violation, and then all steps: later lines may be what proves that something is missing.
   private func stepsToTry(_ schedule: Schedule, _ report: CheckReport) -> [[ScheduledStep]] {
     guard let end = lastLine(report) else { return [schedule.steps] }
-    let first = schedule.steps.filter { $0.lines.lowerBound <= end }
+    let count = schedule.steps.lastIndex { !$0.lines.isEmpty && $0.lines.lowerBound <= end }.map { $0 + 1 }
+    let first = Array(schedule.steps.prefix(count ?? schedule.steps.count))
     return first.count < schedule.steps.count ? [first, schedule.steps] : [first]
   }
 

@@ -47,13 +47,20 @@ struct RerunMinimization {
 
   /// The most hypotheses under which the untouched schedule is executed.
   private static let hypothesisMaximum = 12
+  /// The most steps after the violation that a mutation is compared with.
+  private static let laterStepMaximum = 2_000
 
-  /// - Parameter faults: the departures from Raft that a run may repeat.
+  /// - Parameters:
+  ///   - steps: the first steps of the schedule, or all of them.
+  ///   - faults: the departures from Raft that a run may repeat.
   /// - Returns: nil if no run was found that shows the violation and only what the trace shows.
   mutating func run(_ steps: [ScheduledStep], repeating faults: ObservedFaults) -> Outcome? {
+    // Condensed logs are accurate only up to the violation.
+    let laterSteps = isCondensed ? [] : schedule.steps.dropFirst(steps.count).prefix(Self.laterStepMaximum)
     var schedule = schedule
     schedule.steps = steps
-    let identification = RuleIdentification(schedule: schedule, mutations: mutations)
+    let identification = RuleIdentification(
+      schedule: schedule, mutations: mutations, laterSteps: Array(laterSteps))
     var found = identification.hypotheses(atMost: Self.hypothesisMaximum) { goesOn(steps.count) }
     for place in found.indices { found[place].rules.observedFaults = faults }
     for thinning in isCondensed ? [.none] : ScheduleThinning.allCases {

@@ -36,6 +36,8 @@ struct RuleIdentification {
   let schedule: Schedule
   /// Those that are tried.
   var mutations = MutationCatalogue.all
+  /// The steps of the trace after those of the schedule, which may contradict a mutation that explains the schedule.
+  var laterSteps: [ScheduledStep] = []
 
   /// Hypotheses, the best first: fewest deviations, then Raft, then the order of the catalogue.
   ///
@@ -49,16 +51,30 @@ struct RuleIdentification {
       return []
     }
     var found = [raft]
+    let laterRaft = laterDeviations(from: raft, while: goesOn)
     for type in mutations {
       var mutation: any Mutation = type.init()
       mutation.options = schedule.options
       let limit = limit(found, maximum)
-      if let hypothesis = hypothesis(type.name, mutation, limit: limit, improving: raft, while: goesOn) {
+      if let hypothesis = hypothesis(type.name, mutation, limit: limit, improving: raft, while: goesOn),
+        laterDeviations(from: hypothesis, while: goesOn).isSubset(of: laterRaft)
+      {
         insert(hypothesis, into: &found)
       }
       if found.count > maximum { found.removeLast() }
     }
     return found + (found.contains { $0.mutation == nil } ? [] : [raft])
+  }
+
+  /// The places of the later steps that the rules of a hypothesis do not explain.
+  private func laterDeviations(from hypothesis: Hypothesis, while goesOn: () -> Bool) -> Set<Int> {
+    guard !laterSteps.isEmpty else { return [] }
+    var survey = DeviationSurvey(hypothesis.rules.model)
+    for (number, step) in (schedule.steps + laterSteps).enumerated() {
+      if number % Self.stride == 0, !goesOn() { break }
+      survey.consider(step, at: number)
+    }
+    return Set(survey.deviations.keys.filter { $0 >= schedule.steps.count })
   }
 
   /// Behind those that are as good: the catalogue's order is kept.
