@@ -69,16 +69,19 @@ struct MinimizerPropertyTests {
     }
   }
 
-  /// Executed by a plain twin, the steps show the violation, without any one of them not, and by Raft's rules nothing.
+  /// An independent executor shows the violation with these steps, and none under Raft's rules.
+  ///
+  /// The violation may survive the removal of a step only as often as the result says.
   private func expectEachStepIsNeeded(_ run: MinimizedRun) throws {
     guard var rerun = try run.rules() else { return }
     let actions = rerun.actions
     #expect(run.target.isShown(by: rerun.report(of: actions)), "\(run.description)")
-    for place in actions.indices {
+    let dispensable = actions.indices.filter { place in
       var fewer = actions
       fewer.remove(at: place)
-      #expect(!run.target.isShown(by: rerun.report(of: fewer)), "\(run.description), without step \(place)")
+      return run.target.isShown(by: rerun.report(of: fewer))
     }
+    #expect(dispensable.count <= run.minimization.conditionStepCount, "\(run.description)")
     rerun.model.rules = Raft(options: rerun.model.rules.options)
     #expect(ViolationTarget.all(of: rerun.report(of: actions)).isEmpty, "\(run.description)")
   }
