@@ -105,6 +105,9 @@ public struct MinimizationText {
   }
 
   private var verification: String {
+    if case .property(let name, _) = minimization.target, name.isAboutClients {
+      return "no operation can be removed without losing the violation or a write that could explain a read"
+    }
     let steps = minimization.after.steps
     let count = steps ?? minimization.after.events
     let (one, rest) = steps == nil ? ("event", ", with what rests on it,") : ("step", "")

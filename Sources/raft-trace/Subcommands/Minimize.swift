@@ -94,9 +94,9 @@ struct Minimize: ParsableCommand {
     let result = ResultTrace(minimization, symbols: symbols)
     let isTraceFile = counterexample != "-" && to.isReadable
     let (report, context) = try result.check(as: isTraceFile ? counterexample : ResultTrace.nameWithoutFile)
-    guard target.isShown(by: report) else {
+    guard minimization.isConfirmed(by: report) else {
       throw Console.fail(
-        "the result does not violate \(target.name) when it is read back, so nothing was written; this is a bug in raft-trace, please report it",
+        "the result does not show \(target.name) in the same way when it is read back, so nothing was written; this is a bug in raft-trace, please report it",
         .internalError)
     }
     if let files {
