@@ -10,7 +10,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   private var clock = PerfettoClock()
   private var servers: [PerfettoServer.Key: Int] = [:]
   private var drawn: [PerfettoServer] = []
-  private var pairing = MessagePairing<UInt64>()
+  private var pairing = MessageLedger<UInt64>(capacity: 1 << 16)
   private var messageCount: UInt64 = 0
 
   public init(symbols: TraceSymbols) {

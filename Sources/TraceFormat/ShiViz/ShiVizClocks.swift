@@ -3,7 +3,7 @@
 /// Mattern 1989, Fidge 1988. A clock that the source gave stands as it is, if it counts its own server.
 struct ShiVizClocks {
   private var clocks: [ServerID: VectorClock] = [:]
-  private var pairing = MessagePairing<VectorClock>()
+  private var pairing = MessageLedger<VectorClock>(capacity: 1 << 16)
 
   /// Whether an event can be given its clock; a receipt cannot before its sending was seen.
   func canAdvance(past event: TraceEvent) -> Bool {

@@ -9,25 +9,13 @@ struct MessagePairing {
   private(set) var departures: [Int?]
   /// Where the message that an event sends arrives, by the event's place.
   private(set) var arrivals: [Int?]
-  private var departuresByRoute: [Route: [Departure]] = [:]
-
-  /// Events that may share a message; looked up, never iterated.
-  private struct Route: Hashable {
-    var source: ServerID
-    var type: MessageType
-  }
-
-  private struct Departure {
-    var place: Int
-    var message: Message
-    var isTaken = false
-  }
+  private var matcher = MessageLedger<Int>()
 
   init(_ events: [TraceEvent]) {
     departures = Array(repeating: nil, count: events.count)
     arrivals = Array(repeating: nil, count: events.count)
     for (i, event) in events.enumerated() {
-      if let message = event.departingMessage { depart(message, at: i) }
+      if let message = event.departingMessage { matcher.send(message, i) }
     }
     for (i, event) in events.enumerated() {
       if let message = event.arrivingMessage { arrive(message, at: i) }
@@ -46,25 +34,17 @@ struct MessagePairing {
     }
     for (i, event) in events.enumerated() {
       guard case .voteDecided(let vote) = event.kind, vote.candidate != event.server else { continue }
-      depart(vote.response(from: event.server), at: i)
+      matcher.send(vote.response(from: event.server), i)
     }
     for (i, event) in events.enumerated() where departures[i] == nil {
       if let message = event.arrivingMessage, message.body.isVoteAnswer { arrive(message, at: i) }
     }
   }
 
-  private mutating func depart(_ message: Message, at place: Int) {
-    let route = Route(source: message.source, type: message.body.type)
-    departuresByRoute[route, default: []].append(Departure(place: place, message: message))
-  }
-
   private mutating func arrive(_ message: Message, at place: Int) {
-    let route = Route(source: message.source, type: message.body.type)
-    guard let sent = departuresByRoute[route] else { return }
-    guard let i = sent.firstIndex(where: { !$0.isTaken && $0.message.agrees(with: message) }) else { return }
-    departuresByRoute[route]?[i].isTaken = true
-    departures[place] = sent[i].place
-    arrivals[sent[i].place] = place
+    guard let departure = matcher.receive(agreeingWith: message) else { return }
+    departures[place] = departure
+    arrivals[departure] = place
   }
 }
 

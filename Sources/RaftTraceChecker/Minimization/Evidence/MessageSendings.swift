@@ -1,30 +1,23 @@
 import TraceFormat
 
-/// For each message that arrives in a trace, the line of its sending: the latest before it, or the first behind it.
+/// For each message that arrives in a trace, the line of its sending: the latest before it, or else the first after it.
 ///
-/// Lines of different servers need not stand in the order of cause and effect, so a sending may come behind.
+/// Lines of different servers need not stand in the order of cause and effect, so a sending may come later.
 struct MessageSendings {
   private(set) var sendings: [Int?]
 
-  private struct Key: Hashable {
-    var group: GroupID
-    var message: Message
-  }
-
   init(_ trace: RecordedTrace) {
     sendings = Array(repeating: nil, count: trace.lines.count)
-    var sent: [Key: Int] = [:]
-    var waiting: [Key: [Int]] = [:]
+    var (sent, early) = (MessageLedger<Int>(), MessageLedger<Int>())
     for (place, line) in trace.lines.enumerated() {
+      let group = line.event.group
       switch line.event.kind {
       case .messageSent(let message) where message.source == line.event.server:
-        let key = Key(group: line.event.group, message: message)
-        sent[key] = place
-        for receipt in waiting.removeValue(forKey: key) ?? [] { sendings[receipt] = place }
+        sent.send(message, in: group, place)
+        while let receipt = early.receive(message, in: group) { sendings[receipt] = place }
       case .messageReceived(let message) where message.source != line.event.server:
-        let key = Key(group: line.event.group, message: message)
-        sendings[place] = sent[key]
-        if sent[key] == nil { waiting[key, default: []].append(place) }
+        sendings[place] = sent.latestSending(of: message, in: group)
+        if sendings[place] == nil { early.send(message, in: group, place) }
       default: break
       }
     }

@@ -1,0 +1,79 @@
+/// Matches received messages with their sendings.
+///
+/// Traces give messages no identifiers, so they are matched by content. Of several equal ones, the first sent is the first received.
+package struct MessageLedger<Sending> {
+  private struct Key: Hashable {
+    var group: GroupID
+    var message: Message
+  }
+
+  /// The number of recent sendings that are remembered at least; nil remembers all.
+  private let capacity: Int?
+  private var waiting: [Key: [(number: Int, sending: Sending)]] = [:]
+  /// The keys of the most recent sendings, in order, if the capacity is limited.
+  private var recent: [Key] = []
+  private var sendingCount = 0
+
+  package init(capacity: Int? = nil) { self.capacity = capacity }
+
+  /// The number of different messages that were sent and not received.
+  package var distinctCount: Int { waiting.count }
+
+  package mutating func send(_ message: Message, in group: GroupID = GroupID(0), _ sending: Sending) {
+    let key = Key(group: group, message: message)
+    waiting[key, default: []].append((sendingCount, sending))
+    sendingCount += 1
+    guard let capacity else { return }
+    recent.append(key)
+    if recent.count == 2 * capacity { forgetOldest(capacity) }
+  }
+
+  /// The network delivers one more copy of a message that was sent.
+  package mutating func duplicate(_ message: Message, in group: GroupID) {
+    if let sending = waiting[Key(group: group, message: message)]?.first?.sending {
+      send(message, in: group, sending)
+    }
+  }
+
+  /// The latest sending of exactly this message that was not received.
+  package func latestSending(of message: Message, in group: GroupID = GroupID(0)) -> Sending? {
+    waiting[Key(group: group, message: message)]?.last?.sending
+  }
+
+  package func isWaiting(_ message: Message, in group: GroupID = GroupID(0)) -> Bool {
+    waiting[Key(group: group, message: message)] != nil
+  }
+
+  /// Whether a message was sent that may be this one, although the two lines show different fields. Takes linear time.
+  package func isWaiting(agreeingWith message: Message, in group: GroupID = GroupID(0)) -> Bool {
+    waiting.keys.contains { $0.group == group && $0.message.agrees(with: message) }
+  }
+
+  /// Removes and returns the earliest sending of exactly this message.
+  @discardableResult
+  package mutating func receive(_ message: Message, in group: GroupID = GroupID(0)) -> Sending? {
+    removeFirst(Key(group: group, message: message))
+  }
+
+  /// Removes and returns the earliest sending that may be of this message. Takes linear time.
+  package mutating func receive(agreeingWith message: Message, in group: GroupID = GroupID(0)) -> Sending? {
+    let candidates = waiting.lazy.filter { $0.key.group == group && $0.key.message.agrees(with: message) }
+    guard let key = candidates.min(by: { $0.value[0].number < $1.value[0].number })?.key else { return nil }
+    return removeFirst(key)
+  }
+
+  private mutating func forgetOldest(_ count: Int) {
+    let first = sendingCount - recent.count
+    for (offset, key) in recent[..<count].enumerated() where waiting[key]?.first?.number == first + offset {
+      removeFirst(key)
+    }
+    recent.removeFirst(count)
+  }
+
+  @discardableResult
+  private mutating func removeFirst(_ key: Key) -> Sending? {
+    let sending = waiting[key]?.removeFirst().sending
+    if waiting[key]?.isEmpty == true { waiting[key] = nil }
+    return sending
+  }
+}
