@@ -43,12 +43,6 @@ struct CommitFrontier<Mark: Comparable> {
 
   /// The number of facts with a bound below the given term.
   private func position(of term: Term) -> Int {
-    var low = 0
-    var high = facts.count
-    while low < high {
-      let middle = (low + high) / 2
-      if facts[middle].commit.bound < term { low = middle + 1 } else { high = middle }
-    }
-    return low
+    facts.partitioningIndex { $0.commit.bound >= term }
   }
 }

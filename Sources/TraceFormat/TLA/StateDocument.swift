@@ -29,13 +29,7 @@ struct StateDocument {
 
   /// The number of the line that an offset lies in.
   func line(at offset: Int) -> Int {
-    var low = 0
-    var high = lineStarts.count
-    while low < high {
-      let middle = (low + high) / 2
-      if lineStarts[middle] <= offset { low = middle + 1 } else { high = middle }
-    }
-    return max(low, 1)
+    max(lineStarts.partitioningIndex { $0 > offset }, 1)
   }
 
   /// Says where in the file an error lies.

@@ -1,3 +1,5 @@
+import TraceFormat
+
 /// The operations of unknown outcome that a search may still use, grouped by their effect.
 ///
 /// Operations with the same effect are interchangeable once they are called, so the earliest unused one stands for its group.

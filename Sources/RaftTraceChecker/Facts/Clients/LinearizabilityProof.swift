@@ -85,11 +85,7 @@ struct LinearizabilityProof {
     let calls = register.calls
     let reads = members.filter { if case .read = calls[$0].effect { true } else { false } }
       .sorted { calls[$0].returned < calls[$1].returned }
-    var (low, high) = (0, reads.count)
-    while low < high, !isStopped {
-      let middle = (low + high) / 2
-      if adopt(members.subtracting(reads[middle...]), allows) { high = middle } else { low = middle + 1 }
-    }
+    _ = reads.indices.partitioningIndex { adopt(members.subtracting(reads[$0...]), allows) }
   }
 
   /// The closure of some operations, with writers for the values that they find and no member writes.

@@ -105,12 +105,8 @@ struct CompleteEvidenceSearch {
   /// Cuts everything behind the first lines with which the violation is complete, found by bisection.
   private mutating func withoutEnd(_ kept: [Int]) -> [Int] {
     oracle.pass = "end"
-    var (low, high) = (0, kept.count)
-    while low + 1 < high {
-      let middle = (low + high) / 2
-      if isEvidence(Array(kept[..<middle])) { high = middle } else { low = middle }
-    }
-    return Array(kept[..<high])
+    let length = kept.indices.dropFirst().partitioningIndex { isEvidence(Array(kept[..<$0])) }
+    return Array(kept[..<length])
   }
 
   /// Keeps the last lines only, as few as suffice: by doubling, then by bisection.
@@ -119,10 +115,7 @@ struct CompleteEvidenceSearch {
     var (low, high) = (0, 1)
     while high < kept.count, !isEvidence(last: high, of: kept) { (low, high) = (high, high * 2) }
     guard high < kept.count else { return kept }
-    while low + 1 < high {
-      let middle = (low + high) / 2
-      if isEvidence(last: middle, of: kept) { high = middle } else { low = middle }
-    }
+    high = (low + 1..<high).partitioningIndex { isEvidence(last: $0, of: kept) }
     beginning = kept[kept.count - high]
     return Array(kept.suffix(high))
   }
@@ -193,13 +186,10 @@ struct CompleteEvidenceSearch {
       (best, low, high) = (left, high, high * 2)
     }
     high = min(high, lines.count + 1)
-    while low + 1 < high {
-      let middle = (low + high) / 2
-      if let left = evidence(kept, without: lines[..<middle]) {
-        (best, low) = (left, middle)
-      } else {
-        high = middle
-      }
+    _ = (min(low + 1, high)..<high).partitioningIndex { count in
+      guard let left = evidence(kept, without: lines[..<count]) else { return true }
+      best = left
+      return false
     }
     return best
   }

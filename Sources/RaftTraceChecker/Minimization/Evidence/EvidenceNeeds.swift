@@ -139,15 +139,3 @@ struct EvidenceNeeds {
     }
   }
 }
-
-extension Array {
-  /// The first place at which the predicate holds, where it holds for all behind it.
-  func partitioningIndex(where holds: (Element) -> Bool) -> Int {
-    var (low, high) = (0, count)
-    while low < high {
-      let middle = (low + high) / 2
-      if holds(self[middle]) { high = middle } else { low = middle + 1 }
-    }
-    return low
-  }
-}

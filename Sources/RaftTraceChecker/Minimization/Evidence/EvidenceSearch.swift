@@ -107,9 +107,8 @@ struct EvidenceSearch {
     while high < rest.count, !oracle.isEvidence(needs.closure(of: base + rest[..<high])) {
       (low, high) = (high, min(rest.count, high * 4))
     }
-    while low + 1 < high {
-      let middle = (low + high) / 2
-      if oracle.isEvidence(needs.closure(of: base + rest[..<middle])) { high = middle } else { low = middle }
+    high = (min(low + 1, high)..<high).partitioningIndex {
+      oracle.isEvidence(needs.closure(of: base + rest[..<$0]))
     }
     return oracle.isStopped ? nil : high
   }

@@ -12,12 +12,7 @@ struct LogScale {
 
   /// The number of an entry in the shorter log; 0 for one in front of it.
   func callAsFunction(_ index: LogIndex) -> LogIndex {
-    var (low, high) = (0, kept.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if kept[middle] <= index { low = middle + 1 } else { high = middle }
-    }
-    return LogIndex(UInt64(low))
+    LogIndex(UInt64(kept.partitioningIndex { $0 > index }))
   }
 
   func keeps(_ index: LogIndex) -> Bool {

@@ -1,0 +1,18 @@
+extension RandomAccessCollection {
+  /// The index of the first element that satisfies a predicate, found by binary search; `endIndex` if there is none.
+  ///
+  /// The predicate must hold for every element after one for which it holds. To bisect over numbers, call it on a range.
+  package func partitioningIndex(where holds: (Element) -> Bool) -> Index {
+    var (low, count) = (startIndex, count)
+    while count > 0 {
+      let half = (count - 1) / 2
+      let middle = index(low, offsetBy: half)
+      if holds(self[middle]) {
+        count = half
+      } else {
+        (low, count) = (index(after: middle), count - half - 1)
+      }
+    }
+    return low
+  }
+}
