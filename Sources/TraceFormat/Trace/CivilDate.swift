@@ -30,17 +30,20 @@ struct CivilDate: Hashable {
     day = rest + 1
   }
 
-  var daysSince1970: Int64 {
-    (1..<month).reduce(Self.days(before: year)) { $0 + Self.length(ofMonth: $1, year: year) } + day - 1
+  var daysSince1970: Int64 { Int64(Self.daysSince1970(year: Int(year), month: Int(month), day: Int(day))) }
+
+  /// The days from 1970-01-01 to a date, which is not validated. Years are counted from March, so that the leap day comes last.
+  static func daysSince1970(year: Int, month: Int, day: Int) -> Int {
+    let y = month <= 2 ? year - 1 : year
+    let era = (y >= 0 ? y : y - 399) / 400
+    let yearOfEra = y - era * 400
+    let dayOfYear = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1
+    return era * 146097 + yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear - 719468
   }
 
-  /// Days from 1970-01-01 to the first day of a year.
+  /// The days from 1970-01-01 to the first day of a year.
   private static func days(before year: Int64) -> Int64 {
-    let last = year - 1
-    let leaps =
-      last.flooringDivision(by: 4).quotient - last.flooringDivision(by: 100).quotient
-      + last.flooringDivision(by: 400).quotient
-    return 365 * (year - 1970) + leaps - 477
+    Int64(daysSince1970(year: Int(year), month: 1, day: 1))
   }
 
   private static func length(ofMonth month: Int64, year: Int64) -> Int64 {

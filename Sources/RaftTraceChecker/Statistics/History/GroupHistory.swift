@@ -134,7 +134,7 @@ struct GroupHistory {
   var showsCommits: Bool { servers.contains { $0.works.contains(where: \.showsCommits) } }
 
   /// The majority of the voters.
-  var majority: Int { voters.count / 2 + 1 }
+  var majority: Int { Quorum.majority(of: voters.count) }
 
   func isBefore(_ a: ServerID, _ b: ServerID) -> Bool {
     NaturalOrder.isBefore(symbols.displayName(a), symbols.displayName(b))

@@ -19,7 +19,7 @@ enum TimeText {
     else { return nil }
     let fraction = scanner.fraction(text)
     let offset = scanner.zoneOffset(text)
-    let days = daysSinceEpoch(year: year, month: month, day: day)
+    let days = CivilDate.daysSince1970(year: year, month: month, day: day)
     let seconds = days * 86400 + hour * 3600 + minute * 60 + second - offset
     let (scaled, overflows) = Int64(seconds).multipliedReportingOverflow(by: 1_000_000_000)
     guard !overflows else { return nil }
@@ -37,7 +37,7 @@ enum TimeText {
       let minute = scanner.digits(2, line, behind: ":", or: ":"),
       let second = scanner.digits(2, line, behind: ":", or: ":")
     else { return nil }
-    let days = daysSinceEpoch(year: 2000, month: month + 1, day: day)
+    let days = CivilDate.daysSince1970(year: 2000, month: month + 1, day: day)
     return Int64(days * 86400 + hour * 3600 + minute * 60 + second) * 1_000_000_000
   }
 
@@ -56,15 +56,6 @@ enum TimeText {
     let (scaled, overflows) = value.multipliedReportingOverflow(by: unit)
     guard !overflows, end - start <= 19, scaled <= UInt64(Int64.max) - 1_000_000_000 else { return nil }
     return Capture(start: start, end: scanner.position, number: scaled + fraction)
-  }
-
-  /// Days from 1970-01-01 in the Gregorian calendar, counting years from March as its leap day is the last.
-  private static func daysSinceEpoch(year: Int, month: Int, day: Int) -> Int {
-    let y = month <= 2 ? year - 1 : year
-    let era = (y >= 0 ? y : y - 399) / 400
-    let yearOfEra = y - era * 400
-    let dayOfYear = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1
-    return era * 146097 + yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear - 719468
   }
 
   /// A place in a text that moves on; each call is given the same text.

@@ -59,7 +59,7 @@ extension Finding {
   /// Who is not shown with it may have followed all the same.
   fileprivate var isWithoutMargin: Bool {
     guard let count, let total, others.isEmpty else { return false }
-    return total > 2 && count == total / 2 + 1
+    return total > 2 && count == Quorum.majority(of: total)
   }
 
   /// Whether a cell of the matrix of who reaches whom, or what stands beside it, is worth the first screen.

@@ -41,7 +41,7 @@ extension StatisticsSentences {
       let voters = "\(term(finding.term)) of \(server(finding)): \(count) of \(total) voters"
       // A server that tells nothing may have followed all the same.
       guard finding.others.isEmpty else { return "\(voters) are shown with it, not \(names(finding.others))" }
-      let margin = count - (total / 2 + 1)
+      let margin = count - Quorum.majority(of: total)
       return "\(voters) took part at some time, \(margin > 0 ? "\(margin) more than" : "just") a quorum"
     }
   }

@@ -168,7 +168,7 @@ struct StatisticsSentences {
       }
     guard let votes = finding.votes, let asked = finding.asked else { return "\(what): \(failure(finding))" }
     return
-      "\(what): \(failure(finding)); it is shown with \(Numerals.count(votes, "vote")) of \(asked), of which \(asked / 2 + 1) are a majority"
+      "\(what): \(failure(finding)); it is shown with \(Numerals.count(votes, "vote")) of \(asked), of which \(Quorum.majority(of: asked)) are a majority"
   }
 
   private func failure(_ finding: Finding) -> String {

@@ -1,5 +1,3 @@
-public import TraceFormat
-
 /// Which sets of servers can decide in a configuration.
 ///
 /// Raft §5.2 and §5.3 (majority), §6 (joint consensus: a majority of both the old and the new configuration).
