@@ -4,11 +4,7 @@ extension CCFLineScanner {
     if try json.kind(bytes) == .number {
       return symbols.server(String(try json.unsignedInteger(bytes)))
     }
-    return server(try json.string(bytes), bytes)
-  }
-
-  private func server(_ name: JSONString, _ bytes: Span<UInt8>) -> ServerID {
-    name.hasEscapes ? symbols.server(name.utf8(in: bytes).span) : symbols.server(bytes.extracting(name.range))
+    return symbols.server(try json.string(bytes), in: bytes)
   }
 
   func configurations(
@@ -46,7 +42,7 @@ extension CCFLineScanner {
     }
     try json.enterObject(bytes)
     while let key = try json.nextKey(bytes) {
-      servers.append(server(key, bytes))
+      servers.append(symbols.server(key, in: bytes))
       try json.skipValue(bytes)
     }
     return servers.sorted()

@@ -1,5 +1,8 @@
 /// Turns the JSON of one line into a `CCFLine`; keys may come in any order, unknown ones are passed over.
 struct CCFLineScanner {
+  private static let envelope = TaggedLineEnvelope(
+    tags: ["raft_trace", "ccf.raft_trace"], timeKey: "h_ts", eventKey: "msg")
+
   let symbols: TraceSymbols
   let keys = CCFKeys()
 
@@ -9,35 +12,17 @@ struct CCFLineScanner {
 
   /// Scans a line; nil where it is no JSON object, has another tag, or tells only a command of the driver.
   func scan(_ bytes: Span<UInt8>) throws(JSONError) -> CCFLine? {
-    var json = JSONScanner()
-    guard json.skipWhiteSpace(bytes) == UInt8(ascii: "{") else { return nil }
     var line = CCFLine()
-    var isTrace = false
-    var start: JSONScanner?
-    try json.enterObject(bytes)
-    while let key = try json.nextKey(bytes) {
-      switch keys.top.value(bytes, key) {
-      case .tag: isTrace = try isTraceTag(&json, bytes)
-      case .time: line.time = try time(&json, bytes)
-      case .message:
-        start = json
-        try json.skipValue(bytes)
-      case nil: try json.skipValue(bytes)
-      }
+    var shownTime = line.time
+    var hasMessage = false
+    let isEvent = try Self.envelope.scan(bytes) { (json, bytes) throws(JSONError) in
+      shownTime = try time(&json, bytes)
+    } event: { (json, bytes) throws(JSONError) in
+      hasMessage = true
+      try message(&json, bytes, &line)
     }
-    try json.end(bytes)
-    guard isTrace, var start else { return nil }
-    try message(&start, bytes, &line)
-    return line
-  }
-
-  private func isTraceTag(_ json: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) -> Bool {
-    guard try json.kind(bytes) == .string else {
-      try json.skipValue(bytes)
-      return false
-    }
-    let tag = try json.string(bytes)
-    return tag.equals("raft_trace", in: bytes) || tag.equals("ccf.raft_trace", in: bytes)
+    line.time = shownTime
+    return isEvent && hasMessage ? line : nil
   }
 
   /// The clock is written as a string of digits; one in another form is no reason to refuse the line.

@@ -82,7 +82,6 @@ enum CCFLeadership: Sendable {
 
 /// The keys of the JSON, one table per object.
 struct CCFKeys: Sendable {
-  enum Top { case tag, time, message }
   enum Message {
     case function, state, packet, source, destination, view, index, arguments, configuration, configurations
   }
@@ -94,7 +93,6 @@ struct CCFKeys: Sendable {
   enum Arguments { case index, configuration }
   enum Configuration { case index, servers }
 
-  let top = ByteKeyTable<Top>(["tag": .tag, "h_ts": .time, "msg": .message])
   let message = ByteKeyTable<Message>([
     "function": .function, "state": .state, "packet": .packet, "from_node_id": .source,
     "to_node_id": .destination, "view": .view, "seqno": .index, "args": .arguments,

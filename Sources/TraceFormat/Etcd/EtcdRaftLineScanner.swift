@@ -1,5 +1,7 @@
 /// Turns the JSON of one line into an `EtcdRaftLine`; keys may come in any order, unknown ones are passed over.
 struct EtcdRaftLineScanner {
+  private static let envelope = TaggedLineEnvelope(tags: ["trace"], timeKey: "ts", eventKey: "event")
+
   let symbols: TraceSymbols
   private let keys = EtcdRaftKeys()
   private var configurations = EtcdRaftConfigurations()
@@ -12,38 +14,19 @@ struct EtcdRaftLineScanner {
   ///
   /// Another line's `event` is checked to be JSON and not looked into.
   mutating func scan(_ bytes: Span<UInt8>) throws(JSONError) -> EtcdRaftLine? {
-    var json = JSONScanner()
-    guard json.skipWhiteSpace(bytes) == UInt8(ascii: "{") else { return nil }
     var line = EtcdRaftLine()
-    var isTrace = false
-    var eventStart: JSONScanner?
-    try json.enterObject(bytes)
-    while let key = try json.nextKey(bytes) {
-      switch keys.top.value(bytes, key) {
-      case .tag: isTrace = try isTraceTag(&json, bytes)
-      case .time: line.time = try time(&json, bytes)
-      case .event where isTrace: try event(&json, bytes, &line)
-      case .event:
-        eventStart = json
-        try json.skipValue(bytes)
-      case nil: try json.skipValue(bytes)
-      }
+    var shownTime = line.time
+    let isEvent = try Self.envelope.scan(bytes) { (json, bytes) throws(JSONError) in
+      shownTime = try Self.time(&json, bytes)
+    } event: { (json, bytes) throws(JSONError) in
+      try event(&json, bytes, &line)
     }
-    try json.end(bytes)
-    guard isTrace else { return nil }
-    if var eventStart { try event(&eventStart, bytes, &line) }
+    line.time = shownTime
+    guard isEvent else { return nil }
     if !line.learners.isEmpty {
       line.configuration = line.configuration.map { withLearners(line.learners, $0) }
     }
     return line
-  }
-
-  private func isTraceTag(_ json: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) -> Bool {
-    guard try json.kind(bytes) == .string else {
-      try json.skipValue(bytes)
-      return false
-    }
-    return try json.string(bytes).equals("trace", in: bytes)
   }
 
   private func withLearners(_ learners: [ServerID], _ id: ConfigurationID) -> ConfigurationID {
@@ -53,7 +36,7 @@ struct EtcdRaftLineScanner {
   }
 
   /// Seconds, or as Specula's extension writes them RFC 3339; another form is no reason to refuse the line.
-  private func time(
+  private static func time(
     _ json: inout JSONScanner, _ bytes: Span<UInt8>
   ) throws(JSONError) -> Observed<WallTime> {
     let kind = try json.kind(bytes)
@@ -172,8 +155,7 @@ struct EtcdRaftLineScanner {
     _ json: inout JSONScanner, _ bytes: Span<UInt8>, _ symbols: TraceSymbols
   ) throws(JSONError) -> ServerID? {
     let id = try json.string(bytes)
-    if id.hasEscapes { return symbols.server(id.utf8(in: bytes).span) }
     if id.range.count == 1, bytes[id.range.lowerBound] == UInt8(ascii: "0") { return nil }
-    return symbols.server(bytes.extracting(id.range))
+    return symbols.server(id, in: bytes)
   }
 }

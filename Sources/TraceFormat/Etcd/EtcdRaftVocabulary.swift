@@ -64,14 +64,12 @@ enum EtcdRaftChangeAction: Sendable {
 
 /// The keys of the JSON, one table per object.
 struct EtcdRaftKeys: Sendable {
-  enum Top { case tag, time, event }
   enum Event { case name, server, state, role, log, configuration, learners, message, properties }
   enum State { case term, vote, commit, snapshotIndex, snapshotTerm }
   enum Message { case type, term, source, destination, entries, logTerm, index, commit, reject, rejectHint }
   enum Change { case server, action }
   enum Property { case change, applied }
 
-  let top = ByteKeyTable<Top>(["tag": .tag, "ts": .time, "event": .event])
   let event = ByteKeyTable<Event>([
     "name": .name, "nid": .server, "state": .state, "role": .role, "log": .log, "conf": .configuration,
     "learners": .learners, "msg": .message, "prop": .properties,

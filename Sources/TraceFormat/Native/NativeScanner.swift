@@ -127,16 +127,6 @@ struct NativeScanner {
   }
 }
 
-extension JSONString {
-  /// Lends the decoded bytes; copies them only where there are escapes.
-  @inline(__always)
-  func withUTF8<Result>(in line: Span<UInt8>, _ body: (Span<UInt8>) -> Result) -> Result {
-    guard hasEscapes else { return body(line.extracting(range)) }
-    let decoded = utf8(in: line)
-    return body(decoded.span)
-  }
-}
-
 extension PayloadHash {
   /// Reads the digest's description, sixteen lower-case hexadecimal digits; nil where it is anything else.
   init?(hexadecimal text: Span<UInt8>) {

@@ -1,5 +1,7 @@
 /// Turns the JSON of one line into a `SpeculaLine`; keys may come in any order, unknown ones are passed over.
 struct SpeculaLineScanner {
+  private static let envelope = TaggedLineEnvelope(tags: ["trace"], timeKey: "ts", eventKey: "event")
+
   let symbols: TraceSymbols
   private let keys = SpeculaKeys()
 
@@ -9,34 +11,15 @@ struct SpeculaLineScanner {
 
   /// Scans a line; nil where it is no JSON object or its tag is not `trace`.
   func scan(_ bytes: Span<UInt8>) throws(JSONError) -> SpeculaLine? {
-    var json = JSONScanner()
-    guard json.skipWhiteSpace(bytes) == UInt8(ascii: "{") else { return nil }
     var line = SpeculaLine()
-    var isTrace = false
-    var start: JSONScanner?
-    try json.enterObject(bytes)
-    while let key = try json.nextKey(bytes) {
-      switch keys.top.value(bytes, key) {
-      case .tag: isTrace = try isTraceTag(&json, bytes)
-      case .time: line.time = try time(&json, bytes)
-      case .event:
-        start = json
-        try json.skipValue(bytes)
-      case nil: try json.skipValue(bytes)
-      }
+    var shownTime = line.time
+    let isEvent = try Self.envelope.scan(bytes) { (json, bytes) throws(JSONError) in
+      shownTime = try time(&json, bytes)
+    } event: { (json, bytes) throws(JSONError) in
+      try event(&json, bytes, &line)
     }
-    try json.end(bytes)
-    guard isTrace else { return nil }
-    if var start { try event(&start, bytes, &line) }
-    return line
-  }
-
-  private func isTraceTag(_ json: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) -> Bool {
-    guard try json.kind(bytes) == .string else {
-      try json.skipValue(bytes)
-      return false
-    }
-    return try json.string(bytes).equals("trace", in: bytes)
+    line.time = shownTime
+    return isEvent ? line : nil
   }
 
   /// A time in another form is no reason to refuse the line.
@@ -108,8 +91,6 @@ struct SpeculaLineScanner {
   /// Consumes an id; nil for an empty one, which stands for none.
   private func server(_ json: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) -> ServerID? {
     let id = try json.string(bytes)
-    if id.range.isEmpty { return nil }
-    return id.hasEscapes
-      ? symbols.server(id.utf8(in: bytes).span) : symbols.server(bytes.extracting(id.range))
+    return id.range.isEmpty ? nil : symbols.server(id, in: bytes)
   }
 }

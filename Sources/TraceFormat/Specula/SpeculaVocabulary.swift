@@ -27,7 +27,6 @@ enum SpeculaEventName: Sendable {
 
 /// The keys of the JSON, one table per object.
 struct SpeculaKeys: Sendable {
-  enum Top { case tag, time, event }
   enum Event { case name, server, state, message }
   enum State { case term, role, commit, lastLogIndex, lastLogTerm }
   enum Message {
@@ -35,7 +34,6 @@ struct SpeculaKeys: Sendable {
     case voteGranted, lastLogIndex, lastLogTerm
   }
 
-  let top = ByteKeyTable<Top>(["tag": .tag, "ts": .time, "event": .event])
   let event = ByteKeyTable<Event>(["name": .name, "nid": .server, "state": .state, "msg": .message])
   let state = ByteKeyTable<State>([
     "term": .term, "role": .role, "commitIndex": .commit, "lastLogIndex": .lastLogIndex,
