@@ -1,7 +1,6 @@
 #if Graphviz
 
   import CGraphviz
-  import Glibc
 
   /// What Graphviz reported through its error callback.
   ///
@@ -55,7 +54,9 @@
       captured.removeAll()
       rt_capture_messages { piece in
         guard let piece else { return 0 }
-        GraphvizMessages.captured += UnsafeRawBufferPointer(start: piece, count: strlen(piece))
+        var end = piece
+        while end.pointee != 0 { end += 1 }
+        GraphvizMessages.captured += UnsafeRawBufferPointer(start: piece, count: end - piece)
         return 0
       }
     }

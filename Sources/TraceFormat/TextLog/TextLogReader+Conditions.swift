@@ -1,5 +1,3 @@
-import Glibc
-
 extension TextLogReader {
   /// Whether the line that the facts are of follows a rule whose form it has.
   mutating func conditionsHold(ofRule number: Int) -> Bool {
@@ -38,7 +36,7 @@ extension TextLogReader {
     case .groupName(let name): return UInt64(symbols.group(name).rawValue)
     case .groupPattern(let pattern):
       guard let group = groupOfLine else { return nil }
-      return fnmatch(pattern, symbols[group], 0) == 0 ? UInt64(group.rawValue) : nil
+      return Platform.matches(symbols[group], pattern: pattern) ? UInt64(group.rawValue) : nil
     case .serverName(let name):
       let name = Array(name.utf8)
       return UInt64(symbols.canonical(names.server(name.span)).rawValue)

@@ -1,5 +1,3 @@
-import Glibc
-
 /// The lines of a source, numbered from 1, in bounded memory.
 ///
 /// A line ends with `\n` or `\r\n`; what follows the last of them is a line too.
@@ -147,9 +145,8 @@ public final class LineReader {
   private func newline(behind searched: Int) -> Int? {
     let start = unread.lowerBound + searched
     return buffer.withUnsafeBytes { bytes in
-      guard let base = bytes.baseAddress, let found = memchr(base + start, 0x0a, unread.upperBound - start)
-      else { return nil }
-      return UnsafeRawPointer(found) - base
+      Platform.firstOffset(of: 0x0a, in: UnsafeRawBufferPointer(rebasing: bytes[start..<unread.upperBound]))
+        .map { start + $0 }
     }
   }
 
@@ -221,7 +218,7 @@ public final class LineReader {
     if unread.lowerBound > 0 {
       buffer.withUnsafeMutableBytes { bytes in
         guard let base = bytes.baseAddress else { return }
-        memmove(base, base + unread.lowerBound, count)
+        base.copyMemory(from: base + unread.lowerBound, byteCount: count)
       }
       unread = 0..<count
     }

@@ -157,6 +157,15 @@ package enum Platform {
 
   package static func close(_ descriptor: CInt) throws(Failure) { try check(systemClose(descriptor)) }
 
+  /// The offset of the first occurrence of a byte, found by the C library's vectorized search.
+  package static func firstOffset(of byte: UInt8, in bytes: UnsafeRawBufferPointer) -> Int? {
+    guard let base = bytes.baseAddress, let found = memchr(base, Int32(byte), bytes.count) else { return nil }
+    return UnsafeRawPointer(found) - base
+  }
+
+  /// Whether a text matches a pattern of the shell, such as `S-R3F-*`.
+  package static func matches(_ text: String, pattern: String) -> Bool { fnmatch(pattern, text, 0) == 0 }
+
   /// The value of an environment variable; nil if it is unset or empty.
   package static func environment(_ name: String) -> String? {
     getenv(name).map { String(cString: $0) }.flatMap { $0.isEmpty ? nil : $0 }

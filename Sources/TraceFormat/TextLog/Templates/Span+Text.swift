@@ -1,5 +1,3 @@
-import Glibc
-
 /// Where the texts of holes end.
 extension Span<UInt8> {
   @inline(__always)
@@ -33,10 +31,9 @@ extension Span<UInt8> {
   @inline(__always)
   func firstIndex(of byte: UInt8, in range: ClosedRange<Int>) -> Int? {
     withUnsafeBufferPointer { bytes in
-      guard let base = bytes.baseAddress,
-        let found = memchr(base + range.lowerBound, Int32(byte), range.count)
-      else { return nil }
-      return UnsafeRawPointer(found) - UnsafeRawPointer(base)
+      let part = UnsafeRawBufferPointer(
+        start: bytes.baseAddress.map { $0 + range.lowerBound }, count: range.count)
+      return Platform.firstOffset(of: byte, in: part).map { range.lowerBound + $0 }
     }
   }
 
