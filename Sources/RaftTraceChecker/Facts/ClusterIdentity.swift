@@ -1,0 +1,33 @@
+import TraceFormat
+
+/// Works out which lines belong to one cluster and which names to one server.
+///
+/// Two lines contradict each other only if they do, so every violation is checked against the result, `ServerNames`.
+struct ClusterIdentity {
+  private var acquaintances = Acquaintances()
+  private var foundations = Foundations()
+  private var nameless = NamelessServers()
+  private var removedServers = RemovedServers()
+  private var reusedGroups = ReusedGroups()
+
+  /// Takes in any event as it was read, including diagnostics.
+  mutating func consider(asRead event: TraceEvent) {
+    removedServers.consider(event)
+    reusedGroups.consider(event)
+  }
+
+  /// Takes in an event of a server as the properties see it.
+  mutating func consider(_ event: TraceEvent, _ context: EventContext) {
+    acquaintances.consider(event, context)
+    foundations.consider(event, context)
+    nameless.consider(event, context.symbols)
+  }
+
+  mutating func finish(_ symbols: TraceSymbols) -> ServerNames {
+    acquaintances.settle(symbols)
+    foundations.settle(symbols, removed: removedServers)
+    return ServerNames(
+      symbols: symbols, acquaintances: acquaintances, foundations: foundations, nameless: nameless,
+      reusedGroups: reusedGroups.groups)
+  }
+}

@@ -1,0 +1,47 @@
+import TraceFormat
+
+/// Collects what suggests a violation without proving it. A report lists it, and does not claim that the property held.
+struct Suspicions {
+  private var troubles = ToldTroubles()
+  private var abandonments = Abandonments()
+  private var setbacks = Setbacks()
+  private var claims = LeadershipClaims()
+
+  /// Whether a reader assumed a restart that no line shows.
+  var hasAssumedStarts = false
+
+  /// Takes in any event as it was read, including diagnostics.
+  mutating func consider(asRead event: TraceEvent) { troubles.consider(event) }
+
+  /// Takes in an event of a server or a client, before any restart is inferred from it.
+  mutating func consider(ofServerOrClient event: TraceEvent) { abandonments.consider(event) }
+
+  /// Takes in an event of a server as the properties see it.
+  mutating func consider(_ event: TraceEvent, _ context: EventContext) {
+    setbacks.consider(event, context)
+    claims.consider(event, context)
+  }
+
+  /// Adds the suspicions that no violation covers, and leaves open the properties that they put in doubt.
+  mutating func complete(_ report: inout CheckReport, _ names: ServerNames) {
+    let symbols = names.symbols
+    report.properties = report.properties.map { claims.completing($0, symbols) }
+    report.verdict = Verdict(report.properties, report.conformance)
+    report.troubles = troubles
+    if report.layers.contains(.facts) {
+      report.rivals = claims.rivals(untoldBy: report.violations, symbols)
+      if report.verdict != .violates {
+        report.possibleLosses = abandonments.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }
+          .filter(\.seemAcknowledged)
+      }
+    }
+    report.setbacks = setbacks.untold(by: report.violations, names.foundations).sorted { a, b in
+      let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
+      return first == second ? a.position < b.position : first < second
+    }
+    report.leaveDoubtsOpen()
+    for name in [PropertyName.termMonotonic, .commitMonotonic] where hasAssumedStarts {
+      report.leaveOpen(name, forWantOf: "whether a server that counts anew has restarted")
+    }
+  }
+}
