@@ -1,12 +1,5 @@
 import TraceFormat
 
-/// A server's campaign in a term.
-struct Candidacy: Hashable {
-  var group: Int
-  var server: ServerID
-  var term: Term
-}
-
 /// What lines show of the end of a candidate's log, each half with the line that shows it.
 struct CampaignLog {
   var index: (last: LogIndex, witness: Witness)?

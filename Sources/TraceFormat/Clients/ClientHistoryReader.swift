@@ -52,7 +52,7 @@ public struct ClientHistoryReader: TraceReader {
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     if hasEnded { return false }
     if isConsole == nil {
-      let prefix = lines.prefix(FormatTable.prefixLength)
+      let prefix = lines.prefix(LineReader.probeLength)
       isConsole = syntax == .edn && !Self.recognizesMaps(prefix.span) && Self.recognizesConsole(prefix.span)
     }
     do throws(ReadingError) {

@@ -91,7 +91,7 @@ public struct FizzBeeReader: TraceReader {
 
   private mutating func opened() throws(ReadingError) -> Source {
     if let source { return source }
-    switch FizzBeeFile(lines.prefix(FormatTable.prefixLength).span) {
+    switch FizzBeeFile(lines.prefix(LineReader.probeLength).span) {
     case .nodes:
       let bytes = try lines.readToEnd(lengthMaximum: StateDocument.lengthMaximum)
       return .bundle(try FizzBeeBundle(bytes, name: lines.name, file: file))

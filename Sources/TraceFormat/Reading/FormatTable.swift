@@ -1,7 +1,7 @@
 /// The formats that an input is tried against, and the guess from its first bytes.
 public struct FormatTable: Sendable {
   /// How many bytes of a file a guess looks at: enough to get past a server's chatter at start-up.
-  public static let prefixLength = 256 << 10
+  public static let prefixLength = LineReader.probeLength
 
   /// All formats; the mappings that come with the library are loaded when somebody asks for them, which takes longest.
   public var formats: [InputFormat] { marked + own + builtIn.map { .mapped($0) } }

@@ -228,3 +228,10 @@ public struct StateInterpreter {
     dialect.isComplete = false
   }
 }
+
+extension SpecState {
+  /// The variable by which an exported behavior declares that it does not show every step.
+  private static let stepsMayBeMissing = "stepsMayBeMissing"
+
+  fileprivate var saysThatStepsMayBeMissing: Bool { variables[Self.stepsMayBeMissing] == .boolean(true) }
+}

@@ -155,11 +155,11 @@ public struct TextLogReader: TraceReader {
 
   private mutating func lookAhead() throws(ReadingError) {
     looksAhead = false
-    var prefix = lines.prefix(FormatTable.prefixLength)
+    var prefix = lines.prefix(LineReader.probeLength)
     isOfPage = PageText.occurs(in: prefix)
     if LineOrder.isNewestFirst(prefix) {
       try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
-      prefix = lines.prefix(FormatTable.prefixLength)
+      prefix = lines.prefix(LineReader.probeLength)
       symbols.noteTurned(file)
       seam = nil
       parts.instantsAreUnordered = true

@@ -158,3 +158,17 @@ extension Observation {
     return other == Observation()
   }
 }
+
+extension EventName {
+  /// Whether a server that prints such a line is in the same term and role before and after it.
+  fileprivate var keepsTerm: Bool {
+    switch self {
+    case .entriesAppended, .logTruncated, .persisted, .committed, .applied, .snapshotTaken: true
+    case .start, .stop, .crash, .serverNamed, .roleChanged, .campaignStarted, .voteGranted, .voteRefused,
+      .preVoteGranted, .preVoteRefused, .leaderObserved, .messageSent, .messageReceived, .messageDropped,
+      .messageDuplicated, .snapshotInstalled, .configurationProposed, .configurationInUse, .clientCalled,
+      .clientReturned, .leaseHeld, .troubleReported, .observed:
+      false
+    }
+  }
+}

@@ -20,6 +20,9 @@ public final class LineReader {
   /// Names the input in messages, as the user gave it.
   public var name: String { source.name }
 
+  /// The number of bytes that are examined to detect a format: enough to get past a server's messages at start-up.
+  package static let probeLength = 256 << 10
+
   /// The length in bytes of the buffer, which grows with the longest line.
   public var bufferLength: Int { buffer.count }
 

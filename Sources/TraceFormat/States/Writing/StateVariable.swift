@@ -13,13 +13,6 @@ enum StateVariable: String, CaseIterable {
   case stepsMayBeMissing
 }
 
-extension SpecState {
-  /// Whether the writer of the state declared that the behavior is not told step by step.
-  var saysThatStepsMayBeMissing: Bool {
-    variables[StateVariable.stepsMayBeMissing.rawValue] == .boolean(true)
-  }
-}
-
 extension RebuiltServer {
   /// Whether the server's part of a variable is known.
   func knows(_ variable: StateVariable) -> Bool {

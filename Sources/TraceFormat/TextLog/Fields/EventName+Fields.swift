@@ -18,18 +18,6 @@ extension EventName {
     }
   }
 
-  /// Whether a server that prints such a line is in the same term and role before it and behind it.
-  var keepsTerm: Bool {
-    switch self {
-    case .entriesAppended, .logTruncated, .persisted, .committed, .applied, .snapshotTaken: true
-    case .start, .stop, .crash, .serverNamed, .roleChanged, .campaignStarted, .voteGranted, .voteRefused,
-      .preVoteGranted, .preVoteRefused, .leaderObserved, .messageSent, .messageReceived, .messageDropped,
-      .messageDuplicated, .snapshotInstalled, .configurationProposed, .configurationInUse, .clientCalled,
-      .clientReturned, .leaseHeld, .troubleReported, .observed:
-      false
-    }
-  }
-
   private var details: [MappingField.EventField] {
     switch self {
     case .start, .stop, .crash, .campaignStarted, .observed: []

@@ -10,10 +10,10 @@ struct RotationSeam {
 
   /// Nil where the next file's times are not found at once, or its lines stand with the newest on top.
   init?(before next: LineReader) {
-    let prefix = next.prefix(FormatTable.prefixLength)
+    let prefix = next.prefix(LineReader.probeLength)
     let times = prefix.split(separator: UInt8(ascii: "\n")).lazy.compactMap { Self.time(of: $0.span) }
     let time = times.first
-    guard time != nil || prefix.count < FormatTable.prefixLength, !LineOrder.isNewestFirst(prefix) else {
+    guard time != nil || prefix.count < LineReader.probeLength, !LineOrder.isNewestFirst(prefix) else {
       return nil
     }
     (self.next, nextTime) = (next, time)

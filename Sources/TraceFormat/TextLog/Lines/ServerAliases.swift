@@ -114,80 +114,9 @@ public final class ServerAliases {
     symbols.unite(fileServer, server)
   }
 
-  private func number(of name: Span<UInt8>) -> Int {
+  func number(of name: Span<UInt8>) -> Int {
     let number = Int(names.intern(name))
     if number == meanings.count { meanings.append(.none) }
     return number
-  }
-}
-
-/// Values of captured text.
-extension ServerAliases {
-  /// The value of a field's kind; nil where the text stands for nobody and the field cannot say so.
-  func value(of capture: Capture, as kind: FieldKind, _ type: HoleType, in text: Span<UInt8>) -> UInt64? {
-    switch kind {
-    case .number, .time, .duration, .boolean, .role, .messageType, .action, .outcome, .trouble, .servers:
-      return capture.number
-    case .server: return server(of: capture, type, in: text).map { UInt64($0.rawValue) }
-    case .serverOrNobody:
-      if let server = server(of: capture, type, in: text) { return UInt64(server.rawValue) }
-      return text.extracting(capture.range).isUnknown ? nil : FieldKind.nobody
-    case .group:
-      let name = text.extracting(content(of: capture, type))
-      return UInt64(symbols.group(name.extracting(name.rangeOfGroup)).rawValue)
-    case .name: return UInt64(symbols.name(text.extracting(content(of: capture, type))).rawValue)
-    case .detail:
-      return symbols.detail(text.extracting(content(of: capture, type))).map { UInt64($0.rawValue) }
-    case .digest:
-      return symbols.payloadTexts.digest(command: text.extracting(content(of: capture, type))).rawValue
-    }
-  }
-
-  /// The servers of a list.
-  func servers(of capture: Capture, _ type: HoleType, in text: Span<UInt8>) -> [ServerID] {
-    var servers: [ServerID] = []
-    var position = capture.start
-    while position < capture.end {
-      let end = text.endOfElement(type.element, from: position)
-      servers.append(server(type.element, text.extracting(position..<end)))
-      position = text.endOfSeparator(from: end)
-    }
-    return servers
-  }
-
-  /// The number of a captured name, for `declare`; nil where it is nobody's.
-  func number(of capture: Capture, _ type: HoleType, in text: Span<UInt8>) -> Int? {
-    let name = text.extracting(content(of: capture, type))
-    guard !name.isNobody, !name.isZero, !name.isUnknown else { return nil }
-    if type.element == .hex { return number(of: name.plainHexadecimal.span) }
-    if type.element == .decimalAsHex { return number(of: name.decimalAsHexadecimal.span) }
-    return number(of: name)
-  }
-
-  /// The server that a capture names; nil where it says that there is none, or that it is unknown.
-  private func server(of capture: Capture, _ type: HoleType, in text: Span<UInt8>) -> ServerID? {
-    let name = text.extracting(content(of: capture, type))
-    if name.isNobody || name.isUnknown || (type.mayBeNobody && name.isZero) { return nil }
-    return server(type.element, name)
-  }
-
-  private func server(_ element: HoleType.Element, _ name: Span<UInt8>) -> ServerID {
-    switch element {
-    case .hex:
-      if name.isPlainHexadecimal { return server(name) }
-      let digits = name.plainHexadecimal
-      return server(digits.span)
-    case .decimalAsHex:
-      let digits = name.decimalAsHexadecimal
-      return server(digits.span)
-    case .int, .word, .quoted, .text, .rest, .date, .seconds, .milliseconds, .microseconds, .nanoseconds,
-      .duration, .table:
-      return server(name)
-    }
-  }
-
-  /// The place of a capture's text without quotation marks.
-  private func content(of capture: Capture, _ type: HoleType) -> Range<Int> {
-    type.element == .quoted ? capture.start + 1..<capture.end - 1 : capture.range
   }
 }
