@@ -1,5 +1,6 @@
 #pragma once
 
+#include <graphviz/graphviz_version.h>
 #include <graphviz/gvc.h>
 #include <graphviz/gvplugin_textlayout.h>
 #include <stddef.h>
@@ -19,6 +20,14 @@ static inline int rt_render(GVC_t *context, graph_t *graph, const char *format, 
   *bytes = status == 0 ? buffer : NULL;
   *count = status == 0 ? length : 0;
   return status;
+}
+
+// Makes the parser count lines from 1 again. Graphviz 13, whose plugin interface has version 8, does so by itself and no
+// longer has agsetfile.
+static inline void rt_reset_line_numbers(void) {
+#if GVPLUGIN_VERSION < 8
+  agsetfile(NULL);
+#endif
 }
 
 // Sends every message from warnings upwards to `handler`, in pieces, and forgets earlier errors.

@@ -12,7 +12,7 @@
 
     /// Reads exactly one named graph; the caller closes it.
     mutating func parse(_ dot: String) throws(GraphvizError) -> UnsafeMutablePointer<Agraph_t> {
-      agsetfile(nil)
+      rt_reset_line_numbers()
       let parsed = agmemread(dot)
       let messages = GraphvizMessages.take()
       warnings += messages.warnings
