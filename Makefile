@@ -1,4 +1,4 @@
-# Two commands do everything: `make demo` and `make test`. The rest serves those who work on raft-trace.
+# `make demo`, `make test` and `make install` do all the set-up that they need. The rest serves those who work on raft-trace.
 
 SWIFT ?= swift
 BUILD  = $(SWIFT) build --explicit-target-dependency-import-check error
@@ -6,7 +6,10 @@ TRACE  = .build/debug/raft-trace
 SAMPLE = samples/etcd-two-leaders
 LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
 
-.PHONY: demo test lint build without-graphviz protobuf dependencies clean
+PREFIX  ?= /usr/local
+RELEASE = .build/release/raft-trace
+
+.PHONY: demo test release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -19,6 +22,24 @@ test: dependencies
 	$(BUILD) --product raft-tracePackageTests
 	$(SWIFT) test --skip-build
 
+# An optimized executable that runs without a Swift toolchain.
+release: dependencies
+	$(BUILD) --configuration release --static-swift-stdlib -debug-info-format none --product raft-trace
+
+install: release
+	Packaging/install $(RELEASE) "$(DESTDIR)$(PREFIX)"
+
+uninstall:
+	Packaging/install --remove "$(DESTDIR)$(PREFIX)"
+
+# A Debian package and a tarball, in dist/.
+package: release
+	Packaging/package $(RELEASE) dist
+
+# Builds and runs a program that depends on this package by its git URL.
+client: dependencies
+	Packaging/check-client
+
 build: dependencies
 	$(BUILD) --product raft-trace
 
@@ -27,7 +48,9 @@ without-graphviz: dependencies
 	$(BUILD) --disable-default-traits --product raft-trace --scratch-path .build-without-graphviz
 
 lint:
-	$(SWIFT) format lint --strict --recursive Sources Tests Package.swift
+	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
+	@Packaging/require-tool shellcheck shellcheck
+	shellcheck .ci/run $$(find Packaging -maxdepth 1 -type f)
 
 dependencies:
 	@Scripts/install-dependencies
@@ -37,4 +60,4 @@ protobuf:
 	protoc --proto_path Sources/TraceFormat/Protobuf --swift_out Sources/TraceFormat/Protobuf etcd.proto fizzbee.proto
 
 clean:
-	rm -rf .build .build-without-graphviz raft-trace-demo.svg
+	rm -rf .build .build-without-graphviz .build-client dist raft-trace-demo.svg
