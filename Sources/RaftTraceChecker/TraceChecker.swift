@@ -10,7 +10,7 @@ public struct TraceChecker {
   private var properties: PropertySet?
   private var replay: Replay?
   private var slots: ServerSlots
-  private var lives = SlotArray<ServerLife>(ServerLife())
+  private var lives = SlotArray<ServerIncarnation>(ServerIncarnation())
   private var identity = ClusterIdentity()
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
@@ -76,7 +76,8 @@ public struct TraceChecker {
 
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let context = EventContext(
-      slot: 0, life: ServerLife(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols)
+      slot: 0, life: ServerIncarnation(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols
+    )
     properties?.considerClients(event, context, followsGap: clients.hasGap(input: input))
   }
 

@@ -4,8 +4,8 @@ import TraceFormat
 ///
 /// Two lines contradict each other only if they do, so every violation is checked against the result, `ServerNames`.
 struct ClusterIdentity {
-  private var acquaintances = Acquaintances()
-  private var foundations = Foundations()
+  private var membership = InferredMembership()
+  private var recreations = ClusterRecreations()
   private var nameless = NamelessServers()
   private var removedServers = RemovedServers()
   private var reusedGroups = ReusedGroups()
@@ -18,16 +18,16 @@ struct ClusterIdentity {
 
   /// Takes in an event of a server as the properties see it.
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
-    acquaintances.consider(event, context)
-    foundations.consider(event, context)
+    membership.consider(event, context)
+    recreations.consider(event, context)
     nameless.consider(event, context.symbols)
   }
 
   mutating func finish(_ symbols: TraceSymbols) -> ServerNames {
-    acquaintances.settle(symbols)
-    foundations.settle(symbols, removed: removedServers)
+    membership.settle(symbols)
+    recreations.settle(symbols, removed: removedServers)
     return ServerNames(
-      symbols: symbols, acquaintances: acquaintances, foundations: foundations, nameless: nameless,
+      symbols: symbols, membership: membership, recreations: recreations, nameless: nameless,
       reusedGroups: reusedGroups.groups)
   }
 }

@@ -5,7 +5,7 @@ struct EventContext {
   /// A dense number of (group, server).
   let slot: Int
   /// What earlier lines of the server's present life establish.
-  let life: ServerLife
+  let life: ServerIncarnation
   /// How the event's source departs from the plainest reading.
   let dialect: SourceDialect
 

@@ -4,7 +4,7 @@ import TraceFormat
 ///
 /// In the term that a server has led nobody else gives it entries, also after it has stepped down.
 struct LeadersEntries {
-  private struct Reign {
+  private struct LeaderTerm {
     var term: Term
     /// The last entry at the election.
     var last: LogIndex
@@ -12,33 +12,34 @@ struct LeadersEntries {
     var election: Witness?
   }
 
-  private var reigns = SlotArray<Reign?>(nil)
+  private var leaderTerms = SlotArray<LeaderTerm?>(nil)
 
   /// The commit that an event shows, with the term of its entry.
   mutating func commit(by event: TraceEvent, _ context: EventContext) -> CommitFact? {
     let slot = context.slot
-    if event.isStart { reigns[slot] = nil }
+    if event.isStart { leaderTerms[slot] = nil }
     if let log = event.candidateLog, log.candidate == event.server, let last = log.end.index.value {
       let campaign = event.witness(.candidateLog(candidate: log.candidate, log.term, log.end))
-      if reigns[slot]?.term != log.term {
-        reigns[slot] = Reign(term: log.term, last: last, campaign: campaign)
-      } else if let known = reigns[slot]?.last, last > known {
-        reigns[slot]?.last = last
-        reigns[slot]?.campaign = campaign
+      if leaderTerms[slot]?.term != log.term {
+        leaderTerms[slot] = LeaderTerm(term: log.term, last: last, campaign: campaign)
+      } else if let known = leaderTerms[slot]?.last, last > known {
+        leaderTerms[slot]?.last = last
+        leaderTerms[slot]?.campaign = campaign
       }
     }
     event.forEachLeadership { leadership in
-      guard leadership.leader == event.server, reigns[slot]?.term == leadership.term,
-        reigns[slot]?.election == nil
+      guard leadership.leader == event.server, leaderTerms[slot]?.term == leadership.term,
+        leaderTerms[slot]?.election == nil
       else { return }
-      reigns[slot]?.election = event.witness(leadership.statement(on: event))
+      leaderTerms[slot]?.election = event.witness(leadership.statement(on: event))
     }
-    guard case .committed(let commit) = event.kind, !commit.entryTerm.isKnown, let reign = reigns[slot],
-      let election = reign.election, event.termAfter == reign.term, commit.index > reign.last
+    guard case .committed(let commit) = event.kind, !commit.entryTerm.isKnown,
+      let leaderTerm = leaderTerms[slot],
+      let election = leaderTerm.election, event.termAfter == leaderTerm.term, commit.index > leaderTerm.last
     else { return nil }
     return CommitFact(
-      index: commit.index, entryTerm: .known(reign.term), bound: reign.term,
-      witness: event.witness(.committed(commit.index, entryTerm: .known(reign.term))),
-      support: [reign.campaign, election])
+      index: commit.index, entryTerm: .known(leaderTerm.term), bound: leaderTerm.term,
+      witness: event.witness(.committed(commit.index, entryTerm: .known(leaderTerm.term))),
+      support: [leaderTerm.campaign, election])
   }
 }

@@ -3,8 +3,8 @@ import TraceFormat
 /// What the whole trace tells of whom its servers' names mean.
 struct ServerNames {
   let symbols: TraceSymbols
-  let acquaintances: Acquaintances
-  let foundations: Foundations
+  let membership: InferredMembership
+  let recreations: ClusterRecreations
   let nameless: NamelessServers
   let reusedGroups: Set<GroupID>
 
@@ -16,8 +16,8 @@ struct ServerNames {
     var servers = violation.witnesses.map(\.server)
     if case .twoLeaders(let a, let b, _) = violation.clash { servers += [a, b] }
     return !reusedGroups.contains(violation.group) && !servers.contains(where: symbols.isDoubtful)
-      && servers.allSatisfy { acquaintances.areOfOneCluster(servers[0], $0) }
-      && foundations.areOfOneCluster(violation.witnesses, group: violation.group)
+      && servers.allSatisfy { membership.areOfOneCluster(servers[0], $0) }
+      && recreations.areOfOneCluster(violation.witnesses, group: violation.group)
   }
 
   /// Leaders by the cluster that they may be of, in their order.
@@ -30,8 +30,8 @@ struct ServerNames {
       let (server, line) = identify(leader)
       let i = clusters.firstIndex { cluster in
         let (known, knownLine) = identify(cluster[0])
-        return acquaintances.areOfOneCluster(known, server)
-          && foundations.areOfOneCluster([knownLine, line], group: group)
+        return membership.areOfOneCluster(known, server)
+          && recreations.areOfOneCluster([knownLine, line], group: group)
       }
       if let i { clusters[i].append(leader) } else { clusters.append([leader]) }
     }

@@ -2,9 +2,9 @@ import TraceFormat
 
 /// Collects what suggests a violation without proving it. A report lists it, and does not claim that the property held.
 struct Suspicions {
-  private var troubles = ToldTroubles()
-  private var abandonments = Abandonments()
-  private var setbacks = Setbacks()
+  private var troubles = ReportedDiagnostics()
+  private var missingEntries = MissingEntries()
+  private var setbacks = TermRegressions()
   private var claims = LeadershipClaims()
 
   /// Whether a reader assumed a restart that no line shows.
@@ -14,7 +14,7 @@ struct Suspicions {
   mutating func consider(asRead event: TraceEvent) { troubles.consider(event) }
 
   /// Takes in an event of a server or a client, before any restart is inferred from it.
-  mutating func consider(ofServerOrClient event: TraceEvent) { abandonments.consider(event) }
+  mutating func consider(ofServerOrClient event: TraceEvent) { missingEntries.consider(event) }
 
   /// Takes in an event of a server as the properties see it.
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
@@ -31,11 +31,11 @@ struct Suspicions {
     if report.layers.contains(.facts) {
       report.rivals = claims.rivals(untoldBy: report.violations, symbols)
       if report.verdict != .violates {
-        report.possibleLosses = abandonments.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }
+        report.possibleLosses = missingEntries.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }
           .filter(\.seemAcknowledged)
       }
     }
-    report.setbacks = setbacks.untold(by: report.violations, names.foundations).sorted { a, b in
+    report.setbacks = setbacks.untold(by: report.violations, names.recreations).sorted { a, b in
       let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
       return first == second ? a.position < b.position : first < second
     }

@@ -19,7 +19,7 @@ public struct CheckReport: Sendable {
   /// Acknowledged writes that seem to be lost, without a proof; none where something is proven.
   public var possibleLosses: [AbandonedEntries] = []
   /// What servers complained of.
-  public var troubles = ToldTroubles()
+  public var troubles = ReportedDiagnostics()
   /// Whether only some of the properties were asked for.
   public private(set) var isRestricted = false
   /// One result a property, in the order of `PropertyName`; none where the facts were not asked for.

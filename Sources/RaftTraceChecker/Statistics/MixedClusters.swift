@@ -3,7 +3,7 @@ import TraceFormat
 /// Tells clusters apart whose lines stand in the same files under one name: two databases of a host, or a cluster that was restored
 /// and has other identities since.
 struct MixedClusters {
-  private var acquaintances = Acquaintances()
+  private var membership = InferredMembership()
 
   mutating func consider(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols) {
     guard dialect.mixesClusters else { return }
@@ -13,11 +13,11 @@ struct MixedClusters {
     {
       event.kind = .leaderObserved(leader)
     }
-    acquaintances.consider(
-      event, EventContext(slot: 0, life: ServerLife(), dialect: dialect, group: 0, symbols: symbols))
+    membership.consider(
+      event, EventContext(slot: 0, life: ServerIncarnation(), dialect: dialect, group: 0, symbols: symbols))
   }
 
-  mutating func settle(_ symbols: TraceSymbols) { acquaintances.settle(symbols) }
+  mutating func settle(_ symbols: TraceSymbols) { membership.settle(symbols) }
 
   /// The tracks of one group by the cluster that they are of; one cluster where lines do not show that there are several.
   ///
@@ -25,7 +25,7 @@ struct MixedClusters {
   func split(_ tracks: [ServerTrack]) -> [[ServerTrack]] {
     var clusters: [[ServerTrack]] = []
     for track in tracks {
-      if let i = clusters.firstIndex(where: { acquaintances.areOfOneCluster($0[0].server, track.server) }) {
+      if let i = clusters.firstIndex(where: { membership.areOfOneCluster($0[0].server, track.server) }) {
         clusters[i].append(track)
       } else {
         clusters.append([track])

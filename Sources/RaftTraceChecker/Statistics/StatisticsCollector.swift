@@ -17,7 +17,7 @@ public struct StatisticsCollector {
   private var lastPlace: (key: Key, place: Int)?
   private var tracks: [ServerTrack] = []
   private var clusters = MixedClusters()
-  private var abandonments: [GroupID: Abandonments] = [:]
+  private var missingEntries: [GroupID: MissingEntries] = [:]
   private var events = 0
   /// Clients are no servers, and no answer is drawn from their histories.
   private var filesOfClients: Set<FileID> = []
@@ -39,7 +39,7 @@ public struct StatisticsCollector {
     tracks[place].isOfDisk = dialect.durability == .atOnce
     let event = LineNumbers(symbols: symbols).turned(event)
     tracks[place].consider(event)
-    abandonments[event.group, default: Abandonments()].consider(event)
+    missingEntries[event.group, default: MissingEntries()].consider(event)
   }
 
   /// - Parameters:
@@ -61,7 +61,7 @@ public struct StatisticsCollector {
       let split = clusters.split(tracks.filter { $0.group == group })
       return split.map { own in
         var answers = history(of: own, group).answered(
-          options, gaps, split.count == 1 ? abandonments[group] : nil)
+          options, gaps, split.count == 1 ? missingEntries[group] : nil)
         answers.isOneOfSeveral = split.count > 1
         return LineNumbers(symbols: symbols).turned(answers)
       }
@@ -115,11 +115,11 @@ public struct StatisticsOptions: Sendable {
 
 extension GroupHistory {
   /// The answers to all questions.
-  func answered(_ options: StatisticsOptions, _ gaps: FileGaps, _ abandonments: Abandonments?)
+  func answered(_ options: StatisticsOptions, _ gaps: FileGaps, _ missingEntries: MissingEntries?)
     -> StatisticsReport.Group
   {
     let noLeader = NoLeader(self)
-    let depositions = Depositions(self).answer
+    let depositions = LeaderChanges(self).answer
     let answers = StatisticsQuestion.allCases.map { question -> StatisticsAnswer in
       switch question {
       case .noLeader: noLeader.answer
@@ -137,7 +137,7 @@ extension GroupHistory {
       case .commitLatency: CommitLatency(self).answer
       case .replicationLag: ReplicationLag(self).answer
       case .quorumMargin: QuorumMargin(self).answer
-      case .lostEntries: LostEntries(self, abandonments).answer
+      case .lostEntries: LostEntries(self, missingEntries).answer
       case .restarts: Restarts(self).answer
       case .membership: MembershipTimeline(self).answer
       case .timers: Timers(self).answer

@@ -69,15 +69,15 @@ extension StatisticsTimeline {
   /// Leaders that have no lines of their own, as long as a server follows them that shows their term.
   private mutating func addLeadersWithoutLines(_ group: GroupHistory) {
     var spans: [ServerID: [Span]] = [:]
-    for reign in group.reigns where group.history(of: reign.leader) == nil {
-      guard let place = group.servers.firstIndex(where: { $0.server == reign.witness }) else { continue }
+    for leaderTerm in group.leaderTerms where group.history(of: leaderTerm.leader) == nil {
+      guard let place = group.servers.firstIndex(where: { $0.server == leaderTerm.witness }) else { continue }
       let history = group.servers[place]
       for i in history.segments.indices
-      where history.segments[i].leader == reign.leader && history.segments[i].term == reign.term {
+      where history.segments[i].leader == leaderTerm.leader && history.segments[i].term == leaderTerm.term {
         // By the clock of the first lane, as there is none of its own.
-        spans[reign.leader, default: []] += history.spans(of: i).prefix(1).map { span in
+        spans[leaderTerm.leader, default: []] += history.spans(of: i).prefix(1).map { span in
           Span(
-            state: .followed, term: reign.term, begin: span.begin.shifted(by: shifts[place]),
+            state: .followed, term: leaderTerm.term, begin: span.begin.shifted(by: shifts[place]),
             end: span.end.shifted(by: shifts[place]))
         }
       }
@@ -150,12 +150,12 @@ extension GroupHistory {
       return lower / 2 &+ upper / 2
     }
     var (lower, upper) = (Int64.min, Int64.max)
-    for reign in reigns where reign.witness == reign.leader {
-      guard let begin = reign.begin.time.value?.nanoseconds else { continue }
-      if reign.leader == first.server, let seen = second.sight(of: reign) {
+    for leaderTerm in leaderTerms where leaderTerm.witness == leaderTerm.leader {
+      guard let begin = leaderTerm.begin.time.value?.nanoseconds else { continue }
+      if leaderTerm.leader == first.server, let seen = second.sight(of: leaderTerm) {
         upper = min(upper, seen &- begin)
       }
-      if reign.leader == second.server, let seen = first.sight(of: reign) {
+      if leaderTerm.leader == second.server, let seen = first.sight(of: leaderTerm) {
         lower = max(lower, begin &- seen)
       }
     }
@@ -166,8 +166,8 @@ extension GroupHistory {
 
 extension ServerRecord {
   /// When the server first followed another one as the leader of a term, in nanoseconds of its own clock.
-  fileprivate func sight(of reign: Reign) -> Int64? {
-    segments.first { $0.leader == reign.leader && $0.term == reign.term && $0.leaderTermIsShown }?
+  fileprivate func sight(of leaderTerm: LeaderTerm) -> Int64? {
+    segments.first { $0.leader == leaderTerm.leader && $0.term == leaderTerm.term && $0.leaderTermIsShown }?
       .begin.time.value?.nanoseconds
   }
 

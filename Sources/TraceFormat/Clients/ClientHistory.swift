@@ -19,7 +19,7 @@ struct ClientHistory {
   /// Records of calls and returns stand in the order of the file. Records of whole operations are put in the order of their
   /// moments; a call and a return of the same moment overlap.
   func events(_ symbols: TraceSymbols) -> [TraceEvent] {
-    let telling = ClientTelling(symbols: symbols, valuesHoldKeys: valuesHoldKeys)
+    let telling = ClientEventBuilder(symbols: symbols, valuesHoldKeys: valuesHoldKeys)
     var moments: [Moment] = []
     var open: [NameID: Int] = [:]
     for i in records.indices {
@@ -71,7 +71,7 @@ struct ClientHistory {
 }
 
 /// Makes the events of a history from its records.
-struct ClientTelling {
+struct ClientEventBuilder {
   let symbols: TraceSymbols
   let valuesHoldKeys: Bool
 

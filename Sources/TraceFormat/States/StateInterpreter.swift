@@ -63,7 +63,7 @@ public struct StateInterpreter {
     noteElectionsInOneStep(last, next.servers)
     noteUnknownWords(next.servers)
     note(next.network, in: last.reading)
-    var step = StepTelling(
+    var step = StepInterpreter(
       before: last.servers, after: next.servers, initial: last.initial, networkBefore: last.network,
       networkAfter: next.network, state: state,
       action: state.action ?? SpecLayout.action(in: state, vocabulary),
@@ -82,7 +82,7 @@ public struct StateInterpreter {
 
   /// Removes votes of older terms: some specifications leave the variable as it is where it means nothing.
   private func forgetOldVotes(
-    _ last: inout Behavior, _ servers: inout [(name: String, server: SpecServer)], _ step: StepTelling
+    _ last: inout Behavior, _ servers: inout [(name: String, server: SpecServer)], _ step: StepInterpreter
   ) -> Bool {
     var isChanged = false
     for (i, (name, server)) in servers.enumerated() {

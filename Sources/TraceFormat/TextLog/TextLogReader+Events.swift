@@ -113,7 +113,8 @@ extension TextLogReader {
     if lives.isFirst(facts.lifeOfOwner, of: owner), !matcher.mapping.rules[number].isStart {
       addStart(of: owner, line, to: &events)
     }
-    if !matcher.mapping.rules[number].mayPrecedeStart, untoldStarts?.isFirst(progress, of: owner) == true {
+    if !matcher.mapping.rules[number].mayPrecedeStart, unloggedRestarts?.isFirst(progress, of: owner) == true
+    {
       if tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
         tally.assumedStarts.append(max(line - lineOffset, 1))
       }

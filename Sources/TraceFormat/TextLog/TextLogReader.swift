@@ -57,8 +57,8 @@ public struct TextLogReader: TraceReader {
   var wrapperSource: LineSource?
   /// What the last heading of a file within the file names.
   var heading: LineSource?
-  var lives = ProcessLives()
-  var untoldStarts: UntoldStarts?
+  var lives = ProcessIncarnations()
+  var unloggedRestarts: UnloggedRestarts?
   var carried: CarriedValues
   var held = HeldEvents()
   var blocks = MembershipBlocks()
@@ -90,7 +90,7 @@ public struct TextLogReader: TraceReader {
     file = symbols.file(lines.name)
     parts = FileParts(of: file, termsOnlyRise: mapping.isOfKnownSystem)
     matcher = LineMatcher(mapping)
-    untoldStarts = UntoldStarts(mapping)
+    unloggedRestarts = UnloggedRestarts(mapping)
     carried = CarriedValues(variableCount: mapping.variables.count)
     if mapping.rules.contains(where: \.beginsCluster), !mapping.shapes.contains(where: \.tellsLife) {
       killed = KilledServers()

@@ -10,7 +10,7 @@ struct CausalLinks {
   /// The votes that an election should stand behind: likely counted for it, but one granted late is none of them.
   let votesOfElection: [[Int]]
 
-  private struct Reign: Hashable {
+  private struct LeaderTerm: Hashable {
     var server: ServerID
     var term: Term
   }
@@ -22,24 +22,24 @@ struct CausalLinks {
     predecessors = events.indices.map { i in
       let event = events[i]
       var past = [pairing.departures[i]]
-      past.append(Self.reign(followedBy: event).flatMap { elections[$0] })
-      past.append(Self.reign(soughtBefore: event).flatMap { campaigns[$0] })
+      past.append(Self.leaderTerm(followedBy: event).flatMap { elections[$0] })
+      past.append(Self.leaderTerm(soughtBefore: event).flatMap { campaigns[$0] })
       return past.compactMap { $0 }.filter { events[$0].event.server != event.event.server }
     }
   }
 
   /// The granted votes of other servers for each event that is an election.
   private static func votes(_ events: [SelectedEvent]) -> [[Int]] {
-    var votes: [Reign: [Int]] = [:]
+    var votes: [LeaderTerm: [Int]] = [:]
     for (i, event) in events.enumerated() {
       guard case .voteDecided(let vote) = event.event.kind, vote.isGranted, !vote.isPreVote,
         vote.candidate != event.event.server, let term = event.term.value
       else { continue }
-      votes[Reign(server: vote.candidate, term: term), default: []].append(i)
+      votes[LeaderTerm(server: vote.candidate, term: term), default: []].append(i)
     }
     return events.map { event in
       guard event.event.kind == .roleChanged(.leader), let term = event.term.value else { return [] }
-      return votes[Reign(server: event.event.server, term: term)] ?? []
+      return votes[LeaderTerm(server: event.event.server, term: term)] ?? []
     }
   }
 
@@ -48,34 +48,34 @@ struct CausalLinks {
   /// Not `campaignStarted`: it may show the term before the one that is campaigned for, as in etcd.
   private static func firsts(
     _ events: [SelectedEvent], where matches: (SelectedEvent) -> Bool
-  ) -> [Reign: Int] {
-    var result: [Reign: Int] = [:]
+  ) -> [LeaderTerm: Int] {
+    var result: [LeaderTerm: Int] = [:]
     for (i, event) in events.enumerated() where matches(event) {
       guard let term = event.term.value else { continue }
-      let reign = Reign(server: event.event.server, term: term)
-      if result[reign] == nil { result[reign] = i }
+      let leaderTerm = LeaderTerm(server: event.event.server, term: term)
+      if result[leaderTerm] == nil { result[leaderTerm] = i }
     }
     return result
   }
 
   /// The leader that the event shows to have been elected.
-  private static func reign(followedBy event: SelectedEvent) -> Reign? {
+  private static func leaderTerm(followedBy event: SelectedEvent) -> LeaderTerm? {
     guard let term = event.term.value else { return nil }
     switch event.event.kind {
-    case .leaderObserved(let leader): return Reign(server: leader, term: term)
+    case .leaderObserved(let leader): return LeaderTerm(server: leader, term: term)
     case .messageReceived(let message):
-      return message.body.isFromLeader ? Reign(server: message.source, term: term) : nil
+      return message.body.isFromLeader ? LeaderTerm(server: message.source, term: term) : nil
     default: return nil
     }
   }
 
   /// The candidate that the event shows to have campaigned.
-  private static func reign(soughtBefore event: SelectedEvent) -> Reign? {
+  private static func leaderTerm(soughtBefore event: SelectedEvent) -> LeaderTerm? {
     guard let term = event.term.value else { return nil }
     switch event.event.kind {
-    case .voteDecided(let vote): return vote.isPreVote ? nil : Reign(server: vote.candidate, term: term)
+    case .voteDecided(let vote): return vote.isPreVote ? nil : LeaderTerm(server: vote.candidate, term: term)
     case .messageReceived(let message):
-      return message.body.type == .requestVoteRequest ? Reign(server: message.source, term: term) : nil
+      return message.body.type == .requestVoteRequest ? LeaderTerm(server: message.source, term: term) : nil
     default: return nil
     }
   }

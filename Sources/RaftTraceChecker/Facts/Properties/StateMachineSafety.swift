@@ -120,7 +120,7 @@ struct StateMachineSafety: FactProperty {
   /// Remembers from which index on a leader's log holds entries of its own term.
   private mutating func noteOwnEntries(_ batch: EntryBatch, _ event: TraceEvent, _ context: EventContext) {
     // A complete trace need not repeat role and term on the line of the append.
-    let life = context.dialect.isComplete ? context.life : ServerLife()
+    let life = context.dialect.isComplete ? context.life : ServerIncarnation()
     guard let term = event.observation.currentTerm.value ?? life.term,
       event.shownRole ?? life.role == .leader || led[context.slot] == term,
       let first = batch.entries.first(where: { $0.term == .known(term) })

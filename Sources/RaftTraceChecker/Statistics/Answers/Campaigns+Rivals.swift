@@ -7,7 +7,7 @@ extension Campaigns {
   /// Who else is shown to have won the term.
   func winner(of campaign: Campaign) -> ServerID? {
     guard !campaign.isPreVote, let term = campaign.term,
-      let winner = group.reigns.first(where: { $0.term == term && $0.leader != campaign.server })?.leader
+      let winner = group.leaderTerms.first(where: { $0.term == term && $0.leader != campaign.server })?.leader
     else { return nil }
     guard termsWentBack else { return winner }
     if case .another(let leader) = campaign.outcome, group.hasLed(leader, term) { return leader }
@@ -20,5 +20,5 @@ extension Campaigns {
     return (rivals[term] ?? []).filter { $0 != campaign.server }.uniqued
   }
 
-  private var termsWentBack: Bool { group.reigns.last?.turn ?? 0 > 0 }
+  private var termsWentBack: Bool { group.leaderTerms.last?.turn ?? 0 > 0 }
 }

@@ -10,7 +10,7 @@ struct Churn {
   private let changes: [Finding]
   private let options: StatisticsOptions
 
-  /// - Parameter depositions: what `Depositions` found.
+  /// - Parameter depositions: what `LeaderChanges` found.
   init(_ group: GroupHistory, _ depositions: [Finding], _ options: StatisticsOptions) {
     self.group = group
     self.options = options
@@ -19,7 +19,7 @@ struct Churn {
 
   var answer: StatisticsAnswer {
     let findings = group.troubles([.transferFailed]) + [silentLeaders].compactMap { $0 } + causes + days
-    guard !findings.isEmpty || !group.reigns.isEmpty else { return .notObservable(.churn, [.leaders]) }
+    guard !findings.isEmpty || !group.leaderTerms.isEmpty else { return .notObservable(.churn, [.leaders]) }
     return StatisticsAnswer(.churn, findings, missing: group.missingLogs)
   }
 
@@ -40,10 +40,10 @@ struct Churn {
       history.last.flatMap { history.first?.duration(to: $0).value }
     }
     guard spans.max() ?? 0 > Self.day else { return [] }
-    let begins = Dictionary(group.reigns.map { ($0.rank, $0.begin) }) { first, _ in first }
+    let begins = Dictionary(group.leaderTerms.map { ($0.rank, $0.begin) }) { first, _ in first }
     var days: [Int64: Finding] = [:]
     for change in changes {
-      guard let term = change.term, let begin = begins[Reign.Rank(turn: change.turn ?? 0, term: term)],
+      guard let term = change.term, let begin = begins[LeaderTerm.Rank(turn: change.turn ?? 0, term: term)],
         let time = begin.time.value?.nanoseconds
       else { continue }
       var day = days[time / Self.day] ?? Finding(.leaderChangesOfDay) { $0.evidence = [begin.position] }
@@ -58,7 +58,7 @@ struct Churn {
   /// Leaders that were given up by a follower soon after their election, where that happened to several and nothing else ended them.
   private var silentLeaders: Finding? {
     let unexplained = Set(
-      group.reigns.filter {
+      group.leaderTerms.filter {
         $0.transfer == nil && [nil, .higherTerm].contains($0.endReason) && $0.firstCommit == nil
       }.map(\.term))
     let timeouts = Set(group.campaigns.filter { $0.transferredBy == nil }.map(\.begin))
@@ -77,7 +77,7 @@ struct Churn {
     let sorted = waits.sorted { ($0.value.duration, $0.key) < ($1.value.duration, $1.key) }.map(\.value)
     guard sorted.count > 1, let shortest = sorted.first, let longest = sorted.last else { return nil }
     return Finding(.leadersFellSilent) {
-      ($0.count, $0.total) = (sorted.count, group.reigns.count)
+      ($0.count, $0.total) = (sorted.count, group.leaderTerms.count)
       $0.duration = DurationBounds(
         lower: .known(shortest.duration), upper: .known(longest.duration), clock: shortest.follower)
       $0.evidence = shortest.lines + longest.lines

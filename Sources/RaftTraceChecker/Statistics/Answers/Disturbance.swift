@@ -28,7 +28,7 @@ struct Disturbance {
     // What ended before its first campaign was not won by any.
     let ends = unnumbered.filter { $0.server == server }.compactMap(\.evidence.first)
     let won =
-      group.reigns.count { $0.leader == server }
+      group.leaderTerms.count { $0.leader == server }
       + ends.count { $0.file != first.begin.position.file || $0 > first.begin.position }
     return Finding(.disturbs) {
       $0.server = server

@@ -51,8 +51,8 @@ struct EarlierLeaders {
     for spell in history.troubles where spell.trouble == .leaderLost {
       guard let leader = spell.peer, !own.contains(leader) else { continue }
       let term = history.certainTerm(at: spell.first)
-      let isKnown = group.reigns.contains { reign in
-        reign.leader == leader && (term.map { reign.term <= $0 } ?? true)
+      let isKnown = group.leaderTerms.contains { leaderTerm in
+        leaderTerm.leader == leader && (term.map { leaderTerm.term <= $0 } ?? true)
       }
       if isKnown || hasFailed(leader, before: term, history) { continue }
       if findings.contains(where: { $0.server == leader && $0.term == term }) { continue }
@@ -81,7 +81,7 @@ struct EarlierLeaders {
   private mutating func addFollowed(by history: ServerRecord) {
     for segment in history.segments where !segment.leaderTermIsShown {
       guard let leader = segment.leader, leader != history.server,
-        !group.reigns.contains(where: { $0.leader == leader }),
+        !group.leaderTerms.contains(where: { $0.leader == leader }),
         !findings.contains(where: { $0.server == leader })
       else { continue }
       witnesses.append((history.server, segment.begin))
@@ -129,7 +129,7 @@ struct EarlierLeaders {
       !(leader == witness.server && next?.leads == true && (term == nil || term == next?.term))
     }
     let mayHaveLed =
-      group.reigns.contains { $0.term >= lost && isOther($0.leader, $0.term) && $0.begin != next?.begin }
+      group.leaderTerms.contains { $0.term >= lost && isOther($0.leader, $0.term) && $0.begin != next?.begin }
       || group.servers.contains { other in
         other.server != witness.server
           && other.segments.contains { segment in

@@ -13,7 +13,7 @@ struct ElectionYield {
   init(_ group: GroupHistory) {
     self.group = group
     // Where terms went back, one number stands for several.
-    sightings = group.reigns.last?.turn ?? 0 > 0 ? [] : LogSighting.all(group.servers)
+    sightings = group.leaderTerms.last?.turn ?? 0 > 0 ? [] : LogSighting.all(group.servers)
   }
 
   /// That leaders came and went from a term on, and left no more than their own empty entries.
@@ -35,7 +35,7 @@ struct ElectionYield {
   /// The longest run of terms up to an election of which the logs of several servers have nothing.
   var emptyTerms: Finding? {
     let elections = Dictionary(grouping: sightings, by: \.term).sorted { $0.key < $1.key }
-    let led = Set(group.reigns.map(\.term))
+    let led = Set(group.leaderTerms.map(\.term))
     var earlierLed = led.sorted()[...]
     var lastLed = Term.zero
     return elections.compactMap { term, logs -> Finding? in

@@ -20,13 +20,14 @@ struct Elections {
     let rises = group.servers.compactMap { termRises(of: $0) }
     let unnumbered = EarlierLeaders(group).findings
     guard
-      !campaigns.isEmpty || !unnumbered.isEmpty || !group.reigns.isEmpty || !rises.isEmpty || preVotes > 0
+      !campaigns.isEmpty || !unnumbered.isEmpty || !group.leaderTerms.isEmpty || !rises.isEmpty
+        || preVotes > 0
         || !group.attempts.isEmpty
     else {
       return .notObservable(.elections, [.votes, .terms] + group.missingLogs)
     }
     var findings = [
-      summary(campaigns, preVotes: preVotes, leaderships: group.reigns.count + unnumbered.count)
+      summary(campaigns, preVotes: preVotes, leaderships: group.leaderTerms.count + unnumbered.count)
     ]
     if let burnt = burnt() { findings.append(burnt) }
     let (storm, logs) = (storm(), ElectionYield(group))
@@ -57,14 +58,14 @@ struct Elections {
   private func winners(_ unnumbered: [Finding]) -> [Finding] {
     var wins: [ServerID: Int] = [:]
     var first: [ServerID: Stamp] = [:]
-    for reign in group.reigns {
-      wins[reign.leader, default: 0] += 1
-      if first[reign.leader] == nil { first[reign.leader] = reign.begin }
+    for leaderTerm in group.leaderTerms {
+      wins[leaderTerm.leader, default: 0] += 1
+      if first[leaderTerm.leader] == nil { first[leaderTerm.leader] = leaderTerm.begin }
     }
     for leadership in unnumbered { leadership.server.map { wins[$0, default: 0] += 1 } }
     return group.participants.compactMap { server in
       wins[server].map { count in
-        Finding(.reigns) {
+        Finding(.leaderTerms) {
           $0.server = server
           $0.count = count
           $0.evidence =
@@ -82,13 +83,13 @@ struct Elections {
     }
     // Some programs begin a cluster in term 1, for which nobody campaigns.
     if lowest == .zero, !group.campaigns.contains(where: { $0.term == Term(1) && !$0.isPreVote }),
-      !group.reigns.contains(where: { $0.term == Term(1) })
+      !group.leaderTerms.contains(where: { $0.term == Term(1) })
     {
       lowest = Term(1)
     }
     guard highest > lowest else { return nil }
     // An entry of a term shows that it had a leader.
-    let led = Set(group.reigns.map(\.term) + LogSighting.all(group.servers).map(\.end.term)).filter {
+    let led = Set(group.leaderTerms.map(\.term) + LogSighting.all(group.servers).map(\.end.term)).filter {
       $0 > lowest && $0 <= highest
     }.count
     let total = Int(clamping: highest.rawValue - lowest.rawValue)
@@ -139,20 +140,20 @@ struct Elections {
   /// Terms that make no storm: the first leader's, those whose leader committed or led for longer than a storm lets it, and
   /// those that began because a leader was killed, stopped or handed over.
   private var excused: Set<Term> {
-    var terms = Set(group.reigns.prefix(1).map(\.term))
+    var terms = Set(group.leaderTerms.prefix(1).map(\.term))
     for campaign in group.campaigns where campaign.transferredBy != nil {
       campaign.term.map { _ = terms.insert($0) }
     }
-    for (i, reign) in group.reigns.enumerated() {
-      let led = reign.begin.duration(to: reign.last ?? reign.begin).value ?? 0
-      if reign.firstCommit != nil || led > options.stormWindow / 3 { terms.insert(reign.term) }
-      guard let next = group.reigns[(i + 1)...].first(where: { $0.rank > reign.rank }) else {
+    for (i, leaderTerm) in group.leaderTerms.enumerated() {
+      let led = leaderTerm.begin.duration(to: leaderTerm.last ?? leaderTerm.begin).value ?? 0
+      if leaderTerm.firstCommit != nil || led > options.stormWindow / 3 { terms.insert(leaderTerm.term) }
+      guard let next = group.leaderTerms[(i + 1)...].first(where: { $0.rank > leaderTerm.rank }) else {
         continue
       }
-      switch reign.ending {
+      switch leaderTerm.ending {
       case .died, .panicked, .stopped: terms.insert(next.term)
       case .steppedDown, .higherTerm, .overtaken, .notShown:
-        if reign.transfer != nil { terms.insert(next.term) }
+        if leaderTerm.transfer != nil { terms.insert(next.term) }
       }
     }
     return terms

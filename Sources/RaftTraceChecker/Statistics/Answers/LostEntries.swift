@@ -8,9 +8,9 @@ struct LostEntries {
   private let group: GroupHistory
   private let abandoned: [AbandonedEntries]
 
-  init(_ group: GroupHistory, _ abandonments: Abandonments?) {
+  init(_ group: GroupHistory, _ missingEntries: MissingEntries?) {
     self.group = group
-    abandoned = abandonments?.all(group.symbols) { group.hasLed($1, $2) } ?? []
+    abandoned = missingEntries?.all(group.symbols) { group.hasLed($1, $2) } ?? []
   }
 
   var answer: StatisticsAnswer {

@@ -19,7 +19,7 @@ struct NoLeader {
     answer = StatisticsAnswer(.noLeader, [])
     var missing: [Lack] = []
     var findings = EarlierLeaders(group).findings
-    guard !group.reigns.isEmpty else {
+    guard !group.leaderTerms.isEmpty else {
       if findings.isEmpty { findings = UnnamedLeaders(group).findings }
       if findings.isEmpty { findings = group.servers.compactMap(ignorance) }
       let missing = [.leaders] + group.missingLogs
@@ -28,14 +28,14 @@ struct NoLeader {
         ? .notObservable(.noLeader, missing) : StatisticsAnswer(.noLeader, findings, missing: missing)
       return
     }
-    if findings.isEmpty, group.withoutLog.isEmpty { ledTerms = Set(group.reigns.map(\.term)) }
-    for (i, reign) in group.reigns.enumerated() {
-      let earlier = group.reigns[..<i].last { $0.rank < reign.rank }
-      findings.append(interval(before: reign, behind: earlier, &missing))
+    if findings.isEmpty, group.withoutLog.isEmpty { ledTerms = Set(group.leaderTerms.map(\.term)) }
+    for (i, leaderTerm) in group.leaderTerms.enumerated() {
+      let earlier = group.leaderTerms[..<i].last { $0.rank < leaderTerm.rank }
+      findings.append(interval(before: leaderTerm, behind: earlier, &missing))
     }
     if let finding = end() { findings.append(finding) }
     if !group.hasTimes { missing.append(.times) }
-    if group.reigns.allSatisfy({ $0.firstCommit == nil }) {
+    if group.leaderTerms.allSatisfy({ $0.firstCommit == nil }) {
       missing.append(group.showsCommits ? .firstCommits : .commits)
     }
     answer = StatisticsAnswer(.noLeader, findings, missing: missing + group.missingLogs)
@@ -56,48 +56,48 @@ struct NoLeader {
   }
 
   private mutating func interval(
-    before reign: Reign, behind earlier: Reign?, _ missing: inout [Lack]
+    before leaderTerm: LeaderTerm, behind earlier: LeaderTerm?, _ missing: inout [Lack]
   ) -> Finding {
-    let end = reign.firstCommit ?? reign.begin
-    var bounds = DurationBounds(clock: reign.witness)
-    let loss = loss(before: reign, isFirst: earlier == nil)
+    let end = leaderTerm.firstCommit ?? leaderTerm.begin
+    var bounds = DurationBounds(clock: leaderTerm.witness)
+    let loss = loss(before: leaderTerm, isFirst: earlier == nil)
     var evidence = [loss?.lost, end].compactMap { $0?.position }
     var unaware: DurationBounds?
     if let loss {
       bounds.lower = loss.lost.bounds(to: end).lower
       if let sign = loss.lastSign { bounds.upper = sign.bounds(to: end).upper }
-      let known = DurationBounds(lower: bounds.lower, clock: reign.witness)
-      limit(&bounds, by: earlier, end, reign)
+      let known = DurationBounds(lower: bounds.lower, clock: leaderTerm.witness)
+      limit(&bounds, by: earlier, end, leaderTerm)
       // Another leader of either term may have led in between.
-      if ([reign] + [earlier].compactMap { $0 }).contains(where: { !group.rivals(of: $0).isEmpty }) {
+      if ([leaderTerm] + [earlier].compactMap { $0 }).contains(where: { !group.rivals(of: $0).isEmpty }) {
         bounds.lower = .unknown
       } else if !bounds.lower.isKnown, known.lower.value ?? 0 >= Self.unawarenessMinimum {
         unaware = known
       }
       if bounds.lower.value ?? 0 > 0, loss.lost.time.isKnown, end.time.isKnown {
-        gaps.append(StatisticsTimeline.Gap(from: loss.lost, to: reign.begin, server: reign.witness))
+        gaps.append(StatisticsTimeline.Gap(from: loss.lost, to: leaderTerm.begin, server: leaderTerm.witness))
       }
     }
     // Who was lost last may be another leader than the one before, of a term that is not shown.
     if let earlier, loss?.unshown ?? earlier.leader == earlier.leader {
-      let sign = limitAbove(&bounds, by: earlier, end, reign, &missing)
+      let sign = limitAbove(&bounds, by: earlier, end, leaderTerm, &missing)
       evidence.insert(contentsOf: [sign?.position].compactMap { $0 }, at: 0)
     }
     return Finding(.noLeaderUntil) {
-      $0.server = reign.leader
-      $0.term = reign.term
+      $0.server = leaderTerm.leader
+      $0.term = leaderTerm.term
       $0.earlierTerm = earlier?.term
-      $0.turn = reign.turn > 0 ? reign.turn : nil
+      $0.turn = leaderTerm.turn > 0 ? leaderTerm.turn : nil
       $0.others = earlier.map { [$0.leader] } ?? []
       $0.duration = bounds
       $0.unaware = unaware
-      if !bounds.isKnown, let earlier { $0.estimate = estimate(from: earlier, to: reign) }
+      if !bounds.isKnown, let earlier { $0.estimate = estimate(from: earlier, to: leaderTerm) }
       if let lower = bounds.lower.value, !bounds.upper.isKnown,
         let most = earlier?.lastSign?.bounds(to: end).upper.value, most > lower
       {
         $0.estimate = most
       }
-      $0.reason = reign.firstCommit == nil ? .firstSign : .firstCommit
+      $0.reason = leaderTerm.firstCommit == nil ? .firstSign : .firstCommit
       if $0.estimate != nil, let from = bounds.isKnown ? earlier?.lastSign : earlier?.end {
         evidence.insert(from.position, at: 0)
       }
@@ -107,26 +107,28 @@ struct NoLeader {
 
   /// Nobody led at most from the last line that shows the old leader at work, its own or that of another server; returns it.
   private func limitAbove(
-    _ bounds: inout DurationBounds, by earlier: Reign, _ end: Stamp, _ reign: Reign, _ missing: inout [Lack]
+    _ bounds: inout DurationBounds, by earlier: LeaderTerm, _ end: Stamp, _ leaderTerm: LeaderTerm,
+    _ missing: inout [Lack]
   ) -> Stamp? {
     var seen: Stamp?
     if !bounds.upper.isKnown {
-      let isOnly = !group.reigns.contains { $0.leader == earlier.leader && $0.rank != earlier.rank }
-      seen = group.history(of: reign.witness)?.lastSign(of: earlier, isOnly: isOnly)
+      let isOnly = !group.leaderTerms.contains { $0.leader == earlier.leader && $0.rank != earlier.rank }
+      seen = group.history(of: leaderTerm.witness)?.lastSign(of: earlier, isOnly: isOnly)
       if let seen { bounds.upper = seen.bounds(to: end).upper }
     }
     guard let sign = earlier.lastSign else { return seen }
     guard
-      let upper = group.offsets.duration(from: sign, of: earlier.leader, to: end, of: reign.witness).upper
+      let upper = group.offsets.duration(from: sign, of: earlier.leader, to: end, of: leaderTerm.witness)
+        .upper
         .value
     else {
-      let gap = Lack.offset(earlier.leader, reign.witness)
+      let gap = Lack.offset(earlier.leader, leaderTerm.witness)
       if sign.time.isKnown, !missing.contains(gap) { missing.append(gap) }
       return seen
     }
     // Who still leads behind its successor's election has led nobody for a while, unless it handed over.
     let isCloser =
-      earlier.leader == reign.witness
+      earlier.leader == leaderTerm.witness
       || (upper > 0 || earlier.isHandover) && upper < bounds.upper.value ?? .max
     guard isCloser, upper >= bounds.lower.value ?? 0 else { return seen }
     bounds.upper = .known(upper)
@@ -134,13 +136,13 @@ struct NoLeader {
   }
 
   /// From the line in which a leader gave way to that of the next term's leader, by two clocks as they stand.
-  private func estimate(from earlier: Reign, to reign: Reign) -> Int64? {
-    guard !earlier.endIsLate, reign.witness == reign.leader, earlier.turn == reign.turn,
-      ledTerms != nil || reign.term > earlier.term && reign.term == earlier.term.next
+  private func estimate(from earlier: LeaderTerm, to leaderTerm: LeaderTerm) -> Int64? {
+    guard !earlier.endIsLate, leaderTerm.witness == leaderTerm.leader, earlier.turn == leaderTerm.turn,
+      ledTerms != nil || leaderTerm.term > earlier.term && leaderTerm.term == earlier.term.next
     else { return nil }
     switch earlier.ending {
     case .steppedDown, .higherTerm, .stopped:
-      return earlier.end?.duration(to: reign.firstCommit ?? reign.begin).value
+      return earlier.end?.duration(to: leaderTerm.firstCommit ?? leaderTerm.begin).value
     case .notShown, .overtaken, .died, .panicked: return nil
     }
   }
@@ -151,12 +153,14 @@ struct NoLeader {
   /// The old leader led to its end, whatever the new one knew of it: nobody led at least from there only.
   ///
   /// The new one led before others heard of it.
-  private func limit(_ bounds: inout DurationBounds, by earlier: Reign?, _ end: Stamp, _ reign: Reign) {
-    guard reign.witness == reign.leader else {
+  private func limit(
+    _ bounds: inout DurationBounds, by earlier: LeaderTerm?, _ end: Stamp, _ leaderTerm: LeaderTerm
+  ) {
+    guard leaderTerm.witness == leaderTerm.leader else {
       bounds.lower = .unknown
       return
     }
-    guard let earlier, earlier.leader != reign.witness else { return }
+    guard let earlier, earlier.leader != leaderTerm.witness else { return }
     guard let itsEnd = earlier.end else {
       bounds.lower = .unknown
       return
@@ -166,7 +170,7 @@ struct NoLeader {
     case .notShown, .died, .panicked: return
     case .steppedDown, .higherTerm, .stopped:
       let own = group.offsets.duration(
-        from: earlier.standstill ?? itsEnd, of: earlier.leader, to: end, of: reign.witness)
+        from: earlier.standstill ?? itsEnd, of: earlier.leader, to: end, of: leaderTerm.witness)
       guard let lower = own.lower.value, let known = bounds.lower.value else {
         bounds.lower = .unknown
         return
@@ -176,13 +180,14 @@ struct NoLeader {
   }
 
   /// Where the server that shows the new leadership had no leader for certain: since it lost the old one, or campaigned.
-  private func loss(before reign: Reign, isFirst: Bool) -> LeaderLoss? {
-    guard let history = group.history(of: reign.witness) else { return nil }
-    if let loss = history.loss(before: reign.begin, mayBeLed: { ledTerms?.contains($0) ?? true }) {
+  private func loss(before leaderTerm: LeaderTerm, isFirst: Bool) -> LeaderLoss? {
+    guard let history = group.history(of: leaderTerm.witness) else { return nil }
+    if let loss = history.loss(before: leaderTerm.begin, mayBeLed: { ledTerms?.contains($0) ?? true }) {
       return loss
     }
-    if isFirst, let begin = history.clusterBegin(before: reign.term) { return LeaderLoss(lost: begin) }
-    guard reign.witness == reign.leader, let campaign = group.campaign(of: reign.leader, in: reign.term)
+    if isFirst, let begin = history.clusterBegin(before: leaderTerm.term) { return LeaderLoss(lost: begin) }
+    guard leaderTerm.witness == leaderTerm.leader,
+      let campaign = group.campaign(of: leaderTerm.leader, in: leaderTerm.term)
     else { return nil }
     var begin = group.campaigns[campaign]
     if campaign > 0, case let round = group.campaigns[campaign - 1], round.server == begin.server,
@@ -197,14 +202,14 @@ struct NoLeader {
   ///
   /// Which of several leaders of one term was the last is not known: nobody leads only if all have ended.
   private func end() -> Finding? {
-    guard let reign = group.reigns.last else { return nil }
-    let last = group.reigns.filter { $0.rank == reign.rank }
+    guard let leaderTerm = group.leaderTerms.last else { return nil }
+    let last = group.leaderTerms.filter { $0.rank == leaderTerm.rank }
     let reasons = last.compactMap(\.reasonOfLast)
-    guard reasons.count == last.count, !group.mayHaveSuccessor(reign) else { return nil }
+    guard reasons.count == last.count, !group.mayHaveSuccessor(leaderTerm) else { return nil }
     var finding = Finding(.noLeaderSince)
-    finding.server = reign.leader
-    finding.others = group.rivals(of: reign)
-    finding.term = reign.term
+    finding.server = leaderTerm.leader
+    finding.others = group.rivals(of: leaderTerm)
+    finding.term = leaderTerm.term
     finding.reason = Set(reasons).count == 1 ? reasons.first : nil
     finding.evidence = last.compactMap(\.end?.position)
     let rests = group.servers.compactMap { history -> DurationBounds? in
@@ -219,16 +224,16 @@ struct NoLeader {
   }
 
   /// How long a server's lines go on behind the end of a leadership, by its clock; nil where that is not known.
-  private func rest(behind reign: Reign, by history: ServerRecord) -> Int64? {
-    guard let end = reign.end, let last = history.segments.last, last.isUp else { return nil }
-    if reign.leader == history.server { return history.leaderless(behind: end)?.lower.value }
-    guard let lost = history.segments.last(where: { $0.leader == reign.leader })?.end,
+  private func rest(behind leaderTerm: LeaderTerm, by history: ServerRecord) -> Int64? {
+    guard let end = leaderTerm.end, let last = history.segments.last, last.isUp else { return nil }
+    if leaderTerm.leader == history.server { return history.leaderless(behind: end)?.lower.value }
+    guard let lost = history.segments.last(where: { $0.leader == leaderTerm.leader })?.end,
       let own = history.leaderless(behind: lost)?.lower.value
     else { return nil }
-    switch reign.ending {
+    switch leaderTerm.ending {
     case .notShown, .overtaken, .died, .panicked: return own
     case .steppedDown, .higherTerm, .stopped:
-      let bounds = group.offsets.duration(from: end, of: reign.leader, to: last.last, of: history.server)
+      let bounds = group.offsets.duration(from: end, of: leaderTerm.leader, to: last.last, of: history.server)
       return bounds.lower.value.map { min($0, own) }
     }
   }

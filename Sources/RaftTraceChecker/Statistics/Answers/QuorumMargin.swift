@@ -12,30 +12,30 @@ struct QuorumMargin {
   var answer: StatisticsAnswer {
     let followers = followers()
     let contested = Set(
-      Dictionary(grouping: group.reigns, by: \.term).filter { $0.value.count > 1 }.keys)
+      Dictionary(grouping: group.leaderTerms, by: \.term).filter { $0.value.count > 1 }.keys)
     let stable = everybodysTerms(followers)
-    let findings = group.reigns.compactMap { reign -> Finding? in
-      guard !contested.contains(reign.term),
-        let with = followers[reign.term],
-        let voters = voters(of: reign, stable),
+    let findings = group.leaderTerms.compactMap { leaderTerm -> Finding? in
+      guard !contested.contains(leaderTerm.term),
+        let with = followers[leaderTerm.term],
+        let voters = voters(of: leaderTerm, stable),
         // Who began alone and has followers has added members that no line tells of.
         voters.count > 1 || with.isSubset(of: voters)
       else { return nil }
-      let count = voters.filter { $0 == reign.leader || with.contains($0) }.count
+      let count = voters.filter { $0 == leaderTerm.leader || with.contains($0) }.count
       return Finding(.quorumMargin) {
-        $0.server = reign.leader
-        $0.term = reign.term
+        $0.server = leaderTerm.leader
+        $0.term = leaderTerm.term
         $0.count = count
         $0.total = voters.count
         $0.others = group.participants.filter {
-          voters.contains($0) && $0 != reign.leader && !with.contains($0)
+          voters.contains($0) && $0 != leaderTerm.leader && !with.contains($0)
         }
-        $0.evidence = [reign.begin.position]
+        $0.evidence = [leaderTerm.begin.position]
       }
     }
     let troubles = group.troubles([.quorumMissing])
     guard !findings.isEmpty || !troubles.isEmpty else {
-      let lack = group.reigns.isEmpty ? Lack.leaders : group.latest == nil ? .memberships : .voters
+      let lack = group.leaderTerms.isEmpty ? Lack.leaders : group.latest == nil ? .memberships : .voters
       return .notObservable(.quorumMargin, [lack] + group.missingLogs)
     }
     let lacks: [Lack] = group.latest == nil ? [.memberships] : []
@@ -67,27 +67,27 @@ struct QuorumMargin {
   /// The voters of a leadership's term; nil where they changed in it, or where only other terms' are known.
   ///
   /// Who takes part at some time need not have had a vote then.
-  private func voters(of reign: Reign, _ stable: ClosedRange<Term>?) -> Set<ServerID>? {
+  private func voters(of leaderTerm: LeaderTerm, _ stable: ClosedRange<Term>?) -> Set<ServerID>? {
     var known: Set<ServerID>?
-    for milestone in group.history(of: reign.leader)?.memberships ?? [] {
+    for milestone in group.history(of: leaderTerm.leader)?.memberships ?? [] {
       guard case .configuration(let id, _) = milestone.kind else { continue }
-      if let term = milestone.term, term > reign.term { break }
-      if let end = reign.end?.position, milestone.stamp.position.file == end.file,
+      if let term = milestone.term, term > leaderTerm.term { break }
+      if let end = leaderTerm.end?.position, milestone.stamp.position.file == end.file,
         milestone.stamp.position >= end
       {
         break
       }
       let voters = voters(of: id)
-      if milestone.term == reign.term, let known, known != voters { return nil }
+      if milestone.term == leaderTerm.term, let known, known != voters { return nil }
       known = voters
     }
     // A start may show the membership of a snapshot, from before the leader was added.
     if let known {
-      return known.contains(reign.leader) || group.symbols.isNamedByFile(reign.leader) ? known : nil
+      return known.contains(leaderTerm.leader) || group.symbols.isNamedByFile(leaderTerm.leader) ? known : nil
     }
     let all = Set(group.servers.flatMap(\.configurations).map(voters(of:)))
     if let only = all.first { return all.count == 1 ? only : nil }
-    return stable?.contains(reign.term) ?? false ? Set(group.participants) : nil
+    return stable?.contains(leaderTerm.term) ?? false ? Set(group.participants) : nil
   }
 
   /// From the first term to the last one in which everybody who ever takes part is on the leader's side.

@@ -17,31 +17,32 @@ struct TroubleBefore {
   init(_ group: GroupHistory) { self.group = group }
 
   /// What the leader itself told, or else that its successor had lost touch with it; nothing where the end was wanted.
-  func finding(of reign: Reign, until next: Reign?, campaign: Stamp?, for reason: FindingReason?) -> Finding?
-  {
+  func finding(
+    of leaderTerm: LeaderTerm, until next: LeaderTerm?, campaign: Stamp?, for reason: FindingReason?
+  ) -> Finding? {
     if reason == .transfer || reason == .stopped || reason == .removal { return nil }
-    var finding = reign.end.flatMap { ofLeader(reign, $0) }
+    var finding = leaderTerm.end.flatMap { ofLeader(leaderTerm, $0) }
     // That a dead leader does not answer is no news.
     if finding == nil, reason != .died, reason != .panicked, let next, let campaign,
       let history = group.history(of: next.leader)
     {
-      let spells = history.troubles.filter { $0.trouble == .peerUnreachable && $0.peer == reign.leader }
+      let spells = history.troubles.filter { $0.trouble == .peerUnreachable && $0.peer == leaderTerm.leader }
       finding = self.finding(spells, of: history, before: campaign)
     }
-    finding?.earlierTerm = reign.term
+    finding?.earlierTerm = leaderTerm.term
     finding?.term = next?.term
     return finding
   }
 
-  private func ofLeader(_ reign: Reign, _ end: Stamp) -> Finding? {
-    guard let history = group.history(of: reign.leader) else { return nil }
+  private func ofLeader(_ leaderTerm: LeaderTerm, _ end: Stamp) -> Finding? {
+    guard let history = group.history(of: leaderTerm.leader) else { return nil }
     for trouble in Self.tellingOfLeader {
       let spells = history.troubles.filter { $0.trouble == trouble }
       if trouble == .panic {
-        if let panic = spells.last(where: { isWithin(reign, $0.first, end) }) {
+        if let panic = spells.last(where: { isWithin(leaderTerm, $0.first, end) }) {
           return told([panic], of: history)
         }
-      } else if let finding = finding(spells, of: history, before: deathOrEnd(reign, end)) {
+      } else if let finding = finding(spells, of: history, before: deathOrEnd(leaderTerm, end)) {
         // A leader that has a quorum without them does not miss those that it lost.
         let isQuorumLeft = group.voters.count - finding.others.count >= group.majority
         if trouble != .peerUnreachable || !isQuorumLeft { return finding }
@@ -51,15 +52,15 @@ struct TroubleBefore {
   }
 
   /// A panic's last words may have no time: their place in the file tells.
-  private func isWithin(_ reign: Reign, _ stamp: Stamp, _ end: Stamp) -> Bool {
+  private func isWithin(_ leaderTerm: LeaderTerm, _ stamp: Stamp, _ end: Stamp) -> Bool {
     stamp.position.file == end.position.file && stamp.position < end.position
-      && stamp.position > reign.begin.position
+      && stamp.position > leaderTerm.begin.position
   }
 
   /// Of a life that ended without a line, its last line.
-  private func deathOrEnd(_ reign: Reign, _ end: Stamp) -> Stamp {
-    switch reign.ending {
-    case .overtaken, .died, .panicked: reign.last ?? end
+  private func deathOrEnd(_ leaderTerm: LeaderTerm, _ end: Stamp) -> Stamp {
+    switch leaderTerm.ending {
+    case .overtaken, .died, .panicked: leaderTerm.last ?? end
     case .notShown, .steppedDown, .higherTerm, .stopped: end
     }
   }

@@ -8,7 +8,7 @@ struct GroupHistory {
   let symbols: TraceSymbols
   /// By name.
   let servers: [ServerRecord]
-  let reigns: [Reign]
+  let leaderTerms: [LeaderTerm]
   let campaigns: [Campaign]
   /// Those of servers whose own lines tell of none.
   let heardCampaigns: [Campaign]
@@ -17,7 +17,7 @@ struct GroupHistory {
   private let campaignPlaces: [Candidacy: Int]
   private let wins: Set<Candidacy>
   /// Those that several servers are shown to have led.
-  private let contestedTerms: Set<Reign.Rank>
+  private let contestedTerms: Set<LeaderTerm.Rank>
   let offsets: ClockOffsets
   /// Every server that a membership names.
   let members: [ServerID]
@@ -29,7 +29,7 @@ struct GroupHistory {
     self.symbols = symbols
     let servers = Self.join(tracks, symbols)
     self.servers = servers
-    reigns = Reigns.all(servers, symbols)
+    leaderTerms = LeaderTerms.all(servers, symbols)
     campaigns = Campaign.all(servers)
     heardCampaigns = Campaign.heardOf(servers, besides: campaigns)
     attempts = Attempts.all(servers, besides: campaigns + heardCampaigns)
@@ -38,9 +38,9 @@ struct GroupHistory {
       if let term = campaign.term { places[Candidacy(group: 0, server: campaign.server, term: term)] = i }
     }
     campaignPlaces = places
-    wins = Set(reigns.map { Candidacy(group: 0, server: $0.leader, term: $0.term) })
+    wins = Set(leaderTerms.map { Candidacy(group: 0, server: $0.leader, term: $0.term) })
     contestedTerms = Set(
-      zip(reigns, reigns.dropFirst()).filter { $0.rank == $1.rank }.map(\.0.rank))
+      zip(leaderTerms, leaderTerms.dropFirst()).filter { $0.rank == $1.rank }.map(\.0.rank))
     offsets = ClockOffsets(servers)
     let configurations = servers.flatMap(\.configurations)
     let members = Set(configurations.flatMap { symbols[$0].members }.map(symbols.canonical))
@@ -89,25 +89,25 @@ struct GroupHistory {
   }
 
   /// Who else is shown to have led the term of a leadership.
-  func rivals(of reign: Reign) -> [ServerID] {
-    guard contestedTerms.contains(reign.rank) else { return [] }
-    return reigns.filter { $0.rank == reign.rank && $0.leader != reign.leader }.map(\.leader)
+  func rivals(of leaderTerm: LeaderTerm) -> [ServerID] {
+    guard contestedTerms.contains(leaderTerm.rank) else { return [] }
+    return leaderTerms.filter { $0.rank == leaderTerm.rank && $0.leader != leaderTerm.leader }.map(\.leader)
   }
 
   /// Takes leaders that only their logs' names tell for those that others call the leaders of the same terms, and have no log;
   /// returns whether there are any.
   func identifyLeaders() -> Bool {
     var isIdentified = false
-    for reign in reigns where symbols.isNamedByFile(reign.leader) {
+    for leaderTerm in leaderTerms where symbols.isNamedByFile(leaderTerm.leader) {
       // A process that no line names may be of a server whose other lives are named.
       let isGuess =
-        symbols.isNamedByGuess(reign.leader)
-        && reigns.count { $0.rank == reign.rank && $0.witness == $0.leader } == 1
-      let namesakes = rivals(of: reign).filter {
+        symbols.isNamedByGuess(leaderTerm.leader)
+        && leaderTerms.count { $0.rank == leaderTerm.rank && $0.witness == $0.leader } == 1
+      let namesakes = rivals(of: leaderTerm).filter {
         (isGuess || history(of: $0) == nil) && !symbols.isNamedByFile($0)
       }
       guard namesakes.count == 1 else { continue }
-      symbols.unite(reign.leader, namesakes[0])
+      symbols.unite(leaderTerm.leader, namesakes[0])
       isIdentified = true
     }
     for history in servers where symbols.isNamedByFile(history.server) {
@@ -119,13 +119,13 @@ struct GroupHistory {
   }
 
   /// Whether lines show a leader of an unknown term that may be a later one.
-  func mayHaveSuccessor(_ reign: Reign) -> Bool {
+  func mayHaveSuccessor(_ leaderTerm: LeaderTerm) -> Bool {
     servers.contains { history in
       history.segments.contains { segment in
-        guard let leader = segment.leader, leader != reign.leader, !segment.leaderTermIsShown,
+        guard let leader = segment.leader, leader != leaderTerm.leader, !segment.leaderTermIsShown,
           segment.ledTerm == nil
         else { return false }
-        return segment.term.map { $0 >= reign.term } ?? true
+        return segment.term.map { $0 >= leaderTerm.term } ?? true
       }
     }
   }

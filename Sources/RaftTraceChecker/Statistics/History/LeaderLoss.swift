@@ -63,10 +63,10 @@ extension ServerRecord {
   /// The last line, of whichever life, that shows another server at work as the leader of a term.
   ///
   /// - Parameter isOnly: whether it is not shown to have led another one, so that a line need not name the term.
-  func lastSign(of reign: Reign, isOnly: Bool) -> Stamp? {
+  func lastSign(of leaderTerm: LeaderTerm, isOnly: Bool) -> Stamp? {
     segments.last {
-      $0.leader == reign.leader && $0.leaderSign != nil
-        && ($0.term == reign.term || isOnly && $0.term == nil)
+      $0.leader == leaderTerm.leader && $0.leaderSign != nil
+        && ($0.term == leaderTerm.term || isOnly && $0.term == nil)
     }?.leaderSign
   }
 

@@ -21,7 +21,7 @@ struct ServerTrack {
   var contacts = Contacts()
   var work = LeaderWork()
   var replication = ReplicationTimes()
-  var troubles = TroubleLog()
+  var troubles = DiagnosticLog()
   var applies = ApplyProgress()
   var snapshots = SnapshotTransfers()
   var cuts: [LogCut] = []

@@ -14,13 +14,13 @@ public struct EtcdSnapshotReader: TraceReader {
 
   private let lines: LineReader
   private let position: SourcePosition
-  private let telling: EtcdWALTelling
+  private let telling: EtcdWALInterpreter
 
   /// Reads the file as one record, line 1; `names` is shared by the readers of one input.
   public init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases? = nil) {
     self.lines = lines
     position = SourcePosition(file: symbols.file(lines.name), line: 1)
-    telling = EtcdWALTelling(symbols: symbols, names: names)
+    telling = EtcdWALInterpreter(symbols: symbols, names: names)
   }
 
   /// True where the bytes begin with the tags of a check sum, of the snapshot and of its state machine, which is JSON.

@@ -11,7 +11,7 @@ public struct EtcdWALDumpReader: TraceReader {
 
   private let lines: LineReader
   private let file: FileID
-  private var telling: EtcdWALTelling
+  private var telling: EtcdWALInterpreter
   private static let keys = ByteKeyTable<Key>([
     "rec": .record, "node": .node, "term": .term, "vote": .vote, "commit": .commit, "index": .index,
     "sha1": .digest,
@@ -24,7 +24,7 @@ public struct EtcdWALDumpReader: TraceReader {
   public init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases? = nil) {
     self.lines = lines
     file = symbols.file(lines.name)
-    telling = EtcdWALTelling(symbols: symbols, names: names)
+    telling = EtcdWALInterpreter(symbols: symbols, names: names)
   }
 
   /// True where the first line says whose log it is.

@@ -10,7 +10,7 @@ public struct EtcdWALReader: TraceReader {
 
   private let lines: LineReader
   private let file: FileID
-  private var telling: EtcdWALTelling
+  private var telling: EtcdWALInterpreter
   private var bytes: [UInt8]?
   private var frames = EtcdWALFrames()
   private var hasEnded = false
@@ -19,7 +19,7 @@ public struct EtcdWALReader: TraceReader {
   public init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases? = nil) {
     self.lines = lines
     file = symbols.file(lines.name)
-    telling = EtcdWALTelling(symbols: symbols, names: names)
+    telling = EtcdWALInterpreter(symbols: symbols, names: names)
   }
 
   /// True where the bytes begin with the frames that every segment begins with: a check sum, and whose log it is.

@@ -1,5 +1,5 @@
 /// The write-ahead log of one server, told as events.
-struct EtcdWALTelling {
+struct EtcdWALInterpreter {
   let symbols: TraceSymbols
   private let names: ServerAliases
   private var log: DurableLog?

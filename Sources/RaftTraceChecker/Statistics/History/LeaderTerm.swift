@@ -1,7 +1,7 @@
 import TraceFormat
 
 /// A server's leadership of a term, as its own lines or those of its followers show it.
-struct Reign {
+struct LeaderTerm {
   /// How the leader's own lines show the end of its leadership.
   enum Ending {
     /// Its lines go on to their end, or there are none.
@@ -56,7 +56,7 @@ struct Reign {
   }
 }
 
-extension Reign {
+extension LeaderTerm {
   /// The last line that shows the leader at work: where it gave way, if it says so.
   ///
   /// One that steps down without a quorum has led nobody for a while, whatever it complained of.
@@ -133,7 +133,7 @@ extension Reign {
     }
   }
 
-  mutating func extend(by later: Reign) {
+  mutating func extend(by later: LeaderTerm) {
     firstCommit = firstCommit ?? later.firstCommit
     last = later.last
     lastTrouble = later.lastTrouble
@@ -170,9 +170,9 @@ extension ServerRecord {
   }
 
   /// How the line that begins the next segment ends a leadership.
-  fileprivate func ending(of segment: Segment, at next: Segment) -> Reign.Ending {
+  fileprivate func ending(of segment: Segment, at next: Segment) -> LeaderTerm.Ending {
     let term = segment.term ?? .zero
-    var ending = Reign.Ending.steppedDown(termIsShown: next.termIsShown)
+    var ending = LeaderTerm.Ending.steppedDown(termIsShown: next.termIsShown)
     if let before = termBeforeCampaign(at: next) {
       return .steppedDown(termIsShown: before <= term)
     }

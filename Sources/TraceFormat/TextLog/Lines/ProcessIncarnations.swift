@@ -18,7 +18,7 @@ struct ProcessLife: Hashable {
 ///
 /// A value that differs from the one before it is a new life of its server, of all its groups. Equal values prove nothing.
 /// More lives than there were only leave less to compare.
-struct ProcessLives {
+struct ProcessIncarnations {
   private struct Process {
     var life: ProcessLife
     var number = 0

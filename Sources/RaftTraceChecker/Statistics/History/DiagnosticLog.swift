@@ -48,7 +48,7 @@ struct TroubleSpell {
 }
 
 /// What a server tells of its troubles, in one file.
-struct TroubleLog {
+struct DiagnosticLog {
   static let spellMaximum = 1 << 14
   private static let pause: Int64 = 1_000_000_000
 

@@ -1,9 +1,9 @@
 import TraceFormat
 
-/// What earlier lines of a server's present life establish about it; a start begins a new life.
+/// What earlier lines of a server's current incarnation establish; each start begins a new incarnation.
 ///
-/// Term and role are what was last shown: under sampling the server may have moved on since, never back.
-struct ServerLife {
+/// Term and role are the last that were shown. If lines are missing, the server may have advanced since, but never gone back.
+struct ServerIncarnation {
   /// 0 for the life whose start the trace does not show, then counted up by starts.
   var incarnation: UInt32 = 0
   var term: Term?
@@ -20,7 +20,7 @@ struct ServerLife {
   /// Takes in what an event shows, after the properties have seen it.
   mutating func advance(past event: TraceEvent) {
     switch event.kind {
-    case .start: self = ServerLife(incarnation: incarnation + 1)
+    case .start: self = ServerIncarnation(incarnation: incarnation + 1)
     case .stop, .crash: hasEnded = true
     case .configurationInUse(let change): configuration = change.configuration
     case .snapshotInstalled(let snapshot):

@@ -5,7 +5,7 @@ import TraceFormat
 /// Raft §5.1, §5.2; dissertation §3.10 (transfer), §4.2.3 (disruptive servers), §6.2 (a leader that loses its quorum).
 /// Decided by what the old leader's own lines show of the end, and else by how the new leader's campaign began; times of
 /// two servers are compared only as far as messages bound their clocks.
-struct Depositions {
+struct LeaderChanges {
   private let group: GroupHistory
   private let candidates: [Term: Set<ServerID>]
   /// Where servers tell of one that has no vote, of whom where it is another one.
@@ -25,7 +25,7 @@ struct Depositions {
   }
 
   var answer: StatisticsAnswer {
-    guard !group.reigns.isEmpty else {
+    guard !group.leaderTerms.isEmpty else {
       let ended = EarlierLeaders(group).findings.filter { $0.reason != nil && $0.reason != .followed }
       let missing = [.leaders] + group.missingLogs
       return ended.isEmpty
@@ -33,67 +33,67 @@ struct Depositions {
     }
     var findings: [Finding] = []
     let troubles = TroubleBefore(group)
-    for (i, reign) in group.reigns.enumerated() {
-      guard let next = group.reigns[(i + 1)...].first(where: { $0.rank > reign.rank }) else {
-        if let end = ended(reign) {
-          findings += [end, troubles.finding(of: reign, until: nil, campaign: nil, for: end.reason)]
+    for (i, leaderTerm) in group.leaderTerms.enumerated() {
+      guard let next = group.leaderTerms[(i + 1)...].first(where: { $0.rank > leaderTerm.rank }) else {
+        if let end = ended(leaderTerm) {
+          findings += [end, troubles.finding(of: leaderTerm, until: nil, campaign: nil, for: end.reason)]
             .compactMap { $0 }
         }
         continue
       }
-      let end = deposition(of: reign, by: next)
+      let end = deposition(of: leaderTerm, by: next)
       let campaign = group.campaign(of: next.leader, in: next.term).map { firstAttempt(of: $0).begin }
-      let trouble = troubles.finding(of: reign, until: next, campaign: campaign, for: end.reason)
+      let trouble = troubles.finding(of: leaderTerm, until: next, campaign: campaign, for: end.reason)
       findings += [end, trouble].compactMap { $0 }
     }
     return StatisticsAnswer(.depositions, findings, missing: group.missingLogs)
   }
 
-  private func ended(_ reign: Reign) -> Finding? {
-    guard let end = reign.end, let own = ownReason(reign) else { return nil }
-    let reason = own == .removal ? own : reign.reasonOfLast ?? own
+  private func ended(_ leaderTerm: LeaderTerm) -> Finding? {
+    guard let end = leaderTerm.end, let own = ownReason(leaderTerm) else { return nil }
+    let reason = own == .removal ? own : leaderTerm.reasonOfLast ?? own
     return Finding(.leadershipEnded) {
-      $0.server = reign.leader
-      $0.others = group.rivals(of: reign)
-      $0.term = reign.term
+      $0.server = leaderTerm.leader
+      $0.others = group.rivals(of: leaderTerm)
+      $0.term = leaderTerm.term
       $0.reason = reason
       $0.evidence = [end.position]
     }
   }
 
-  private func deposition(of reign: Reign, by next: Reign) -> Finding {
+  private func deposition(of leaderTerm: LeaderTerm, by next: LeaderTerm) -> Finding {
     var finding = Finding(.deposed)
-    finding.server = reign.leader
-    finding.earlierTerm = reign.term
+    finding.server = leaderTerm.leader
+    finding.earlierTerm = leaderTerm.term
     finding.term = next.term
     finding.turn = next.turn > 0 ? next.turn : nil
     finding.others = [next.leader]
     let place = group.campaign(of: next.leader, in: next.term)
     let campaign = place.map { group.campaigns[$0] }
     let first = place.map { firstAttempt(of: $0) }
-    finding.reason = reason(reign, next, campaign, first)
-    if finding.reason == .unknown, let other = firstCampaign(behind: reign, until: next) {
+    finding.reason = reason(leaderTerm, next, campaign, first)
+    if finding.reason == .unknown, let other = firstCampaign(behind: leaderTerm, until: next) {
       finding.reason = .timeoutAfterSilence
       if other.server != next.leader { finding.others.append(other.server) }
       finding.evidence = [other.begin.position]
     }
-    let other = finding.reason == .higherTerm ? disturber(of: reign) : nil
-    if let other = other ?? (finding.reason == .transfer ? reign.transfer?.to : nil) {
+    let other = finding.reason == .higherTerm ? disturber(of: leaderTerm) : nil
+    if let other = other ?? (finding.reason == .transfer ? leaderTerm.transfer?.to : nil) {
       finding.by = other
       if other != next.leader { finding.others.append(other) }
     }
     finding.evidence +=
-      [reign.transfer?.at, reign.end, first?.begin ?? campaign?.begin, next.begin]
+      [leaderTerm.transfer?.at, leaderTerm.end, first?.begin ?? campaign?.begin, next.begin]
       .compactMap { $0?.position }.uniqued
     return finding
   }
 
   /// The campaign of another server for the term behind a leadership.
-  private func firstCampaign(behind reign: Reign, until next: Reign) -> Campaign? {
-    guard reign.turn == next.turn else { return nil }
+  private func firstCampaign(behind leaderTerm: LeaderTerm, until next: LeaderTerm) -> Campaign? {
+    guard leaderTerm.turn == next.turn else { return nil }
     return group.campaigns.first {
-      !$0.isPreVote && $0.server != reign.leader && $0.transferredBy == nil
-        && $0.term.map { $0 > reign.term && $0 == reign.term.next } ?? false
+      !$0.isPreVote && $0.server != leaderTerm.leader && $0.transferredBy == nil
+        && $0.term.map { $0 > leaderTerm.term && $0 == leaderTerm.term.next } ?? false
     }
   }
 
@@ -108,50 +108,52 @@ struct Depositions {
   }
 
   private func reason(
-    _ reign: Reign, _ next: Reign, _ campaign: Campaign?, _ first: Campaign?
+    _ leaderTerm: LeaderTerm, _ next: LeaderTerm, _ campaign: Campaign?, _ first: Campaign?
   ) -> FindingReason {
-    if let transfer = reign.transfer, transfer.to.map({ $0 == next.leader }) ?? true {
+    if let transfer = leaderTerm.transfer, transfer.to.map({ $0 == next.leader }) ?? true {
       return .transfer
     }
-    if [campaign, first].contains(where: { $0?.transferredBy == reign.leader }) || reign.isHandover {
+    if [campaign, first].contains(where: { $0?.transferredBy == leaderTerm.leader }) || leaderTerm.isHandover
+    {
       return .transfer
     }
-    if isRemoved(reign) || hasDropped(next.leader, reign, before: first?.begin) { return .removal }
-    if let own = ownReason(reign), own != .higherTerm { return own }
+    if isRemoved(leaderTerm) || hasDropped(next.leader, leaderTerm, before: first?.begin) { return .removal }
+    if let own = ownReason(leaderTerm), own != .higherTerm { return own }
     // Where the terms went back, the new leader's campaign tells nothing of the old leader.
     let silence =
-      first == nil || reign.turn != next.turn ? FindingReason.unknown : .timeoutAfterSilence
-    guard case .higherTerm(let by, let isFromCandidate, _) = reign.ending else { return silence }
+      first == nil || leaderTerm.turn != next.turn ? FindingReason.unknown : .timeoutAfterSilence
+    guard case .higherTerm(let by, let isFromCandidate, _) = leaderTerm.ending else { return silence }
     // A leader does not time out: one that leads again met the later term of another, whose campaign tells why if it stood still.
-    if next.leader == reign.leader {
-      return reign.standstill != nil && firstCampaign(behind: reign, until: next) != nil
+    if next.leader == leaderTerm.leader {
+      return leaderTerm.standstill != nil && firstCampaign(behind: leaderTerm, until: next) != nil
         ? .unknown : .higherTerm
     }
-    if reign.standstill != nil || wasReplaced(reign, by: next) { return silence }
+    if leaderTerm.standstill != nil || wasReplaced(leaderTerm, by: next) { return silence }
     // A request for votes reached the leader while it led: it was alive. Entries of a new leader only tell it the news.
     return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
   }
 
   /// Whether the next leader had been elected for a second when the old one heard of a later term: what it heard had been held up.
-  private func wasReplaced(_ reign: Reign, by next: Reign) -> Bool {
-    guard let end = reign.end, !reign.endIsLate else { return false }
-    return group.offsets.duration(from: next.begin, of: next.witness, to: end, of: reign.leader).lower.value
+  private func wasReplaced(_ leaderTerm: LeaderTerm, by next: LeaderTerm) -> Bool {
+    guard let end = leaderTerm.end, !leaderTerm.endIsLate else { return false }
+    return group.offsets.duration(from: next.begin, of: next.witness, to: end, of: leaderTerm.leader).lower
+      .value
       ?? 0 >= 1_000_000_000
   }
 
   /// Whose message brought the later term, or else who alone campaigned for it.
-  private func disturber(of reign: Reign) -> ServerID? {
-    guard case .higherTerm(let by, _, let term) = reign.ending else { return nil }
+  private func disturber(of leaderTerm: LeaderTerm) -> ServerID? {
+    guard case .higherTerm(let by, _, let term) = leaderTerm.ending else { return nil }
     if let by { return by }
-    let others = term.flatMap { candidates[$0] }?.subtracting([reign.leader]) ?? []
+    let others = term.flatMap { candidates[$0] }?.subtracting([leaderTerm.leader]) ?? []
     return others.count == 1 ? others.first : nil
   }
 
   /// What the leader's own lines say of the end.
-  private func ownReason(_ reign: Reign) -> FindingReason? {
-    switch reign.ending {
-    case .steppedDown, .stopped: isRemoved(reign) ? .removal : reign.endReason
-    case .notShown, .higherTerm, .overtaken, .died, .panicked: reign.endReason
+  private func ownReason(_ leaderTerm: LeaderTerm) -> FindingReason? {
+    switch leaderTerm.ending {
+    case .steppedDown, .stopped: isRemoved(leaderTerm) ? .removal : leaderTerm.endReason
+    case .notShown, .higherTerm, .overtaken, .died, .panicked: leaderTerm.endReason
     }
   }
 
@@ -159,34 +161,37 @@ struct Depositions {
   /// no vote any more.
   ///
   /// An earlier membership tells nothing: nobody leads without a vote. Nor do names where only its file's name tells the server.
-  private func isRemoved(_ reign: Reign) -> Bool {
-    guard let history = group.history(of: reign.leader) else { return false }
-    if let id = lastConfiguration(of: history, since: reign), !group.symbols.isNamedByFile(reign.leader) {
+  private func isRemoved(_ leaderTerm: LeaderTerm) -> Bool {
+    guard let history = group.history(of: leaderTerm.leader) else { return false }
+    if let id = lastConfiguration(of: history, since: leaderTerm),
+      !group.symbols.isNamedByFile(leaderTerm.leader)
+    {
       let voters = group.symbols[id].voters.map(group.symbols.canonical)
-      if !voters.isEmpty { return !voters.contains(reign.leader) }
+      if !voters.isEmpty { return !voters.contains(leaderTerm.leader) }
     }
-    return (withoutVote[reign.leader] ?? []).contains { spell in
-      spell.peer == nil && spell.first.position.file == reign.begin.position.file
-        && spell.first.position > reign.begin.position
-        && reign.end.map { spell.first.position <= $0.position } ?? true
+    return (withoutVote[leaderTerm.leader] ?? []).contains { spell in
+      spell.peer == nil && spell.first.position.file == leaderTerm.begin.position.file
+        && spell.first.position > leaderTerm.begin.position
+        && leaderTerm.end.map { spell.first.position <= $0.position } ?? true
     }
   }
 
-  private func lastConfiguration(of history: ServerRecord, since reign: Reign) -> ConfigurationID? {
+  private func lastConfiguration(of history: ServerRecord, since leaderTerm: LeaderTerm) -> ConfigurationID? {
     for milestone in history.memberships.reversed() {
       guard case .configuration(let id, _) = milestone.kind else { continue }
-      let (shown, begin) = (milestone.stamp.position, reign.begin.position)
-      if let end = reign.end?.position, shown.file == end.file, shown > end { continue }
+      let (shown, begin) = (milestone.stamp.position, leaderTerm.begin.position)
+      if let end = leaderTerm.end?.position, shown.file == end.file, shown > end { continue }
       return shown.file == begin.file && shown < begin ? nil : id
     }
     return nil
   }
 
   /// Whether a server that followed a leader says before its own campaign that this one has no vote any more.
-  private func hasDropped(_ server: ServerID, _ reign: Reign, before campaign: Stamp?) -> Bool {
-    let spells = (withoutVote[server] ?? []).filter { $0.peer == reign.leader }
+  private func hasDropped(_ server: ServerID, _ leaderTerm: LeaderTerm, before campaign: Stamp?) -> Bool {
+    let spells = (withoutVote[server] ?? []).filter { $0.peer == leaderTerm.leader }
     guard !spells.isEmpty, let campaign, let history = group.history(of: server),
-      let led = history.segments.first(where: { $0.leader == reign.leader && $0.term == reign.term })
+      let led = history.segments.first(where: { $0.leader == leaderTerm.leader && $0.term == leaderTerm.term }
+      )
     else { return false }
     let (begin, end) = (led.begin.position, campaign.position)
     return begin.file == end.file

@@ -1,17 +1,16 @@
 import TraceFormat
 
-/// Where a cluster may have been founded anew: its servers came back with nothing on disk, under their old names.
+/// Finds where a cluster may have been re-created: its servers restarted under their old names with empty disks.
 ///
-/// Terms and indices count from the beginning again, so lines of before and of after prove nothing together. But where
-/// somebody of the old cluster goes on, of whom the servers with nothing speak again, the cluster is the same, and they have
-/// forgotten what they promised.
-struct Foundations {
-  private var histories = SlotArray<FoundationHistory?>(nil)
+/// Terms and indices then start again, so lines from before and after prove nothing together. But if a member of the old cluster
+/// survives and the wiped servers talk to it again, the cluster is the same and they have broken their promises.
+struct ClusterRecreations {
+  private var histories = SlotArray<DiskLossHistory?>(nil)
   private var slotCount = 0
   /// Of clusters that may have been founded anew, by file the lines at which a server began with nothing.
   private var blankStarts: [GroupMember: [FileID: [UInt32]]] = [:]
   /// Servers that did not begin anew and are of such a cluster; nil where it cannot be told of which.
-  private var sides: [GroupMember: Foundation?] = [:]
+  private var sides: [GroupMember: Generation?] = [:]
   /// Servers with lines in several files, none of which speaks of another: nothing but a name joins the files.
   private var loners: Set<GroupMember> = []
   /// By server and file the line before which it was a cluster of its own, which it has left with nothing.
@@ -31,7 +30,7 @@ struct Foundations {
     let slot = context.slot
     let line = context.symbols.ordinal(ofLine: event.position.line, in: event.position.file)
     if histories[slot] == nil {
-      histories[slot] = FoundationHistory(event, at: line, dialect: context.dialect)
+      histories[slot] = DiskLossHistory(event, at: line, dialect: context.dialect)
       slotCount = max(slotCount, slot + 1)
     }
     histories[slot]?.consider(event, at: line)
@@ -67,7 +66,7 @@ struct Foundations {
   }
 
   /// Finds the servers that began with nothing in several files, and those that nothing but their name joins.
-  private mutating func besideOtherFiles(_ histories: [FoundationHistory]) -> [FoundationHistory] {
+  private mutating func besideOtherFiles(_ histories: [DiskLossHistory]) -> [DiskLossHistory] {
     let byMember = Dictionary(grouping: histories) { canonical($0.member) }
     for (member, parts) in byMember where Set(parts.map(\.file)).count > 1 {
       let others = parts.reduce(into: Set<ServerID>()) {
@@ -85,7 +84,7 @@ struct Foundations {
   }
 
   /// Takes note that the group's cluster was founded anew, if that may be.
-  private mutating func settle(_ members: [FoundationHistory]) -> Bool {
+  private mutating func settle(_ members: [DiskLossHistory]) -> Bool {
     for history in members {
       blankStarts[canonical(history.member), default: [:]][history.file, default: []] += history.blankStarts
     }
@@ -101,15 +100,15 @@ struct Foundations {
             file: history.file, line: symbols?.ordinal(ofLine: line, in: history.file) ?? line)
         })
     }
-    for member in joined.before { sides[member] = .some(Foundation(later: 1, of: 1)) }
+    for member in joined.before { sides[member] = .some(Generation(later: 1, of: 1)) }
     let isOneOfTwo = members.allSatisfy { $0.blankStarts.count <= 1 }
-    for member in joined.behind { sides[member] = .some(isOneOfTwo ? Foundation(later: 0, of: 1) : nil) }
+    for member in joined.behind { sides[member] = .some(isOneOfTwo ? Generation(later: 0, of: 1) : nil) }
     return true
   }
 
   /// Whether nobody of the old cluster is in the new one, or goes on without it.
   private func isFoundedAnew(
-    _ members: [FoundationHistory], _ joined: (before: Set<GroupMember>, behind: Set<GroupMember>)
+    _ members: [DiskLossHistory], _ joined: (before: Set<GroupMember>, behind: Set<GroupMember>)
   ) -> Bool {
     guard joined.before.isDisjoint(with: joined.behind) else { return false }
     // One server alone has lost its disk, unless it had other companions before than it has behind, or no other tells anything.
@@ -123,7 +122,7 @@ struct Foundations {
   }
 
   /// Whether servers that began anew speak of others before and of others behind, and of nobody on both sides.
-  private func haveOtherCompanions(_ members: [FoundationHistory]) -> Bool {
+  private func haveOtherCompanions(_ members: [DiskLossHistory]) -> Bool {
     var others: (before: Set<GroupMember>, behind: Set<GroupMember>) = ([], [])
     for history in members where !history.blankStarts.isEmpty {
       func lasting(_ servers: Set<ServerID>) -> [GroupMember] {
@@ -140,12 +139,12 @@ struct Foundations {
   ///
   /// One without a line of its own may have begun anew as well, and its name proves nothing of a cluster that was restored, or
   /// where only one server has lines. Otherwise it is taken for one that went on: a lost disk is more common than a new cluster.
-  private func joinedOthers(_ histories: [FoundationHistory]) -> (
+  private func joinedOthers(_ histories: [DiskLossHistory]) -> (
     before: Set<GroupMember>, behind: Set<GroupMember>
   ) {
     let telling = Set(histories.map { canonical($0.member) })
     let silentCount = telling.count > 1 && !histories.allSatisfy(\.blankStartsAreRestored)
-    func lasting(_ servers: Set<ServerID>, of history: FoundationHistory) -> Set<GroupMember> {
+    func lasting(_ servers: Set<ServerID>, of history: DiskLossHistory) -> Set<GroupMember> {
       Set(
         servers.map { canonical(GroupMember(group: history.member.group, server: $0)) }.filter {
           (silentCount || telling.contains($0)) && !hasBegunAnew($0)
@@ -190,18 +189,18 @@ struct Foundations {
       }
     }
     guard !blankStarts.isEmpty || !loners.isEmpty else { return true }
-    var foundations: Set<Foundation?> = []
+    var generations: Set<Generation?> = []
     for line in lines {
       let member = canonical(GroupMember(group: group, server: line.server))
       if loners.contains(member) {
-        foundations.insert(Foundation(later: 0, of: 0, file: line.position.file))
+        generations.insert(Generation(later: 0, of: 0, file: line.position.file))
         continue
       }
       // Who did not begin anew is of the same cluster as anybody, unless lines join it with one side only.
       guard let files = blankStarts[member], hasBegunAnew(member) || sides[member] != nil else { continue }
-      foundations.insert(foundation(of: line.position, member, files))
+      generations.insert(generation(of: line.position, member, files))
     }
-    return foundations.count < 2 && foundations != [nil]
+    return generations.count < 2 && generations != [nil]
   }
 
   /// The line's server, where it wrote the line before one of these.
@@ -214,14 +213,14 @@ struct Foundations {
     return place < end ? member : nil
   }
 
-  private func foundation(
+  private func generation(
     of position: SourcePosition, _ member: GroupMember, _ files: [FileID: [UInt32]]
-  ) -> Foundation? {
+  ) -> Generation? {
     if let side = sides[member] { return side }
     guard let starts = files[position.file], !starts.isEmpty else { return nil }
     let isInSeveral = files.values.count { !$0.isEmpty } > 1
     let line = symbols?.ordinal(ofLine: position.line, in: position.file) ?? position.line
-    return Foundation(
+    return Generation(
       later: starts.count { $0 > line }, of: starts.count, file: isInSeveral ? position.file : nil)
   }
 

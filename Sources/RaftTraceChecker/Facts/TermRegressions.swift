@@ -1,7 +1,7 @@
 import TraceFormat
 
 /// Collects the starts at which servers are in an earlier term than before.
-struct Setbacks {
+struct TermRegressions {
   private var shown = SlotArray<Term?>(nil)
   /// The last start of a server whose term is not shown yet, and the term before it.
   private var starts = SlotArray<(position: SourcePosition, from: Term, isTold: Bool)?>(nil)
@@ -35,11 +35,11 @@ struct Setbacks {
   }
 
   /// Those that no violation tells already.
-  func untold(by violations: [Violation], _ foundations: Foundations) -> [Setback] {
+  func untold(by violations: [Violation], _ recreations: ClusterRecreations) -> [Setback] {
     let told = Set(violations.flatMap { $0.witnesses.map(\.position) })
     return found.filter { !told.contains($0.position) }.map { setback in
       var setback = setback
-      setback.mayBeNewCluster = foundations.beginnings.contains(setback.position)
+      setback.mayBeNewCluster = recreations.beginnings.contains(setback.position)
       return setback
     }
   }

@@ -4,7 +4,7 @@ import TraceFormat
 ///
 /// By term, as long as no server's term goes back. Where disks were wiped or restored, the lines of each server tell which
 /// leadership came first, and terms only order what no server saw.
-struct Reigns {
+struct LeaderTerms {
   private struct Key: Hashable {
     var leader: ServerID
     var term: Term
@@ -18,20 +18,20 @@ struct Reigns {
     var falls: Int
   }
 
-  private var all: [Reign] = []
+  private var all: [LeaderTerm] = []
   /// Those of one leader and term: several where the leader's own term went back.
   private var places: [Key: [Int]] = [:]
 
   /// All leaderships, by term and then by the leader's name.
-  static func all(_ servers: [ServerRecord], _ symbols: TraceSymbols) -> [Reign] {
-    var reigns = Reigns()
+  static func all(_ servers: [ServerRecord], _ symbols: TraceSymbols) -> [LeaderTerm] {
+    var leaderTerms = LeaderTerms()
     let falls = servers.map(\.falls)
-    for (history, falls) in zip(servers, falls) { reigns.addOwn(of: history, falls) }
-    for history in servers { reigns.addFollowed(by: history) }
-    for history in servers { reigns.addHeard(by: history) }
-    reigns.addAssumed(by: servers)
-    if falls.contains(where: { $0.last ?? 0 > 0 }) { reigns.order(by: servers, falls) }
-    return reigns.all.sorted {
+    for (history, falls) in zip(servers, falls) { leaderTerms.addOwn(of: history, falls) }
+    for history in servers { leaderTerms.addFollowed(by: history) }
+    for history in servers { leaderTerms.addHeard(by: history) }
+    leaderTerms.addAssumed(by: servers)
+    if falls.contains(where: { $0.last ?? 0 > 0 }) { leaderTerms.order(by: servers, falls) }
+    return leaderTerms.all.sorted {
       $0.rank != $1.rank
         ? $0.rank < $1.rank : NaturalOrder.isBefore(symbols[$0.leader], symbols[$1.leader])
     }
@@ -42,14 +42,14 @@ struct Reigns {
     for (i, segment) in history.segments.enumerated() {
       // Some programs are in term 0 until they hear of another one; only a leader's own line proves that it was led.
       guard let term = segment.ledTerm, term > .zero || segment.termIsShown else { continue }
-      let reign = Reign(
+      let leaderTerm = LeaderTerm(
         history, segment, next: i + 1 < history.segments.count ? history.segments[i + 1] : nil)
       if let known = turns[term], known.turn == falls[i] {
-        all[known.place].extend(by: reign)
+        all[known.place].extend(by: leaderTerm)
       } else {
         turns[term] = (falls[i], all.count)
         places[Key(leader: history.server, term: term), default: []].append(all.count)
-        all.append(reign)
+        all.append(leaderTerm)
       }
     }
   }
@@ -69,7 +69,7 @@ struct Reigns {
       history.segments.filter(\.leaderIsAssumed).map { (history, $0) }
     }
     var leaders: [Term?: Set<ServerID?>] = [:]
-    for reign in all { leaders[reign.term, default: []].insert(reign.leader) }
+    for leaderTerm in all { leaders[leaderTerm.term, default: []].insert(leaderTerm.leader) }
     for (_, segment) in assumptions { leaders[segment.term, default: []].insert(segment.leader) }
     for (history, segment) in assumptions {
       guard let leader = segment.leader, let term = segment.term, leaders[term]?.count == 1 else { continue }
@@ -89,7 +89,7 @@ struct Reigns {
     let key = Key(leader: leader, term: term)
     guard term > .zero, places[key] == nil else { return }
     places[key] = [all.count]
-    all.append(Reign(leader: leader, term: term, begin: begin, witness: history.server))
+    all.append(LeaderTerm(leader: leader, term: term, begin: begin, witness: history.server))
   }
 
   /// Puts each leadership behind those that some server shows before it, and else by term; counts how often terms go back.

@@ -1,7 +1,7 @@
 public import TraceFormat
 
-/// How often servers told of a trouble: no violation rests on it, and who reads "conforms" should know of it.
-public struct ToldTroubles: Sendable {
+/// How often servers reported each kind of problem. No violation rests on these, but a reader of "conforms" should know of them.
+public struct ReportedDiagnostics: Sendable {
   /// Those that a healthy cluster does not have, not even when it starts, stops or changes its leader; the gravest first.
   private static let grave: [TroubleReport.Trouble] = [
     .panic, .diskFailed, .logDiscarded, .quorumLost, .quorumMissing, .misdirected, .catchUpFailed,
@@ -33,3 +33,6 @@ public struct ToldTroubles: Sendable {
     }
   }
 }
+
+@available(*, deprecated, renamed: "ReportedDiagnostics")
+public typealias ToldTroubles = ReportedDiagnostics

@@ -1,5 +1,5 @@
 /// Tells one step of a specification: which servers changed, what was delivered, sent, lost.
-struct StepTelling {
+struct StepInterpreter {
   let before: [(name: String, server: SpecServer)]
   var after: [(name: String, server: SpecServer)]
   /// The servers as the behavior began.

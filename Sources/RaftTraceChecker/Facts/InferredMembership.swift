@@ -1,10 +1,10 @@
 import TraceFormat
 
-/// Which servers lines show to be of one cluster, of sources whose files may hold lines of several.
+/// Infers which servers belong to one cluster, for sources whose files may hold lines of several.
 ///
-/// Who votes for, answers, follows or counts as a member another server is of its cluster. Servers that no line joins may be
-/// of two, whose terms and indices have nothing to do with each other: a machine that was set up anew keeps its old log file.
-struct Acquaintances {
+/// A server that votes for, answers, follows or lists another is in its cluster. Servers that no line connects may be in different
+/// clusters with unrelated terms and indices, because a machine that is set up again keeps its old log file.
+struct InferredMembership {
   /// Another server of the same cluster for each; a chain ends at one that is its own.
   private var nexts: [ServerID: ServerID] = [:]
   private var configurations: Set<ConfigurationID> = []

@@ -1,8 +1,8 @@
 import TraceFormat
 
-extension Foundations {
-  /// Which foundation of its cluster a line belongs to.
-  struct Foundation: Hashable {
+extension ClusterRecreations {
+  /// Which generation of a re-created cluster a line belongs to.
+  struct Generation: Hashable {
     /// How many came behind it.
     var later: Int
     /// How many there were, but of the last: where servers differ in that, it cannot be told which earlier ones go together.

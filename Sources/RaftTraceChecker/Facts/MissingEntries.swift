@@ -3,7 +3,7 @@ import TraceFormat
 /// Finds the entries that leaders were elected without, by the ends of logs at votes and starts.
 ///
 /// Grows with terms; of the clients' writes a bounded number of moments is kept.
-struct Abandonments {
+struct MissingEntries {
   private struct TermOfGroup: Hashable {
     var group: GroupID
     var term: Term

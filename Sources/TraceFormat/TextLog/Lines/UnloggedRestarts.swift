@@ -1,7 +1,7 @@
 /// Finds restarts whose own line is missing, by what only a new process shows: term 0, or a commit index of 0 or 1, behind greater ones.
 ///
 /// Raft Figure 2. A server that forgets these while it runs has the same lines, so they prove no violation.
-struct UntoldStarts {
+struct UnloggedRestarts {
   /// Of each server's present life, the latest term and how far it has committed or applied.
   private var reached: [LineOwner: (term: UInt64, index: UInt64)] = [:]
 

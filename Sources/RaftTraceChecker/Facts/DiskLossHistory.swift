@@ -7,7 +7,7 @@ struct GroupMember: Hashable {
 }
 
 /// What one file shows of whether a server lost all that it had.
-struct FoundationHistory {
+struct DiskLossHistory {
   var member: GroupMember
   var file: FileID
   /// The first of its lines, and the last; here and below by `TraceSymbols.ordinal`.
