@@ -57,7 +57,8 @@ dependencies:
 
 # After a change of a .proto file; needs protoc, and protoc-gen-swift from swift-protobuf.
 protobuf:
-	protoc --proto_path Sources/TraceFormat/Protobuf --swift_out Sources/TraceFormat/Protobuf etcd.proto fizzbee.proto
+	cd Sources/SystemTraces/Durable/Etcd && protoc --swift_out . etcd.proto
+	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
 	rm -rf .build .build-without-graphviz .build-client dist raft-trace-demo.svg

@@ -6,10 +6,30 @@ let strict: [SwiftSetting] = [
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("InternalImportsByDefault"),
   .enableUpcomingFeature("MemberImportVisibility"),
+  // Debug information is a large part of the time of an optimized build.
+  .unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release)),
 ]
+
+/// Lets other targets inline and specialize the small and generic functions that run once for each line or event.
+let inlinable: [SwiftSetting] = [.unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))]
+
+let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
+
+func library(
+  _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
+  settings: [SwiftSetting] = []
+) -> Target {
+  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + settings)
+}
+
+func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+  .testTarget(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+}
 
 let package = Package(
   name: "raft-trace",
+  // Span and InlineArray need this version on Apple's systems.
+  platforms: [.macOS(.v26)],
   products: [
     .executable(name: "raft-trace", targets: ["raft-trace"]),
     .library(name: "TraceFormat", targets: ["TraceFormat"]),
@@ -17,7 +37,7 @@ let package = Package(
     .library(name: "TraceRendering", targets: ["TraceRendering"]),
   ],
   traits: [
-    .trait(name: "Graphviz", description: "Pictures laid out by libgraphviz (SVG, PNG, PDF)."),
+    .trait(name: "Graphviz", description: "Diagrams laid out by libgraphviz (SVG, PNG, PDF)."),
     .default(enabledTraits: ["Graphviz"]),
   ],
   dependencies: [
@@ -25,66 +45,59 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0"),
     .package(url: "https://github.com/jpsim/Yams", from: "6.2.0"),
   ],
+  // In the order of Documentation/Architecture.md: a target depends only on those before it.
   targets: [
     .systemLibrary(name: "CGraphviz", providers: [.apt(["libgraphviz-dev"])]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     .systemLibrary(name: "CZstd", providers: [.apt(["libzstd-dev"])]),
-    .target(
-      name: "TraceFormat",
-      dependencies: [
-        "CZlib", "CZstd", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-        .product(name: "Yams", package: "Yams"),
-      ],
-      exclude: ["Protobuf/etcd.proto", "Protobuf/fizzbee.proto"],
-      resources: [.embedInCode("Resources/Mappings")],
-      swiftSettings: strict),
-    .target(name: "RaftModel", dependencies: ["TraceFormat"], swiftSettings: strict),
-    .target(
-      name: "RaftTraceChecker", dependencies: ["TraceFormat", "RaftModel"], swiftSettings: strict),
-    .target(
-      name: "TraceRendering", dependencies: ["TraceFormat", "RaftModel", "RaftTraceChecker"],
-      swiftSettings: strict),
-    .target(
-      name: "GraphvizLayout",
-      dependencies: [.target(name: "CGraphviz", condition: .when(traits: ["Graphviz"]))],
-      swiftSettings: strict),
+    .target(name: "BuiltInMappings", exclude: ["Mappings"]),
+    library("TraceCore", settings: inlinable),
+    library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
+
+    library("TraceIO", ["TraceCore", "CZlib", "CZstd"], settings: inlinable),
+    library("RaftModel", ["TraceCore"]),
+    library("TraceEvidence", ["TraceCore"], settings: inlinable),
+    library("TraceComparison", ["TraceCore"]),
+    library("MappingSyntax", ["TraceIO", .product(name: "Yams", package: "Yams")]),
+
+    library("ServerLogs", ["TraceIO", "MappingSyntax", "BuiltInMappings"]),
+    library(
+      "SpecTraces", ["TraceIO", "MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"]),
+    library("SystemTraces", ["TraceIO", "ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
+    library("RaftExploration", ["TraceCore", "RaftModel"]),
+    library("TraceStatistics", ["TraceCore", "TraceEvidence"]),
+    library("TraceReplay", ["TraceCore", "TraceEvidence"]),
+
+    library(
+      "TraceFormat", ["TraceCore", "TraceIO", "MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
+    library(
+      "RaftTraceChecker",
+      [
+        "TraceFormat", "RaftModel", "RaftExploration", "TraceComparison", "TraceEvidence", "TraceReplay",
+        "TraceStatistics",
+      ]),
+    library("TraceRendering", ["TraceFormat", "RaftModel", "RaftTraceChecker"]),
+    library("GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
     .executableTarget(
       name: "raft-trace",
       dependencies: [
         "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering",
-        .target(name: "GraphvizLayout", condition: .when(traits: ["Graphviz"])),
+        .target(name: "GraphvizLayout", condition: graphviz),
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: strict),
+
     .target(
-      name: "RaftTraceTestSupport",
-      dependencies: ["TraceFormat", "RaftModel", "RaftTraceChecker"],
-      path: "Tests/RaftTraceTestSupport",
-      swiftSettings: strict),
-    .testTarget(
-      name: "TraceFormatTests", dependencies: ["TraceFormat", "RaftTraceTestSupport"],
-      swiftSettings: strict),
-    .testTarget(
-      name: "RaftModelTests", dependencies: ["TraceFormat", "RaftModel", "RaftTraceTestSupport"],
-      exclude: ["Scenarios"],
-      swiftSettings: strict),
-    .testTarget(
-      name: "RaftTraceCheckerTests",
-      dependencies: ["TraceFormat", "RaftModel", "RaftTraceChecker", "RaftTraceTestSupport"],
-      swiftSettings: strict),
-    .testTarget(
-      name: "TraceRenderingTests",
-      dependencies: [
-        "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "RaftTraceTestSupport",
-      ],
-      swiftSettings: strict),
-    .testTarget(
-      name: "GraphvizLayoutTests",
-      dependencies: [.target(name: "GraphvizLayout", condition: .when(traits: ["Graphviz"]))],
-      swiftSettings: strict),
-    .testTarget(
-      name: "CommandTests", dependencies: ["RaftTraceTestSupport", "raft-trace"],
-      swiftSettings: strict),
+      name: "RaftTraceTestSupport", dependencies: ["TraceFormat", "RaftModel", "RaftTraceChecker"],
+      path: "Tests/RaftTraceTestSupport", swiftSettings: strict),
+    tests("TraceFormatTests", ["TraceFormat", "RaftTraceTestSupport"]),
+    tests("RaftModelTests", ["TraceFormat", "RaftModel", "RaftTraceTestSupport"], exclude: ["Scenarios"]),
+    tests("RaftTraceCheckerTests", ["TraceFormat", "RaftModel", "RaftTraceChecker", "RaftTraceTestSupport"]),
+    tests(
+      "TraceRenderingTests",
+      ["TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "RaftTraceTestSupport"]),
+    tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
+    tests("CommandTests", ["RaftTraceTestSupport", "raft-trace"]),
   ],
   swiftLanguageModes: [.v6]
 )

@@ -25,7 +25,12 @@ extension MappingError: CustomStringConvertible {
 }
 
 /// What is wrong with a value, before it is known at which line of which file it stands.
-struct MappingFault: Error, Equatable {
-  let found: String
-  let expected: String
+package struct MappingFault: Error, Equatable {
+  package let found: String
+  package let expected: String
+
+  package init(found: String, expected: String) {
+    self.found = found
+    self.expected = expected
+  }
 }

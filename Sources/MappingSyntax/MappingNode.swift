@@ -1,14 +1,14 @@
 import Yams
 
 /// A node of a mapping's YAML, with the place that an error names.
-struct MappingNode {
+package struct MappingNode {
   let node: Node
   let file: String
 
-  var line: Int? { node.mark?.line }
+  package var line: Int? { node.mark?.line }
 
   /// The root of a file.
-  static func root(of text: String, file: String) throws(MappingError) -> MappingNode {
+  package static func root(of text: String, file: String) throws(MappingError) -> MappingNode {
     do {
       guard let node = try Parser(yaml: text).singleRoot() else {
         throw MappingError(file: file, line: 1, found: "nothing", expected: "a mapping")
@@ -21,12 +21,12 @@ struct MappingNode {
     }
   }
 
-  func error(found: String, expected: String) -> MappingError {
+  package func error(found: String, expected: String) -> MappingError {
     MappingError(file: file, line: line, found: found, expected: expected)
   }
 
   /// Runs what may find a fault, and says where it is.
-  func locating<Value>(_ body: () throws(MappingFault) -> Value) throws(MappingError) -> Value {
+  package func locating<Value>(_ body: () throws(MappingFault) -> Value) throws(MappingError) -> Value {
     do throws(MappingFault) {
       return try body()
     } catch {
@@ -34,18 +34,18 @@ struct MappingNode {
     }
   }
 
-  func text() throws(MappingError) -> String {
+  package func text() throws(MappingError) -> String {
     guard case .scalar(let scalar) = node else { throw error(found: kind, expected: "a text") }
     return scalar.string
   }
 
   /// A text for a whole line: the blanks at its end are left out, as they are of lines.
-  func textOfLine() throws(MappingError) -> String {
+  package func textOfLine() throws(MappingError) -> String {
     let text = try text()
     return String(text.prefix(text.count - text.reversed().prefix { $0 == " " }.count))
   }
 
-  func boolean() throws(MappingError) -> Bool {
+  package func boolean() throws(MappingError) -> Bool {
     switch try text() {
     case "true": return true
     case "false": return false
@@ -54,7 +54,7 @@ struct MappingNode {
   }
 
   /// The elements of a list; a single text is a list of one.
-  func list() throws(MappingError) -> [MappingNode] {
+  package func list() throws(MappingError) -> [MappingNode] {
     switch node {
     case .sequence(let nodes): return nodes.map { MappingNode(node: $0, file: file) }
     case .scalar: return [self]
@@ -63,7 +63,7 @@ struct MappingNode {
   }
 
   /// The keys and values of a table, in order, each key once.
-  func pairs() throws(MappingError) -> [(key: MappingNode, value: MappingNode)] {
+  package func pairs() throws(MappingError) -> [(key: MappingNode, value: MappingNode)] {
     guard case .mapping(let pairs) = node else { throw error(found: kind, expected: "keys and values") }
     return pairs.map { (MappingNode(node: $0.key, file: file), MappingNode(node: $0.value, file: file)) }
   }
@@ -71,7 +71,7 @@ struct MappingNode {
   /// The values of a table whose keys are known.
   ///
   /// Throws for a key that is not among them.
-  func fields(_ known: [String]) throws(MappingError) -> [String: MappingNode] {
+  package func fields(_ known: [String]) throws(MappingError) -> [String: MappingNode] {
     var fields: [String: MappingNode] = [:]
     for (key, value) in try pairs() {
       let name = try key.text()

@@ -1,10 +1,10 @@
-import SwiftProtobuf
+package import SwiftProtobuf
 
 extension SwiftProtobuf.Message {
   /// The message that the bytes are; nil where they are no protobuf.
   ///
   /// Fields that it does not have are passed over.
-  init?(protobuf bytes: Span<UInt8>) {
+  package init?(protobuf bytes: Span<UInt8>) {
     var options = BinaryDecodingOptions()
     options.discardUnknownFields = true
     let bytes = bytes.withUnsafeBufferPointer { Array($0) }

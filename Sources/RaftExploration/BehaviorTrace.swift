@@ -1,5 +1,5 @@
 public import RaftModel
-public import TraceFormat
+public import TraceCore
 
 /// The trace that a run of a model leaves: a line for everything that a server does, in the order in which it does it.
 ///
@@ -120,5 +120,5 @@ extension Step {
 
 extension Network {
   /// The messages in flight.
-  var packets: [Packet] { (0..<count).map { self[$0] } }
+  package var packets: [Packet] { (0..<count).map { self[$0] } }
 }

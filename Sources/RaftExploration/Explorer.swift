@@ -16,7 +16,7 @@ public struct Explorer<System: TransitionSystem>: Sendable {
   /// Whether to go on until every property is broken or every state is found.
   public var findsAllBreaks = false
   /// How many states are expanded before `progress` and the most distinct states are looked at again.
-  var batchSize = 8192
+  package var batchSize = 8192
 
   public init(_ system: System) { self.system = system }
 

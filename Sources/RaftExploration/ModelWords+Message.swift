@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 extension ModelWords {
   /// A message with all its fields.

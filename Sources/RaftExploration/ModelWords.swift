@@ -1,5 +1,5 @@
-import RaftModel
-import TraceFormat
+package import RaftModel
+package import TraceCore
 
 /// What a model says, in the words of a trace: its servers are called n1, n2, … there, unless they are given names.
 struct ModelWords {
@@ -64,7 +64,7 @@ struct ModelWords {
 
 extension ServerLog.Entry {
   /// A digest that tells an entry from every other one of a run: of its kind, its origin, its term and its index.
-  func digest(at index: LogIndex) -> PayloadHash {
+  package func digest(at index: LogIndex) -> PayloadHash {
     let content =
       if let membership {
         "configuration \(membership.voters.bits) \(membership.outgoingVoters.bits) \(membership.learners.bits)"

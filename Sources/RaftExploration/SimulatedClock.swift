@@ -1,5 +1,5 @@
 import RaftModel
-public import TraceFormat
+public import TraceCore
 
 /// The clocks of simulated servers: plausible, wrong by a fixed amount each, and for display only.
 ///

@@ -1,5 +1,5 @@
 public import RaftModel
-import TraceFormat
+import TraceCore
 
 /// A random walk through a model, with the faults of a real network and of real machines.
 ///

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// Terms, votes and roles.
 extension StepStory {

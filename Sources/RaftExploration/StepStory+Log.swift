@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// The log, what is committed and applied of it, and snapshots.
 extension StepStory {

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Something that a real log shows or does not: the events of one kind, and the fields that go with them.
 public enum TraceAspect: String, CaseIterable, Sendable {

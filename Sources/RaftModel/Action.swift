@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// What can happen next in a modelled cluster.
 ///

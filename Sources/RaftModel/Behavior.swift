@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// One step of a model: a state, an action, and the state after it.
 public struct Step: Sendable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// How far a model is explored: what lies outside is not looked at, and not said to be right.
 public struct Bounds: Hashable, Sendable {

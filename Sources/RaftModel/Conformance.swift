@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Whether the steps of a variant are steps of Raft.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Why an action cannot happen in a state: the first requirement that is not met, and what was found instead.
 public struct DisabledAction: Error, Sendable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A cluster that follows some rules, within some bounds: what can happen in each state, and what comes of it.
 public struct RaftModel: Sendable {

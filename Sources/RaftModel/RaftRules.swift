@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The rules of Raft, each with its definition in the file that bears its name; Figure 2 made executable.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What some state of a model should show; a model in which it never happens says nothing by keeping its properties.
 public enum SometimesCondition: String, CaseIterable, Sendable {

@@ -27,7 +27,7 @@ public final class LogMapping: Sendable {
   let variables: [String]
 
   /// Whether the mapping comes with the library, for a system that is in use.
-  let isOfKnownSystem: Bool
+  package let isOfKnownSystem: Bool
 
   init(_ parts: MappingParts, isOfKnownSystem: Bool) {
     self.isOfKnownSystem = isOfKnownSystem

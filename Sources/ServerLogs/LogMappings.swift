@@ -1,3 +1,5 @@
+import BuiltInMappings
+
 /// The mappings that come with the library.
 public enum LogMappings {
   /// In the order in which they are tried.
@@ -6,29 +8,10 @@ public enum LogMappings {
   public static let builtIn: [LogMapping] = files.map { load($0.yaml, $0.name) }
 
   /// The files that the mappings are read from.
-  static let files: [(name: String, yaml: [UInt8])] = [
-    ("etcd.yaml", PackageResources.etcd_yaml),
-    ("hashicorp.yaml", PackageResources.hashicorp_yaml),
-    ("hashicorp-json.yaml", PackageResources.hashicorp_json_yaml),
-    ("dqlite.yaml", PackageResources.dqlite_yaml),
-    ("pysyncobj.yaml", PackageResources.pysyncobj_yaml),
-    ("braft.yaml", PackageResources.braft_yaml),
-    ("cockroachdb.yaml", PackageResources.cockroachdb_yaml),
-    ("dgraph.yaml", PackageResources.dgraph_yaml),
-    ("dragonboat.yaml", PackageResources.dragonboat_yaml),
-    ("jraft.yaml", PackageResources.jraft_yaml),
-    ("kraft.yaml", PackageResources.kraft_yaml),
-    ("kudu.yaml", PackageResources.kudu_yaml),
-    ("logcabin.yaml", PackageResources.logcabin_yaml),
-    ("nats.yaml", PackageResources.nats_yaml),
-    ("nuraft.yaml", PackageResources.nuraft_yaml),
-    ("ovsdb.yaml", PackageResources.ovsdb_yaml),
-    ("rabbitmq.yaml", PackageResources.rabbitmq_yaml),
-    ("ratis.yaml", PackageResources.ratis_yaml),
-    ("redpanda.yaml", PackageResources.redpanda_yaml),
-    ("tikv.yaml", PackageResources.tikv_yaml),
-    ("zeebe.yaml", PackageResources.zeebe_yaml),
-  ]
+  static let files: [(name: String, yaml: [UInt8])] = (0..<rt_mapping_file_count()).map { index in
+    let file = rt_mapping_file_at(index)
+    return (String(cString: file.name), Array(UnsafeBufferPointer(start: file.bytes, count: file.count)))
+  }
 
   /// The mapping that most of the first lines follow; nil where none follows any.
   public static func guess(_ prefix: [UInt8], among mappings: [LogMapping] = builtIn) -> LogMapping? {
@@ -43,7 +26,7 @@ public enum LogMappings {
   /// The only mapping whose rules some lines follow as they stand; nil where there is none, or another one.
   ///
   /// A quick look, which most logs need no more than.
-  static func plainGuess(_ prefix: [UInt8], among mappings: [LogMapping]) -> LogMapping? {
+  package static func plainGuess(_ prefix: [UInt8], among mappings: [LogMapping]) -> LogMapping? {
     var only: LogMapping?
     for mapping in mappings {
       let lines = mapping.recognizedLines(in: prefix, searches: 0)
@@ -65,7 +48,7 @@ public enum LogMappings {
 
 extension LogMapping {
   /// Whether any whole line of a log's first bytes has one of the mapping's shapes, and not one that any text has.
-  func hasLines(in prefix: [UInt8]) -> Bool {
+  package func hasLines(in prefix: [UInt8]) -> Bool {
     var matcher = LineMatcher(self)
     var wrapped = WrappedLines()
     return prefix.split(separator: UInt8(ascii: "\n")).contains { line in

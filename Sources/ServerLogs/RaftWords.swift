@@ -1,9 +1,9 @@
 /// Words that hardly any line on Raft is without, in whatever log.
-enum RaftWords {
+package enum RaftWords {
   private static let words = ["raft", "leader", "election", "candidate", "vote"].map { Array($0.utf8) }
 
   /// The first lines of a log that have such a word, up to so many bytes; a log that cannot be read ends there.
-  static func lines(of log: LineReader, lengthMaximum: Int) -> [UInt8] {
+  package static func lines(of log: LineReader, lengthMaximum: Int) -> [UInt8] {
     var found: [UInt8] = []
     while found.count < lengthMaximum, let line = try? log.next() {
       log.withBytes(of: line) { bytes in
@@ -17,7 +17,7 @@ enum RaftWords {
   }
 
   /// Whether one of the words is in the text, in capitals or not.
-  static func occur(in text: Span<UInt8>) -> Bool {
+  package static func occur(in text: Span<UInt8>) -> Bool {
     for i in text.indices {
       let letter = text[i] | 0x20
       for word in words where letter == word[0] && has(word, text, at: i) { return true }

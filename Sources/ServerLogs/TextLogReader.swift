@@ -28,7 +28,7 @@ public struct TextLogReader: TraceReader {
 
   var lines: LineReader
   /// Nil where no file of the same log follows.
-  var seam: RotationSeam?
+  package var seam: RotationSeam?
   /// How many lines the older files of the log have.
   var lineOffset = 0
   /// Whether the first lines are still to be looked at together, for what no single line shows.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// What of two traces is compared.
 public struct ComparisonOptions: Sendable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What is told of the differences.
 extension ServerAlignment {

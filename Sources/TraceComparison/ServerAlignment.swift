@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Aligns the events of one server on both sides.
 struct ServerAlignment {

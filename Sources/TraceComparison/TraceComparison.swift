@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Compares two traces server by server, by what their lines say in Raft's own terms.
 ///

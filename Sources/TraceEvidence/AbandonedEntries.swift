@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Entries that a server held, and that a later leader was elected without.
 ///

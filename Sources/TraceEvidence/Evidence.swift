@@ -1,39 +1,39 @@
-import TraceFormat
+package import TraceCore
 
 /// That a server leads a term, as one line shows it.
-struct Leadership {
+package struct Leadership {
   /// How directly a line shows it; the most direct line becomes the witness.
-  enum Directness: Int, Comparable {
+  package enum Directness: Int, Comparable {
     case believed
     case acting
     case won
 
-    static func < (a: Directness, b: Directness) -> Bool { a.rawValue < b.rawValue }
+    package static func < (a: Directness, b: Directness) -> Bool { a.rawValue < b.rawValue }
   }
 
-  var leader: ServerID
-  var term: Term
-  var directness: Directness
+  package var leader: ServerID
+  package var term: Term
+  package var directness: Directness
 }
 
 /// That a voter gave its vote of a term to a candidate, as a line of the voter shows it.
-struct OwnVote {
-  var candidate: ServerID
-  var term: Term
+package struct OwnVote {
+  package var candidate: ServerID
+  package var term: Term
   /// True when the vote follows from being a candidate and is not shown itself.
-  var isImplied: Bool
+  package var isImplied: Bool
 }
 
 /// Where a candidate's log ends during its campaign in a term, as any server's line shows it.
-struct CandidateLog {
-  var candidate: ServerID
-  var term: Term
-  var end: LogEnd
+package struct CandidateLog {
+  package var candidate: ServerID
+  package var term: Term
+  package var end: LogEnd
 }
 
 extension TraceEvent {
   /// The message that was sent or arrived, if the event is about one.
-  var message: Message? {
+  package var message: Message? {
     switch kind {
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),
       .messageDuplicated(let message):
@@ -43,31 +43,31 @@ extension TraceEvent {
   }
 
   /// Whether the event begins a life of its server.
-  var isStart: Bool {
+  package var isStart: Bool {
     if case .start = kind { return true }
     return false
   }
 
   /// Whether no line shows the event: a start is supposed where lines could not be read.
-  var isUnseen: Bool { position.line == 0 }
+  package var isUnseen: Bool { position.line == 0 }
 
   /// The term in which the event leaves its server, where it is shown: a state before the event says nothing of it.
-  var termAfter: Term? { observation.moment == .after ? observation.currentTerm.value : nil }
+  package var termAfter: Term? { observation.moment == .after ? observation.currentTerm.value : nil }
 
   /// The term in which the event finds its server a candidate: that of the election that a new leader has won.
-  var candidateTerm: Term? {
+  package var candidateTerm: Term? {
     observation.moment == .before && observation.role == .known(.candidate)
       ? observation.currentTerm.value : nil
   }
 
   /// The role that the event shows its server to have, in the term that it shows.
-  var shownRole: Role? {
+  package var shownRole: Role? {
     if case .roleChanged(let role) = kind, observation.moment == .after { return role }
     return observation.role.value
   }
 
   /// Every leadership that the line shows.
-  func forEachLeadership(_ body: (Leadership) -> Void) {
+  package func forEachLeadership(_ body: (Leadership) -> Void) {
     if let message, let term = message.term.value, message.body.comesFromLeader {
       body(
         Leadership(
@@ -89,7 +89,7 @@ extension TraceEvent {
   }
 
   /// Every vote of its own server that the line shows; pre-votes are no votes.
-  func forEachOwnVote(_ body: (OwnVote) -> Void) {
+  package func forEachOwnVote(_ body: (OwnVote) -> Void) {
     if observation.moment == .before { observedVote.map(body) }
     switch kind {
     case .voteDecided(let vote):
@@ -122,7 +122,7 @@ extension TraceEvent {
   /// The vote of another server that a candidate counts in this line, which was therefore stored and sent.
   ///
   /// A candidate's vote for itself is no such proof: it is counted in memory.
-  var countedVote: (voter: ServerID, candidate: ServerID, term: Term)? {
+  package var countedVote: (voter: ServerID, candidate: ServerID, term: Term)? {
     guard case .messageReceived(let message) = kind, case .requestVoteResponse(let response) = message.body,
       response.voteGranted == .known(true), message.source != server, let term = message.term.value
     else { return nil }
@@ -130,7 +130,7 @@ extension TraceEvent {
   }
 
   /// The end of a campaigning candidate's log, as its request or a voter's decision on it shows it.
-  var candidateLog: CandidateLog? {
+  package var candidateLog: CandidateLog? {
     switch kind {
     case .voteDecided(let vote):
       guard !vote.isPreVote, let term = vote.term.value else { return nil }
@@ -151,7 +151,7 @@ extension TraceEvent {
   }
 
   /// The commit index that the line shows its server to have.
-  var shownCommit: LogIndex? {
+  package var shownCommit: LogIndex? {
     if case .committed(let commit) = kind { return commit.index }
     return observation.commitIndex.value
   }
@@ -176,18 +176,18 @@ extension Observation {
   ///
   /// Some servers show an empty log as 0 although a snapshot covers more; without the snapshot's index a 0 tells nothing then,
   /// unless the server has never been in a term.
-  var lastHeldIndex: LogIndex? {
+  package var lastHeldIndex: LogIndex? {
     guard let last = lastLogIndex.value else { return nil }
     if last == .zero, !snapshotIndex.isKnown, currentTerm != .known(.zero) { return nil }
     return max(last, snapshotIndex.value ?? .zero)
   }
 
-  var logEnd: LogEnd { LogEnd(index: lastLogIndex, term: lastLogTerm) }
+  package var logEnd: LogEnd { LogEnd(index: lastLogIndex, term: lastLogTerm) }
 }
 
 extension MessageBody {
   /// Whether only the leader of the message's term sends it.
-  var comesFromLeader: Bool {
+  package var comesFromLeader: Bool {
     switch self {
     case .appendEntriesRequest, .installSnapshotRequest, .timeoutNow: true
     case .requestVoteRequest, .requestVoteResponse, .preVoteRequest, .preVoteResponse, .appendEntriesResponse,
@@ -199,7 +199,7 @@ extension MessageBody {
 
 extension AppendEntriesRequest {
   /// The last index of a follower's log that accepting the request verifies; nil where too little is shown.
-  var reach: LogIndex? {
+  package var reach: LogIndex? {
     guard let previous = prevLogIndex.value, let count = entries.count.value else { return nil }
     return previous.adding(UInt64(clamping: count))
   }
@@ -207,7 +207,7 @@ extension AppendEntriesRequest {
 
 extension LogEnd {
   /// Whether this end is certainly less up-to-date than the other (§5.4.1), whatever the unknown halves are.
-  func isCertainlyBehind(_ other: LogEnd) -> Bool {
+  package func isCertainlyBehind(_ other: LogEnd) -> Bool {
     guard let ownTerm = term.value, let otherTerm = other.term.value else { return false }
     if ownTerm != otherTerm { return ownTerm < otherTerm }
     guard let ownIndex = index.value, let otherIndex = other.index.value else { return false }
@@ -215,7 +215,7 @@ extension LogEnd {
   }
 
   /// Whether two ends can be compared at all.
-  func isComparable(to other: LogEnd) -> Bool {
+  package func isComparable(to other: LogEnd) -> Bool {
     guard let ownTerm = term.value, let otherTerm = other.term.value else { return false }
     return ownTerm != otherTerm || (index.isKnown && other.index.isKnown)
   }

@@ -1,16 +1,18 @@
-import TraceFormat
+package import TraceCore
 
 /// Infers which servers belong to one cluster, for sources whose files may hold lines of several.
 ///
 /// A server that votes for, answers, follows or lists another is in its cluster. Servers that no line connects may be in different
 /// clusters with unrelated terms and indices, because a machine that is set up again keeps its old log file.
-struct InferredMembership {
+package struct InferredMembership {
   /// Another server of the same cluster for each; a chain ends at one that is its own.
   private var nexts: [ServerID: ServerID] = [:]
   private var configurations: Set<ConfigurationID> = []
 
+  package init() {}
+
   /// Takes in whom a line joins; of a source that has one cluster only, nothing need be known.
-  mutating func consider(_ event: TraceEvent, _ context: EventContext) {
+  package mutating func consider(_ event: TraceEvent, _ context: EventContext) {
     guard context.dialect.mixesClusters else { return }
     if nexts[event.server] == nil { nexts[event.server] = event.server }
     event.forEachOther { join(event.server, $0) }
@@ -18,14 +20,14 @@ struct InferredMembership {
   }
 
   /// Joins the names that turned out to be one server's.
-  mutating func settle(_ symbols: TraceSymbols) {
+  package mutating func settle(_ symbols: TraceSymbols) {
     for server in nexts.keys.sorted() where symbols.canonical(server) != server {
       join(server, symbols.canonical(server))
     }
   }
 
   /// Whether both may be taken for servers of one cluster: lines join them, or one is of a source that has one only.
-  func areOfOneCluster(_ a: ServerID, _ b: ServerID) -> Bool {
+  package func areOfOneCluster(_ a: ServerID, _ b: ServerID) -> Bool {
     guard a != b, nexts[a] != nil, nexts[b] != nil else { return true }
     return last(a) == last(b)
   }
@@ -55,7 +57,7 @@ struct InferredMembership {
 
 extension TraceEvent {
   /// Every server that the line speaks of as one that its own has to do with; memberships not counted.
-  func forEachOther(_ body: (ServerID) -> Void) {
+  package func forEachOther(_ body: (ServerID) -> Void) {
     if let leader = observation.leader.value ?? nil { body(leader) }
     if let candidate = observation.votedFor.value ?? nil { body(candidate) }
     switch kind {
@@ -73,7 +75,7 @@ extension TraceEvent {
   }
 
   /// Every other server that the line shows to campaign for a term, or to lead it.
-  func forEachContender(of term: Term, _ body: (ServerID) -> Void) {
+  package func forEachContender(of term: Term, _ body: (ServerID) -> Void) {
     if case .voteDecided(let vote) = kind, vote.term == .known(term), vote.candidate != server {
       body(vote.candidate)
     }
@@ -81,7 +83,7 @@ extension TraceEvent {
   }
 
   /// Every membership that the line shows.
-  func forEachConfiguration(_ body: (ConfigurationID) -> Void) {
+  package func forEachConfiguration(_ body: (ConfigurationID) -> Void) {
     if let configuration = observation.configuration.value { body(configuration) }
     switch kind {
     case .configurationProposed(let change), .configurationInUse(let change): body(change.configuration)

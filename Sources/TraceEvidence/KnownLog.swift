@@ -1,10 +1,10 @@
-import TraceFormat
+package import TraceCore
 
 /// The terms of those entries that a server's own lines prove to be in its log at this moment.
 ///
 /// Kept as runs of equal terms, the latest few: a leader appends many entries of one term. Whatever may have changed the log is
 /// taken to have changed it, so what is left is certain – in a complete trace; in a sampled one nothing is.
-struct KnownLog {
+package struct KnownLog {
   private struct Run {
     var first: LogIndex
     var last: LogIndex
@@ -18,7 +18,7 @@ struct KnownLog {
   private var probe: (previous: LogPosition, term: Term)?
 
   /// The term of the entry at an index, where it is proven.
-  func term(at index: LogIndex) -> Term? {
+  package func term(at index: LogIndex) -> Term? {
     runs.last { $0.first <= index && index <= $0.last }?.term
   }
 

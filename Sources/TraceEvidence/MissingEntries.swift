@@ -1,9 +1,9 @@
-import TraceFormat
+package import TraceCore
 
 /// Finds the entries that leaders were elected without, by the ends of logs at votes and starts.
 ///
 /// Grows with terms; of the clients' writes a bounded number of moments is kept.
-struct MissingEntries {
+package struct MissingEntries {
   private struct TermOfGroup: Hashable {
     var group: GroupID
     var term: Term
@@ -20,7 +20,9 @@ struct MissingEntries {
   private var writeCount = 0
   private var stride = 1
 
-  mutating func consider(_ event: TraceEvent) {
+  package init() {}
+
+  package mutating func consider(_ event: TraceEvent) {
     switch event.kind {
     case .start: noteLog(of: event)
     case .voteDecided(let vote):
@@ -82,7 +84,7 @@ struct MissingEntries {
   /// By group and term; of the leaders that lacked one term's entries, the first.
   ///
   /// - Parameter hasLed: whether a server, by its canonical name, won a term of a group.
-  func all(_ symbols: TraceSymbols, hasLed: (GroupID, ServerID, Term) -> Bool) -> [AbandonedEntries] {
+  package func all(_ symbols: TraceSymbols, hasLed: (GroupID, ServerID, Term) -> Bool) -> [AbandonedEntries] {
     // Histories do not say to which of several groups a write went.
     let isOneGroup = Set(candidates.keys.map(\.group)).count == 1
     var told: Set<TermOfGroup> = []

@@ -1,24 +1,26 @@
-import TraceFormat
+package import TraceCore
 
 /// What earlier lines of a server's current incarnation establish; each start begins a new incarnation.
 ///
 /// Term and role are the last that were shown. If lines are missing, the server may have advanced since, but never gone back.
-struct ServerIncarnation {
+package struct ServerIncarnation {
   /// 0 for the life whose start the trace does not show, then counted up by starts.
-  var incarnation: UInt32 = 0
-  var term: Term?
-  var role: Role?
+  package var incarnation: UInt32
+  package var term: Term?
+  package var role: Role?
   /// The terms of entries that the log holds for certain, where the trace is complete.
-  var log = KnownLog()
+  package var log = KnownLog()
   /// Whether a line shows its end: what comes next is of another life.
-  var hasEnded = false
+  package var hasEnded = false
   /// The configuration shown last to be in use.
   var configuration: ConfigurationID?
   /// The configuration that a line showed last, whatever it told; it holds as long as none changes.
   var lastingConfiguration: ConfigurationID?
 
+  package init(incarnation: UInt32 = 0) { self.incarnation = incarnation }
+
   /// Takes in what an event shows, after the properties have seen it.
-  mutating func advance(past event: TraceEvent) {
+  package mutating func advance(past event: TraceEvent) {
     switch event.kind {
     case .start: self = ServerIncarnation(incarnation: incarnation + 1)
     case .stop, .crash: hasEnded = true

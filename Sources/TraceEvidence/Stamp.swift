@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A line, and the time that its server's clock showed there.
 public struct Stamp: Hashable, Sendable, BitwiseCopyable {
@@ -10,22 +10,22 @@ public struct Stamp: Hashable, Sendable, BitwiseCopyable {
     self.time = time
   }
 
-  init(_ event: TraceEvent) { self.init(position: event.position, time: event.time) }
+  package init(_ event: TraceEvent) { self.init(position: event.position, time: event.time) }
 
   /// Nanoseconds from this line to a later one of the same server; unknown where a time is, or where the clock went back.
-  func duration(to later: Stamp) -> Observed<Int64> {
+  package func duration(to later: Stamp) -> Observed<Int64> {
     guard let begin = time.value, let end = later.time.value, end >= begin else { return .unknown }
     let (difference, isOverflow) = end.nanoseconds.subtractingReportingOverflow(begin.nanoseconds)
     return isOverflow ? .unknown : .known(difference)
   }
 
   /// How much later than its time the line may have been written: many programs leave out fractions of the second.
-  var delayMaximum: Int64 {
+  package var delayMaximum: Int64 {
     time.value.map { $0.nanoseconds % 1_000_000_000 == 0 ? 1_000_000_000 : 0 } ?? 0
   }
 
   /// What at least and at most lies between this line and a later one of the same server.
-  func bounds(to later: Stamp) -> (lower: Observed<Int64>, upper: Observed<Int64>) {
+  package func bounds(to later: Stamp) -> (lower: Observed<Int64>, upper: Observed<Int64>) {
     guard let begin = time.value, let end = later.time.value else { return (.unknown, .unknown) }
     let (difference, isOverflow) = end.nanoseconds.subtractingReportingOverflow(begin.nanoseconds)
     let longest = difference &+ later.delayMaximum

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// What one line of a trace states, as data; `TraceRendering` puts it into words.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A line that proves part of a violation: where it stands, whose it is, and what it states.
 public struct Witness: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The entries that carry configurations, as leaders were seen to add them.
 struct ConfigurationEntries {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The logs of the leaders of the latest terms, for what a message does not show of its entries.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What a leader's request does to a follower's log, as far as the two are known, until the follower's lines have shown it.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The content of the entries that a server added last, by index.
 ///

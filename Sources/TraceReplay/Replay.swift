@@ -1,12 +1,11 @@
-import RaftModel
-import TraceFormat
+package import TraceCore
 
 /// The replay of a trace against Raft's rules: follows every server line by line, as far as its lines show it.
 ///
 /// A step of Raft changes one server, by what the server knows and what it is told. So each server is followed by itself,
 /// with what is known of it; what is unknown may be anything. A line that no step can explain, whatever the unknown is, is
 /// refuted. The order of different servers' lines is used only where the source says that it keeps cause before effect.
-struct Replay {
+package struct Replay {
   let symbols: TraceSymbols
   var servers: [ReplayedServer] = []
   var leaders = LeaderLogs()
@@ -20,7 +19,7 @@ struct Replay {
   private var lastSlot: (key: SlotKey, slot: Int)?
   private var incompleteEvents = 0
   /// Whether the lines of all servers come in one order, cause before effect.
-  private(set) var isInOrder = true
+  package private(set) var isInOrder = true
 
   /// The lines of a server in several files are not ordered, so each file's are followed by themselves.
   private struct SlotKey: Hashable {
@@ -30,12 +29,12 @@ struct Replay {
     var file: FileID
   }
 
-  init(symbols: TraceSymbols) { self.symbols = symbols }
+  package init(symbols: TraceSymbols) { self.symbols = symbols }
 
   /// Takes in the next event of a server.
   ///
   /// An event of a source that may leave out lines says nothing: anything may have happened before it.
-  mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int) {
+  package mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int) {
     guard dialect.isComplete else {
       incompleteEvents += 1
       return
@@ -91,7 +90,7 @@ struct Replay {
   }
 
   /// Loses sight of every server of an input: a line that could not be read may have been anything.
-  mutating func noteGap(dialect: SourceDialect, input: Int) {
+  package mutating func noteGap(dialect: SourceDialect, input: Int) {
     for s in servers.indices where servers[s].input == input {
       servers[s] = ReplayedServer(group: servers[s].group, server: servers[s].server, input: input)
       servers[s].loseTerm()
@@ -100,7 +99,7 @@ struct Replay {
   }
 
   /// Ends the replay.
-  mutating func finish() -> ConformanceResult? {
+  package mutating func finish() -> ConformanceResult? {
     findings.result(incompleteEvents: incompleteEvents)
   }
 

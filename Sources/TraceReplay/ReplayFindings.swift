@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Gathers what a replay refutes, and on how much it rests.
 struct ReplayFindings {

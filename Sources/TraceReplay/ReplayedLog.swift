@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's log as far as a replay knows it: the terms of its entries by index, and where it ends.
 ///

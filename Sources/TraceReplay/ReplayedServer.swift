@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// One server as far as a replay knows it: Figure 2's state with each part known or unknown.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The messages that were sent, as long as they are few enough to be kept.
 struct SentMessages {

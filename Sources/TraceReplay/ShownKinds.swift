@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The kinds of events that an input has shown so far: of these none is missing in a complete trace.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What a server may have on disk that ended within a step: what it stores there may be stored before any line tells of it.
 ///

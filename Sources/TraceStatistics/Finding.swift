@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// One fact of an answer, as data: its kind says what the other members mean.
 public struct Finding: Hashable, Sendable {

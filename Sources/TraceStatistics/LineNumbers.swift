@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Numbers the lines of a file as they happened, so that a later one has a greater number.
 ///

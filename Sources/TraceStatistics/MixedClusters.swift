@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells clusters apart whose lines stand in the same files under one name: two databases of a host, or a cluster that was restored
 /// and has other identities since.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Takes the events of a trace one by one and ends with the answers to what operators ask.
 ///

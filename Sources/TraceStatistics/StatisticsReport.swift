@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The answers to all questions, for each group of a trace.
 public struct StatisticsReport: Sendable {

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Roles and terms of each server along its lines: what the picture shows.
 public struct StatisticsTimeline: Sendable {

@@ -3,6 +3,8 @@ import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
 
+@testable import ServerLogs
+
 @Suite("The code keeps its own rules")
 struct CodeTests {
   /// The Swift files below a folder of the package, with their text.
@@ -52,20 +54,42 @@ struct CodeTests {
     #expect(try PackageFile.text("Documentation/Properties.md").contains("\n\(row)\n"), "\(row)")
   }
 
-  @Test("The model imports no Foundation")
+  /// The modules that a file imports.
+  private static func imports(of text: String) -> Set<String> {
+    let lines = text.split(separator: "\n").map { $0.split(separator: " ") }
+    return Set(
+      lines.filter { $0.prefix(3).contains("import") && $0.first?.hasPrefix("/") == false }
+        .compactMap { $0.last?.split(separator: ".").first.map(String.init) })
+  }
+
+  @Test("The model depends only on the core types, and these on nothing")
   func model() throws {
-    for file in try Self.files(in: "Sources/RaftModel") {
-      #expect(!file.text.contains("import Foundation"), "\(file.path)")
+    let model = try Self.files(in: "Sources/RaftModel").flatMap { Self.imports(of: $0.text) }
+    #expect(Set(model) == ["TraceCore"])
+    #expect(try Self.files(in: "Sources/TraceCore").flatMap { Self.imports(of: $0.text) } == [])
+  }
+
+  @Test("One file imports the C library")
+  func platform() throws {
+    let files = try Self.files(in: "Sources").filter { Self.imports(of: $0.text).contains("Glibc") }
+    #expect(files.map(\.path) == ["Sources/TraceIO/Bytes/Platform.swift"])
+  }
+
+  @Test("Every mapping file is compiled into the program, as it is")
+  func mappings() throws {
+    let folder = "Sources/BuiltInMappings/Mappings"
+    let names = try FileManager.default.contentsOfDirectory(atPath: "\(PackageFile.root)/\(folder)")
+    #expect(LogMappings.files.map(\.name).sorted() == names.sorted())
+    for (name, yaml) in LogMappings.files {
+      #expect(try Array(PackageFile.text("\(folder)/\(name)").utf8) == yaml, "\(name)")
     }
   }
 
   @Test("Only the command line prints and exits")
   func output() throws {
-    for folder in ["TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "GraphvizLayout"] {
-      for file in try Self.files(in: "Sources/\(folder)") {
-        let code = file.text.split(separator: "\n").filter { !$0.contains("///") }
-        #expect(!code.contains { $0.contains(" print(") || $0.contains(" exit(") }, "\(file.path)")
-      }
+    for file in try Self.files(in: "Sources") where !file.path.hasPrefix("Sources/raft-trace/") {
+      let code = file.text.split(separator: "\n").filter { !$0.contains("///") }
+      #expect(!code.contains { $0.contains(" print(") || $0.contains(" exit(") }, "\(file.path)")
     }
   }
 }

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import SystemTraces
 @testable import TraceFormat
 
 @Suite("etcd's raft library: times in decimal seconds")

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// Leaves out of a run that breaks an invariant the steps without which it is broken too.
 ///

@@ -1,6 +1,6 @@
 import Dispatch
 public import RaftModel
-import TraceFormat
+import TraceCore
 
 /// A search for a run that breaks an invariant where breadth first would not get: deep, with many servers and features.
 ///
@@ -105,7 +105,7 @@ public struct Hunt: Sendable {
 
 extension Bounds {
   /// The narrowest bounds that a run stays within.
-  init(around behavior: Behavior) {
+  package init(around behavior: Behavior) {
     self.init()
     (termMaximum, logLengthMaximum, messageMaximum, restartMaximum, readMaximum) = (0, 0, 0, 0, 0)
     for step in behavior.steps {

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// A state that a walk reached, and how.
 struct HuntPlace: Sendable {

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// One random walk of a hunt.
 struct HuntWalk {

@@ -2,11 +2,11 @@
 ///
 /// Where what is left can be executed in more than one way, the two end in different places, and neither always in the
 /// better one.
-enum ChunkReduction {
+package enum ChunkReduction {
   /// - Parameters:
   ///   - finish: goes on with what either has come to, before the results are compared.
   ///   - isBetter: whether the first result is better than the second.
-  static func reduce<Problem>(
+  package static func reduce<Problem>(
     _ reduction: inout Reduction<Problem>,
     finish: (inout Reduction<Problem>) -> Void = { OneByOne.reduce(&$0) },
     isBetter: ([Problem.Element], [Problem.Element]) -> Bool = { $0.count < $1.count }

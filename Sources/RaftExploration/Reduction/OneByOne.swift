@@ -1,8 +1,8 @@
 /// Leaves out single elements until none can be left out, and then two at once where there are few.
-enum OneByOne {
+package enum OneByOne {
   /// - Returns: whether each single element was left out of the result and was missed; false where the reduction was stopped.
   @discardableResult
-  static func reduce<Problem>(_ reduction: inout Reduction<Problem>) -> Bool {
+  package static func reduce<Problem>(_ reduction: inout Reduction<Problem>) -> Bool {
     while reduction.sweep(chunksOf: 1) {}
     return !reduction.isStopped
   }
@@ -14,7 +14,7 @@ enum OneByOne {
   ///
   /// - Returns: whether two could be left out.
   @discardableResult
-  static func removePair<Problem>(_ reduction: inout Reduction<Problem>) -> Bool {
+  package static func removePair<Problem>(_ reduction: inout Reduction<Problem>) -> Bool {
     let count = reduction.current.count
     guard count <= pairedCountMaximum else { return false }
     for second in (0..<count).reversed() {

@@ -2,21 +2,21 @@
 ///
 /// The passes share it. Between two of them it is always a sequence that was put to the test as it stands, so it can be
 /// stopped at any time and what it holds is a result.
-struct Reduction<Problem: ReductionProblem> {
-  typealias Element = Problem.Element
+package struct Reduction<Problem: ReductionProblem> {
+  package typealias Element = Problem.Element
 
   private var problem: Problem
   /// The sequence that passes work upon: as it was executed, not as it was asked for.
-  private(set) var current: [Element]
+  package private(set) var current: [Element]
   /// How often `current` has become another one.
-  private(set) var version = 0
-  private(set) var callCount = 0
+  package private(set) var version = 0
+  package private(set) var callCount = 0
   /// The length of the shortest sequence so far.
   private var shortestCount: Int
   /// Whether `progress` has said no: from then on no candidate is put to the test.
-  private(set) var isStopped = false
+  package private(set) var isStopped = false
   /// What is being tried.
-  var pass: StaticString = "start"
+  package var pass: StaticString = "start"
   /// Selections of `current` that were tried in vain, each a bit for every element.
   private var failures: Set<[UInt64]> = []
   private let progress: (MinimizationProgress) -> Bool
@@ -24,7 +24,7 @@ struct Reduction<Problem: ReductionProblem> {
   /// Begins with the whole sequence.
   ///
   /// - Returns: nil where the sequence itself does not show what must be shown.
-  init?(
+  package init?(
     _ problem: Problem, start: [Element], progress: @escaping (MinimizationProgress) -> Bool = { _ in true }
   ) {
     self.problem = problem
@@ -40,21 +40,21 @@ struct Reduction<Problem: ReductionProblem> {
   /// Puts a sequence to the test; nothing becomes of it here.
   ///
   /// - Returns: what was executed; nil where that does not show what must be shown, or where the reduction is stopped.
-  mutating func attempt(_ candidate: [Element]) -> [Element]? {
+  package mutating func attempt(_ candidate: [Element]) -> [Element]? {
     guard goesOn() else { return nil }
     callCount += 1
     return problem.attempt(candidate)
   }
 
   /// Asks whether to go on, as is done before each candidate; for passes that search by themselves.
-  mutating func goesOn() -> Bool {
+  package mutating func goesOn() -> Bool {
     if isStopped { return false }
     isStopped = !progress(MinimizationProgress(pass: pass, size: shortestCount, oracleCalls: callCount))
     return !isStopped
   }
 
   /// Goes on with another sequence: one that `attempt` has returned, as it was returned.
-  mutating func replace(with executed: [Element]) {
+  package mutating func replace(with executed: [Element]) {
     current = executed
     shortestCount = min(shortestCount, executed.count)
     version += 1
@@ -64,7 +64,7 @@ struct Reduction<Problem: ReductionProblem> {
   /// Tries the sequence without the elements at these places, unless just that was tried before.
   ///
   /// - Returns: whether less is enough; then `current` is shorter, by what was left out or by more.
-  mutating func remove(_ isLeftOut: (Int) -> Bool) -> Bool {
+  package mutating func remove(_ isLeftOut: (Int) -> Bool) -> Bool {
     if isStopped { return false }
     var key = [UInt64](repeating: 0, count: (current.count + 63) / 64)
     var candidate: [Element] = []

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Leader `i` commits the highest entry of its own term that a majority holds, and with it all before.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Server `i` hears nothing from a leader for an election timeout and begins to campaign.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Server `i` stores a leader's entries where its log agrees with what precedes them, and otherwise refuses.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Leader `i` learns what a member holds, and commits what a majority holds; after a refusal it goes back.

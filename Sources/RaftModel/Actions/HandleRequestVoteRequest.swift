@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Server `i` decides on a request for its vote whose term is not ahead of its own.

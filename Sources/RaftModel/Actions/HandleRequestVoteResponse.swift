@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension RaftRules {
   /// Candidate `i` counts a vote, and with a majority becomes leader.

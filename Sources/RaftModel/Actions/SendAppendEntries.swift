@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Leader `i` sends member `j` the entries from `nextIndex` on, or a heartbeat where there are none.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension ClusterState {
   /// Appends the state as it is when servers are renamed.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension HistoryVariables {
   /// Appends what was remembered; a vote that its server remembers too is left out.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension ClusterState {
   /// Appends the messages in an order that does not depend on when they were sent.

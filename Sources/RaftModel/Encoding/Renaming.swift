@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A permutation of the servers of a cluster.
 struct Renaming: BitwiseCopyable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension ServerLog {
   @inline(__always)

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Room for what the encoding of a state needs beside its bytes; one for each thread.
 public struct EncodingScratch: ~Copyable {

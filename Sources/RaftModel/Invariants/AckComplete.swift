@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower acknowledges all that it holds of what the leader sent.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader takes note of every acknowledgement of its term.
 ///

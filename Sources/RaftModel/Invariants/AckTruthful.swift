@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// An acknowledged index is one up to which the follower holds what the leader sent.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower that accepts entries holds exactly them at their indices.
 ///

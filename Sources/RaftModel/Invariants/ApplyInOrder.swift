@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server applies entries in the order of the log, each once in a life.
 ///

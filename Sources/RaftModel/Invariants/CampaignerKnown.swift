@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server campaigns only when it knows a configuration.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate that hears from the leader of its term becomes follower.
 ///

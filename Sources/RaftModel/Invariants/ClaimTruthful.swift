@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate claims the end of its own log when it asks for votes.
 ///

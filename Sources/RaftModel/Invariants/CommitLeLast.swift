@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's commit index never lies beyond the end of its log.
 ///

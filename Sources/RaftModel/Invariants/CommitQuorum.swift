@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader commits an index only once a quorum of its configuration has acknowledged it.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What is committed is applied at once, where applying is no step of its own.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server compacts only what it has applied, and keeps the log right behind it.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader changes the configuration to the one that it is asked for.
 ///

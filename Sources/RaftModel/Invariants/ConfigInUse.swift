@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Votes are asked from, and entries are sent to, members of the latest configuration in the log.
 ///

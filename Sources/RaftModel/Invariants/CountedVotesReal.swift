@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Every vote that a candidate counts was granted to it in this term by that server.
 ///

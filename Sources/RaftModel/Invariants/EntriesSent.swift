@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader sends as many of the next entries as a message carries.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower commits no further than the entries that its leader has verified in this term.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower commits as far as its leader has committed and verified.
 ///

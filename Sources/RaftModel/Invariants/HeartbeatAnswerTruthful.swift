@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// An answer confirms a round of heartbeats only to the leader of the term that asked.
 ///

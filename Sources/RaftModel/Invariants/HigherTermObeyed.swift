@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server that sees a higher term adopts it, without a vote, and becomes follower.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server never comes back under its identity with less durable state than it had.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server that installs a snapshot has it, with its state machine, and goes on from there.
 ///

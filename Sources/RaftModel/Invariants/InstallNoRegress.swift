@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Installing a snapshot takes nothing back, and keeps a log that agrees with it.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A property of Raft that complete states decide, judged at every step of a model.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A change goes through a joint configuration, which decides with both majorities and is committed.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Only a leader creates entries, each of its own term, behind the end of its log.
 ///

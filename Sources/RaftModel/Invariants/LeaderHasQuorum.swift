@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server becomes leader only with votes from a quorum of its configuration.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A new leader knows nothing of the others' logs: matchIndex 0, nextIndex behind its own log.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Every entry of a term is in the log of that term's leader, at the same index.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Learners neither campaign nor count for a vote or an acknowledgement.
 ///

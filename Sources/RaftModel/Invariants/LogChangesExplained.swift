@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A log changes only by its leader's entries, by those of a leader, and by snapshots.
 ///

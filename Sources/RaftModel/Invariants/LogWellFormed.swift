@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Indices in a log are contiguous and its terms never fall nor run ahead of the server's term.
 ///

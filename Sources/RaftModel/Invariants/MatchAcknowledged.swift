@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader's matchIndex rises only to what the server itself acknowledged in this term.
 ///

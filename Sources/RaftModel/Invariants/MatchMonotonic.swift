@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader's matchIndex of a server never goes back.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader's matchIndex never lies beyond what the follower's log has in common with its own.
 ///

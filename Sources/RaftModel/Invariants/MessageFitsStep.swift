@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Every message is the one that the step calls for, and an answer goes to who asked.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server sends what a step calls for: an answer to a request, a message to a follower.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A message bears its sender's term, and comes from one in the role to send it.
 ///

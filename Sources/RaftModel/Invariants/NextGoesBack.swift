@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader that is refused goes back, as far as the server may match.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader's nextIndex of a server lies behind its matchIndex and not beyond the log.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader's nextIndex goes on to what was acknowledged or sent, and back only after a refusal.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower deletes entries only from where the leader's entries have another term.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server forgets its campaign or leadership when it ends.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader has at most one uncommitted configuration in its log.
 ///

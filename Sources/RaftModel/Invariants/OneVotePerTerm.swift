@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server votes for at most one candidate in a given term.
 ///

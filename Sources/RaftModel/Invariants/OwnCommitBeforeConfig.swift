@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader changes one server only after it has committed an entry of its own term.
 ///

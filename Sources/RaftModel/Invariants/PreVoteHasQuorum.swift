@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// With pre-votes a server campaigns only after those of a quorum, or for a transfer.
 ///

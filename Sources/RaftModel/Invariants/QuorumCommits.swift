@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader commits what a quorum has acknowledged in its term.
 ///

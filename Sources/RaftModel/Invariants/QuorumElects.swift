@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate with the votes of a quorum becomes leader.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Every quorum of the latest leader's configuration has a server with all that is committed.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A configuration and the one after it have no two disjoint quorums.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A read is served after a quorum has confirmed the leader, and sees all that was committed before.
 ///

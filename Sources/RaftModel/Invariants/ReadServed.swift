@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader serves a read once a quorum has confirmed it and the state machine is far enough.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader that is removed leads until the configuration without it is committed, and no longer.
 ///

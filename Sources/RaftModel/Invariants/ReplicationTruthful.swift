@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader sends its own entries and snapshot, from nextIndex on, and its own commit index.
 ///

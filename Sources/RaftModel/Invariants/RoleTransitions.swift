@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Only a candidate becomes leader, and a leader becomes nothing but follower.
 ///

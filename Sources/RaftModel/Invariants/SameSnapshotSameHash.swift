@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Snapshots that end at the same index and term are equal.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A change of one server at a time adds or removes one voter.
 ///

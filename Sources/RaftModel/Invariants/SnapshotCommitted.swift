@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A snapshot ends with a committed entry.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A snapshot has the configuration in use at its end, and hands it on.
 ///

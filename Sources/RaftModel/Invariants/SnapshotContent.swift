@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A snapshot holds the state machine as it is after the last entry that it covers.
 ///

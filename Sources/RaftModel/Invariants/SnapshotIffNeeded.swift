@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader sends a snapshot where it has discarded the next entry, and entries otherwise.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Taking or installing a snapshot changes neither term nor vote, but by the message's term.
 ///

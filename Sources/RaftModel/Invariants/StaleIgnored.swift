@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A message of an older term has no effect but a refusal.
 ///

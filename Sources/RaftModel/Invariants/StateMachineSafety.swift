@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// No two servers ever apply or commit different entries at the same index.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A step changes no server but the one at which it happens.
 ///

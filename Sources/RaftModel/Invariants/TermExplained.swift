@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's term changes only to that of a message or by its own campaign.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's term never goes back, over restarts too.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server that hears from no leader campaigns, after a pre-vote where there is one.
 ///

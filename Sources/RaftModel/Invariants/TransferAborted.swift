@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader that gives a transfer up takes commands again.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server that its leader asks to campaign does so at once.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader hands over to one up-to-date voter at a time, and takes no commands meanwhile.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server says that it voted for a candidate only if it did, in the term that it says.
 ///

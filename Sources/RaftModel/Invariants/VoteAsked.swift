@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server votes only for who asks for its vote in this term, or for itself in a campaign.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server keeps its vote for the whole term, over restarts too.
 ///

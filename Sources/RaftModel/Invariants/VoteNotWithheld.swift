@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server that may vote for a candidate does so when asked.
 ///

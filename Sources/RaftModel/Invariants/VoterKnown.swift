@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Votes and acknowledgements count only from members of the configuration in use.
 ///

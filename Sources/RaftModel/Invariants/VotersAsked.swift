@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A campaign asks every voter of the configuration in use.
 ///

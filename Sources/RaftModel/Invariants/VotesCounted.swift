@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate counts its own vote and every one that is granted to it in its term.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A state of a modelled cluster: its servers, the messages in flight, and what the properties remember.
 ///

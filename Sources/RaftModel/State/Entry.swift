@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension ServerLog {
   /// One entry of a modelled log: its term, and a command or a configuration.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension HistoryVariables {
   /// Takes in what a step did to the server at which it happened: whether it won a term, voted, committed.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// What has happened so far, as far as a property needs it; no server reads it.
 ///

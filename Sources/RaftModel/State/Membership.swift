@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The members of a modelled cluster: voters, the outgoing voters of a joint configuration, and learners.
 ///

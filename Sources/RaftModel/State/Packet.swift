@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A message between two servers of a modelled cluster.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The log of a modelled server: the entries that follow its snapshot.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A set of servers of a modelled cluster, one bit each.
 @frozen

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// What one server of a modelled cluster holds, in the groups of Figure 2.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// One log index for each server of a cluster: `nextIndex[]` or `matchIndex[]` of Figure 2.
 public struct ServerTable: Sendable, BitwiseCopyable {

@@ -1,5 +1,5 @@
 public import RaftModel
-public import TraceFormat
+import TraceFormat
 
 /// What a minimization came to.
 public struct Minimization {

@@ -192,7 +192,7 @@ struct ExportedLog {
 
 extension LineReader {
   /// Lets the lines of an exported log be those of this reader, unless the document is a trace.
-  func takeOutOfExport(unless isTrace: () -> Bool = { false }) throws(ReadingError) {
+  package func takeOutOfExport(unless isTrace: () -> Bool = { false }) throws(ReadingError) {
     guard ExportedLog.begins(prefix(LineReader.probeLength)), !isTrace() else { return }
     let name = name
     try rewrite(lengthMaximum: ExportedLog.lengthMaximum) { document in

@@ -1,6 +1,6 @@
 /// Takes from a program's lines what pages, terminals and mail put into them: entities, typographic quotation marks, blanks that do
 /// not break, blanks up to a terminal's width.
-enum PageText {
+package enum PageText {
   /// Whether the text was taken from a page: no program writes so.
   static func occurs(in prefix: [UInt8]) -> Bool {
     let prefix = prefix.span
@@ -11,7 +11,7 @@ enum PageText {
   }
 
   /// The text with each line as its program wrote it.
-  static func plain(_ prefix: [UInt8]) -> [UInt8] {
+  package static func plain(_ prefix: [UInt8]) -> [UInt8] {
     let isOfPage = occurs(in: prefix)
     var text: [UInt8] = []
     text.reserveCapacity(prefix.count)

@@ -1,7 +1,7 @@
 /// The end of a log's file that another one follows by its name, and whether the times of their lines agree with that.
 ///
 /// Files that overlap are copies, or of two servers.
-struct RotationSeam {
+package struct RotationSeam {
   let next: LineReader
   /// Nil where the next file is empty, or has only what a process prints beside its log.
   private let nextTime: Int64?
@@ -9,7 +9,7 @@ struct RotationSeam {
   fileprivate var lastTime = Int64.max
 
   /// Nil where the next file's times are not found at once, or its lines stand with the newest on top.
-  init?(before next: LineReader) {
+  package init?(before next: LineReader) {
     let prefix = next.prefix(LineReader.probeLength)
     let times = prefix.split(separator: UInt8(ascii: "\n")).lazy.compactMap { Self.time(of: $0.span) }
     let time = times.first
@@ -40,7 +40,7 @@ struct RotationSeam {
 
 extension TextLogReader {
   /// At the end of a file, the reader of the next one with all that this has learned; nil where it does not go on there.
-  func continued(upTo next: RotationSeam?) -> TextLogReader? {
+  package func continued(upTo next: RotationSeam?) -> TextLogReader? {
     guard let seam, seam.fits else { return nil }
     var reader = self
     (reader.lines, reader.seam, reader.tally) = (seam.next, next, ReadingTally())

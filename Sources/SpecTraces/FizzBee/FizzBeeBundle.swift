@@ -1,3 +1,4 @@
+import ProtobufDecoding
 import SwiftProtobuf
 
 /// The path in `nodes_errors.pb`, with the links in `adjacency_lists_errors.pb` beside it.

@@ -1,5 +1,7 @@
+import ProtobufDecoding
+
 /// The files of a run that hold its path, told apart by their first bytes.
-enum FizzBeeFile {
+package enum FizzBeeFile {
   /// `error-graph.json`.
   case graph
   /// The standard output.
@@ -10,7 +12,7 @@ enum FizzBeeFile {
   case links
 
   /// Nil for anything else.
-  init?(_ prefix: Span<UInt8>) {
+  package init?(_ prefix: Span<UInt8>) {
     if Self.isGraph(prefix) {
       self = .graph
     } else if Self.isConsole(prefix) {

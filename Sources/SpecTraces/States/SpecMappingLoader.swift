@@ -1,5 +1,5 @@
 /// Reads a mapping for state sequences: names that come before the standard ones.
-struct SpecMappingLoader {
+package struct SpecMappingLoader {
   private static let keys = [
     "states", "title", "variables", "roles", "none", "log", "messages", "actions", "dialect",
   ]
@@ -7,9 +7,9 @@ struct SpecMappingLoader {
   private let fields: [String: MappingNode]
   private var mapping = SpecMapping.standard
 
-  init(_ root: MappingNode) throws(MappingError) { fields = try root.fields(Self.keys) }
+  package init(_ root: MappingNode) throws(MappingError) { fields = try root.fields(Self.keys) }
 
-  mutating func load() throws(MappingError) -> SpecMapping {
+  package mutating func load() throws(MappingError) -> SpecMapping {
     mapping.name = try fields["states"]?.text() ?? ""
     if let title = fields["title"] { _ = try title.text() }
     try loadVariables()

@@ -1,7 +1,7 @@
 /// Values in the syntaxes of the tools.
 extension SpecValue {
   /// Writes the value as ITF has it: sets, tuples and functions that are no records are marked.
-  func writeITF(to json: inout JSONWriter) {
+  package func writeITF(to json: inout JSONWriter) {
     switch self {
     case .null: json.value("null")
     case .boolean(let value): json.value(value)
@@ -23,7 +23,7 @@ extension SpecValue {
   }
 
   /// Writes the value as TLC's JSON module does: sets are arrays, and keys that are no strings are TLA+ text.
-  func writeTLC(to json: inout JSONWriter) {
+  package func writeTLC(to json: inout JSONWriter) {
     switch self {
     case .null: json.value("null")
     case .boolean(let value): json.value(value)

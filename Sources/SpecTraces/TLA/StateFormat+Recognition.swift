@@ -1,7 +1,7 @@
 /// Tells the formats of state sequences apart by their first bytes.
-enum StateFormatRecognition {
+package enum StateFormatRecognition {
   /// Whether the bytes begin TLC's text: its banner, its messages of `-tool`, or a state.
-  static func isTLCText(_ prefix: Span<UInt8>) -> Bool {
+  package static func isTLCText(_ prefix: Span<UInt8>) -> Bool {
     var start = 0
     while start < prefix.count {
       var end = start
@@ -20,7 +20,7 @@ enum StateFormatRecognition {
   }
 
   /// Whether the bytes begin a document of JSON with TLC's counterexample.
-  static func isTLCJSON(_ prefix: Span<UInt8>) -> Bool {
+  package static func isTLCJSON(_ prefix: Span<UInt8>) -> Bool {
     var search = KeySearch()
     search.run(prefix)
     return search.keys.contains("counterexample")
@@ -29,7 +29,7 @@ enum StateFormatRecognition {
   }
 
   /// Whether the bytes begin a document in the Informal Trace Format.
-  static func isITF(_ prefix: Span<UInt8>) -> Bool {
+  package static func isITF(_ prefix: Span<UInt8>) -> Bool {
     var search = KeySearch()
     search.run(prefix)
     return search.keys.contains("states") && (search.keys.contains("vars") || search.keys.contains("#meta"))

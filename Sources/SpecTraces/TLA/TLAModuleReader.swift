@@ -20,7 +20,7 @@ public struct TLAModuleReader: TraceReader {
   }
 
   /// Whether the bytes begin a module in which TLC leaves a counterexample.
-  static func recognizes(_ prefix: Span<UInt8>) -> Bool {
+  package static func recognizes(_ prefix: Span<UInt8>) -> Bool {
     guard StateFormatRecognition.begins(prefix, with: "---- MODULE ") else { return false }
     let text = prefix.withUnsafeBufferPointer { String(decoding: $0.prefix(4096), as: UTF8.self) }
     return text.contains("\nCounterExample ==") || text.contains("_TETrace")

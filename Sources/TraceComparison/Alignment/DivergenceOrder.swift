@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Finds out which servers' divergences came before which.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Whether an event of A may be the same as one of B: no value that both show differs.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Which server of A is which of B.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What the interned numbers of one side are on both: servers, memberships and names by numbers that the sides share.
 ///

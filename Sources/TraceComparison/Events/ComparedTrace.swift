@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// One side of a comparison: the events of each of its servers, kept in memory.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension EventName {
   /// The other decision on the same request: a source that shows the one can show the other.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// One event as a few machine words inside a `ServerHistory`.
 struct EventRecord {

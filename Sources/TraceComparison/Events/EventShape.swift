@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What an event is, without its values: its name, and of a message which RPC.
 struct EventShape: Hashable, Sendable {

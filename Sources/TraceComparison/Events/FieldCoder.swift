@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Takes the fields of an event, or puts them back: one walk over the fields serves both.
 protocol FieldCoder {

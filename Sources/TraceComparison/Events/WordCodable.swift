@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A value of an event's field as one machine word.
 protocol WordCodable {

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// What a trace has shown of one server up to some line, field by field; what it has not shown is unknown.
 ///

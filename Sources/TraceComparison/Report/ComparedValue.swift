@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A value of a field.
 public enum ComparedValue: Hashable, Sendable {

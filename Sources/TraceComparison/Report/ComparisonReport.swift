@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// How two traces compare.
 public struct ComparisonReport: Sendable {

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// How the events of one server compare.
 public struct ServerComparison: Sendable {

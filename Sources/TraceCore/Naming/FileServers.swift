@@ -2,9 +2,9 @@
 ///
 /// `n1.log.gz` and `n1.log.2` of one folder are the log of one server, `n1.log`. Two files of one name in different
 /// folders are told apart by as many folders as it takes.
-struct FileServers {
+package struct FileServers {
   /// How the identity of such a server begins, so that it stays one in a trace that is written: `file:n1.log`.
-  static let prefix = "file:"
+  package static let prefix = "file:"
 
   /// How the identity ends of the server of one source in a file: `/pod/etcd-0`, or `?c14` where the name is a guess.
   static func part(_ source: LineSource) -> String {

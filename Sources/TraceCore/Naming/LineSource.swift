@@ -1,6 +1,6 @@
 /// What stands before a program's own line and says where it is from: a container, a pod, a host.
-struct LineSource: Hashable {
-  enum Kind {
+package struct LineSource: Hashable {
+  package enum Kind {
     /// A collector names a container, a pod, a host or a file.
     case collector
     /// One or two words that look like a host's name.
@@ -10,18 +10,25 @@ struct LineSource: Hashable {
   }
 
   /// Empty where only the program is told.
-  var name: [UInt8]
-  var kind: Kind
+  package var name: [UInt8]
+  package var kind: Kind
   /// The program at that place.
   ///
   /// Two of them, or two processes, may be of one server or not.
-  var program: [UInt8] = []
-  var process: [UInt8] = []
+  package var program: [UInt8] = []
+  package var process: [UInt8] = []
+
+  package init(name: [UInt8], kind: Kind, program: [UInt8] = [], process: [UInt8] = []) {
+    self.name = name
+    self.kind = kind
+    self.program = program
+    self.process = process
+  }
 }
 
 extension LineSource {
   /// Whether lines of one name are taken for one server's, and lines of two for those of two.
-  var tellsServer: Bool { kind != .text }
+  package var tellsServer: Bool { kind != .text }
 
   /// The program with its process, as `etcd[4711]`.
   var programName: String {
@@ -35,15 +42,15 @@ extension LineSource {
   }
 
   /// The source without what tells its programs apart.
-  var place: LineSource { LineSource(name: name, kind: kind) }
+  package var place: LineSource { LineSource(name: name, kind: kind) }
 
   /// Whether it is the same process under another name: a journal has what it prints under that of the script that became it.
   ///
   /// The first processes of containers all have the same numbers, of fewer digits.
-  func isOfProcess(of other: LineSource?) -> Bool {
+  package func isOfProcess(of other: LineSource?) -> Bool {
     process.count > 3 && process == other?.process && name == other?.name && !name.isEmpty
   }
 
   /// Whether it may be the next process of the same program.
-  func mayFollow(_ earlier: LineSource) -> Bool { program == earlier.program && !process.isEmpty }
+  package func mayFollow(_ earlier: LineSource) -> Bool { program == earlier.program && !process.isEmpty }
 }

@@ -3,14 +3,14 @@
 /// `n1.log.2.gz`, `n1.log-20311224` and `n1-2031-12-24T10-00-00.000.log` are of `n1.log`.
 public struct RotatedName {
   /// From the oldest file to the one that is being written.
-  enum Place: Comparable {
+  package enum Place: Comparable {
     /// The negative of the file's number.
     case numbered(Int)
     case dated(String)
     case current
 
     /// Whether the names leave no room for a file between: a server may have got another identity there.
-    func isRight(before next: Place) -> Bool {
+    package func isRight(before next: Place) -> Bool {
       guard case .numbered(let number) = self else { return self != next }
       return next == .numbered(number + 1) || next == .current && number >= -1
     }
@@ -25,9 +25,9 @@ public struct RotatedName {
 
   /// The path of the file that is being written.
   public let log: String
-  let place: Place
+  package let place: Place
   /// Whether nothing was put in front of the ending, where names of servers stand too.
-  let keepsStem: Bool
+  package let keepsStem: Bool
 
   public init(_ path: String) {
     var name = path[...]

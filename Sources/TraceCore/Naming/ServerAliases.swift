@@ -2,12 +2,12 @@
 ///
 /// One for all files of an input, as `TraceSymbols`: what one file tells of a name holds for the others.
 public final class ServerAliases {
-  let symbols: TraceSymbols
+  package let symbols: TraceSymbols
   private var names = NameTable()
   /// What is known of each name of `names`.
   private var meanings: [Meaning] = []
   private var files = FileServers()
-  var clusters = ServerClusters()
+  package var clusters = ServerClusters()
   /// The servers that are named by files, and of those that have said who they are, who.
   private var identities: [ServerID: ServerID?] = [:]
 
@@ -24,7 +24,7 @@ public final class ServerAliases {
   }
 
   /// The server of a name, new where the name was never seen.
-  func server(_ name: Span<UInt8>) -> ServerID {
+  package func server(_ name: Span<UInt8>) -> ServerID {
     let number = number(of: name)
     switch meanings[number] {
     case .itself(let server), .declared(let server): return server
@@ -35,13 +35,13 @@ public final class ServerAliases {
     }
   }
 
-  func server(_ name: String) -> ServerID { server(Array(name.utf8).span) }
+  package func server(_ name: String) -> ServerID { server(Array(name.utf8).span) }
 
   /// Remembers that a name means a server; without effect where the name was declared to mean another one.
   ///
   /// Where the name was used before, what it was taken for and the server are one from now on. But two that have such names already
   /// are two: an address goes from one machine to another.
-  func declare(_ name: Int, as server: ServerID) {
+  package func declare(_ name: Int, as server: ServerID) {
     switch meanings[name] {
     case .declared(let other):
       if symbols.canonical(other) != symbols.canonical(server) { symbols.doubt(other, server) }
@@ -60,7 +60,7 @@ public final class ServerAliases {
   }
 
   /// Remembers another name of the server whose log a file is; two logs whose servers have one such name are of one server.
-  func declareOwn(_ name: Int, as server: ServerID) {
+  package func declareOwn(_ name: Int, as server: ServerID) {
     if case .declared(let other) = meanings[name] {
       if identities[other] != nil, identities[server] != nil {
         symbols.unite(other, server)
@@ -73,10 +73,10 @@ public final class ServerAliases {
   }
 
   /// Takes note of a file that is the log of one server, before any is read.
-  func addFile(_ path: String) { files.add(path) }
+  package func addFile(_ path: String) { files.add(path) }
 
   /// The server that a file is the log of, or one of several sources in it, as long as it has not said who it is.
-  func serverOfFile(_ path: String, source: LineSource? = nil) -> ServerID {
+  package func serverOfFile(_ path: String, source: LineSource? = nil) -> ServerID {
     let file = FileServers.prefix + files.name(of: path)
     let server =
       source == nil && isOfNode(path)
@@ -92,7 +92,7 @@ public final class ServerAliases {
   }
 
   /// The server that stands for a process which no line names: it may be any other of the trace.
-  func serverOfProcess(_ path: String, from position: SourcePosition) -> ServerID {
+  package func serverOfProcess(_ path: String, from position: SourcePosition) -> ServerID {
     let line = symbols.located(position).line
     let file = FileServers.prefix + files.name(of: path)
     let server = symbols.server("\(file)?\(position.line)")
@@ -101,20 +101,20 @@ public final class ServerAliases {
   }
 
   /// Whether a file is the log of an Erlang node: it is called as the node.
-  func isOfNode(_ path: String) -> Bool {
+  package func isOfNode(_ path: String) -> Bool {
     let name = FileServers.displayName(FileServers.prefix + files.name(of: path))
     return name.contains("@") && !name.contains("/")
   }
 
   /// Remembers who the server is that a file is the log of; of two logs under one name, the first to say so.
-  func identify(_ fileServer: ServerID, as server: ServerID) {
+  package func identify(_ fileServer: ServerID, as server: ServerID) {
     guard identities[fileServer] == .some(nil) else { return }
     identities[fileServer] = server
     symbols.setDisplayName(nil, of: fileServer)
     symbols.unite(fileServer, server)
   }
 
-  func number(of name: Span<UInt8>) -> Int {
+  package func number(of name: Span<UInt8>) -> Int {
     let number = Int(names.intern(name))
     if number == meanings.count { meanings.append(.none) }
     return number

@@ -1,5 +1,5 @@
 /// A day of the proleptic Gregorian calendar.
-struct CivilDate: Hashable {
+package struct CivilDate: Hashable {
   var year: Int64
   var month: Int64
   var day: Int64
@@ -33,7 +33,7 @@ struct CivilDate: Hashable {
   var daysSince1970: Int64 { Int64(Self.daysSince1970(year: Int(year), month: Int(month), day: Int(day))) }
 
   /// The days from 1970-01-01 to a date, which is not validated. Years are counted from March, so that the leap day comes last.
-  static func daysSince1970(year: Int, month: Int, day: Int) -> Int {
+  package static func daysSince1970(year: Int, month: Int, day: Int) -> Int {
     let y = month <= 2 ? year - 1 : year
     let era = (y >= 0 ? y : y - 399) / 400
     let yearOfEra = y - era * 400
@@ -61,7 +61,7 @@ struct CivilDate: Hashable {
 
 extension Int64 {
   /// Quotient rounded down and the remainder, which is not negative; the divisor is positive.
-  func flooringDivision(by divisor: Int64) -> (quotient: Int64, remainder: Int64) {
+  package func flooringDivision(by divisor: Int64) -> (quotient: Int64, remainder: Int64) {
     let (quotient, remainder) = quotientAndRemainder(dividingBy: divisor)
     return remainder < 0 ? (quotient - 1, remainder + divisor) : (quotient, remainder)
   }

@@ -6,14 +6,16 @@ public struct ContextLines: Sendable, BitwiseCopyable {
   private var older: UInt32 = 0
   private var newer: UInt32 = 0
 
+  package init() {}
+
   /// Their numbers, counted from 1, in rising order.
   public var numbers: [Int] { [older, newer].filter { $0 > 0 }.sorted().map { Int($0) } }
 
-  mutating func add(_ line: UInt32) {
+  package mutating func add(_ line: UInt32) {
     if line > 0, line != older, line != newer { (older, newer) = (newer, line) }
   }
 
-  mutating func add(_ other: ContextLines, except line: UInt32 = 0) {
+  package mutating func add(_ other: ContextLines, except line: UInt32 = 0) {
     if other.older != line { add(other.older) }
     if other.newer != line { add(other.newer) }
   }

@@ -49,7 +49,7 @@ public struct EventDraft: Sendable {
   }
 
   /// Takes the state that a line shows for the one before, where it shows another role than the one that begins.
-  mutating func settleMoment() {
+  package mutating func settleMoment() {
     if observation.moment == .before, let name, name.keepsTerm, observation.showsRoleAndTermOnly {
       observation.moment = .after
     }
@@ -141,7 +141,8 @@ public struct MissingField: Error, Hashable, Sendable {
   init(_ field: StaticString) { self.field = "\(field)" }
 }
 
-func require<Value>(_ observed: Observed<Value>, _ field: StaticString) throws(MissingField) -> Value {
+package func require<Value>(_ observed: Observed<Value>, _ field: StaticString) throws(MissingField) -> Value
+{
   guard let value = observed.value else { throw MissingField(field) }
   return value
 }

@@ -20,7 +20,7 @@ package struct PayloadTexts {
   }
 
   /// The longest text, in bytes, that is printed whole.
-  static let shortLengthMaximum = 60
+  package static let shortLengthMaximum = 60
   private static let ellipsis = Array("…".utf8)
   /// The number of commands in one generation; two generations are kept.
   private static let generationMaximum = 1 << 16
@@ -80,7 +80,7 @@ package struct PayloadTexts {
   }
 
   /// Keeps the start and the end of a long text, without splitting a character.
-  static func shorten(_ text: Span<UInt8>) -> [UInt8] {
+  package static func shorten(_ text: Span<UInt8>) -> [UInt8] {
     text.withUnsafeBufferPointer { text in
       guard text.count > shortLengthMaximum else { return Array(text) }
       let half = (shortLengthMaximum - ellipsis.count) / 2

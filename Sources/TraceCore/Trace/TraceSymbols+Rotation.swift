@@ -1,13 +1,18 @@
 /// The files of a rotated log are one for events: their lines are counted on under the name of the oldest.
 extension TraceSymbols {
   /// A file in which a log goes on.
-  struct Sequel {
-    let file: FileID
+  package struct Sequel {
+    package let file: FileID
     /// How many lines of the log stand before it.
-    let offset: UInt32
+    package let offset: UInt32
+
+    package init(file: FileID, offset: UInt32) {
+      self.file = file
+      self.offset = offset
+    }
   }
 
-  func note(_ sequel: Sequel, of log: FileID) {
+  package func note(_ sequel: Sequel, of log: FileID) {
     guard
       sequels[self[log]]?.contains(where: { $0.offset == sequel.offset && $0.file == sequel.file }) != true
     else { return }

@@ -5,7 +5,7 @@
 public final class TraceSymbols {
   public internal(set) var serverNames = NameTable()
   public internal(set) var groupNames = NameTable()
-  public internal(set) var fileNames = NameTable()
+  public package(set) var fileNames = NameTable()
   public internal(set) var names = NameTable()
   public private(set) var configurations: [Configuration] = []
   /// The text of commands and client values, by their digests.
@@ -52,10 +52,10 @@ public final class TraceSymbols {
   }
 
   /// Whether `part(of:)` made this number.
-  func isPart(_ file: FileID) -> Bool { !parts.isEmpty && parts.contains(file) }
+  package func isPart(_ file: FileID) -> Bool { !parts.isEmpty && parts.contains(file) }
 
   /// Takes note that the file's events come from its last line to its first.
-  func noteTurned(_ file: FileID) {
+  package func noteTurned(_ file: FileID) {
     if turnedFiles.insert(file).inserted { identityChanges.append(.reversed(file)) }
   }
 
@@ -70,7 +70,7 @@ public final class TraceSymbols {
   /// A program's own words, without their middle where they are long: an error names its cause last.
   ///
   /// Nil where too many different ones have come before.
-  func detail(_ text: Span<UInt8>) -> NameID? {
+  package func detail(_ text: Span<UInt8>) -> NameID? {
     guard text.count > Self.detailLength else { return shortDetail(text) }
     // No character is cut.
     var end = Self.detailLength - Self.detailEnding - Self.detailGap.count
@@ -117,19 +117,19 @@ public final class TraceSymbols {
   public func setDisplayName(_ name: NameID?, of server: ServerID) { displayNames[canonical(server)] = name }
 
   /// The display name that a trace gave the server, if any.
-  func declaredDisplayName(_ server: ServerID) -> NameID? { displayNames[canonical(server)] }
+  package func declaredDisplayName(_ server: ServerID) -> NameID? { displayNames[canonical(server)] }
 
   /// Remembers a name for people, unless the server has one, or the name is another's.
   ///
   /// A machine that is made anew keeps its name, but is another server.
-  func offerDisplayName(_ name: NameID, of server: ServerID) {
+  package func offerDisplayName(_ name: NameID, of server: ServerID) {
     let known = canonical(server)
     guard displayNames[known] == nil, !displayNames.values.contains(name) else { return }
     displayNames[known] = name
   }
 
   /// Remembers an address or another name by which others know the server.
-  func addOtherName(_ name: String, of server: ServerID) {
+  package func addOtherName(_ name: String, of server: ServerID) {
     guard otherNames[server]?.contains(name) != true else { return }
     otherNames[server, default: []].append(name)
     identityChanges.append(.alias(server, name))
@@ -145,7 +145,7 @@ public final class TraceSymbols {
   }
 
   /// Remembers that two servers had one name: whose the lines are that use it cannot be told.
-  func doubt(_ a: ServerID, _ b: ServerID) {
+  package func doubt(_ a: ServerID, _ b: ServerID) {
     let servers = [canonical(a), canonical(b)]
     guard !doubtful.isSuperset(of: servers) else { return }
     doubtful.formUnion(servers)

@@ -27,9 +27,9 @@ extension WallTime {
   }
 
   /// The length of `iso8601` with nine digits behind the point.
-  static let iso8601LengthMaximum = 30
+  package static let iso8601LengthMaximum = 30
 
-  func appendISO8601(to bytes: inout [UInt8]) {
+  package func appendISO8601(to bytes: inout [UInt8]) {
     let (day, nanosecondOfDay) = nanoseconds.flooringDivision(by: 86_400_000_000_000)
     let (second, nanosecond) = nanosecondOfDay.quotientAndRemainder(dividingBy: 1_000_000_000)
     let date = CivilDate(daysSince1970: day)

@@ -135,7 +135,7 @@ public final class LineReader {
   ///
   /// All of it is held in memory; throws `inputTooLong` past a maximum, and what the source throws. The error that the body returns comes
   /// behind the last line.
-  func rewrite(
+  package func rewrite(
     lengthMaximum: Int, _ body: ([UInt8]) -> (lines: [UInt8], fault: ReadingError?)
   ) throws(ReadingError) {
     precondition(number == 0 && step == 1, "the lines are made before they are read")

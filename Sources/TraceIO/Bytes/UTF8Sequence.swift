@@ -1,5 +1,5 @@
 /// Validation of UTF-8, one sequence at a time (RFC 3629 §4): no overlong forms, no surrogates.
-enum UTF8Sequence {
+package enum UTF8Sequence {
   /// Returns the number of bytes of the sequence at an offset, or nil where it is not valid.
   static func length(_ bytes: Span<UInt8>, at offset: Int) -> Int? {
     let second: ClosedRange<UInt8>
@@ -21,7 +21,7 @@ enum UTF8Sequence {
   }
 
   /// Returns the offset of the first byte that is not valid UTF-8, or nil where all are.
-  static func firstInvalid(_ bytes: Span<UInt8>) -> Int? {
+  package static func firstInvalid(_ bytes: Span<UInt8>) -> Int? {
     var offset = 0
     while offset < bytes.count {
       guard let length = length(bytes, at: offset) else { return offset }

@@ -35,7 +35,7 @@ public struct JSONError: Error, Equatable, Sendable {
   public let found: String?
 
   @inline(never)
-  init(_ expected: Expectation, at offset: Int, length: Int? = nil, in bytes: Span<UInt8>) {
+  package init(_ expected: Expectation, at offset: Int, length: Int? = nil, in bytes: Span<UInt8>) {
     self.offset = offset
     self.expected = expected
     guard offset < bytes.count else {

@@ -137,7 +137,7 @@ public struct JSONScanner: Sendable {
 
   /// Moves to the next byte that is not white space and returns it; 0, which begins no token, at the end.
   @inline(__always)
-  mutating func skipWhiteSpace(_ bytes: Span<UInt8>) -> UInt8 {
+  package mutating func skipWhiteSpace(_ bytes: Span<UInt8>) -> UInt8 {
     while position < bytes.count {
       let byte = bytes[position]
       switch byte {

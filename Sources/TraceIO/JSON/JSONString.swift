@@ -89,7 +89,7 @@ public struct JSONString: Equatable, Sendable {
   }
 
   /// Returns the value of a hexadecimal digit of either case.
-  static func hexadecimalValue(_ byte: UInt8) -> UInt8? {
+  package static func hexadecimalValue(_ byte: UInt8) -> UInt8? {
     switch byte {
     case UInt8(ascii: "0")...UInt8(ascii: "9"): byte - UInt8(ascii: "0")
     case UInt8(ascii: "a")...UInt8(ascii: "f"): byte - UInt8(ascii: "a") + 10
@@ -102,7 +102,7 @@ public struct JSONString: Equatable, Sendable {
 extension JSONString {
   /// Lends the decoded bytes; copies them only where there are escapes.
   @inline(__always)
-  func withUTF8<Result>(in line: Span<UInt8>, _ body: (Span<UInt8>) -> Result) -> Result {
+  package func withUTF8<Result>(in line: Span<UInt8>, _ body: (Span<UInt8>) -> Result) -> Result {
     guard hasEscapes else { return body(line.extracting(range)) }
     let decoded = utf8(in: line)
     return body(decoded.span)

@@ -44,7 +44,7 @@ public struct ReadingTally: Hashable, Sendable {
   /// The first lines, twenty at most, that were taken for those of a new process, as term or commit index begin anew in them.
   public var assumedStarts: [Int] = []
 
-  static let assumedStartMaximum = 20
+  package static let assumedStartMaximum = 20
 
   public init() {}
 }

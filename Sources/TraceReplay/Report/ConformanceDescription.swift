@@ -19,5 +19,5 @@ public enum ConformanceDescription {
     "that no line of the shown kinds is missing (the dialect's isComplete)",
   ]
   /// The folder that holds the replay, from the package's root.
-  public static let sourceFolder = "Sources/RaftTraceChecker/Replay"
+  public static let sourceFolder = "Sources/TraceReplay"
 }

@@ -19,7 +19,7 @@ public struct ConformanceResult: Sendable {
   public init(status: ConformanceStatus) { self.status = status }
 
   /// Whether it found nothing that refutes after it had put something to the test.
-  var decidesConformity: Bool { status == .conforms && facts > 0 }
+  package var decidesConformity: Bool { status == .conforms && facts > 0 }
 }
 
 /// How the replay ended.

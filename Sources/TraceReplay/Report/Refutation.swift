@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The first event of a server that no step of Raft explains, why none does, and the lines that led there.
 public struct Refutation: Hashable, Sendable {

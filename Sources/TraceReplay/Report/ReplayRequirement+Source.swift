@@ -28,6 +28,6 @@ extension ReplayRequirement {
         ["ReplayMembership"]
       case .messageWasSent: ["ReplayReceiving"]
       }
-    return names.map { "Sources/RaftTraceChecker/Replay/Rules/\($0).swift" }
+    return names.map { "Sources/TraceReplay/Rules/\($0).swift" }
   }
 }

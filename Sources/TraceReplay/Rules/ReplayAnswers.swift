@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What a server has on disk because another one has heard its yes.
 ///

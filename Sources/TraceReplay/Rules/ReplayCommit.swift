@@ -1,5 +1,4 @@
-import RaftModel
-import TraceFormat
+import TraceCore
 
 /// Commitment: a leader's by a quorum's acknowledgements, a follower's by its leader's word.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Entries that a line tells to be appended or removed.
 ///

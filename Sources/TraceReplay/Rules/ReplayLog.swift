@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The log: a leader adds entries of its term at the end, a follower takes over what its leader sends.
 ///

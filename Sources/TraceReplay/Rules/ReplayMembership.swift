@@ -1,5 +1,4 @@
-import RaftModel
-import TraceFormat
+import TraceCore
 
 /// Changes of membership: one step at a time, and in use from the log on.
 ///

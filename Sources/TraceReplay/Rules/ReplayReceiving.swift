@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What a message that arrives means for the lines that follow.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server starts with what it had on disk: term, vote and log.
 ///

@@ -1,5 +1,4 @@
-import RaftModel
-import TraceFormat
+import TraceCore
 
 /// Roles within a term: who may lead, and who has to yield.
 ///

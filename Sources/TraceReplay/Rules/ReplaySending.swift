@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What a server sends follows from its state.
 ///

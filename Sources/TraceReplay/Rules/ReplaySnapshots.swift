@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Snapshots: of what is committed, and installed only from a leader.
 ///

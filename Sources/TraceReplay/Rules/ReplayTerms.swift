@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Terms: they rise, by a message or by a campaign.
 ///

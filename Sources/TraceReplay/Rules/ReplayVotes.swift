@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Votes: one a term, for a candidate that asked and whose log is not behind the voter's.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells how far state machines were behind the commit index, and which of them stood still.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What several campaigns have in common, which says more than any one of them.
 extension Campaigns {

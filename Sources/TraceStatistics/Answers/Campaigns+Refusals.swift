@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What voters' own lines say of why they refused.
 extension Campaigns {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Who else was after a campaign's term.
 ///

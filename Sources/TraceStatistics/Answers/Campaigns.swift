@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells why each campaign failed.
 ///

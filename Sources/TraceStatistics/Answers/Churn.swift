@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells how often leaders changed, by cause and by day, and which changes were wanted and failed.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which clocks differ: by the servers' own word, and by messages that are read before they were sent.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells how long an entry takes from the leader's log to its commit, by the leader's own clock.
 struct CommitLatency {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which servers complained of their disks, how often, and how long the worst write took.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which server disturbs the others: by campaigns, by wins, by refusals that it met.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Finds leaderships that no line gives a term: those of programs that print none, and of leaders that were lost where an
 /// excerpt begins.

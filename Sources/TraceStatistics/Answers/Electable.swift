@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells who is electable: whose log the logs of a majority do not refuse.
 ///

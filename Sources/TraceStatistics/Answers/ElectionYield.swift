@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells what came of elections, by the ends of logs that votes show.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Counts elections, successes and terms burnt, and tells whether it is a storm.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells who deposed whom, and why.
 ///

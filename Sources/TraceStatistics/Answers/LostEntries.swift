@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which entries servers took off the ends of their logs: writes that were under way when a leader was lost.
 ///

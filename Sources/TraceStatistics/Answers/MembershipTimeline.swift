@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which memberships there were, and what is odd about their members.
 ///

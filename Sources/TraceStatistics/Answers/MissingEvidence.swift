@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What was read of files and is in no answer.
 struct FileGaps {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells when there was no leader, and for how long.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which processes ended themselves, and what their last words prove.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells how many servers followed each leader, and how many more could fail before there was no quorum.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells whom each server's messages reached.
 ///

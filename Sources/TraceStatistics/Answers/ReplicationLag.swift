@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells how far each follower is behind its leader, by what it acknowledged last, and who needed snapshots.
 ///

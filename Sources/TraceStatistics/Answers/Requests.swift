@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells which reads and proposals of clients waited or were dropped, by the servers' own word.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells when servers restarted, with what state, when they took part again, and what durable went back.
 ///

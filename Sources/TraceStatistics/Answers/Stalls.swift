@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells whether it was the host or the network: what was late, or failed, to everybody at once, and what to one peer only.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Tells the election timeout and heartbeat interval of each server, and what takes too long for them.
 ///

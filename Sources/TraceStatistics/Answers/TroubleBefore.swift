@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Finds what servers told of troubles shortly before a leader was lost.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Finds leaders that show only in that a server holds to them against a candidate.
 ///

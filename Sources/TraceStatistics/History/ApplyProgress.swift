@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// How far a server's state machine is behind its commit index, and where it stood still.
 struct ApplyProgress {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// How often a server tried to be elected, where no line shows the terms or whether votes were asked for.
 struct Attempts {

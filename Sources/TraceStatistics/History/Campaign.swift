@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// One attempt of a server to become leader, or to learn by pre-votes whether it could.
 struct Campaign {

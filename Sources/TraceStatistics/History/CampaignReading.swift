@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Folds a server's milestones into its campaigns.
 struct CampaignReading {

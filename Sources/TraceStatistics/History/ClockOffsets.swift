@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// How far apart the clocks of servers are, by bounds that the lines of votes and of entries give.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// How often something was shown, and where first and last.
 struct Contact {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A stretch of reports of one trouble, about one peer where they name one, each a second behind the last at most.
 struct TroubleSpell {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What servers tell of their troubles, summed up.
 extension GroupHistory {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// All that is kept of one group, when its trace has been read: what every answer is drawn from.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Where a server lost its leader.
 struct LeaderLoss {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's leadership of a term, as its own lines or those of its followers show it.
 struct LeaderTerm {

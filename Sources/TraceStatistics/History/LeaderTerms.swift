@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Gathers the leaderships that servers' lines show, and puts them in order.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What a leader's lines show of replication: from append to commit, and how far its followers are behind.
 struct LeaderWork {

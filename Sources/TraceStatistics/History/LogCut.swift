@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Entries that a server took off the end of its log, as a leader's log has others there.
 ///

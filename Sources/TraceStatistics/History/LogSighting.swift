@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Where a server's log ended, as a line on a vote shows it: all that quiet logs tell of replication.
 ///

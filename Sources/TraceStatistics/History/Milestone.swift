@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// One of the few lines of a server that elections, restarts and memberships are made of.
 struct Milestone {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Where a process of a server ended: whoever stops ends its own connections, which is no trouble of a host or network.
 struct ProcessEnd {

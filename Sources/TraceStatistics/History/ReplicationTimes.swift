@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// When entries were first sent, received and acknowledged, of the first ones of each term: both ends of them bound two clocks.
 struct ReplicationTimes {

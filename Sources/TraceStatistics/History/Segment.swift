@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A stretch of a server's lines with one role, term and leader; nil is what the lines do not show.
 struct Segment {

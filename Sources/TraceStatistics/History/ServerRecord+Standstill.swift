@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension ServerRecord {
   /// A shorter one costs no leadership with the timeouts in use, in nanoseconds.

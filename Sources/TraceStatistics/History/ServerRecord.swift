@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// All that is kept of one server, its files one behind the other.
 struct ServerRecord {

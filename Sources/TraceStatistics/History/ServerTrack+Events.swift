@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What each kind of event changes.
 extension ServerTrack {

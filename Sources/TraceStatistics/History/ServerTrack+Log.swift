@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What lines show of the end of the log and of what is committed.
 extension ServerTrack {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What messages show, by the lines of the server that sends or gets them.
 extension ServerTrack {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What is kept of a server's lines in one file: stretches of one role and term, milestones, and sums.
 ///

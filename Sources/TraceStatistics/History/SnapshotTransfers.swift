@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The snapshots that a server's lines show to be sent, by who gets them, which may be the server itself.
 ///

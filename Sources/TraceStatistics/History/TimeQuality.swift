@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What the times of a server's lines are worth.
 struct TimeQuality {

@@ -1,6 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
+@testable import TraceComparison
 @testable import RaftTraceChecker
 
 @Suite("Sequences are aligned")

@@ -2,6 +2,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
+@testable import TraceComparison
 @testable import RaftTraceChecker
 
 @Suite("Events in few words")

@@ -3,6 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
+@testable import RaftExploration
 @testable import RaftTraceChecker
 
 /// A hunt finds what is wrong without being told where, the same with any number of threads, and reduces it.

@@ -2,6 +2,7 @@ import RaftModel
 import Testing
 import TraceFormat
 
+@testable import RaftExploration
 @testable import RaftTraceChecker
 
 /// Wrong Rafts as a stranger writes them, none of them in the catalogue, are found by a hunt that is told nothing.

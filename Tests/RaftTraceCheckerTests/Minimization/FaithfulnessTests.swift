@@ -4,6 +4,8 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
+@testable import RaftExploration
+@testable import TraceCore
 @testable import RaftTraceChecker
 
 /// `SEEDS=50 swift test --filter FaithfulnessTests` tries more runs.

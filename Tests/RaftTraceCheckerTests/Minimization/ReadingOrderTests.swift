@@ -3,6 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
+@testable import RaftExploration
 @testable import RaftTraceChecker
 
 /// Among runs of equal length the one that reads best is chosen, and no order is taken that was not tried.

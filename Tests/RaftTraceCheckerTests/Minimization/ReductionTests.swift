@@ -1,6 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
+@testable import RaftExploration
 @testable import RaftTraceChecker
 
 /// The algorithms that know nothing of what they reduce end with what is needed, at the cost that they say.

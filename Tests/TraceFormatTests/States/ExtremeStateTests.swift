@@ -1,6 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
+@testable import SpecTraces
 @testable import TraceFormat
 
 @Suite("Extreme indices in the states of a specification")

@@ -1,6 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
+@testable import SpecTraces
 @testable import TraceFormat
 
 @Suite("Mappings for states")
@@ -52,7 +53,11 @@ struct SpecMappingTests {
 
   @Test("The first key tells a mapping for states from one for logs")
   func kinds() throws {
-    guard case .log = try MappingFile(yaml: PackageResources.etcd_yaml, file: "etcd.yaml") else {
+    guard
+      case .log = try MappingFile(
+        yaml: Array(try PackageFile.text("Sources/BuiltInMappings/Mappings/etcd.yaml").utf8),
+        file: "etcd.yaml")
+    else {
       Issue.record("etcd.yaml is a mapping for logs")
       return
     }

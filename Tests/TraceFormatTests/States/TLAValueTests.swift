@@ -1,6 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
+@testable import SpecTraces
 @testable import TraceFormat
 
 @Suite("Values of TLA+ as TLC prints them")

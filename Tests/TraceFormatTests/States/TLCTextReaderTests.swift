@@ -1,6 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
+@testable import SpecTraces
 @testable import TraceFormat
 
 @Suite("What TLC prints")

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import ServerLogs
 @testable import TraceFormat
 
 /// Logs that begin with their newest line.

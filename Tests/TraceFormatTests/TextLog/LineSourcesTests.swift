@@ -1,5 +1,7 @@
 import Testing
 
+@testable import ServerLogs
+@testable import TraceCore
 @testable import TraceFormat
 
 @Suite struct LineSourcesTests {

@@ -1,6 +1,7 @@
 import FoundationEssentials
 import Testing
 
+@testable import ServerLogs
 @testable import TraceFormat
 
 @Suite struct MappingDocumentationTests {

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import ServerLogs
 @testable import TraceFormat
 
 @Suite struct MappingErrorTests {

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import ServerLogs
 @testable import TraceFormat
 
 /// Lines that went through a page, a mail or a terminal.

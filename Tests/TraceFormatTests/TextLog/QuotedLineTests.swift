@@ -1,5 +1,6 @@
 import Testing
 
+@testable import ServerLogs
 @testable import TraceFormat
 
 /// Lines as people paste them, with something before and behind them.

@@ -5,6 +5,9 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
+@testable import TraceCore
+@testable import TraceReplay
+@testable import TraceStatistics
 @testable import TraceRendering
 
 @Suite("explain knows every name that a command prints")

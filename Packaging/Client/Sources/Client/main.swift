@@ -25,7 +25,7 @@ precondition(
 precondition(LogMappings.builtIn.contains { $0.name == "etcd" })
 precondition(FormatTable(states: SpecMapping.standard)["tlc"] != nil)
 precondition(!ClientHistoryReader.recognizesEDN([UInt8]().span))
-precondition(result.report.violations[0].witnesses.count == Quorum.majority(of: 3))
+precondition(result.report.violations[0].witnesses.count == majority(of: 3))
 precondition(result.report.conformance?.refutations.isEmpty == true)
 
 var simulator = Simulator(RaftModel(serverCount: 3), SimulationOptions())

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Leader `i` begins to change the configuration to another, which it uses from the moment it is in its log.

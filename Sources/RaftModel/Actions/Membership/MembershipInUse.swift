@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// The configuration that server `i` decides by: the latest in its log, committed or not.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension RaftRules {
   /// Server `i` says whether it would vote for a server in the next term; it changes neither its term nor its vote.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension RaftRules {
   /// Pre-candidate `i` counts who would vote for it, and with a majority campaigns.

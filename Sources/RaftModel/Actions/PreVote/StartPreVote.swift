@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Server `i` asks all voters whether they would vote for it, before it raises its term.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension RaftRules {
   /// Leader `i` takes a read from a client: it notes its commit index and must hear that it still leads.

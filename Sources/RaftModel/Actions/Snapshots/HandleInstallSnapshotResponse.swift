@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension RaftRules {
   /// Leader `i` learns that a member holds what its snapshot covers.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension ServerLog {
   /// Whether the log holds this entry at an index, as far as it can be told behind a snapshot.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension ServerState {
   /// Whether the server has won an election in the step that it began as `before`.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What all invariants ask about a step, found out once: the options of the model, its aspects, and what was sent.
 public struct StepContext: Sendable, BitwiseCopyable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Who a leader has behind it, told by the states and the messages and not by its rules.
 enum Tally {

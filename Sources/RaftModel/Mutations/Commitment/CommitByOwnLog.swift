@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower commits up to its own last entry, which the request need not have shown to be the leader's.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader commits an entry of its term without hearing from anyone.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader commits an entry when a majority holds the one before it.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader commits an entry of an earlier term because a majority holds it.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower commits what it receives at once.
 ///

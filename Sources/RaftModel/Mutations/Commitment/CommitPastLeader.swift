@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower commits one entry more than its leader has.
 ///

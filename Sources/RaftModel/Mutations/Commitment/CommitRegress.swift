@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower takes the commit index of the latest request, though requests overtake each other.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower takes its leader's commit index, though it holds less.
 ///

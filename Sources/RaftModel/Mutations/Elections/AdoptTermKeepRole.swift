@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server that sees a higher term adopts it and goes on as candidate or leader.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate begins its next campaign with the votes of the last.
 ///

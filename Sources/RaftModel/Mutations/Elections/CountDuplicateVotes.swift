@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate counts answers instead of voters: a vote that arrives twice counts twice.
 ///

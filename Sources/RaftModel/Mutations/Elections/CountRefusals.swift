@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate counts every answer as a vote, refusals too.
 ///

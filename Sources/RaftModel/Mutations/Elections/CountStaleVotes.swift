@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate counts votes of its earlier campaigns.
 ///

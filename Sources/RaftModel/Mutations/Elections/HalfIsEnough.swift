@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate wins with one half of the votes of an even number of voters.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate or leader votes for another in its own term, as if its vote for itself did not count.
 ///

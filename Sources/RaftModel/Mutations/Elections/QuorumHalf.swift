@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate wins with n / 2 votes, rounded down.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate or leader that becomes follower within its term forgets its vote.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server adopts the higher term of a request, and overlooks that of a response.
 ///

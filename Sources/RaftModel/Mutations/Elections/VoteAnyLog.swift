@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server votes without comparing logs.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server compares the lengths of logs, and not the terms of their last entries.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server compares the terms of the last entries, and not the lengths of the logs.
 ///

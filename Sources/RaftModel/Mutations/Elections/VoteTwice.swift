@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server votes for whoever asks, however it has voted before.
 ///

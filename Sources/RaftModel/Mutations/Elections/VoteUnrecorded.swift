@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server grants its vote and does not note for whom.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader changes the configuration before it has committed an entry of its own term.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader counts only the new voters when it commits in a joint configuration.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate counts only the old voters in a joint configuration.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A learner campaigns when it hears nothing from a leader.
 ///

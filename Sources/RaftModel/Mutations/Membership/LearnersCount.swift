@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader counts the acknowledgements of learners.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader ends the joint configuration before it is committed.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower goes on using a configuration whose entry was deleted from its log.
 ///

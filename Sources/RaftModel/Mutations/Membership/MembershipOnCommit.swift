@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server uses a configuration only once it knows it to be committed.
 ///

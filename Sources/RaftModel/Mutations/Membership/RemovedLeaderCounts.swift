@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader that is no longer a member counts itself when it commits.
 ///

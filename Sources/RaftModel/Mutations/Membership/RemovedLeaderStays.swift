@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader goes on leading after its removal is committed.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader begins a change while the last one is not committed.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server adopts the term of a pre-vote, in which nobody campaigns yet.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A candidate counts the answers to its pre-vote as votes.
 ///

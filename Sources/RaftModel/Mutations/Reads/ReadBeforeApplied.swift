@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader answers a read before its state machine has come to the read's index.
 ///

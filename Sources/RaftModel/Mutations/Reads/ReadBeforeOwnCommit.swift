@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader takes a read before it has committed an entry of its own term.
 ///

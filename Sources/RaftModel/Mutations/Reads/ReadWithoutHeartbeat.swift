@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader answers a read without asking whether it still leads.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower accepts entries though its log ends before prevLogIndex, and acknowledges what it does not
 /// hold.

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server accepts entries of a leader whose term is over.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower acknowledges one entry more than it received.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower acknowledges its whole log, and not only what the request showed to be equal.
 ///

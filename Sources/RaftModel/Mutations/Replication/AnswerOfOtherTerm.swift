@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader counts acknowledgements that were given to its earlier leaderships.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader marks a client's command with the term of the entry before it instead of its own.
 ///

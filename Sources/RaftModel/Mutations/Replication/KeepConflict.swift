@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower keeps an entry that conflicts with a new one.
 ///

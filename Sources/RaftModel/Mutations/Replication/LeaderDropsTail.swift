@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server that wins its election deletes the entries that it does not know to be committed.
 ///

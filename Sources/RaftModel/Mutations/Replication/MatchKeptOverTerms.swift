@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader begins with the matchIndex[] of its last leadership.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader takes the matchIndex of the latest answer, though answers overtake each other.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A new leader begins as if every member held its log, the empty entry of its own term included.
 ///

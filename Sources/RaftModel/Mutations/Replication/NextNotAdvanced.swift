@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader notes what a member holds, and does not move nextIndex behind it.
 ///

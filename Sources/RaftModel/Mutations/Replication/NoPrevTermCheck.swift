@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower looks only whether its log reaches prevLogIndex, and not at the term there.
 ///

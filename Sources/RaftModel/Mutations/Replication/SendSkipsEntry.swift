@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader sends the entries that follow the one it should begin with.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A follower cuts its log behind prevLogIndex before it stores the new entries, whether they conflict or
 /// not.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower that refuses entries deletes its own from prevLogIndex on.
 ///

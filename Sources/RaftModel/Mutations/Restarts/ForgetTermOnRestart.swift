@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server begins again in term 0 when it restarts.
 ///

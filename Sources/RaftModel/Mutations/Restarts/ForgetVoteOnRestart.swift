@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server forgets its vote when it restarts.
 ///

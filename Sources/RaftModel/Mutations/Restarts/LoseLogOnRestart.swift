@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server loses its log when it restarts, though it has acknowledged the entries.
 ///

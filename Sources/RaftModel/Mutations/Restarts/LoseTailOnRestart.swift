@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server loses the last entry of its log when it restarts: it answered before the write was on disk.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server acknowledges its whole log when it has installed a snapshot.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server compacts entries that it has not applied, nor knows to be committed.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server that installs a snapshot drops the entries behind it, though its log agrees with it.
 ///

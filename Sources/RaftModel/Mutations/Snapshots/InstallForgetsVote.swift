@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server that installs a snapshot forgets its vote.
 ///

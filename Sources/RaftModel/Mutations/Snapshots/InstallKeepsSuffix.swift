@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server that installs a snapshot keeps what follows in its log, though its log conflicts with it.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server installs a snapshot that is older than what it has committed.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A snapshot claims the server's term as that of its last entry.
 ///

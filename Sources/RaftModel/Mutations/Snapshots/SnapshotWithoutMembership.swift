@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A snapshot carries the configuration of the one before it, and not the one at its end.
 ///

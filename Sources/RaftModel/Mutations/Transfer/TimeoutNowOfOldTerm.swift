@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server obeys a TimeoutNow of a leader whose term is over.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader takes commands while it hands its leadership over.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A leader hands over to a server whose log is shorter than its own.
 ///

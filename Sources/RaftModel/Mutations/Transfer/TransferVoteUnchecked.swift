@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A server votes for the target of a transfer without comparing logs.
 ///

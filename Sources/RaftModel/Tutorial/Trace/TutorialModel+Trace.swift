@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 extension TutorialModel {
   /// The trace of a run from the initial state.

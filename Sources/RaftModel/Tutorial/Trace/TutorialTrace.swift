@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The events that a run of the tutorial would have left, had its servers kept a trace.
 ///

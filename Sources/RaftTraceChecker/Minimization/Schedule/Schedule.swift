@@ -1,5 +1,5 @@
 public import RaftModel
-public import TraceFormat
+import TraceFormat
 
 /// A run of a model as a trace tells it: what the servers began with, and what happened then, action by action.
 public struct Schedule: Sendable {

@@ -1,3 +1,5 @@
+import ProtobufDecoding
+
 /// A member that an entry of etcd's log adds or removes.
 ///
 /// etcd, `raftpb.ConfChange`. A server may refuse the change when it applies the entry, so no membership follows from it.

@@ -1,3 +1,4 @@
+import ProtobufDecoding
 import SwiftProtobuf
 
 /// Reads a snapshot file of an etcd server, `member/snap/*.snap`: its last entry, which is committed, and the membership there.

@@ -1,3 +1,5 @@
+import ProtobufDecoding
+
 /// Takes the records of a write-ahead log out of its bytes.
 ///
 /// A frame is eight bytes of length, whose highest byte tells how many bytes of padding follow, and a protobuf of type, check sum

@@ -51,7 +51,7 @@ public struct EtcdWALReader: TraceReader {
   /// Throws if a segment that is not the last of its folder is damaged, as etcd does when it opens its log.
   ///
   /// Such damage has lost synced records, so the rest of the log does not represent the server's history.
-  static func verifyCompletedSegment(at path: String) throws(ReadingError) {
+  package static func verifyCompletedSegment(at path: String) throws(ReadingError) {
     let neighbours = EtcdWALNeighbours(of: path)
     if let error = neighbours.damagedPredecessor { throw error }
     guard !neighbours.isLast, let source = try? ByteSource(path: path) else { return }

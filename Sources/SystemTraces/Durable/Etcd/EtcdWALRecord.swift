@@ -1,3 +1,4 @@
+import ProtobufDecoding
 import SwiftProtobuf
 
 /// What a record of etcd's write-ahead log says.

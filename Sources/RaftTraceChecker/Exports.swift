@@ -1,0 +1,6 @@
+// `import RaftTraceChecker` offers every analysis of traces and of the model.
+@_exported public import RaftExploration
+@_exported public import TraceComparison
+@_exported public import TraceEvidence
+@_exported public import TraceReplay
+@_exported public import TraceStatistics

@@ -1,0 +1,3 @@
+// The modules that the API of this one is written in.
+@_exported public import MappingSyntax
+@_exported public import TraceIO

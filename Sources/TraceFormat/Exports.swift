@@ -1,0 +1,7 @@
+// `import TraceFormat` offers the event types and every reader.
+@_exported public import MappingSyntax
+@_exported public import ServerLogs
+@_exported public import SpecTraces
+@_exported public import SystemTraces
+@_exported public import TraceCore
+@_exported public import TraceIO
