@@ -85,7 +85,7 @@ struct Minimize: ParsableCommand {
     let work = MinimizationBudget(seconds: budget, candidates: candidates)
     guard let minimization = shorterByHarm(work.run(minimizer), minimizer, work, whole) else {
       throw Console.fail(
-        "the trace's steps, run again, do not lead to the violation; --approach evidence keeps its lines",
+        "no rerun shows the violation through the trace's own faults; --approach evidence keeps its lines",
         .undecided)
     }
     let seconds = work.elapsed

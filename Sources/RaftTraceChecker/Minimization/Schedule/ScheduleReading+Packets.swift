@@ -23,7 +23,10 @@ extension ScheduleReading {
     let alike = network.packets(from: source, to: destination).filter {
       MessageMatcher(isOwn: isOwn).agrees($0, message)
     }
-    if let found = latest ? alike.last : alike.first { return found }
+    // Granted pre-votes of all terms match each other, so one with the term that the line shows is preferred.
+    let ofTerm = alike.filter { message.term.agrees($0.term) }
+    let best = ofTerm.isEmpty ? alike : ofTerm
+    if let found = latest ? best.last : best.first { return found }
     return packet(message, from: source, to: destination, answering: nil)
   }
 
