@@ -20,7 +20,7 @@ public enum FindingKind: String, CaseIterable, Sendable {
   /// `count` terms within `duration`, seen by `server`, from `earlierTerm` to `term`.
   case storm
   /// `server` won `count` times.
-  case leaderTerms
+  case reigns
   /// `server`'s campaign for `term` failed for `reason`; `others` are who is to blame or did not answer.
   case campaignFailed
   /// `server` campaigned for `term`; how it ended is not shown, and `reason` is what is known.

@@ -65,7 +65,7 @@ struct Elections {
     for leadership in unnumbered { leadership.server.map { wins[$0, default: 0] += 1 } }
     return group.participants.compactMap { server in
       wins[server].map { count in
-        Finding(.leaderTerms) {
+        Finding(.reigns) {
           $0.server = server
           $0.count = count
           $0.evidence =

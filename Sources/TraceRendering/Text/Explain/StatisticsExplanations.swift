@@ -64,7 +64,7 @@ enum StatisticsExplanations {
     case .electionsWon: "the number of elections that were started and won"
     case .termsBurnt: "the number of terms that have no known leader"
     case .storm: "a server went through several terms in a short time"
-    case .leaderTerms: "the number of terms in which a server was leader"
+    case .reigns: "the number of terms in which a server was leader"
     case .campaignFailed: "a candidate lost an election"
     case .campaignOpen: "a candidate started an election whose outcome is not logged"
     case .attempts: "a server started elections or pre-vote rounds whose terms are not logged"

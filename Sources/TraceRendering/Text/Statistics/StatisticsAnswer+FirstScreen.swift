@@ -19,7 +19,7 @@ extension StatisticsAnswer {
     case .noLeader, .depositions: []
     case .elections:  // Without campaigns, many terms are those that a server missed while it was away.
       findings.filter {
-        $0.kind != .leaderTerms
+        $0.kind != .reigns
           && ($0.kind != .termsBurnt || $0.total ?? 0 >= 10 && findings[0].total ?? 0 >= 3)
       }
     case .campaigns:

@@ -105,7 +105,7 @@ struct StatisticsSentences {
     case .electionTimer, .timerSetting, .heartbeatTimer, .roundTrip, .slowerThanTimer: timer(finding)
     case .quorumMaker, .snapshotsSent, .snapshotLoop: replication(finding)
     case .deposed, .leadershipEnded: deposition(finding)
-    case .electionsWon, .termsBurnt, .storm, .leaderTerms, .attempts: election(finding)
+    case .electionsWon, .termsBurnt, .storm, .reigns, .attempts: election(finding)
     case .campaignFailed, .campaignOpen, .preVoteFailed, .preVoteOpen: campaign(finding)
     case .electable, .notElectable, .electableNeverCampaigned, .disturbs: candidate(finding)
     case .reaches, .neverArrives, .reachUnknown, .isolated, .refusesItself, .silentToAll: reach(finding)
