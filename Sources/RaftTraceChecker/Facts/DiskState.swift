@@ -15,24 +15,29 @@ struct DiskState {
   private(set) var hasUnloggedWrite = false
   private var showsLogOnDisk = false
   private var durableIndex: LogIndex?
+  /// The end of the log in memory, as the events that change it show.
+  private var logEnd: LogIndex?
+  /// Whether the latest write did not say how far it goes, and no entry was appended since.
+  private var hasOpenWrite = false
+  /// Whether the server has written an entry to disk before appending it to its log in memory.
+  private var writesAhead = false
 
   /// Whether an entry is on disk only after a `persisted` event that may cover it.
-  var logsEveryWrite: Bool { logsWrites && showsLogOnDisk && !hasUnloggedWrite }
+  var logsEveryWrite: Bool { logsWrites && showsLogOnDisk && !hasUnloggedWrite && !writesAhead }
 
   /// Records an event of the server.
   mutating func consider(_ event: TraceEvent) {
     if event.isStart {
-      durableIndex = nil
+      (durableIndex, logEnd, hasOpenWrite) = (nil, event.recoveredIndex, false)
       limit = event.recoveredIndex.map { ($0, event.witness(.started(Recovered(event.observation)))) }
     }
     if event.observation.moment == .before { noteObservation(event) }
     switch event.kind {
     case .persisted(let write): note(write, event)
-    case .entriesAppended(let batch):
-      // A new entry is not on disk yet, even if it replaces one that was.
-      guard batch.isWhole, let first = batch.entries.first else { break }
-      lower(to: first.index.previous, event.witness(.appended(first)))
-    case .logTruncated(let index): lower(to: index.previous, event.witness(.truncated(from: index)))
+    case .entriesAppended(let batch): note(batch, event)
+    case .logTruncated(let index):
+      logEnd = index.previous
+      lower(to: index.previous, event.witness(.truncated(from: index)))
     case .snapshotTaken(let snapshot): raise(to: snapshot.lastIncludedIndex, event)
     case .snapshotInstalled(let snapshot): raise(to: snapshot.lastIncludedIndex, event)
     default: break
@@ -42,9 +47,22 @@ struct DiskState {
 
   private mutating func note(_ write: Persistence, _ event: TraceEvent) {
     logsWrites = true
+    hasOpenWrite = !write.lastLogIndex.isKnown
     guard let index = write.lastLogIndex.value else { return limit = nil }
     showsLogOnDisk = true
     if index >= limit?.index ?? .zero { limit = (index, event.diskWitness(through: index)) }
+  }
+
+  /// A new entry is not on disk yet, even if it replaces one that was, unless a write before it has covered it.
+  private mutating func note(_ batch: EntryBatch, _ event: TraceEvent) {
+    guard batch.isWhole else { return logEnd = nil }
+    guard let first = batch.entries.first else { return }
+    defer { (logEnd, hasOpenWrite) = (batch.entries.last?.index, false) }
+    if let limit, limit.index >= first.index, first.index > logEnd ?? .zero {
+      writesAhead = true
+    } else if !hasOpenWrite {
+      lower(to: first.index.previous, event.witness(.appended(first)))
+    }
   }
 
   private mutating func noteObservation(_ event: TraceEvent) {

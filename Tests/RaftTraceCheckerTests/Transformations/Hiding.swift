@@ -40,6 +40,10 @@ struct Hiding {
       if hidesEvents, line.event.kind != .start, isHidden() { continue }
       result.lines.append(apply(to: line))
     }
+    // A trace without its acknowledgements no longer has a line for every message.
+    if hiddenKinds["messageReceived appendEntriesResponse"] == true {
+      for i in result.lines.indices { result.lines[i].dialect.showsMessages = false }
+    }
     return result
   }
 

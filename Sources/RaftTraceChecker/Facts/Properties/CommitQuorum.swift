@@ -53,7 +53,9 @@ struct CommitQuorum: FactProperty {
 
   private mutating func boundCommit(_ event: TraceEvent, _ context: EventContext) {
     if event.isStart { commitBounds[context.slot] = event.shownCommit ?? event.observation.lastHeldIndex }
-    guard let bound = commitBounds[context.slot] else { return }
+    guard var bound = commitBounds[context.slot] else { return }
+    bound = max(bound, event.observation.commitIndex.value ?? .zero)
+    commitBounds[context.slot] = bound
     if case .snapshotInstalled(let snapshot) = event.kind {
       commitBounds[context.slot] = max(bound, snapshot.lastIncludedIndex)
     } else if case .committed(let commit) = event.kind {
@@ -76,6 +78,8 @@ struct CommitQuorum: FactProperty {
   }
 
   private mutating func note(_ message: Message, _ event: TraceEvent, _ context: EventContext) {
+    // If every message has a line and receipts do appear, a trace without any acknowledgement proves that none arrived.
+    if context.dialect.showsMessages { violations.noteMessage(in: event.group) }
     let index: LogIndex
     switch message.body {
     case .appendEntriesResponse(let response):
@@ -119,8 +123,6 @@ struct CommitQuorum: FactProperty {
     guard isAdvance(commit, in: term, leadership, context),
       let configuration = context.configuration(of: event)
     else { return }
-    // If every message has a line, a trace without any acknowledgement proves that none arrived.
-    if context.dialect.showsMessages { violations.noteMessage(in: event.group) }
     let acknowledged = acknowledgements[context.slot]
     violations.tested(in: event.group, by: configuration)
     let holds = { (server: ServerID) in
