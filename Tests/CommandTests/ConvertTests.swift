@@ -29,6 +29,14 @@ struct ConvertTests {
     #expect(outcome.output.contains("1 bad line"))
   }
 
+  @Test("stats does not take a converted trace for a file without events")
+  func statistics() throws {
+    let outcome = try Sandbox().run(
+      "raft-trace convert samples/etcd-two-leaders/n?.log -o c.ndjson && raft-trace stats --details c.ndjson")
+    #expect(outcome.status == 0)
+    #expect(!outcome.output.contains("c.ndjson has no line"))
+  }
+
   @Test("A report on a converted history prints values, not hashes")
   func values() throws {
     let outcome = try Sandbox().run(

@@ -41,6 +41,14 @@ public enum InputFormat: Sendable {
   /// Whether lines that cannot be read are passed over: who is killed, or has no room left, leaves half a line in its log.
   var toleratesBadLines: Bool { if case .mapped = self { true } else { false } }
 
+  /// Whether its events may name another file as their origin, as those that `convert` writes do.
+  package var keepsOrigins: Bool {
+    switch self {
+    case .native, .shiViz: true
+    default: false
+    }
+  }
+
   /// The mapping through which a log is read; nil for other formats.
   var mapping: LogMapping? { if case .mapped(let mapping) = self { mapping } else { nil } }
 

@@ -86,7 +86,9 @@ struct Stats: ParsableCommand {
     let trace = try input.read(symbols: symbols) { events, batch in
       for event in events { collector.consider(event, dialect: batch.dialect) }
     }
-    let files = trace.files.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
+    // The events of a converted trace name the files that they were first read from, not the trace.
+    let originals = trace.files.filter { $0.tally.events == 0 || !$0.format.keepsOrigins }
+    let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
     let report = collector.finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +))
     return (report, trace)
