@@ -55,7 +55,7 @@ public struct TraceChecker {
     identity.consider(asRead: event)
     suspicions.consider(asRead: event)
     guard var event = Self.judged(event) else { return }
-    if clients.accepts(&event, dialect: dialect, symbols) { takeClients(event, dialect, input) }
+    if clients.accepts(&event, dialect: dialect, input: input, symbols) { takeClients(event, dialect, input) }
     suspicions.consider(ofServerOrClient: event)
     // Clients are not servers, and nothing about a server follows from their lines.
     if event.clientOperation != nil, symbols.areClients(event.server) { return }

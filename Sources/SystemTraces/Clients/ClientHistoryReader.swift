@@ -106,6 +106,10 @@ public struct ClientHistoryReader: TraceReader {
           found: ReadingError.quote(Array(console.operation).span),
           expected: "a process, a type, a function and a value, such as 3 :ok :read 1"))
     }
+    if !line.isTerminated, fields.action == .known(.read), fields.type == .ok, console.endsInBareValue {
+      tally.cutLines += 1
+      return
+    }
     try take(fields, line.number)
   }
 

@@ -30,7 +30,13 @@ struct JepsenConsoleLine {
     return nil
   }
 
-  /// The fields of the operation; nil if one of its four columns is missing or damaged.
+  /// Whether cutting the line would leave another valid value, as `1` is left of `12`.
+  var endsInBareValue: Bool {
+    guard let last = operation.last, last > UInt8(ascii: " ") else { return false }
+    return !"]\"})".utf8.contains(last) && !operation.suffix(3).elementsEqual("nil".utf8)
+  }
+
+  /// The fields of the operation; nil if one of its four columns is missing or damaged, or if another operation follows.
   func fields(_ reading: ClientEDNFields) -> ClientFields? {
     let bytes = Array(operation)
     var scanner = EDNScanner()
@@ -39,6 +45,8 @@ struct JepsenConsoleLine {
       guard let value = try? scanner.nextValue(bytes.span) else { return nil }
       reading.take(key, value, bytes.span, &fields)
     }
-    return fields.type == nil ? nil : fields
+    let rest = bytes[scanner.position...]
+    let isJoined = rest.contains(Self.logger) || rest.contains(Self.types[0])
+    return fields.type == nil || isJoined ? nil : fields
   }
 }

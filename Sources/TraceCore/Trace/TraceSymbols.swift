@@ -14,6 +14,7 @@ public final class TraceSymbols {
   package private(set) var identityChanges: [IdentityChange] = []
   private var turnedFiles: Set<FileID> = []
   private var parts: Set<FileID> = []
+  private var partsOfSources: [FileID: [Int: FileID]] = [:]
   /// By the name of the oldest file of a rotated log, the others in their order.
   var sequels: [String: [Sequel]] = [:]
   /// By the server that stands for them, all others that are the same.
@@ -49,6 +50,13 @@ public final class TraceSymbols {
     if turnedFiles.contains(file) { turnedFiles.insert(part) }
     parts.insert(part)
     return part
+  }
+
+  /// The part of a file that one source has; the same number at every call.
+  package func part(of file: FileID, forSource source: Int) -> FileID {
+    let known = partsOfSources[file]?[source] ?? part(of: file)
+    partsOfSources[file, default: [:]][source] = known
+    return known
   }
 
   /// Whether `part(of:)` made this number.

@@ -55,6 +55,27 @@ struct HistoryTests {
     #expect(result.verdict == .violates)
   }
 
+  @Test("A console line that lost its end or its newline proves nothing")
+  func cutConsoleLines() throws {
+    let writes = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :write 12\n0 :ok :write 12"
+    let read = "0 :invoke :read nil\n0 :ok :read 1"
+    #expect(try TextFiles("\(writes)\n\(read)\n").check().verdict == .violates)
+    let cut = try TextFiles("\(writes)\n\(read)").check()
+    #expect(cut.verdict == .inconclusive && cut.files[0].tally.cutLines == 1)
+    let joined = try TextFiles("\(writes) 2 :invoke :write 1\n\(read)\n").check()
+    #expect(joined.verdict == .inconclusive && joined.readErrors.map(\.line) == [4])
+  }
+
+  @Test("Two converted histories are not ordered against each other, even if their files had one name")
+  func namesakes() throws {
+    let first = console("0 :invoke :write 1", "0 :ok :write 1", "0 :invoke :write 2", "0 :ok :write 2")
+    let second = console("1 :invoke :read nil", "1 :ok :read 1")
+    let both = TextFiles([
+      ("a", try first.converted().files[0].text), ("b", try second.converted().files[0].text),
+    ])
+    #expect(try both.check().verdict == .inconclusive)
+  }
+
   @Test("A write whose call is missing may have taken effect at any earlier time")
   func missingCall() throws {
     let history = console(

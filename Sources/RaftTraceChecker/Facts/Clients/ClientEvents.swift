@@ -4,6 +4,8 @@ import TraceFormat
 struct ClientEvents {
   private var calls = OpenCalls()
   private var requests = SeenRequests()
+  /// For each file that histories were read from, the first input that names it.
+  private var firstInputs: [FileID: Int] = [:]
   private var inputsWithGaps: Set<Int> = []
 
   mutating func noteGap(input: Int) { inputsWithGaps.insert(input) }
@@ -14,8 +16,16 @@ struct ClientEvents {
   /// Completes a call or a return, and returns whether it belongs to a history.
   ///
   /// The lines of servers form a history only if all of them are present and in one order.
-  mutating func accepts(_ event: inout TraceEvent, dialect: SourceDialect, _ symbols: TraceSymbols) -> Bool {
+  mutating func accepts(
+    _ event: inout TraceEvent, dialect: SourceDialect, input: Int, _ symbols: TraceSymbols
+  ) -> Bool {
     guard event.clientOperation != nil else { return false }
+    if symbols.areClients(event.server) {
+      // Two converted histories may come from files of the same name, and are still not ordered against each other.
+      let file = event.position.file
+      if firstInputs[file] == nil { firstInputs[file] = input }
+      if firstInputs[file] != input { event.position.file = symbols.part(of: file, forSource: input) }
+    }
     calls.complete(&event)
     return symbols.areClients(event.server)
       || dialect.isOrdered && dialect.isComplete && requests.isNew(event)

@@ -22,7 +22,9 @@ struct HistoryMinimization {
     for (place, line) in trace.lines.enumerated() {
       while gaps.first?.before == place { selection.noteGap(input: gaps.removeFirst().input) }
       var event = line.event
-      guard selection.accepts(&event, dialect: trace.dialects[line.input], symbols) else { continue }
+      guard selection.accepts(&event, dialect: trace.dialects[line.input], input: line.input, symbols) else {
+        continue
+      }
       histories.consider(event, followsGap: selection.hasGap(input: line.input))
       events.append(event)
     }
