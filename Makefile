@@ -50,7 +50,7 @@ without-graphviz: dependencies
 lint:
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
 	@Packaging/require-tool shellcheck shellcheck
-	shellcheck .ci/run $$(find Packaging -maxdepth 1 -type f)
+	shellcheck .ci/run Tests/run-real-share $$(find Packaging -maxdepth 1 -type f)
 
 dependencies:
 	@Scripts/install-dependencies
