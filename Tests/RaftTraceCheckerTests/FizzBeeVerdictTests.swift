@@ -8,7 +8,8 @@ struct FizzBeeVerdictTests {
   @Test(
     "Each form of a counterexample violates what FizzBee says it does",
     arguments: [
-      ("c2_CIMON", ["CommitMonotonic"]), ("c2_SMS", ["CommittedNeverOverwritten", "StateMachineSafety"]),
+      ("c2_CIMON", ["CommitMonotonic"]),
+      ("c2_SMS", ["CommittedNeverOverwritten", "LeaderCompleteness", "StateMachineSafety"]),
       ("le_no_quorum", ["ElectionSafety"]),
       ("le_volatile_vote", ["ElectionSafety", "OneVotePerTerm", "VoteDurable"]),
       // No violation of Raft: nothing is left to do, and a vote is kept when a leader is followed into a new term.

@@ -58,7 +58,7 @@ struct ReplayWordsTests {
     let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.hasPrefix("\(requirement.rawValue) – \(requirement.sentence) (\(requirement.reference)) "))
     #expect(words.contains("\(requirement.step.rawValue) requires \(requirement.formula) "))
-    #expect(words.hasSuffix("Source \(requirement.step.sourceFile)"))
+    #expect(words.hasSuffix("Model \(requirement.step.sourceFile)"))
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 })
     #expect(requirement.sentence.first?.isLowercase == true && requirement.sentence.last != ".")
   }
