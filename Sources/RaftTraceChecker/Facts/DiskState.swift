@@ -17,7 +17,7 @@ struct DiskState {
   private var durableIndex: LogIndex?
   /// The end of the log in memory, as the events that change it show.
   private var logEnd: LogIndex?
-  /// Whether the latest write did not say how far it goes, and no entry was appended since.
+  /// Whether the latest write did not say what it covers, and no entry was appended since.
   private var hasOpenWrite = false
   /// Whether the server has written an entry to disk before appending it to its log in memory.
   private var writesAhead = false
@@ -47,7 +47,7 @@ struct DiskState {
 
   private mutating func note(_ write: Persistence, _ event: TraceEvent) {
     logsWrites = true
-    hasOpenWrite = !write.lastLogIndex.isKnown
+    hasOpenWrite = !write.lastLogIndex.isKnown && !write.coversTermAndVote
     guard let index = write.lastLogIndex.value else { return limit = nil }
     showsLogOnDisk = true
     if index >= limit?.index ?? .zero { limit = (index, event.diskWitness(through: index)) }
