@@ -13,6 +13,9 @@ public enum LogMappings {
     return (String(cString: file.name), Array(UnsafeBufferPointer(start: file.bytes, count: file.count)))
   }
 
+  /// Whether a format is one of these mappings. Each is named after its file, so none has to be parsed for this.
+  package static func isBuiltIn(_ format: String) -> Bool { files.contains { $0.name == format + ".yaml" } }
+
   /// The mapping that most of the first lines follow; nil where none follows any.
   public static func guess(_ prefix: [UInt8], among mappings: [LogMapping] = builtIn) -> LogMapping? {
     var best: (mapping: LogMapping, lines: Int)?
@@ -51,7 +54,7 @@ extension LogMapping {
   package func hasLines(in prefix: [UInt8]) -> Bool {
     var matcher = LineMatcher(self)
     var wrapped = WrappedLines()
-    return prefix.split(separator: UInt8(ascii: "\n")).contains { line in
+    return prefix.nonEmptyLines.contains { line in
       let line = wrapped.contents(of: line.span).map { $0[...] } ?? line
       switch try? matcher.matchContents(of: line.span).outcome {
       case .noRule(let shape), .rule(let shape, _): return !shapes[shape].isBare
@@ -65,7 +68,7 @@ extension LogMapping {
     var matcher = LineMatcher(self, searches: searches)
     var wrapped = WrappedLines()
     var count = 0
-    for line in prefix.split(separator: UInt8(ascii: "\n")) {
+    for line in prefix.nonEmptyLines {
       let own = wrapped.contents(of: line.span) ?? Array(line)
       if matcher.follows(own.span) { count += 1 }
     }

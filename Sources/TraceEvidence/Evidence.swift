@@ -1,4 +1,4 @@
-package import TraceCore
+public import TraceCore
 
 /// That a server leads a term, as one line shows it.
 package struct Leadership {
@@ -43,6 +43,7 @@ extension TraceEvent {
   }
 
   /// Whether the event begins a life of its server.
+  @inlinable
   package var isStart: Bool {
     if case .start = kind { return true }
     return false

@@ -80,6 +80,7 @@ struct CodeTests {
     let folder = "Sources/BuiltInMappings/Mappings"
     let names = try FileManager.default.contentsOfDirectory(atPath: "\(PackageFile.root)/\(folder)")
     #expect(LogMappings.files.map(\.name).sorted() == names.sorted())
+    #expect(LogMappings.builtIn.allSatisfy { LogMappings.isBuiltIn($0.name) })
     for (name, yaml) in LogMappings.files {
       #expect(try Array(PackageFile.text("\(folder)/\(name)").utf8) == yaml, "\(name)")
     }

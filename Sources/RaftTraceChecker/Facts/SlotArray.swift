@@ -6,7 +6,10 @@ struct SlotArray<Value> {
   init(_ initial: Value) { self.initial = initial }
 
   subscript(slot: Int) -> Value {
-    get { slot < values.count ? values[slot] : initial }
+    // Many values are large, and a getter would copy one to read a single field.
+    _read {
+      if slot < values.count { yield values[slot] } else { yield initial }
+    }
     _modify {
       while values.count <= slot { values.append(initial) }
       yield &values[slot]

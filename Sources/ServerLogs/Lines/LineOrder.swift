@@ -14,7 +14,7 @@ struct LineOrder {
   /// lines of one time, and in which no time rises.
   static func isNewestFirst(_ prefix: [UInt8]) -> Bool {
     var order = LineOrder()
-    for line in prefix.split(separator: UInt8(ascii: "\n")) {
+    for line in prefix.nonEmptyLines {
       if let time = TimeText.first(in: line.span) {
         order.add(time, to: \.dated)
       } else if let time = TimeText.syslogDate(in: line.span) {

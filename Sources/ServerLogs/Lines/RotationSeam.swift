@@ -11,7 +11,7 @@ package struct RotationSeam {
   /// Nil where the next file's times are not found at once, or its lines stand with the newest on top.
   package init?(before next: LineReader) {
     let prefix = next.prefix(LineReader.probeLength)
-    let times = prefix.split(separator: UInt8(ascii: "\n")).lazy.compactMap { Self.time(of: $0.span) }
+    let times = prefix.nonEmptyLines.lazy.compactMap { Self.time(of: $0.span) }
     let time = times.first
     guard time != nil || prefix.count < LineReader.probeLength, !LineOrder.isNewestFirst(prefix) else {
       return nil

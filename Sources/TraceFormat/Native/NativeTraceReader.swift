@@ -38,38 +38,36 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     directives.section.notes = []
     let start = events.count
-    while events.count < start + Self.batchSize {
-      guard let record = pending == nil ? try nextRecord() : pending.take() else { return false }
-      switch record {
-      case .event(let event, let source) where events.count == start || source == section.source:
-        directives.section.source = source
-        if case .serverNamed(let name) = event.kind { symbols.setDisplayName(name, of: event.server) }
-        events.append(event)
-        tally.events += 1
-      case .directive(let directive, let line) where events.count == start:
-        directives.apply(directive, line: line, tally: &tally)
-        return true
-      case .event, .directive:
-        pending = record
-        return true
+    switch pending.take() {
+    case .event(let event, let source):
+      directives.section.source = source
+      events.append(event)
+      acceptLast(of: events)
+    case .directive(let directive, let line):
+      directives.apply(directive, line: line, tally: &tally)
+      return true
+    case nil: break
+    }
+    while pending == nil, events.count < start + Self.batchSize {
+      guard !hasEnded, let line = try nextLine() else { return false }
+      do throws(ReadingError) {
+        try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
+          try read(bytes, number: line.number, into: &events)
+        }
+      } catch {
+        throw located(error, at: line.number)
       }
     }
     return true
   }
 
-  private mutating func nextRecord() throws(ReadingError) -> Record? {
-    while !hasEnded, let line = try nextLine() {
-      do throws(ReadingError) {
-        let record = try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
-          try parse(bytes, number: line.number)
-        }
-        if record != nil { return record }
-        tally.linesWithoutEvents += 1
-      } catch {
-        throw located(error, at: line.number)
-      }
+  /// Counts the event that was just appended, and takes the display name that it may give.
+  private mutating func acceptLast(of events: [TraceEvent]) {
+    let last = events.count - 1
+    if case .serverNamed(let name) = events[last].kind {
+      symbols.setDisplayName(name, of: events[last].server)
     }
-    return nil
+    tally.events += 1
   }
 
   private mutating func nextLine() throws(ReadingError) -> LineReader.Line? {
@@ -89,17 +87,25 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     }
   }
 
-  /// The content of a line; nil for a blank line and for the header.
-  private mutating func parse(_ line: Span<UInt8>, number: Int) throws(ReadingError) -> Record? {
-    if Self.isBlank(line) { return nil }
-    if isAtFirstLine, try readHeader(line) { return nil }
+  /// Appends the event of a line. A directive, or an event of another source, is kept for the next batch instead.
+  private mutating func read(_ line: Span<UInt8>, number: Int, into events: inout [TraceEvent])
+    throws(ReadingError)
+  {
+    if Self.isBlank(line) { return tally.linesWithoutEvents += 1 }
+    if isAtFirstLine, try readHeader(line) { return tally.linesWithoutEvents += 1 }
     do throws(ReadingError) {
-      return .event(try parser.event(line, number: number), source: parser.source)
+      events.append(try parser.event(line, number: number))
     } catch {
-      if NativeDirective.isDirective(line) { return .directive(try NativeDirective(line), line: number) }
+      if NativeDirective.isDirective(line) {
+        return pending = .directive(try NativeDirective(line), line: number)
+      }
       guard NativeHeader.isHeader(line) else { throw error }
       throw NativeScanner.malformed("another header", expected: "an event; a header begins the file")
     }
+    guard parser.source == section.source else {
+      return pending = .event(events.removeLast(), source: parser.source)
+    }
+    acceptLast(of: events)
   }
 
   /// False where the line is no header but an event.

@@ -33,7 +33,7 @@ extension ReportText {
 
   /// Whether all that was read is text that a mapping of one's own could tell more of.
   private var isOfLogs: Bool {
-    context.inputs.allSatisfy { input in LogMappings.builtIn.contains { $0.name == input.format } }
+    context.inputs.allSatisfy { LogMappings.isBuiltIn($0.format) }
   }
 
   /// A command on the same input; none where some of it came from standard input, which cannot be read again.
