@@ -22,7 +22,9 @@ public struct CheckResult {
   public let refusals: [ReadingError]
   /// The files that were skipped on purpose, such as duplicates.
   public internal(set) var omissions: [InputFiles.Omission] = []
-  /// Whether every file was read to its end. If not, `conforms` holds only for the part that was read.
+  /// Whether every file was read to its end.
+  ///
+  /// If not, `conforms` holds only for the part that was read.
   public let wasReadToEnd: Bool
 
   public var verdict: Verdict { report.verdict }

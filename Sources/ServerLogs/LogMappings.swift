@@ -13,7 +13,9 @@ public enum LogMappings {
     return (String(cString: file.name), Array(UnsafeBufferPointer(start: file.bytes, count: file.count)))
   }
 
-  /// Whether a format is one of these mappings. Each is named after its file, so none has to be parsed for this.
+  /// Whether a format is one of these mappings.
+  ///
+  /// Each is named after its file, so none has to be parsed for this.
   package static func isBuiltIn(_ format: String) -> Bool { files.contains { $0.name == format + ".yaml" } }
 
   /// The mapping that most of the first lines follow; nil where none follows any.

@@ -16,7 +16,9 @@ final class RereadableFiles {
 
   deinit { for descriptor in copies.values { try? Platform.close(descriptor) } }
 
-  /// Opens a file at its start. An earlier source of the same file must not be read any more.
+  /// Opens a file at its start.
+  ///
+  /// An earlier source of the same file must not be read any more.
   func source(_ file: Int) throws(ReadingError) -> ByteSource {
     guard let copy = copies[file] else { return try ByteSource(path: names[file]) }
     do {

@@ -1,6 +1,8 @@
 import TraceFormat
 
-/// Collects what suggests a violation without proving it. A report lists it, and does not claim that the property held.
+/// Collects what suggests a violation without proving it.
+///
+/// A report lists it, and does not claim that the property held.
 struct Suspicions {
   private var troubles = ReportedDiagnostics()
   private var missingEntries = MissingEntries()

@@ -1,6 +1,8 @@
 public import TraceFormat
 
-/// How often servers reported each kind of problem. No violation rests on these, but a reader of "conforms" should know of them.
+/// How often servers reported each kind of problem.
+///
+/// No violation rests on these, but a reader of "conforms" should know of them.
 public struct ReportedDiagnostics: Sendable {
   /// Those that a healthy cluster does not have, not even when it starts, stops or changes its leader; the gravest first.
   private static let grave: [TroubleReport.Trouble] = [

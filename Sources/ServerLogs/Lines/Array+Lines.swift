@@ -1,5 +1,7 @@
 extension [UInt8] {
-  /// The lines that are not empty. Format detection splits its probe once for each mapping, and `split` is too slow for that.
+  /// The lines that are not empty.
+  ///
+  /// Format detection splits its probe once for each mapping, and `split` is too slow for that.
   var nonEmptyLines: [ArraySlice<UInt8>] {
     var lines: [ArraySlice<UInt8>] = []
     var start = 0

@@ -32,7 +32,9 @@ package struct CivilDate: Hashable {
 
   var daysSince1970: Int64 { Int64(Self.daysSince1970(year: Int(year), month: Int(month), day: Int(day))) }
 
-  /// The days from 1970-01-01 to a date, which is not validated. Years are counted from March, so that the leap day comes last.
+  /// The days from 1970-01-01 to a date, which is not validated.
+  ///
+  /// Years are counted from March, so that the leap day comes last.
   package static func daysSince1970(year: Int, month: Int, day: Int) -> Int {
     let y = month <= 2 ? year - 1 : year
     let era = (y >= 0 ? y : y - 399) / 400

@@ -94,7 +94,9 @@ public struct ClientOperation: Hashable, Sendable, BitwiseCopyable {
   public var expected: Observed<PayloadHash> = .unknown
   /// The value in words, for reports only.
   public var shownValue: Observed<NameID> = .unknown
-  /// Whether the operation appends `value` to the string that the key holds. Its `action` is then unknown.
+  /// Whether the operation appends `value` to the string that the key holds.
+  ///
+  /// Its `action` is then unknown.
   public var isAppend = false
 
   public init(

@@ -44,7 +44,9 @@ package struct MessageLedger<Sending> {
     waiting[Key(group: group, message: message)] != nil
   }
 
-  /// Whether a message was sent that may be this one, although the two lines show different fields. Takes linear time.
+  /// Whether a message was sent that may be this one, although the two lines show different fields.
+  ///
+  /// Takes linear time.
   package func isWaiting(agreeingWith message: Message, in group: GroupID = GroupID(0)) -> Bool {
     waiting.keys.contains { $0.group == group && $0.message.agrees(with: message) }
   }
@@ -55,7 +57,9 @@ package struct MessageLedger<Sending> {
     removeFirst(Key(group: group, message: message))
   }
 
-  /// Removes and returns the earliest sending that may be of this message. Takes linear time.
+  /// Removes and returns the earliest sending that may be of this message.
+  ///
+  /// Takes linear time.
   package mutating func receive(agreeingWith message: Message, in group: GroupID = GroupID(0)) -> Sending? {
     let candidates = waiting.lazy.filter { $0.key.group == group && $0.key.message.agrees(with: message) }
     guard let key = candidates.min(by: { $0.value[0].number < $1.value[0].number })?.key else { return nil }

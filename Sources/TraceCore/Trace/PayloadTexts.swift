@@ -29,9 +29,13 @@ package struct PayloadTexts {
 
   /// Whether a writer must keep client values whole, because a verdict may depend on their content.
   package var needsWholeValues = false
-  /// Whether old commands may be forgotten to make room. Otherwise new ones are ignored once the table is full.
+  /// Whether old commands may be forgotten to make room.
+  ///
+  /// Otherwise new ones are ignored once the table is full.
   package var forgetsOldCommands = true
-  /// Whether the number of commands is limited. A caller that holds the whole trace in memory needs no limit.
+  /// Whether the number of commands is limited.
+  ///
+  /// A caller that holds the whole trace in memory needs no limit.
   package var isBounded = true
 
   private var recent = Table()

@@ -17,14 +17,18 @@ extension NativeEventParser {
     try scanner.string(line).withUTF8(in: line) { symbols.name($0) }
   }
 
-  /// A command or a state. Sixteen lower-case hexadecimal digits are a digest; any other string is digested.
+  /// A command or a state.
+  ///
+  /// Sixteen lower-case hexadecimal digits are a digest; any other string is digested.
   mutating func payload(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
     try scanner.string(line).withUTF8(in: line) {
       PayloadHash(hexadecimal: $0) ?? symbols.payloadTexts.digest(command: $0)
     }
   }
 
-  /// A payload that a client wrote or read. A long one stays whole in a conversion, because an append may follow.
+  /// A payload that a client wrote or read.
+  ///
+  /// A long one stays whole in a conversion, because an append may follow.
   mutating func clientValue(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
     try scanner.string(line).withUTF8(in: line) { text in
       if text.count > PayloadTexts.shortLengthMaximum { symbols.payloadTexts.needsWholeValues = true }

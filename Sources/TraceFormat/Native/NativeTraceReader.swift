@@ -87,7 +87,9 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     }
   }
 
-  /// Appends the event of a line. A directive, or an event of another source, is kept for the next batch instead.
+  /// Appends the event of a line.
+  ///
+  /// A directive, or an event of another source, is kept for the next batch instead.
   private mutating func read(_ line: Span<UInt8>, number: Int, into events: inout [TraceEvent])
     throws(ReadingError)
   {

@@ -4,7 +4,9 @@ public struct ReadingOptions: Sendable {
   public var table: FormatTable
   /// The format of all files; nil detects the format of each file from its content.
   public var format: InputFormat?
-  /// Whether to skip lines of a trace that cannot be parsed, instead of stopping there. Such lines of server logs are always skipped.
+  /// Whether to skip lines of a trace that cannot be parsed, instead of stopping there.
+  ///
+  /// Such lines of server logs are always skipped.
   public var skipsBadLines: Bool
 
   private var overrides: [(parameter: String, value: String)] = []

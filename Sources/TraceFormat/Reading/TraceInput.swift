@@ -146,7 +146,9 @@ public struct TraceInput {
   /// Whether any file held a line that could not be read.
   public var hasErrors: Bool { files.contains { $0.errorCount > 0 } }
 
-  /// Whether every file was recognized and read to its end. Lines that were skipped do not count against it.
+  /// Whether every file was recognized and read to its end.
+  ///
+  /// Lines that were skipped do not count against it.
   public var wasReadToEnd: Bool { refusals.isEmpty && files.allSatisfy(\.wasReadToEnd) }
 
   /// The dialect of a file as a whole; a file with a line that could not be read is not complete.
@@ -171,11 +173,15 @@ public struct TraceInput {
   public struct Batch: Sendable {
     /// The number of the file; of a rotated log that is read as one, that of its oldest.
     public let file: Int
-    /// The number of the source. It equals `file`, except in a trace that was converted from several files.
+    /// The number of the source.
+    ///
+    /// It equals `file`, except in a trace that was converted from several files.
     public internal(set) var source: Int
     /// The assumptions under which the events are checked.
     public internal(set) var dialect = SourceDialect()
-    /// Whether a line that could not be read follows the events. It could have been anything, even a restart.
+    /// Whether a line that could not be read follows the events.
+    ///
+    /// It could have been anything, even a restart.
     public internal(set) var endsInGap = false
     /// What happened after the events, with the source that it affects.
     package internal(set) var notes: [(source: Int, note: ReadingNote)] = []
@@ -257,7 +263,9 @@ public struct TraceInput {
       ReadingError(file: files[batch.file].name, kind: .malformed(found: found, expected: "a whole trace")))
   }
 
-  /// Takes in a line that could not be read. It may belong to any source of its file.
+  /// Takes in a line that could not be read.
+  ///
+  /// It may belong to any source of its file.
   private mutating func take(_ fault: ReadingError, of file: Int, into batch: inout Batch) {
     note(fault, in: file)
     batch.endsInGap = true

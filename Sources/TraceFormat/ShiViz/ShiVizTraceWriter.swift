@@ -47,7 +47,9 @@ public struct ShiVizTraceWriter: TraceWriter {
     if heldCount > Self.heldMaximum { releaseFirst() }
   }
 
-  /// Writes a batch. The log is one source, so a gap applies to all of its servers.
+  /// Writes a batch.
+  ///
+  /// The log is one source, so a gap applies to all of its servers.
   public mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
     native.writeIdentityChanges()
     if !batch.dialect.isComplete, !events.isEmpty, dialect.isComplete {

@@ -104,7 +104,9 @@ package enum Platform {
     try check(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC))
   }
 
-  /// Creates a file that must not exist yet. It gets the owner and permissions of `model`, as far as the process may set them.
+  /// Creates a file that must not exist yet.
+  ///
+  /// It gets the owner and permissions of `model`, as far as the process may set them.
   package static func create(_ path: String, like model: Status?) throws(Failure) -> CInt {
     let descriptor = try check(
       open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, model == nil ? 0o666 : 0o600))

@@ -1,4 +1,6 @@
-/// The reason why an output was not written. The file that was there before is unchanged.
+/// The reason why an output was not written.
+///
+/// The file that was there before is unchanged.
 package enum OutputError: Error, Equatable {
   /// The output is an input of the command, possibly under another name.
   case isInput(path: String, input: String)

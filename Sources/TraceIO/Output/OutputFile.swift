@@ -59,7 +59,9 @@ package final class OutputFile {
     try perform { () throws(Platform.Failure) in try Platform.move(staging.file.path, to: staging.target) }
   }
 
-  /// Writes whole files. No old file is replaced before all new ones are on disk.
+  /// Writes whole files.
+  ///
+  /// No old file is replaced before all new ones are on disk.
   package static func write(
     _ files: [(path: String, bytes: [UInt8])], protecting inputs: ProtectedFiles
   ) throws(OutputError) {

@@ -13,7 +13,9 @@ final class TemporaryFile {
 
   deinit { Platform.remove(path) }
 
-  /// An element of the list that the signal handler walks. It is never freed, because a signal may arrive at any time.
+  /// An element of the list that the signal handler walks.
+  ///
+  /// It is never freed, because a signal may arrive at any time.
   private struct Entry {
     let path: UnsafeMutablePointer<CChar>
     var next: UnsafeMutableRawPointer?

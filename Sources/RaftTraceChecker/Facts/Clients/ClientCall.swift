@@ -21,7 +21,9 @@ struct ClientCall: Hashable {
   }
 
   var effect: Effect
-  /// The moment of the call. Moments count the calls and returns of a history.
+  /// The moment of the call.
+  ///
+  /// Moments count the calls and returns of a history.
   var called: Int
   /// The moment of the return; `Int.max` if it is unknown when, or whether, the operation took effect.
   var returned: Int

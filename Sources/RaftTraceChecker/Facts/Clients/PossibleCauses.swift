@@ -60,7 +60,9 @@ struct PossibleCauses {
     }
   }
 
-  /// The last return of a member that finds a value. Nothing that is called later affects an answer to a member.
+  /// The last return of a member that finds a value.
+  ///
+  /// Nothing that is called later affects an answer to a member.
   func horizon(of members: Set<Int>) -> Int {
     members.lazy.map { register.calls[$0] }.filter { $0.found != nil && !$0.isIndefinite }.map(\.returned)
       .max() ?? .min

@@ -39,7 +39,9 @@ struct RegisterHistory {
     records.append(Record(operation: operation, position: position, called: moment))
   }
 
-  /// Takes in a return. If its call is missing, the operation may have started before the history did.
+  /// Takes in a return.
+  ///
+  /// If its call is missing, the operation may have started before the history did.
   mutating func answer(
     _ operation: ClientOperation, _ request: ClientRequest, at moment: Int, _ position: SourcePosition
   ) {

@@ -66,7 +66,9 @@ struct Linearizability: FactProperty {
     }
   }
 
-  /// Searches the whole register. If the search is given up, a small part near where it got stuck may still be a proof.
+  /// Searches the whole register.
+  ///
+  /// If the search is given up, a small part near where it got stuck may still be a proof.
   static func judge(_ register: Register) -> Judgement {
     var budget = register.stepMaximum
     let verdict = register.verdict(budget: &budget)

@@ -18,7 +18,9 @@ extension Sentences {
   /// A command or a state as the trace gave it, or its digest if the text is not known.
   func phrase(_ payload: PayloadHash) -> String { text(of: payload) ?? payload.description }
 
-  /// The text of a payload, safe to print. A shortened text is followed by part of its digest, so that different ones differ.
+  /// The text of a payload, safe to print.
+  ///
+  /// A shortened text is followed by part of its digest, so that different ones differ.
   func text(of payload: PayloadHash) -> String? {
     guard let text = symbols.payloadTexts[payload]?.shortened else { return nil }
     let visible = VisibleText.name(String(decoding: text.bytes, as: UTF8.self))
