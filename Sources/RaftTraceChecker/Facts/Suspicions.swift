@@ -43,7 +43,7 @@ struct Suspicions {
     }
     report.leaveDoubtsOpen()
     for name in [PropertyName.termMonotonic, .commitMonotonic] where hasAssumedStarts {
-      report.leaveOpen(name, forWantOf: "whether a server that counts anew has restarted")
+      report.leaveOpen(name, forWantOf: "whether a reset term or commit index means a restart")
     }
   }
 }

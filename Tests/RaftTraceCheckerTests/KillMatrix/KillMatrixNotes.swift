@@ -9,7 +9,7 @@ enum KillMatrixNotes {
     "count-duplicate-votes": "as for count-stale-votes",
     "vote-for-old-term": "the vote does not reach a candidate of its term: no harm",
     "vote-unrecorded": "no vote is noted, so none is seen to be given twice",
-    "term-of-requests-only": "an old leader leads in vain: no harm",
+    "term-of-requests-only": "a stale leader makes no progress: no harm",
     "stepdown-clears-vote":
       "the step that forgets is 6, the second vote 7; with check-quorum a leader forgets too",
     "forget-vote-on-restart": "the restart itself is seen",
