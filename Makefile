@@ -8,6 +8,9 @@ LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
 
 PREFIX  ?= /usr/local
 RELEASE = .build/release/raft-trace
+# zsh and sh do not expand the tilde in `make install PREFIX=~/.local`.
+home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
+TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
 .PHONY: demo test release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
@@ -27,10 +30,10 @@ release: dependencies
 	$(BUILD) --configuration release --static-swift-stdlib -debug-info-format none --product raft-trace
 
 install: release
-	Packaging/install $(RELEASE) "$(DESTDIR)$(PREFIX)"
+	Packaging/install $(RELEASE) "$(TARGET)"
 
 uninstall:
-	Packaging/install --remove "$(DESTDIR)$(PREFIX)"
+	Packaging/install --remove "$(TARGET)"
 
 # A Debian package and a tarball, in dist/.
 package: release
