@@ -37,7 +37,7 @@ enum Console {
 extension Console {
   /// Reports the files and lines that could not be read.
   static func say(errorsOf files: [TraceInput.File], refusals: [ReadingError], continued: Bool) {
-    for refusal in refusals { say("raft-trace: \(refusal); the other files are read") }
+    for refusal in refusals { say("raft-trace: \(refusal); continuing with the other files") }
     for file in files { say(errorsOf: file, continued: continued) }
   }
 
@@ -49,7 +49,9 @@ extension Console {
     for error in file.errors { say("raft-trace: \(error)") }
     let more = file.errorCount - file.errors.count
     if more > 0 {
-      say("raft-trace: \(ReadingError.escape(file.name)): and \(more) more lines that cannot be read")
+      say(
+        "raft-trace: \(ReadingError.escape(file.name)): \(more) more \(more == 1 ? "line" : "lines") could not be parsed"
+      )
     }
     if !file.wasReadToEnd, !continued, file.errors.allSatisfy(\.linesBehindAreReadable) {
       say("raft-trace: reading stopped at that line; --keep-going skips it and continues")

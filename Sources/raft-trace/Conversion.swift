@@ -72,11 +72,12 @@ extension StateSurvey {
   func requireStates(_ symbols: TraceSymbols) throws {
     if groups.count > 1 {
       let names = groups.map { ReadingError.escape(symbols[$0]) }.joined(separator: ", ")
-      throw Console.fail("a state is of one group, and the trace has \(names)", .undecided)
+      throw Console.fail(
+        "this format holds only one Raft group, but the trace has several: \(names)", .undecided)
     }
     guard knowsServers else {
       throw Console.fail(
-        "no state to write: neither term, role, vote, log nor commit index is known of every server throughout",
+        "no states to write: at least one of term, role, vote, log and commit index must be known for every server throughout the trace",
         .undecided)
     }
   }

@@ -31,7 +31,7 @@ struct LineExcerpts {
     let kept = Self.lines(of: trace, symbols)
     if let stranger = kept.keys.sorted().first(where: { !files.names.contains($0) }) {
       throw Console.fail(
-        "lines of \(ReadingError.escape(stranger)) are needed, which is not among the files: give the logs themselves",
+        "the excerpts need lines from \(ReadingError.escape(stranger)), which is not an input file; pass the original logs",
         .missingInput)
     }
     for (number, name) in files.names.enumerated() {

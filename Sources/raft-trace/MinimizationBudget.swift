@@ -49,7 +49,7 @@ final class MinimizationBudget {
       ending = .budget
     }
     line.show(
-      "\(progress.pass): \(progress.size) left, \(progress.oracleCalls) candidates checked, \(Int(elapsed)) s"
+      "size \(progress.size), \(progress.oracleCalls) candidates checked (pass: \(progress.pass)), \(Int(elapsed)) s"
     )
     return ending == .finished
   }

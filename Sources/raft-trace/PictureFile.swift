@@ -44,7 +44,7 @@ enum PictureFile: String, CaseIterable, ExpressibleByArgument {
   #else
     private func layOut(_ dot: String) throws -> [UInt8] {
       throw Console.fail(
-        "this raft-trace was built without Graphviz; -o file.dot and -o file.mmd work", .usage)
+        "this build of raft-trace has no Graphviz; write a .dot or .mmd file instead", .usage)
     }
   #endif
 }

@@ -17,7 +17,7 @@ final class ProgressLine {
   /// Shows how far an exploration has come.
   func show(_ progress: ExplorationProgress) {
     show(
-      "\(progress.distinctCount) distinct states, \(progress.generatedCount) steps, \(progress.queueCount) waiting, depth \(progress.depth)"
+      "\(progress.distinctCount) distinct states, \(progress.generatedCount) steps, \(progress.queueCount) queued, depth \(progress.depth)"
     )
   }
 

@@ -6,16 +6,31 @@ import TraceFormat
 struct RaftTrace: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "raft-trace",
-    abstract:
-      "Did Raft break, and where? Reads traces of Raft, checks them and shows what happened.",
+    abstract: "Check logs and traces of Raft for safety violations, and show what happened.",
     discussion: """
-      Exit status: 0 no violation, 1 violation, 2 nothing decided, 3 nothing to minimize, 64 usage, 65 malformed input, \
-      66 input missing or unreadable, 70 internal error, 73 output cannot be written.
+      Examples:
+        raft-trace check n1.log n2.log n3.log
+        raft-trace stats logs/
+        raft-trace render -o trace.svg logs/
+        raft-trace minimize -o small.ndjson trace.ndjson
+        raft-trace explain ElectionSafety
+
+      Exit status:
+        0    success; no violation was found
+        1    a violation was found (diff: the traces differ)
+        2    inconclusive
+        3    nothing to minimize
+        64   invalid command line
+        65   malformed input
+        66   input is missing or unreadable
+        70   internal error
+        73   output cannot be written
+        141  the output pipe was closed
       """,
     version: "0.1.0",
     subcommands: [
       Check.self, Stats.self, Minimize.self, Diff.self, Render.self, Convert.self,
-      Simulate.self, Explore.self, HuntCommand.self, Formats.self, Explain.self,
+      Simulate.self, Explore.self, HuntCommand.self, Formats.self, Explain.self, Dialect.self,
     ])
 
   /// Runs the subcommand, and gives the library's errors their messages and exit statuses.

@@ -1,7 +1,9 @@
 import RaftModel
 public import RaftTraceChecker
 
-/// The report of an exploration for people: the verdict, how far it went, how each property ended, what to run next.
+/// The text report of an exploration: the verdict, the extent of the search, and the commands to run next.
+///
+/// Properties that are not violated are counted. They are listed only if the options ask for details.
 public struct ExplorationText {
   private let report: ExplorationReport
   private let options: TextOptions
@@ -28,7 +30,7 @@ public struct ExplorationText {
 
   private func writeVerdict(to page: inout TextPage) {
     guard let first = report.broken.first else {
-      let extent = report.isExhaustive ? "within the bounds" : "that was taken"
+      let extent = report.isExhaustive ? "within the bounds" : "that was explored"
       page.flow(
         [TextSpan("HOLDS", .held), TextSpan("– no step \(extent) violates a property")], hanging: 4)
       page.blank()
@@ -56,13 +58,17 @@ public struct ExplorationText {
     page.flow(
       [
         report.isExhaustive
-          ? TextSpan("Every state within the bounds was found:", .held)
-          : TextSpan("Not every state was found; the bounds were", .undecided),
+          ? TextSpan("All states within these bounds were visited:", .held)
+          : TextSpan("The search stopped before it had visited all states. Bounds:", .undecided),
         TextSpan(report.bounds.joined(separator: ", ")),
       ], indent: 2, hanging: 4)
     if report.collisionChance > 1e-9 {
       page.flow(
-        [TextSpan("States are told apart by 64 bits, so some may have been missed: a chance of 1 in")]
+        [
+          TextSpan(
+            "States are identified by 64-bit fingerprints. The chance that a collision hid a state is at most 1 in"
+          )
+        ]
           + [TextSpan(Numerals.grouped(Int(1 / report.collisionChance)))], indent: 2, hanging: 4)
     }
     page.blank()
@@ -78,22 +84,24 @@ public struct ExplorationText {
           "\(Numerals.count(report.properties.count, "property", "properties")): \(report.broken.count) violated, "
             + "\(decided.count) held,"),
         TextSpan("\(undecided.count) not observable", isUnbroken: true),
-      ], hanging: 4)
-    write(
-      "Held:", .held, decided.map { "\($0.summary.name) (\(Numerals.count($0.decidedCount, "step")))" },
-      to: &page)
-    write(
-      "Not observable, because no step put them to the test:", .undecided, undecided.map(\.summary.name),
-      to: &page)
+      ] + (options.isDetailed ? [] : [TextSpan("(see --details)", .remark, isUnbroken: true)]), hanging: 4)
+    if options.isDetailed {
+      write(
+        "Held:", .held, decided.map { "\($0.summary.name) (\(Numerals.count($0.decidedCount, "step")))" },
+        to: &page)
+      write(
+        "Not observable, because no step tested them:", .undecided, undecided.map(\.summary.name), to: &page)
+    }
     page.blank()
   }
 
+  /// Writes the conditions that no state met, which show that the bounds are too small; in detail also the others.
   private func writeSometimes(to page: inout TextPage) {
-    write("Reached:", .held, report.sometimes.filter(\.isMet).map(\.condition), indent: 0, to: &page)
-    write(
-      "Never reached:", .undecided, report.sometimes.filter { !$0.isMet }.map(\.condition), indent: 0,
-      to: &page)
-    if !report.sometimes.isEmpty { page.blank() }
+    let reached = options.isDetailed ? report.sometimes.filter(\.isMet).map(\.condition) : []
+    let missed = report.sometimes.filter { !$0.isMet }.map(\.condition)
+    write("Reached:", .held, reached, indent: 0, to: &page)
+    write("Never reached:", .undecided, missed, indent: 0, to: &page)
+    if !reached.isEmpty || !missed.isEmpty { page.blank() }
   }
 
   private func write(

@@ -3,35 +3,37 @@ import RaftModel
 
 /// How far the model is explored; what is left out has its usual value, or what the mutation needs.
 struct BoundArguments: ParsableArguments {
-  @Option(help: "The highest term; \(Bounds.small.termMaximum) if absent.")
+  @Option(help: "Maximum term. (default: \(Bounds.small.termMaximum))")
   var terms: Int?
 
-  @Option(help: "The most entries of a log; \(Bounds.small.logLengthMaximum) if absent.")
+  @Option(help: "Maximum number of entries in a log. (default: \(Bounds.small.logLengthMaximum))")
   var logLength: Int?
 
   @Option(
-    help: "The most messages in flight, up to \(Network.capacity); \(Bounds.small.messageMaximum) if absent.")
+    help:
+      "Maximum number of messages in flight, up to \(Network.capacity). (default: \(Bounds.small.messageMaximum))"
+  )
   var messages: Int?
 
-  @Option(help: "The most restarts of servers; \(Bounds.small.restartMaximum) if absent.")
+  @Option(help: "Maximum number of server restarts. (default: \(Bounds.small.restartMaximum))")
   var restarts: Int?
 
-  @Option(help: "The most reads that are served; \(Bounds.small.readMaximum) if absent.")
+  @Option(help: "Maximum number of client reads. (default: \(Bounds.small.readMaximum))")
   var reads: Int?
 
-  @Flag(help: "Messages can be lost; one that never arrives needs no loss.")
+  @Flag(help: "Model message loss as a step. Even without this flag, a message may never be delivered.")
   var losses = false
 
-  @Flag(help: "Messages can arrive twice.")
+  @Flag(help: "Allow messages to be delivered twice.")
   var duplicates = false
 
-  @Flag(help: "Leaders also send heartbeats while entries wait.")
+  @Flag(help: "Let leaders send heartbeats even when they have entries to send.")
   var heartbeats = false
 
-  @Option(help: "The most steps from the initial state; no bound if absent.")
+  @Option(help: "Maximum number of steps from the initial state. (default: no limit)")
   var depth: Int?
 
-  @Option(help: "The most distinct states, after which the exploration ends; no bound if absent.")
+  @Option(help: "Stop after this many distinct states. (default: no limit)")
   var states: Int?
 
   func validate() throws {
@@ -46,7 +48,7 @@ struct BoundArguments: ParsableArguments {
 
   private func check(_ name: String, _ value: Int?, in range: ClosedRange<Int>) throws {
     guard let value, !range.contains(value) else { return }
-    throw ValidationError("\(name) is \(range.lowerBound) to \(range.upperBound).")
+    throw ValidationError("\(name) must be between \(range.lowerBound) and \(range.upperBound).")
   }
 
   /// Whether anything is said about the size of states, which a tutorial's model has bounds of its own for.
@@ -76,9 +78,9 @@ struct BoundArguments: ParsableArguments {
       "messages in flight ≤ \(bounds.messageMaximum)", "restarts ≤ \(bounds.restartMaximum)",
     ] + (options.hasReads ? ["reads ≤ \(bounds.readMaximum)"] : [])
       + [
-        bounds.losesMessages ? "messages lost" : "no message lost",
-        bounds.duplicatesMessages ? "messages doubled" : "no message doubled",
-      ] + (bounds.sendsHeartbeats ? ["heartbeats while entries wait"] : []) + limits
+        bounds.losesMessages ? "message loss" : "no message loss",
+        bounds.duplicatesMessages ? "duplicate messages" : "no duplicate messages",
+      ] + (bounds.sendsHeartbeats ? ["heartbeats while entries are pending"] : []) + limits
   }
 
   /// The bounds of any model.

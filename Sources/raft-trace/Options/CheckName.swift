@@ -22,6 +22,6 @@ enum CheckName {
   static func unknown(_ name: String, _ what: String) -> ValidationError {
     let names = PropertyName.allCases.map(\.rawValue) + [ConformanceDescription.name]
     return ValidationError(
-      "No \(what) is called '\(name)'; known are: \(names.joined(separator: ", ")).")
+      "Unknown \(what) '\(name)'. Valid names: \(names.joined(separator: ", ")).")
   }
 }

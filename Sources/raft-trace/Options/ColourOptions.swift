@@ -10,7 +10,7 @@ struct ColourOptions: ParsableArguments {
     case never
   }
 
-  @Option(help: "auto colours only on a terminal, and not where NO_COLOR is set.")
+  @Option(help: "When to use color. auto uses it on a terminal, unless NO_COLOR is set.")
   var color: Colour = .auto
 
   var textOptions: TextOptions { textOptions(on: Platform.standardOutput) }

@@ -3,54 +3,54 @@ import RaftTraceChecker
 
 /// How often what happens in a simulation; each is a probability from 0 to 1.
 struct FaultArguments: ParsableArguments {
-  @Option(help: "Of a message: that it is lost.")
+  @Option(help: "Probability that a message is lost.")
   var loss = SimulationOptions().loss
 
-  @Option(help: "Of a message: that it arrives twice.")
+  @Option(help: "Probability that a message is duplicated.")
   var duplication = SimulationOptions().duplication
 
-  @Option(help: "Of a message: that it overtakes older ones.")
+  @Option(help: "Probability that a message may overtake older ones.")
   var reordering = SimulationOptions().reordering
 
-  @Option(help: "In each step: that a partition begins.")
+  @Option(help: "Probability per step that a network partition begins.")
   var partition = SimulationOptions().partition
 
-  @Option(help: "In each step: that a partition ends.")
+  @Option(help: "Probability per step that a network partition heals.")
   var healing = SimulationOptions().healing
 
-  @Option(help: "In each step: that a server crashes and starts again.")
+  @Option(help: "Probability per step that a server crashes and restarts.")
   var restart = SimulationOptions().restart
 
-  @Option(help: "In each step: that an election timer fires; ten times as much without a leader.")
+  @Option(help: "Probability per step of an election timeout. It is ten times higher without a leader.")
   var timeout = SimulationOptions().timeout
 
-  @Option(help: "In each step: that a client sends a command.")
+  @Option(help: "Probability per step that a client sends a command.")
   var append = SimulationOptions().append
 
-  @Option(help: "In each step: that a leader is asked to change the members.")
+  @Option(help: "Probability per step that a membership change is requested.")
   var membershipChange = SimulationOptions().membershipChange
 
-  @Option(help: "In each step: that a server compacts its log; the fuller the log, the more often.")
+  @Option(help: "Probability per step that a server takes a snapshot. It rises as the log grows.")
   var snapshot = SimulationOptions().snapshot
 
-  @Option(help: "In each step: that a client reads.")
+  @Option(help: "Probability per step that a client requests a read.")
   var read = SimulationOptions().read
 
-  @Option(help: "In each step: that a leader is asked to hand over.")
+  @Option(help: "Probability per step that a leadership transfer is requested.")
   var transfer = SimulationOptions().transfer
 
-  @Option(help: "In each step: that a leader steps down for want of a quorum.")
+  @Option(help: "Probability per step that a leader steps down, as if it had lost its quorum.")
   var stepDown = SimulationOptions().stepDown
 
-  @Option(help: "The most milliseconds by which a server's clock is wrong; clocks are for display only.")
+  @Option(help: "Maximum error of a server's clock, in milliseconds. It affects only the timestamps.")
   var clockSkew = SimulationOptions().clockSkewMaximum
 
   func validate() throws {
     for (name, value) in named where !(0...1).contains(value) {
-      throw ValidationError("--\(name) is a probability from 0 to 1.")
+      throw ValidationError("--\(name) must be a probability between 0 and 1.")
     }
     guard (0...86_400_000).contains(clockSkew) else {
-      throw ValidationError("--clock-skew is 0 to 86400000 milliseconds.")
+      throw ValidationError("--clock-skew must be between 0 and 86400000 milliseconds.")
     }
   }
 

@@ -5,21 +5,22 @@ import TraceFormat
 struct InputOptions: ParsableArguments {
   @Argument(
     help:
-      "Trace or log files, or folders of them; several are one trace (one log per server). - is standard input; gzip and zstd are read."
+      "Trace files, log files (one per server) or directories. Together they form one trace. Use - for standard input. Files may be compressed with gzip or zstd."
   )
   var files: [String]
 
-  @Option(help: "Name of the format (see raft-trace formats); guessed from the content if absent.")
+  @Option(help: "Input format, as listed by 'raft-trace formats'. (default: detected from the content)")
   var format: String?
 
   @Option(
-    help: ArgumentHelp("A mapping of your own for logs or states (YAML); may be repeated.", valueName: "file")
+    help: ArgumentHelp(
+      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file")
   )
   var mapping: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "How the source departs from the plainest reading (Documentation/TraceFormat.md); may be repeated: \(SourceDialect.parameterHelp.joined(separator: ", ")).",
+      "Override an assumption about the input, such as whether it is complete. May be repeated. See 'raft-trace help dialect'.",
       valueName: "parameter=value"))
   var dialect: [String] = []
 
@@ -41,7 +42,7 @@ struct InputOptions: ParsableArguments {
       let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
       guard parts.count == 2, options.overrideDialect(parts[0], with: parts[1]) else {
         throw ValidationError(
-          "Unknown dialect parameter '\(text)'; known are: \(SourceDialect.parameterHelp.joined(separator: ", "))."
+          "Unknown dialect parameter or value '\(text)'. 'raft-trace help dialect' lists the valid ones."
         )
       }
     }
@@ -58,7 +59,7 @@ struct InputOptions: ParsableArguments {
       case .states(let mapping): states.append(mapping)
       }
     }
-    guard states.count <= 1 else { throw ValidationError("Only one mapping for states can be given.") }
+    guard states.count <= 1 else { throw ValidationError("Only one state mapping can be given.") }
     return FormatTable(mappings: logs, states: states.first ?? .standard)
   }
 
@@ -74,7 +75,7 @@ struct InputOptions: ParsableArguments {
   static func format(_ name: String, in table: FormatTable) throws -> InputFormat {
     guard let format = table[name] else {
       let names = table.formats.map(\.name).joined(separator: ", ")
-      throw ValidationError("Unknown format '\(name)'; known are: \(names).")
+      throw ValidationError("Unknown format '\(name)'. Valid formats: \(names).")
     }
     return format
   }

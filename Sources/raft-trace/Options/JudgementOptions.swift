@@ -7,19 +7,20 @@ extension CheckLayer: ExpressibleByArgument {}
 struct JudgementOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Judge by this layer alone: facts (properties of the whole cluster) or conformance (each line is a step of Raft).",
+      "Run only one kind of check: facts (safety properties of the cluster) or conformance (replay of each event against Raft's rules).",
       valueName: "layer"))
   var layer: CheckLayer?
 
   @Option(
     help: ArgumentHelp(
-      "Judge only this property, or Conformance, the replay; may be repeated.", valueName: "property"))
+      "Check only this property. The name Conformance selects the replay. May be repeated.",
+      valueName: "property"))
   var only: [String] = []
 
   func validate() throws {
     let chosen = try chosenLayers
     guard let layer, !chosen.isSubset(of: [layer]) else { return }
-    throw ValidationError("--only names what the layer '\(layer.rawValue)' does not judge.")
+    throw ValidationError("--only names a check that is not part of the layer '\(layer.rawValue)'.")
   }
 
   /// The layers that are needed.

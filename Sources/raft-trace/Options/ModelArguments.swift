@@ -5,30 +5,36 @@ import RaftModel
 struct ModelArguments: ParsableArguments {
   @Option(
     help:
-      "How many servers there are, members or not, 1 to \(ServerSet.capacity); 3, or what the mutation needs, if absent."
+      "Number of servers, including non-members, from 1 to \(ServerSet.capacity). (default: 3, or what the mutation needs)"
   )
   var servers: Int?
 
-  @Option(help: "How many of them are voters at the beginning; all if absent. The others can join.")
+  @Option(
+    help:
+      "Number of servers that are voters initially. The others can join later. (default: all, or what the mutation needs)"
+  )
   var members: Int?
 
   @Option(
     help: ArgumentHelp(
-      "Parts of Raft besides election and replication, separated by commas: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")); what the mutation needs if absent.",
+      "Comma-separated features to model in addition to election and replication: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")). (default: none, or what the mutation needs)",
       valueName: "names"))
   var features: String?
 
-  @Option(help: ArgumentHelp("A wrong Raft, as vote-twice (--mutation list names all).", valueName: "name"))
+  @Option(
+    help: ArgumentHelp(
+      "Use a deliberately faulty variant of Raft, such as vote-twice. '--mutation list' lists them.",
+      valueName: "name"))
   var mutation: String?
 
   func validate() throws {
     if mutation == "list" { throw CleanExit.message(Self.mutationList) }
     _ = try mutationType
     if let servers, !(1...ServerSet.capacity).contains(servers) {
-      throw ValidationError("--servers is 1 to \(ServerSet.capacity).")
+      throw ValidationError("--servers must be between 1 and \(ServerSet.capacity).")
     }
     if let members, !(1...(try serverCount)).contains(members) {
-      throw ValidationError("--members is 1 to the number of servers.")
+      throw ValidationError("--members must be between 1 and the number of servers.")
     }
     _ = try rules
   }
@@ -70,10 +76,10 @@ struct ModelArguments: ParsableArguments {
     let count = model.initialState.serverCount
     let voters = model.initialState.allServers.filter { !model.initialState[$0].membership.voters.isEmpty }
       .count
-    let members = voters == count ? "" : ", \(voters) of them members at first"
+    let members = voters == count ? "" : ", \(voters) of them initially voters"
     var mutation = ""
     if let type = try mutationType {
-      mutation = ", mutated by \(type.name) (against: \(type.description.rule))"
+      mutation = ", mutation \(type.name) (breaks the rule: \(type.description.rule))"
     }
     return "Raft\(with), \(count == 1 ? "1 server" : "\(count) servers")\(members)\(mutation)"
   }
@@ -89,7 +95,7 @@ struct ModelArguments: ParsableArguments {
     get throws {
       guard let mutation else { return nil }
       if let type = MutationCatalogue.named(mutation) { return type }
-      throw ValidationError("No mutation is called '\(mutation)'; --mutation list names all.")
+      throw ValidationError("Unknown mutation '\(mutation)'. '--mutation list' lists the valid names.")
     }
   }
 
@@ -105,7 +111,7 @@ struct ModelArguments: ParsableArguments {
     try names.split(separator: ",").map { name in
       if let feature = ModelFeature(rawValue: String(name)) { return feature }
       let known = ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")
-      throw ValidationError("No feature is called '\(name)'; known are: \(known).")
+      throw ValidationError("Unknown feature '\(name)'. Valid features: \(known).")
     }
   }
 }

@@ -3,23 +3,24 @@ import RaftModel
 
 /// How far a specification of FizzBee's tutorial is explored; what is left out has the tutorial's value.
 struct TutorialArguments: ParsableArguments {
-  @Option(help: "The most actions at once, 1 to \(TutorialBounds.concurrentRange.upperBound).")
+  @Option(
+    help: "Maximum number of concurrent actions, from 1 to \(TutorialBounds.concurrentRange.upperBound).")
   var concurrent: Int?
 
-  @Option(help: "The most elections begun, up to \(TutorialBounds.electionRange.upperBound).")
+  @Option(help: "Maximum number of elections, up to \(TutorialBounds.electionRange.upperBound).")
   var elections: Int?
 
-  @Option(help: "The most commands submitted, up to \(TutorialBounds.submitRange.upperBound).")
+  @Option(help: "Maximum number of submitted commands, up to \(TutorialBounds.submitRange.upperBound).")
   var submits: Int?
 
   @Option(
-    help: "The most rounds of heartbeats begun, up to \(TutorialBounds.heartbeatRange.upperBound).")
+    help: "Maximum number of heartbeat rounds, up to \(TutorialBounds.heartbeatRange.upperBound).")
   var heartbeatRounds: Int?
 
-  @Flag(help: "No server crashes, and no action ends before its last statement.")
+  @Flag(help: "Disable crashes, so that every action runs to its last statement.")
   var noCrashes = false
 
-  @Flag(help: "Only count nodes, unique states and links as FizzBee does, in its order.")
+  @Flag(help: "Count nodes, unique states and links in the same way as FizzBee, and check nothing.")
   var countAsFizzbee = false
 
   func validate() throws {
@@ -31,7 +32,7 @@ struct TutorialArguments: ParsableArguments {
 
   private func check(_ name: String, _ value: Int?, in range: ClosedRange<Int>) throws {
     guard let value, !range.contains(value) else { return }
-    throw ValidationError("\(name) is \(range.lowerBound) to \(range.upperBound).")
+    throw ValidationError("\(name) must be between \(range.lowerBound) and \(range.upperBound).")
   }
 
   /// Whether anything is said that concerns a tutorial's model only.
@@ -42,13 +43,13 @@ struct TutorialArguments: ParsableArguments {
   /// Why a specification cannot be explored so, nil where it can.
   func problem(with specification: TutorialSpecification) -> String? {
     if submits != nil, !specification.has(.submitCommand) {
-      return "--submits is for tutorial-replication; the election alone has no commands."
+      return "--submits applies only to tutorial-replication. The election models have no commands."
     }
     if heartbeatRounds != nil, !specification.has(.sendHeartbeat) {
-      return "--heartbeat-rounds is not for tutorial-first-election, which has no heartbeats."
+      return "--heartbeat-rounds does not apply to tutorial-first-election, which has no heartbeats."
     }
     return bounds(of: specification).fit
-      ? nil : "A state of the tutorial's model has no room for these bounds."
+      ? nil : "These bounds are too large for the tutorial model."
   }
 
   /// The tutorial's bounds with what was said changed.
@@ -65,10 +66,10 @@ struct TutorialArguments: ParsableArguments {
   /// Every bound with its value.
   func words(_ model: TutorialModel) -> [String] {
     let (bounds, specification) = (model.bounds, model.specification)
-    let heartbeats = bounds.heartbeatMaximum.map { "rounds of heartbeats ≤ \($0)" }
-    return ["actions at once ≤ \(bounds.concurrentMaximum)", "elections ≤ \(bounds.electionMaximum)"]
+    let heartbeats = bounds.heartbeatMaximum.map { "heartbeat rounds ≤ \($0)" }
+    return ["concurrent actions ≤ \(bounds.concurrentMaximum)", "elections ≤ \(bounds.electionMaximum)"]
       + (specification.has(.submitCommand) ? ["commands ≤ \(bounds.submitMaximum)"] : [])
       + (specification.has(.sendHeartbeat) ? [heartbeats ?? "any number of heartbeats"] : [])
-      + [bounds.crashes ? "servers crash" : "no crash"]
+      + [bounds.crashes ? "server crashes" : "no crashes"]
   }
 }

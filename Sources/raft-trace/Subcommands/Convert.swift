@@ -4,18 +4,30 @@ public import TraceFormat
 /// Reads traces of any format and writes one of another.
 struct Convert: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract:
-      "Read traces of any format and write one: raft-trace's own (NDJSON), states for TLA+ tools, a log for ShiViz, a timeline for Perfetto.",
-    discussion: OutputFormat.allCases.map { "  \($0.rawValue): \($0.title)" }.joined(separator: "\n"))
+    abstract: "Convert logs or traces to NDJSON, or for TLA+ tools, ShiViz or Perfetto.",
+    discussion: """
+      Examples:
+        raft-trace convert -o trace.ndjson n1.log n2.log n3.log
+        raft-trace convert --to perfetto -o timeline.json logs/
+
+      Output formats:
+      \(formatList)
+      """)
+
+  private static var formatList: String {
+    OutputFormat.allCases.map { "  \($0.rawValue): \($0.title)" }.joined(separator: "\n")
+  }
 
   @OptionGroup var input: InputOptions
 
-  @Option(help: "Format to write; Documentation/Formats.md lists what each one loses.")
+  @Option(help: "Output format. Documentation/Formats.md lists the information that each format drops.")
   var to: OutputFormat = .native
 
   @Option(
     name: [.customShort("o"), .long],
-    help: "File to write; standard output if absent. It is replaced only if the whole input could be read.")
+    help:
+      "Output file, or - for standard output. Without --keep-going, the file is written only if the whole input could be read."
+  )
   var output = "-"
 
   func run() throws {

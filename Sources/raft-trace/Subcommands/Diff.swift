@@ -6,14 +6,19 @@ import TraceRendering
 /// Compares two traces: where they first differ and what differs there.
 struct Diff: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Compare two traces: where each server first differs, and how they go on.",
+    abstract: "Compare two traces and show where each server first differs.",
     discussion: """
-      raft-trace diff A B compares two files or two folders; a folder is one trace, its files the logs of its servers. \
-      raft-trace diff a1.log a2.log --with b1.log b2.log names the files of both sides. Servers are compared by what their \
-      lines say, never by a clock; what one side does not show differs from nothing (Documentation/Comparing.md).
+      Examples:
+        raft-trace diff good.ndjson bad.ndjson
+        raft-trace diff run1/ run2/
+        raft-trace diff a1.log a2.log --with b1.log b2.log
 
-      Exit status: 0 same, 1 different, 2 nothing to compare, 64 usage, 65 malformed input, 66 input missing or unreadable, \
-      70 internal error.
+      The first trace is called A and the second B. A directory is one trace, with one log per server. Servers are \
+      compared by their events, not by timestamps. A field that only one trace records is not a difference. See \
+      Documentation/Comparing.md.
+
+      Exit status: 0 if the traces are the same, 1 if they differ, 2 if there is nothing to compare. \
+      'raft-trace --help' lists the statuses for errors.
       """)
 
   enum Output: String, CaseIterable, ExpressibleByArgument {
@@ -33,7 +38,7 @@ struct Diff: ParsableCommand {
     case never
   }
 
-  @Argument(help: "A and B, each a file or a folder; with --with the files of A.")
+  @Argument(help: "Traces A and B, each a file or a directory. If --with is given, the files of A.")
   var files: [String]
 
   @Option(
@@ -41,41 +46,45 @@ struct Diff: ParsableCommand {
     help: ArgumentHelp("The files of B.", valueName: "file"))
   var withFiles: [String] = []
 
-  @Option(help: "Name of A's format; guessed from the content if absent.")
+  @Option(help: "Input format of A. (default: detected from the content)")
   var formatA: String?
 
-  @Option(help: "Name of B's format; guessed from the content if absent.")
+  @Option(help: "Input format of B. (default: detected from the content)")
   var formatB: String?
 
   @Option(
-    help: ArgumentHelp("A mapping of your own for logs or states (YAML); may be repeated.", valueName: "file")
+    help: ArgumentHelp(
+      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file")
   )
   var mapping: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "An event or a field, by its name in raft-trace's own format, that is not compared; may be repeated.",
+      "Ignore this event or field, named as in Documentation/TraceFormat.md. May be repeated.",
       valueName: "name"))
   var ignore: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "Which server of B is which of A, where the names differ; may be repeated.", valueName: "a=b"))
+      "Compare server a of trace A with server b of trace B. May be repeated.", valueName: "a=b"))
   var rename: [String] = []
 
   @Option(
     help:
-      "all: a kind of event that only one side shows is a difference; shared: it is left out, as it may be that the other side cannot show it; auto: all where both sides are of one format."
+      "Which kinds of events to compare. all counts a kind that only one trace records as a difference. shared ignores such kinds. auto means all if both traces have the same format, and shared otherwise."
   )
   var kinds: Kinds = .auto
 
-  @Option(help: "Whether payloads are compared; auto compares them where both sides show the same ones.")
+  @Option(
+    help:
+      "Whether to compare payloads. auto compares them if the traces have the same format and enough payloads in common."
+  )
   var payloads: Payloads = .auto
 
-  @Option(help: "text, or one JSON document (Documentation/comparison.schema.json).")
+  @Option(help: "Report format: text, or one JSON document (Documentation/comparison.schema.json).")
   var output: Output = .text
 
-  @Flag(help: "Print every server and every place that differs, not only what fits on a screen.")
+  @Flag(help: "List every server and its differences, instead of a one-screen summary.")
   var details = false
 
   @Flag(help: "Skip lines that cannot be parsed, and report how many.")
@@ -106,10 +115,12 @@ struct Diff: ParsableCommand {
     guard withFiles.isEmpty else { return Sides(a: files, b: withFiles) }
     guard files.count == 2 else {
       throw ValidationError(
-        "Two traces are compared, and \(files.count) were given; several files of one trace stand before --with, those of the other behind it."
+        "Expected 2 traces, but got \(files.count). If a trace has several files, put the files of A before --with and the files of B after it."
       )
     }
-    guard files != ["-", "-"] else { throw ValidationError("Only one side can be standard input.") }
+    guard files != ["-", "-"] else {
+      throw ValidationError("Only one trace can be read from standard input.")
+    }
     return Sides(a: [files[0]], b: [files[1]])
   }
 
@@ -137,7 +148,7 @@ struct Diff: ParsableCommand {
     for name in ignore { try add(ignored: name, to: &options) }
     options.renames = try rename.map { text in
       let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-      guard parts.count == 2 else { throw ValidationError("'\(text)' is not of the form a=b.") }
+      guard parts.count == 2 else { throw ValidationError("--rename expects a=b, but got '\(text)'.") }
       return ComparisonOptions.Rename(a: parts[0], b: parts[1])
     }
     return options
@@ -148,7 +159,7 @@ struct Diff: ParsableCommand {
     let event = EventName(rawValue: name)
     guard event != nil || !fields.isEmpty else {
       throw ValidationError(
-        "Unknown event or field '\(name)'; they are named in Documentation/TraceFormat.md.")
+        "Unknown event or field '\(name)'. Documentation/TraceFormat.md lists the valid names.")
     }
     if let event { options.ignoredEvents.insert(event) }
     for field in fields { options.ignoredFields.insert(field) }

@@ -5,14 +5,18 @@ import TraceRendering
 /// Explains any name that a command prints.
 struct Explain: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract:
-      "Explain a property, a requirement, an invariant or any other name that a command prints.",
+    abstract: "Explain a property or any other name that a command prints.",
     discussion: """
-      Names include the invariants and mutants of the model, "sometimes" \
+      Examples:
+        raft-trace explain ElectionSafety
+        raft-trace explain voteIsKept
+        raft-trace explain --list
+
+      You can look up properties, requirements of the replay, the model's invariants, mutants and "sometimes" \
       conditions, the questions and findings of stats, formats, events and dialect parameters.
       """)
 
-  @Argument(help: "A name as a command prints it. Without one, the properties are listed.")
+  @Argument(help: "The name to explain. Omit it to list the properties.")
   var property: String?
 
   @Flag(help: "List every name that can be explained, one per line.")
@@ -21,7 +25,7 @@ struct Explain: ParsableCommand {
   @OptionGroup var colour: ColourOptions
 
   func validate() throws {
-    if list, property != nil { throw ValidationError("--list takes no name.") }
+    if list, property != nil { throw ValidationError("--list cannot be combined with a name.") }
   }
 
   func run() throws {
@@ -38,7 +42,7 @@ struct Explain: ParsableCommand {
   private static func unknown(_ name: String) -> ValidationError {
     let similar = ExplainTopic.names(similarTo: name)
     return ValidationError(
-      "No property or requirement is called '\(name)'. "
+      "Unknown name '\(name)'. "
         + (similar.isEmpty ? "" : "Similar names: \(similar.joined(separator: ", ")). ")
         + "'raft-trace explain --list' prints all names.")
   }

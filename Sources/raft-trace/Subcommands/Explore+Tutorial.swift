@@ -11,13 +11,13 @@ extension Explore {
       guard tutorial.isSet else { return }
       throw ValidationError(
         """
-        --concurrent, --elections, --submits, --heartbeat-rounds, --no-crashes and --count-as-fizzbee are for the \
-        tutorial's models (--model).
+        --concurrent, --elections, --submits, --heartbeat-rounds, --no-crashes and --count-as-fizzbee apply only to \
+        the tutorial models. Select one with --model.
         """)
     }
     if bounds.boundsStates || arguments.isSet {
       throw ValidationError(
-        "A tutorial's model has servers and features of its own; see the bounds of the tutorial's models in --help."
+        "A tutorial model has fixed servers and features, and its own bounds. See 'raft-trace help explore'."
       )
     }
     if let problem = tutorial.problem(with: specification) { throw ValidationError(problem) }
@@ -25,7 +25,7 @@ extension Explore {
     let isChecked = !only.isEmpty || keepGoing || counterexample != nil || graph != nil
     if isChecked || bounds.depth != nil || bounds.states != nil {
       throw ValidationError(
-        "--count-as-fizzbee only counts; of other options it takes the tutorial's bounds.")
+        "--count-as-fizzbee cannot be combined with --only, --keep-going, -o, --graph, --depth or --states.")
     }
   }
 

@@ -7,13 +7,19 @@ import TraceRendering
 /// Visits every state of a model within bounds and judges every step.
 struct Explore: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Visit every state of a modelled cluster within bounds and judge every step.",
+    abstract: "Check every state of a small model cluster, within bounds.",
     discussion: """
-      Nearest states first, so a counterexample is as short as any. Exit status: 0 all properties hold within the bounds, \
-      1 one is violated.
+      Examples:
+        raft-trace explore --servers 2 --terms 1
+        raft-trace explore --mutation vote-twice -o counterexample.ndjson
+        raft-trace explore --model tutorial-replication --concurrent 2 \\
+          --heartbeat-rounds 0 --no-crashes
 
-      FizzBee's tutorial holds with one action at a time, and is wrong with two:
-      raft-trace explore --model tutorial-replication --concurrent 2 --heartbeat-rounds 0 --no-crashes
+      The search is breadth-first, so it finds a shortest counterexample. The last example finds a violation in \
+      FizzBee's Raft tutorial, whose properties hold with one action at a time but not with two. With --mutation, the \
+      default bounds are those that expose the mutation.
+
+      Exit status: 0 if no property is violated within the bounds, 1 if one is.
       """)
 
   enum Model: String, CaseIterable, ExpressibleByArgument {
@@ -33,18 +39,23 @@ struct Explore: ParsableCommand {
     }
   }
 
-  @Option(help: "raft, or a specification of FizzBee's tutorial, with the bounds that the tutorial gives it.")
+  @Option(
+    help: "The model to explore: Raft, or a specification from FizzBee's tutorial with the tutorial's bounds."
+  )
   var model = Model.raft
 
   @OptionGroup var arguments: ModelArguments
   @OptionGroup(title: "Bounds") var bounds: BoundArguments
-  @OptionGroup(title: "Bounds of the tutorial's models") var tutorial: TutorialArguments
+  @OptionGroup(title: "Bounds of the tutorial models") var tutorial: TutorialArguments
 
-  @Option(help: ArgumentHelp("Judge only this property; may be repeated.", valueName: "property"))
+  @Option(help: ArgumentHelp("Check only this property. May be repeated.", valueName: "property"))
   var only: [String] = []
 
-  @Flag(help: "Go on behind the first violated property, and find the others.")
+  @Flag(help: "Continue after the first violation, to find other violated properties.")
   var keepGoing = false
+
+  @Flag(help: "List every property and every \"sometimes\" condition with its result.")
+  var details = false
 
   @Option(
     name: [.customShort("o"), .long],
@@ -53,27 +64,29 @@ struct Explore: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Draw the states nearest to the initial one: .svg, .png, .pdf or .dot, by the file's ending.",
+      "Draw the states closest to the initial state. The extension selects the format: .svg, .png, .pdf or .dot.",
       valueName: "file"))
   var graph: String?
 
-  @Option(help: "The most states to draw.")
+  @Option(help: "Maximum number of states to draw.")
   var graphStates = 40
 
-  @Flag(help: "Count states as different that differ in the names of servers only.")
+  @Flag(help: "Disable symmetry reduction, which merges states that differ only in server names.")
   var noSymmetry = false
 
-  @Option(help: "How many threads work; as many as there are processors if absent.")
+  @Option(help: "Number of worker threads. (default: one per processor)")
   var workers: Int?
 
-  @Flag(help: "Say on standard error how far it has come, also where that is no terminal.")
+  @Flag(help: "Print progress to standard error even if it is not a terminal.")
   var progress = false
 
   @OptionGroup var colour: ColourOptions
 
   func validate() throws {
-    if let workers, !(1...256).contains(workers) { throw ValidationError("--workers is 1 to 256.") }
-    if !(1...500).contains(graphStates) { throw ValidationError("--graph-states is 1 to 500.") }
+    if let workers, !(1...256).contains(workers) {
+      throw ValidationError("--workers must be between 1 and 256.")
+    }
+    if !(1...500).contains(graphStates) { throw ValidationError("--graph-states must be between 1 and 500.") }
     _ = try graphFile
     try validateTutorial()
   }
@@ -122,13 +135,16 @@ struct Explore: ParsableCommand {
     if let graph, let file = try graphFile {
       let space = StateSpace(of: system, stateMaximum: graphStates)
       let note =
-        model == .raft && !noSymmetry ? "states that differ only in the names of servers are one" : nil
+        model == .raft && !noSymmetry ? "states that differ only in server names are merged" : nil
       let dot = StateSpaceDOT(space, note: note, stateLines: lines, actionWords: words)
       try OutputFile.write([(graph, try file.bytes(dot: dot.text()))], protecting: .none)
     }
-    try Console.write(ExplorationText(report, next: next(report), options: colour.textOptions).text)
+    var options = colour.textOptions
+    options.isDetailed = details
+    try Console.write(ExplorationText(report, next: next(report), options: options).text)
     if let counterexample, shortest == nil {
-      Console.say("raft-trace: \(ReadingError.escape(counterexample)): not written, as nothing is violated")
+      Console.say(
+        "raft-trace: \(ReadingError.escape(counterexample)) was not written, because no violation was found")
     }
     if shortest != nil { throw ExitStatus.violates.code }
   }
@@ -171,13 +187,13 @@ struct Explore: ParsableCommand {
       guard let graph else { return nil }
       let ending = graph.split(separator: ".").last.map { $0.lowercased() } ?? ""
       if let file = PictureFile(rawValue: ending), file != .mmd { return file }
-      throw ValidationError("'\(graph)' ends in none of .svg, .png, .pdf, .dot.")
+      throw ValidationError("'\(graph)' must end in .svg, .png, .pdf or .dot.")
     }
   }
 
   private static func property(_ name: String, of system: some TransitionSystem) throws -> String {
     let known = system.properties.map(\.name)
     if let match = known.first(where: { $0.lowercased() == name.lowercased() }) { return match }
-    throw ValidationError("No property is called '\(name)'; known are: \(known.joined(separator: ", ")).")
+    throw ValidationError("Unknown property '\(name)'. Valid names: \(known.joined(separator: ", ")).")
   }
 }

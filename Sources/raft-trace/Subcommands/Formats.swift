@@ -5,33 +5,37 @@ import TraceRendering
 /// Lists the formats that are read, and tests a mapping on a log.
 struct Formats: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract:
-      "List the formats that are read; draft a mapping for the logs of a program that none of them knows, and test it.",
+    abstract: "List the input formats, or draft and test a mapping for a new log format.",
     discussion: """
-      raft-trace formats --draft n1.log n2.log n3.log > my.yaml writes a first mapping: rules for the lines that speak of \
-      terms, leaders and votes, each under one such line. What the words do not prove stands there as a comment, with the \
-      question to answer. raft-trace formats --test my.yaml n1.log shows line by line what the mapping makes of a log, and \
-      raft-trace check --mapping my.yaml n1.log n2.log n3.log judges the logs by it. Documentation/Mappings.md goes this way \
-      on a real log.
+      Examples:
+        raft-trace formats
+        raft-trace formats --draft n1.log n2.log n3.log > my.yaml
+        raft-trace formats --test my.yaml n1.log
+        raft-trace check --mapping my.yaml n1.log n2.log n3.log
+
+      --draft writes a mapping with rules for the lines about terms, leaders and votes. Each rule follows a sample \
+      line. An uncertain rule is commented out, with a question for you to answer. --test shows how a mapping reads \
+      each line of a log. Documentation/Mappings.md has a worked example.
       """)
 
   @Option(
     help: ArgumentHelp(
-      "A mapping to test on a log (Documentation/Mappings.md).", valueName: "mapping"))
+      "Test this mapping on a log. Give a YAML file or the name of a built-in mapping.", valueName: "mapping")
+  )
   var test: String?
 
-  @Flag(help: "Write a first mapping for logs of an unknown program, best with one log of each server.")
+  @Flag(help: "Draft a mapping for an unsupported log format. It works best with one log from each server.")
   var draft = false
 
-  @Argument(help: "The log that --test shows, or the logs that --draft reads.")
+  @Argument(help: "One log for --test, or one or more logs for --draft.")
   var log: [String] = []
 
   func validate() throws {
     if draft {
-      guard test == nil else { throw ValidationError("--draft makes a mapping, and --test tries one.") }
-      guard !log.isEmpty else { throw ValidationError("--draft needs a LOG.") }
+      guard test == nil else { throw ValidationError("--draft and --test cannot be combined.") }
+      guard !log.isEmpty else { throw ValidationError("--draft needs at least one log file.") }
     } else if (test == nil) != log.isEmpty || log.count > 1 {
-      throw ValidationError("--test MAPPING needs one LOG, and a LOG needs --test or --draft.")
+      throw ValidationError("Use --test MAPPING with exactly one log file, or --draft with one or more.")
     }
   }
 
@@ -49,7 +53,7 @@ struct Formats: ParsableCommand {
       let known = try log.indices.compactMap { number in try Self.knownFormat(try files.source(number)) }
       if known.count == log.count, let format = known.first {
         Console.say(
-          "raft-trace check reads \(log.count == 1 ? "this log" : "these logs") as \(format), without a mapping"
+          "raft-trace check already reads \(log.count == 1 ? "this log" : "these logs") as \(format), without a mapping"
         )
       }
       let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
@@ -58,7 +62,9 @@ struct Formats: ParsableCommand {
       }
       try Console.write(draft.text)
       for warning in draft.warnings { Console.say(warning) }
-      Console.say("\(draft.ruleCount) rules in use, \(draft.questionCount) with a question to answer")
+      Console.say(
+        "\(draft.ruleCount) rules are active; \(draft.questionCount) more are commented out, with a question to answer"
+      )
     } catch let error as ReadingError {
       throw Console.fail(error.description, ExitStatus(error))
     }
@@ -81,7 +87,7 @@ struct Formats: ParsableCommand {
     switch try InputOptions.loadMapping(path) {
     case .log(let mapping): return mapping
     case .states:
-      throw ValidationError("--test shows lines of logs; a mapping for states is tried with convert.")
+      throw ValidationError("--test accepts only log mappings. Use convert to test a state mapping.")
     }
   }
 
@@ -116,21 +122,23 @@ struct Formats: ParsableCommand {
     guard !lines.isEmpty else { return "" }
     let shown = lines.prefix(20).map { "\($0)" }.joined(separator: ", ")
     let more = lines.count > 20 ? " and \(lines.count - 20) more" : ""
-    return "Rules that took no line, by their line in the mapping: \(shown)\(more)\n"
+    return "Rules that matched no line (line numbers in the mapping): \(shown)\(more)\n"
   }
 
   /// The totals, and what the mapping misses most often.
   private static func text(_ summary: MappingTest.Summary) -> String {
     var lines = [
       "",
-      "\(summary.lines) lines; left \(summary.linesLeft), of another shape \(summary.linesOfOtherShape), without a server \(summary.linesWithoutServer)",
+      "\(summary.lines) lines: \(summary.linesLeft) unmatched, \(summary.linesOfOtherShape) in another line format, \(summary.linesWithoutServer) without a server",
     ]
     if summary.linesCut > 0 {
-      lines.append("\(summary.linesCut) last line without a newline, left as it may be cut")
+      lines.append("\(summary.linesCut) final line skipped: it has no newline and may be truncated")
     }
     lines += summary.eventCounts.map { "  \($0.name.rawValue): \($0.count)" }
     let shapes = summary.frequentShapes(10)
-    if !shapes.isEmpty { lines.append("What was left, first what speaks of leaders, votes and commits:") }
+    if !shapes.isEmpty {
+      lines.append("Most frequent unmatched lines (those about leaders, votes and commits first):")
+    }
     lines += shapes.map { "  \($0.count) × \(ReadingError.escape($0.text))" }
     return lines.joined(separator: "\n") + "\n"
   }

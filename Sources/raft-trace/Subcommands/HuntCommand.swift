@@ -8,37 +8,46 @@ import TraceRendering
 struct HuntCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "hunt",
-    abstract: "Look for a violation deep in a modelled cluster, by many random walks.",
+    abstract: "Search a model cluster for a violation with random walks.",
     discussion: """
-      The first run that breaks a property is reduced to the steps that matter. The same seed finds the same. Nothing found \
-      proves nothing: explore visits every state within bounds. Exit status: 1 a violation was found, 2 nothing was found.
+      Examples:
+        raft-trace hunt --servers 5 --features pre-vote,snapshots
+        raft-trace hunt --mutation vote-twice -o counterexample.ndjson
+
+      Random walks reach deeper states than explore, but they are not exhaustive: finding nothing does not prove that \
+      the model is correct. The first walk that violates a property is reduced to the steps that the violation needs. \
+      The same seed gives the same result.
+
+      Exit status: 1 if a violation was found, 2 if none was.
       """)
 
   @OptionGroup var arguments: ModelArguments
 
-  @Option(help: "The most random walks.")
+  @Option(help: "Maximum number of random walks.")
   var walks = 20_000
 
-  @Option(help: "The most steps of one walk.")
+  @Option(help: "Maximum number of steps per walk.")
   var steps = 80
 
-  @Option(help: "The number from which all walks are made.")
+  @Option(help: "Seed of the random number generator.")
   var seed: UInt64 = 1
 
   @Option(
     name: [.customShort("o"), .long],
-    help: ArgumentHelp("Write the run that was found as a trace to this file.", valueName: "file"))
+    help: ArgumentHelp("Write the counterexample as a trace to this file.", valueName: "file"))
   var counterexample: String?
 
-  @Option(help: "How many threads work; as many as there are processors if absent.")
+  @Option(help: "Number of worker threads. (default: one per processor)")
   var workers: Int?
 
   @OptionGroup var colour: ColourOptions
 
   func validate() throws {
-    if walks < 1 { throw ValidationError("--walks is at least 1.") }
-    if !(1...10_000).contains(steps) { throw ValidationError("--steps is 1 to 10000.") }
-    if let workers, !(1...256).contains(workers) { throw ValidationError("--workers is 1 to 256.") }
+    if walks < 1 { throw ValidationError("--walks must be at least 1.") }
+    if !(1...10_000).contains(steps) { throw ValidationError("--steps must be between 1 and 10000.") }
+    if let workers, !(1...256).contains(workers) {
+      throw ValidationError("--workers must be between 1 and 256.")
+    }
   }
 
   func run() throws {

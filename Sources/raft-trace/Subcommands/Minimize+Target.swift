@@ -32,7 +32,7 @@ extension Minimize {
     }
     if let requirement { return { $0 == .step(requirement) } }
     let violated = targets.isEmpty ? "nothing" : names(targets)
-    throw ValidationError("No property or requirement is called '\(name)'; the trace violates \(violated).")
+    throw ValidationError("Unknown property or requirement '\(name)'. The trace violates \(violated).")
   }
 
   /// Says which violation is kept where there are several.
@@ -40,7 +40,7 @@ extension Minimize {
     let others = targets.filter { $0.name != target.name }
     guard !others.isEmpty else { return }
     Console.say(
-      "raft-trace: the trace violates \(target.name), which is kept; --property chooses another: \(Self.names(others))"
+      "raft-trace: minimizing the violation of \(target.name); use --property to select another: \(Self.names(others))"
     )
   }
 
@@ -52,7 +52,7 @@ extension Minimize {
   }
 
   private static func nothingViolated(_ report: CheckReport) -> String {
-    "the trace violates nothing; \(report.count(.held)) of \(report.properties.count) properties held, "
+    "no violation was found; \(report.count(.held)) of \(report.properties.count) properties held, "
       + "\(report.count(.notObservable)) not observable"
   }
 

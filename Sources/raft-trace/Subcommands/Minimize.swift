@@ -6,46 +6,55 @@ import TraceRendering
 /// Makes of a trace that violates something the smallest one found that violates the same.
 struct Minimize: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Make a small trace that shows the same violation as a large one.",
+    abstract: "Reduce a trace to a small one that shows the same violation.",
     discussion: """
-      Where the trace shows enough, its steps are run again in the model with some left out, and the result is a run of its \
-      own; otherwise lines are left out, and those that remain prove the violation by themselves. The whole trace is held \
-      in memory. Ctrl-C ends it with the smallest found so far. Exit status: 0 minimized, as far as the report says; \
-      3 the trace does not violate what is to be kept (Documentation/Minimizing.md).
+      Examples:
+        raft-trace minimize -o small.ndjson trace.ndjson
+        raft-trace minimize --to logs -o excerpts/ n1.log n2.log n3.log
+        raft-trace minimize --property OneVotePerTerm -o small.ndjson logs/
+
+      If the trace is detailed enough, minimize re-executes it in the Raft model with fewer steps and writes the new \
+      run. Otherwise it keeps a subset of the original lines that proves the violation. The whole trace is held in \
+      memory. Ctrl-C stops the search and writes the smallest trace found so far. See Documentation/Minimizing.md.
+
+      Exit status: 0 if a result was written, 2 if --approach rerun cannot reproduce the violation, 3 if the trace has \
+      no violation or not the requested one.
       """)
 
   @OptionGroup var input: InputOptions
 
   @Option(
     help: ArgumentHelp(
-      "The violation to keep: a property, Conformance, or a requirement of it; the first if absent.",
+      "The violation to preserve: a property, Conformance, or a requirement of the replay. (default: the first violation)",
       valueName: "name"))
   var property: String?
 
   @Option(
     name: [.customShort("o"), .long],
     help: ArgumentHelp(
-      "File to write, or with --to logs a folder (dir/); standard output if absent, and the report then goes to standard error.",
+      "Output file. With --to logs it may be a directory, written as dir/. With -, the result goes to standard output and the report to standard error.",
       valueName: "file"))
   var counterexample = "-"
 
   @Option(
     help:
-      "What to write: a trace as convert --to does, or logs, the lines kept as excerpts of the files; --format logs is the same as --to logs."
+      "Output format: one of the formats of convert, or logs for excerpts of the input files. --format logs means the same as --to logs."
   )
   var to: ResultFormat = .trace(.native)
 
   @Option(
     help:
-      "rerun: the trace's steps are run again in the model; evidence: its lines are kept as they are, as --to logs does; automatic: the first where it is possible."
+      "How to minimize. rerun re-executes the trace in the model. evidence keeps a subset of the original lines, and is implied by --to logs. automatic uses rerun if possible."
   )
   var approach = Minimizer.Approach.automatic
 
-  @Option(help: "The most seconds, after which the smallest trace found so far is written.")
+  @Option(help: "Time limit in seconds. When it expires, the smallest trace found so far is written.")
   var budget = 60
 
   @Option(
-    help: ArgumentHelp("The most candidates that are checked; other than seconds the same everywhere."))
+    help: ArgumentHelp(
+      "Maximum number of candidate traces to try. Unlike --budget, this limit does not depend on the speed of the machine."
+    ))
   var candidates: Int?
 
   enum Output: String, CaseIterable, ExpressibleByArgument {
@@ -53,19 +62,22 @@ struct Minimize: ParsableCommand {
     case json
   }
 
-  @Option(help: "The report: text, or one JSON document (Documentation/minimization.schema.json).")
+  @Option(help: "Report format: text, or one JSON document (Documentation/minimization.schema.json).")
   var output: Output = .text
 
   @OptionGroup var colour: ColourOptions
 
   func validate() throws {
-    if !(0...1_000_000).contains(budget) { throw ValidationError("--budget is 0 to 1000000 seconds.") }
-    if let candidates, candidates < 0 { throw ValidationError("--candidates is at least 0.") }
+    if !(0...1_000_000).contains(budget) {
+      throw ValidationError("--budget must be between 0 and 1000000 seconds.")
+    }
+    if let candidates, candidates < 0 { throw ValidationError("--candidates must be at least 0.") }
     if counterexample.hasSuffix("/"), !writesLogs {
-      throw ValidationError("'\(counterexample)' is a folder, which only --to logs writes.")
+      throw ValidationError("'\(counterexample)' is a directory. Only --to logs can write to a directory.")
     }
     if writesLogs, approach == .rerun {
-      throw ValidationError("--to logs writes lines of the files, and --approach rerun has none.")
+      throw ValidationError(
+        "--to logs cannot be combined with --approach rerun, which keeps no original lines.")
     }
   }
 
@@ -85,7 +97,7 @@ struct Minimize: ParsableCommand {
     let work = MinimizationBudget(seconds: budget, candidates: candidates)
     guard let minimization = shorterByHarm(work.run(minimizer), minimizer, work, whole) else {
       throw Console.fail(
-        "no rerun shows the violation through the trace's own faults; --approach evidence keeps its lines",
+        "re-execution in the model cannot reproduce the violation with the same faults as the trace; use --approach evidence to keep original lines",
         .undecided)
     }
     let seconds = work.elapsed
@@ -127,7 +139,7 @@ struct Minimize: ParsableCommand {
     else { return minimization }
     Console.say(
       "raft-trace: \(minimization.after.events) lines are needed to show \(minimization.target.name); "
-        + "\(harm.name), which came of it, is kept instead (--property \(minimization.target.name) keeps the other)"
+        + "minimizing the violation of \(harm.name) instead (use --property \(minimization.target.name) to override)"
     )
     return other
   }

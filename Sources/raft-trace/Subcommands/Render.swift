@@ -6,11 +6,14 @@ import TraceRendering
 /// Draws a trace, with its violation marked.
 struct Render: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract:
-      "Draw a trace: the state graph as SVG, PNG, PDF or DOT, or the sequence diagram as Mermaid text.",
+    abstract: "Draw a trace as a state graph or a sequence diagram.",
     discussion: """
-      The trace is checked first, so that the picture shows its violation with the witnesses. Where there are too many \
-      events the most telling ones are drawn, and the picture says how many were left out.
+      Examples:
+        raft-trace render -o trace.svg n1.log n2.log n3.log
+        raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
+
+      The trace is checked first, so that the diagram marks a violation and the events that prove it. If there are too \
+      many events, the diagram shows the most relevant ones and states how many were omitted.
       """)
 
   @OptionGroup var input: InputOptions
@@ -18,36 +21,36 @@ struct Render: ParsableCommand {
   @Option(
     name: [.customShort("o"), .long],
     help:
-      "File to write; its ending is the format: .svg, .png, .pdf, .dot (state graph), .mmd (sequence diagram)."
+      "Output file. The extension selects the format: .svg, .png, .pdf or .dot for a state graph, .mmd for a Mermaid sequence diagram."
   )
   var output: String
 
   @Option(
     name: .customLong("as"),
-    help: "The format where the file's name does not tell, as for -o - (standard output).")
+    help: "Output format, overriding the extension. Required with -o - (standard output).")
   var pictureFile: PictureFile?
 
-  @Option(help: "First line (120) or term (t4) to draw.")
+  @Option(help: "First line or term to draw, such as 120 or t4.")
   var from: String?
 
-  @Option(help: "Last line (180) or term (t6) to draw.")
+  @Option(help: "Last line or term to draw, such as 180 or t6.")
   var to: String?
 
-  @Option(help: ArgumentHelp("Draw only this server's events; may be repeated.", valueName: "name"))
+  @Option(help: ArgumentHelp("Draw only this server's events. May be repeated.", valueName: "name"))
   var server: [String] = []
 
-  @Option(help: "Draw only this group's events.")
+  @Option(help: "Draw only this Raft group's events.")
   var group: String?
 
-  @Option(help: "The most events to draw; 50 in a state graph and 200 in a sequence diagram if absent.")
+  @Option(help: "Maximum number of events to draw. (default: 50 in a state graph, 200 in a sequence diagram)")
   var max: Int?
 
   func validate() throws {
     _ = try format
     for bound in [from, to].compactMap({ $0 }) where EventFilter.Bound(bound) == nil {
-      throw ValidationError("'\(bound)' is neither a line (120) nor a term (t4).")
+      throw ValidationError("'\(bound)' must be a line number, such as 120, or a term, such as t4.")
     }
-    if let max, max < 1 { throw ValidationError("--max is at least 1.") }
+    if let max, max < 1 { throw ValidationError("--max must be at least 1.") }
   }
 
   func run() throws {
@@ -57,11 +60,11 @@ struct Render: ParsableCommand {
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files)
     let (report, symbols) = (result.report, result.symbols)
-    guard report.events > 0 else { throw Console.fail("no event to draw", .undecided) }
+    guard report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let selection = try input.select(selector(format.picture, report, symbols), files, symbols)
     guard !selection.traceEvents.isEmpty else {
-      throw Console.fail("no event is within --from, --to, --server and --group", .undecided)
+      throw Console.fail("no event matches --from, --to, --server and --group", .undecided)
     }
     try OutputFile.write([(output, try format.bytes(selection, symbols))], protecting: input.protected)
     Console.say("\(ReadingError.escape(output)): \(selection.omission.sentence)")
@@ -88,14 +91,14 @@ struct Render: ParsableCommand {
     }
     let names = Set(servers.map { symbols.displayName($0) }).sorted(by: NaturalOrder.isBefore)
       .joined(separator: ", ")
-    throw ValidationError("No server is called '\(name)'; the trace has \(names).")
+    throw ValidationError("Unknown server '\(name)'. The trace has \(names).")
   }
 
   private static func group(_ name: String, _ symbols: TraceSymbols) throws -> GroupID {
     let groups = symbols.groups
     if let group = groups.first(where: { symbols[$0] == name }) { return group }
     throw ValidationError(
-      "No group is called '\(name)'; the trace has \(groups.map { symbols[$0] }.joined(separator: ", ")).")
+      "Unknown group '\(name)'. The trace has \(groups.map { symbols[$0] }.joined(separator: ", ")).")
   }
 
   private var format: PictureFile {
@@ -104,7 +107,8 @@ struct Render: ParsableCommand {
       let ending = output.split(separator: ".").last.map { $0.lowercased() } ?? ""
       if let format = PictureFile(rawValue: ending) { return format }
       let endings = PictureFile.allCases.map { "." + $0.rawValue }.joined(separator: ", ")
-      throw ValidationError("'\(output)' ends in none of \(endings); --as names the format.")
+      throw ValidationError(
+        "Cannot infer the format of '\(output)'. Use --as, or one of the extensions \(endings).")
     }
   }
 }

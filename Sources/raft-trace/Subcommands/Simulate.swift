@@ -7,36 +7,43 @@ import TraceRendering
 /// Makes traces: runs the model at random, with the faults of a real network.
 struct Simulate: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Run a modelled cluster at random and write its trace.",
+    abstract: "Simulate a cluster with random faults and write its trace.",
     discussion: """
-      Messages are lost, doubled and overtaken, servers crash, partitions come and heal, clients send commands. The same \
-      seed makes the same bytes. Every step is judged by the invariants of the model; the exit status is 1 where one is violated.
+      Examples:
+        raft-trace simulate --seed 7 --steps 5000 -o trace.ndjson
+        raft-trace simulate --mutation vote-twice --timeout 0.05 -o faulty.ndjson
+
+      Clients send commands while the network loses, duplicates and reorders messages, partitions form and heal, and \
+      servers crash. The same seed and options produce identical output. The model's invariants are checked after \
+      every step.
+
+      Exit status: 0 if no invariant is violated, 1 if one is.
       """)
 
   @OptionGroup var arguments: ModelArguments
 
-  @Option(help: "The most steps.")
+  @Option(help: "Maximum number of steps.")
   var steps = SimulationOptions().stepMaximum
 
-  @Option(help: "What the random numbers depend on.")
+  @Option(help: "Seed of the random number generator.")
   var seed = SimulationOptions().seed
 
   @Option(
     help: ArgumentHelp(
-      "What the trace shows, separated by commas: \(presets.joined(separator: ", ")), or of \(TraceAspect.allCases.map(\.rawValue).joined(separator: ", ")). Less than all makes a trace that is not complete.",
+      "What the trace records, as a comma-separated list. Presets: \(presets.joined(separator: ", ")). Single items: \(TraceAspect.allCases.map(\.rawValue).joined(separator: ", ")). The trace is marked complete only if it records everything. (default: all)",
       valueName: "names"))
   var observe: String?
 
-  @Flag(help: "Go on behind a step that violates an invariant.")
+  @Flag(help: "Continue after a step that violates an invariant.")
   var keepGoing = false
 
-  @Option(name: [.customShort("o"), .long], help: "File to write; standard output if absent.")
+  @Option(name: [.customShort("o"), .long], help: "Output file, or - for standard output.")
   var output = "-"
 
   @OptionGroup(title: "Probabilities") var faults: FaultArguments
 
   func validate() throws {
-    if steps < 0 { throw ValidationError("--steps is at least 0.") }
+    if steps < 0 { throw ValidationError("--steps must be at least 0.") }
     _ = try aspects
   }
 
@@ -101,6 +108,6 @@ struct Simulate: ParsableCommand {
     if let preset = Set<TraceAspect>.presets.first(where: { $0.name == name }) { return preset.aspects }
     if let aspect = TraceAspect(rawValue: name) { return [aspect] }
     let known = (presets + TraceAspect.allCases.map(\.rawValue)).joined(separator: ", ")
-    throw ValidationError("Nothing to observe is called '\(name)'; known are: \(known).")
+    throw ValidationError("Unknown value '\(name)' for --observe. Valid values: \(known).")
   }
 }

@@ -37,6 +37,16 @@ struct ExplorationTextTests {
 
   @Test("Tells what held, what was not put to the test, and the bounds")
   func held() throws {
-    try expectGolden(ExplorationText(Self.report(violates: false)).text, "exploration-holds.txt")
+    var options = TextOptions()
+    options.isDetailed = true
+    let text = ExplorationText(Self.report(violates: false), options: options).text
+    try expectGolden(text, "exploration-holds.txt")
+  }
+
+  @Test("Without details, properties are counted and not listed")
+  func counts() {
+    let text = ExplorationText(Self.report(violates: false)).text
+    #expect(text.contains("Checked 2 properties: 0 violated") && text.contains("(see --details)"))
+    #expect(!text.contains("ElectionSafety") && !text.contains("LogMatching"))
   }
 }

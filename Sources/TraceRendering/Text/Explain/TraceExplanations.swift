@@ -2,6 +2,12 @@ import TraceFormat
 
 /// The names that describe an input: formats, events, messages, diagnostics and dialect parameters.
 enum TraceExplanations {
+  /// The description of the dialect parameter with this name; nil if there is no such parameter.
+  static func sentence(ofParameter name: String) -> String? {
+    if let divergence = Divergence(rawValue: name) { return sentence(divergence) }
+    return parameters.first { $0.name == name }?.sentence
+  }
+
   static var all: [Explanation] {
     var result: [Explanation] = []
     result += FormatTable().formats.map {
@@ -50,7 +56,7 @@ enum TraceExplanations {
   private static let parameters: [(name: String, sentence: String)] = [
     ("durability", "whether logged state is on disk at once (atOnce) or only when proven (onEvidence)"),
     ("configurationUse", "whether a configuration takes effect on append (onAppend) or on apply (onApply)"),
-    ("isComplete", "no event is missing, of any kind that the trace contains"),
+    ("isComplete", "no event is missing, for each kind of event that the trace records"),
     ("reusesIdentities", "a server's name may be reused by a new server with an empty disk"),
     ("mixesClusters", "the input may contain several clusters with different server names"),
     ("isOrdered", "the lines of all servers are in one causal order"),
@@ -61,7 +67,7 @@ enum TraceExplanations {
     switch event {
     case .start: "a process starts, with the state that it recovered"
     case .stop: "a process shuts down cleanly"
-    case .crash: "a process ends without warning"
+    case .crash: "a process crashes or is killed"
     case .serverNamed: "a server gets a display name"
     case .roleChanged: "a server becomes follower, pre-candidate, candidate, leader or learner"
     case .campaignStarted: "a server's election timer fires, or it receives TimeoutNow"
@@ -109,7 +115,7 @@ enum TraceExplanations {
 
   private static func sentence(_ trouble: TroubleReport.Trouble) -> String {
     switch trouble {
-    case .panic: "the process terminates itself"
+    case .panic: "the process panics or exits on a fatal error"
     case .slowDisk: "a write to stable storage was slow"
     case .diskFailed: "a write to stable storage failed"
     case .stalled: "the process did not run for some time"
