@@ -20,7 +20,7 @@
       let leftover = drainScanner(openedBy: dot)
 
       guard let graph = parsed else {
-        throw failure ?? leftover ?? .unusableText("the DOT text holds no graph")
+        throw failure ?? leftover ?? .unusableText("the DOT text contains no graph")
       }
       if let problem = failure ?? leftover ?? nameProblem(of: graph) {
         agclose(graph)
@@ -40,7 +40,7 @@
       let wasClosed = closeScanner(openedBy: dot)
 
       if let failure = messages.failure { return .reported("after the graph: \(failure)") }
-      if graphs > 0 { return .unusableText("the DOT text holds more than one graph") }
+      if graphs > 0 { return .unusableText("the DOT text contains more than one graph") }
       return wasClosed ? nil : .unusableText("the DOT text ends within a comment or string")
     }
 

@@ -10,7 +10,7 @@
         guard isAllowed(scalar) else {
           let digits = String(scalar.value, radix: 16, uppercase: true)
           let code = String(repeating: "0", count: 4 - digits.count) + digits
-          throw .unusableText("line \(line) of the DOT text holds the control character U+\(code)")
+          throw .unusableText("line \(line) of the DOT text contains the control character U+\(code)")
         }
       }
     }

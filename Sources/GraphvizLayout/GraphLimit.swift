@@ -26,8 +26,8 @@
 
     func sentence(about size: GraphSize) -> String {
       size.nodes > nodes
-        ? "\(size.nodes) nodes are more than the limit \(nodes)"
-        : "\(size.edges) edges are more than the limit \(edges)"
+        ? "the graph has \(size.nodes) nodes, but the limit is \(nodes)"
+        : "the graph has \(size.edges) edges, but the limit is \(edges)"
     }
   }
 

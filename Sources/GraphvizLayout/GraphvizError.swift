@@ -24,9 +24,9 @@
       case .reported(let words): "Graphviz: \(words)"
       case .tooLarge(let size, let limit): limit.sentence(about: size)
       case .cannotWrite(let format, let words):
-        "this Graphviz cannot write \(format.rawValue) (\(words)); \(Self.remedy)"
+        "the installed Graphviz cannot write \(format.rawValue) (\(words)); \(Self.remedy)"
       case .cannotLayOut(let engine, let words):
-        "this Graphviz has no layout \(engine.rawValue) (\(words)); \(Self.remedy)"
+        "the installed Graphviz has no layout engine \(engine.rawValue) (\(words)); \(Self.remedy)"
       }
     }
 

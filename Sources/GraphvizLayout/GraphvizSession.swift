@@ -30,7 +30,7 @@
 
     private init(_ dot: String, fonts: FontSource) throws(GraphvizError) {
       GraphvizMessages.startCapturing()
-      guard let context = fonts.context() else { throw .reported("no context") }
+      guard let context = fonts.context() else { throw .reported("could not create a context") }
 
       var parser = DOTParser()
       graph = try parser.parse(dot)

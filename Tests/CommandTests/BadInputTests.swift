@@ -89,7 +89,7 @@ struct BadInputTests {
       ("raft-trace check \(log) missing.log", 66, "missing.log: no such file"),
       ("gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65, "the gzip data end too early"),
       ("raft-trace check", 64, "Missing expected argument"),
-      ("raft-trace check --only Nothing \(log)", 64, "No property is called 'Nothing'"),
+      ("raft-trace check --only Nothing \(log)", 64, "Unknown property 'Nothing'"),
       ("raft-trace check --format nothing \(log)", 64, "Unknown format 'nothing'"),
       ("raft-trace check --dialect durability=never \(log)", 64, "Unknown dialect parameter"),
       ("raft-trace check --mapping missing.yaml \(log)", 66, "missing.yaml: no such file"),

@@ -105,7 +105,7 @@ struct ConvertToTests {
     try sandbox.write(#"{"event":"stop","server":"n1"}"# + "\n", to: "stop.ndjson")
     let nothing = try sandbox.run("raft-trace convert --to itf stop.ndjson")
     #expect(nothing.status == 2)
-    #expect(nothing.errors.contains("no state to write"))
+    #expect(nothing.errors.contains("no states to write"))
     try sandbox.write(
       """
       {"event":"observed","server":"n1","group":"a","after":{"currentTerm":1}}
@@ -114,7 +114,7 @@ struct ConvertToTests {
       """, to: "groups.ndjson")
     let groups = try sandbox.run("raft-trace convert --to itf groups.ndjson")
     #expect(groups.status == 2)
-    #expect(groups.errors.contains("a state is of one group, and the trace has a, b"))
+    #expect(groups.errors.contains("only one Raft group, but the trace has several: a, b"))
     #expect(try sandbox.run("raft-trace convert --to nonsense stop.ndjson").status == 64)
   }
 }

@@ -18,7 +18,7 @@ struct MinimizeFaithfulnessTests {
     #expect(outcome.output.contains("\nVIOLATES VoteUpToDate"))
     let check = try sandbox.run("raft-trace check small.ndjson").output
     let words = check.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("expected at least entry 2 (term 1), seen entry 1 (term 1)"), "\(check)")
+    #expect(words.contains("expected at least entry 2 (term 1), found entry 1 (term 1)"), "\(check)")
   }
 
   @Test("An acknowledgement beyond the request is the only violation of the result")

@@ -125,7 +125,7 @@ struct MinimizeTests {
     let outcome = try sandbox.run(
       "raft-trace convert \(Self.logs) -o all.ndjson; raft-trace minimize --to logs all.ndjson")
     #expect(outcome.status == 66)
-    #expect(outcome.errors.contains("give the logs themselves"))
+    #expect(outcome.errors.contains("pass the original logs"))
   }
 
   @Test("It is written in the formats of convert, and read again", arguments: ["itf", "tlc-json", "shiviz"])

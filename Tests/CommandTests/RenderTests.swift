@@ -54,6 +54,6 @@ struct RenderTests {
     #expect(try sandbox.run("raft-trace render \(Self.sample) -o picture.jpg").status == 64)
     let outcome = try sandbox.run("raft-trace render \(Self.sample) --server n9 -o picture.svg")
     #expect(outcome.status == 64)
-    #expect(outcome.errors.contains("No server is called 'n9'; the trace has n1, n2, n3."))
+    #expect(outcome.errors.contains("Unknown server 'n9'. The trace has n1, n2, n3."))
   }
 }

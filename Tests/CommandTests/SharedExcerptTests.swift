@@ -31,7 +31,8 @@ struct SharedExcerptTests {
     ),
     ("11", ["applied nothing behind 0", "4 min", "could not take the entries"], ["VIOLATES"]),
     (
-      "13", ["VIOLATES CommittedNeverOverwritten", "from 539 to 516", "23 committed", "who voted"],
+      "13",
+      ["VIOLATES CommittedNeverOverwritten", "from 539 to 516", "23 committed", "voted for that leader"],
       ["first wrong line"]
     ),
     ("15", ["refused itself its vote 2 times", "no fault of Raft"], ["VIOLATES"]),
@@ -56,7 +57,7 @@ struct SharedExcerptTests {
         "cd \(logs)/\(scenario)-*; raft-trace check --output json n?.log* client.jsonl*")
       #expect(outcome.status == 0)
       #expect(outcome.output.contains("possibleLosses") == isLost)
-      #expect(outcome.output.contains("105 writes had been acknowledged before term 2") == isLost)
+      #expect(outcome.output.contains("105 writes acknowledged before term 2") == isLost)
     }
   }
 }

@@ -41,7 +41,7 @@
       "What follows the graph is an error and is not the beginning of the next one",
       arguments: [
         ("digraph g { a } }", "Graphviz: after the graph: syntax error in line 1 near '}'"),
-        ("digraph g { a } digraph h { b }", "the DOT text holds more than one graph"),
+        ("digraph g { a } digraph h { b }", "the DOT text contains more than one graph"),
         ("digraph g { a } digraph h { b", "Graphviz: after the graph: syntax error in line 1"),
         ("digraph g { a } /* x", "the DOT text ends within a comment or string"),
         ("digraph g { a } \"x", "the DOT text ends within a comment or string"),
@@ -63,7 +63,7 @@
 
     @Test("A text without a graph is an error", arguments: ["", " \n", "// nothing\n", "/* nothing */"])
     func empty(dot: String) throws {
-      #expect(throws: GraphvizError.unusableText("the DOT text holds no graph")) {
+      #expect(throws: GraphvizError.unusableText("the DOT text contains no graph")) {
         try GraphvizLayout.render(dot: dot, as: .svg)
       }
       try expectNextWorks()
@@ -86,7 +86,7 @@
       let character = Character(try #require(Unicode.Scalar(value)))
 
       #expect(
-        throws: GraphvizError.unusableText("line 2 of the DOT text holds the control character \(code)")
+        throws: GraphvizError.unusableText("line 2 of the DOT text contains the control character \(code)")
       ) {
         try GraphvizLayout.render(dot: "digraph g {\n\ta [label=\"\(character)\"] }\r\n", as: .svg)
       }
@@ -106,8 +106,8 @@
       let edges = #expect(throws: GraphvizError.self) {
         try GraphvizLayout.render(dot: dot, as: .svg, limit: GraphLimit(edges: 2))
       }
-      #expect("\(try #require(nodes))" == "3 nodes are more than the limit 2")
-      #expect("\(try #require(edges))" == "3 edges are more than the limit 2")
+      #expect("\(try #require(nodes))" == "the graph has 3 nodes, but the limit is 2")
+      #expect("\(try #require(edges))" == "the graph has 3 edges, but the limit is 2")
       try expectNextWorks()
     }
 

@@ -65,8 +65,8 @@ enum LegendLabel {
 
   private static func signs(_ graph: StateGraph) -> [String] {
     var signs = [
-      "thick border: first state", "bold: changed", "·: not shown by the trace",
-      "log: last index@term, as last told",
+      "thick border: first state", "bold: changed", "·: not in the trace",
+      "log: last index@term, as last logged",
     ]
     if graph.edges.contains(where: \.isCrash) { signs.append("dashed: crash") }
     if !graph.violations.isEmpty { signs.append("✗1, ✗2 …: the lines of the proof") }

@@ -48,7 +48,7 @@ public struct StateSpaceDOT<System: TransitionSystem> {
     let extent =
       space.isWhole
       ? "all \(count) within the bounds"
-      : "the \(count) nearest to the initial one; \(Numerals.count(hidden, "step")) to others not drawn"
+      : "the \(count) closest to the initial state; \(Numerals.count(hidden, "step")) to other states not drawn"
     attributes.set("label", [extent, note].compactMap { $0 }.joined(separator: "\n"))
     return attributes
   }

@@ -96,7 +96,8 @@ private struct SequenceDiagramMermaid {
     if further > 0 { lines.append("\(Numerals.count(further, "more violation")) not drawn") }
     if leftOut > 0 {
       lines.append(
-        "\(Numerals.count(leftOut, "arrow or note", "arrows and notes")) left out of the middle for length")
+        "\(Numerals.count(leftOut, "arrow or note", "arrows and notes")) omitted from the middle to fit the size limit"
+      )
     }
     if diagram.elements.contains(where: \.isUnseen) {
       lines.append("open arrow: the trace does not show whether the message arrived")

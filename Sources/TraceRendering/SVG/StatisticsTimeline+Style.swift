@@ -4,12 +4,12 @@ import RaftTraceChecker
 extension StatisticsTimeline.State {
   var word: String {
     switch self {
-    case .unknown: "role not shown"
+    case .unknown: "role unknown"
     case .follower: "follower"
-    case .leaderless: "follower, no leader shown"
+    case .leaderless: "follower, no known leader"
     case .candidate: "candidate"
     case .leader: "leader"
-    case .followed: "followed as leader"
+    case .followed: "presumed leader"
     case .learner: "learner"
     case .down: "down"
     }

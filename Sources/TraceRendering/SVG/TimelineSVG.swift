@@ -50,8 +50,8 @@ public struct TimelineSVG {
     svg.label(title, x: 12, y: top + 20, size: 14, isBold: true)
     let note =
       timeline.hasTimes
-      ? "each server's own clock" + (timeline.shifts.contains { $0 != 0 } ? ", shifted as messages show" : "")
-      : "no times: by terms, each as wide as the others"
+      ? "each server's own clock" + (timeline.shifts.contains { $0 != 0 } ? ", aligned by messages" : "")
+      : "no timestamps: all terms have the same width"
     svg.label(
       note, x: Double(Self.pageWidth) - Self.rightMargin, y: top + 20, anchor: "end", fill: Palette.darkGrey,
       size: 11)
@@ -87,7 +87,7 @@ public struct TimelineSVG {
       if let open {
         svg.rectangle(
           x: open.from, y: top, width: open.to - open.from, height: bottom - top, fill: Palette.paleVermilion,
-          title: "no leader shown")
+          title: "no known leader")
       }
       open = stretch
     }

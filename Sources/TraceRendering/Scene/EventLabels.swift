@@ -1,6 +1,6 @@
 import TraceFormat
 
-/// Short words for what an event did, to stand on an arrow or an edge: "votes n1 t4".
+/// Short words for what an event did, to stand on an arrow or an edge: "votes for n1 t4".
 ///
 /// Terms are written `t4` and entries `index@term`; the sentences of a report are made elsewhere.
 struct EventLabels {
@@ -38,12 +38,12 @@ struct EventLabels {
     case .campaignStarted: "campaigns" + suffix(term)
     case .voteDecided(let vote): label(vote)
     case .leaderObserved(let leader):
-      (leader == event.server ? "knows it leads" : "follows \(name(leader))") + suffix(term)
+      (leader == event.server ? "sees itself as leader" : "follows \(name(leader))") + suffix(term)
     case .messageSent(let message): "sends \(label(message))\(to(message))"
     case .messageReceived(let message): "gets \(label(message)) from \(name(message.source))"
     case .messageDropped(let message): "loses \(label(message)) from \(name(message.source))\(to(message))"
     case .messageDuplicated(let message):
-      "repeats \(label(message)) from \(name(message.source))\(to(message))"
+      "duplicates \(label(message)) from \(name(message.source))\(to(message))"
     case .entriesAppended(let batch): "appends \(words(batch))"
     case .logTruncated(let index): "truncates from \(index)"
     case .persisted(let persistence): "persists \(words(persistence))"
@@ -53,7 +53,7 @@ struct EventLabels {
     case .snapshotInstalled(let snapshot): "installs snapshot to \(end(of: snapshot))"
     case .configurationProposed(let change): "proposes \(words(change))"
     case .configurationInUse(let change): "uses \(words(change))"
-    case .clientCalled(let operation): "is asked \(words(operation))"
+    case .clientCalled(let operation): "gets request \(words(operation))"
     case .clientReturned(let operation): "answers \(words(operation))"
     case .leaseHeld: "holds its lease"
     case .troubleReported(let report): words(report)
@@ -64,10 +64,10 @@ struct EventLabels {
   private func label(_ vote: VoteDecision) -> String {
     let verb =
       switch (vote.isPreVote, vote.isGranted) {
-      case (false, true): "votes"
-      case (false, false): "refuses"
-      case (true, true): "pre-votes"
-      case (true, false): "pre-refuses"
+      case (false, true): "votes for"
+      case (false, false): "denies vote to"
+      case (true, true): "pre-votes for"
+      case (true, false): "denies pre-vote to"
       }
     return "\(verb) \(name(vote.candidate))\(suffix(vote.term))"
   }
@@ -109,9 +109,16 @@ struct EventLabels {
     let parts = [
       operation.isAppend ? "append" : operation.action.value?.word,
       operation.key.value.map { text(symbols[$0]) },
-      operation.outcome.value?.word,
+      value(of: operation), operation.outcome.value?.word,
     ]
     return ([client] + parts.compactMap { $0 }).joined(separator: " ")
+  }
+
+  /// The value that a client wrote or read, as the trace gave it; nil if its text is not known.
+  private func value(of operation: ClientOperation) -> String? {
+    let written = operation.value.value.flatMap { sentences.text(of: $0) }
+    let shown = written ?? operation.shownValue.value.map { VisibleText.name(symbols[$0]) }
+    return shown.map { "= " + ClippedText.middle($0, limit: 20) }
   }
 
   private func end(of snapshot: Snapshot) -> String {

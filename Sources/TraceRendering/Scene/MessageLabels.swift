@@ -53,16 +53,16 @@ extension EventLabels {
   private func outcome(_ what: String, _ success: Observed<Bool>, _ match: Observed<LogIndex>) -> String {
     switch success {
     case .known(true): "\(what) ok" + (match.value.map { " to \($0)" } ?? "")
-    case .known(false): "\(what) refused"
-    case .unknown: "\(what) answered"
+    case .known(false): "\(what) rejected"
+    case .unknown: "\(what) reply"
     }
   }
 
   private func verdict(_ what: String, _ isGranted: Observed<Bool>) -> String {
     switch isGranted {
     case .known(true): "\(what) granted"
-    case .known(false): "\(what) refused"
-    case .unknown: "\(what) answered"
+    case .known(false): "\(what) denied"
+    case .unknown: "\(what) reply"
     }
   }
 

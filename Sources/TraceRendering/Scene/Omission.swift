@@ -19,10 +19,10 @@ public struct Omission: Hashable, Sendable {
     var parts = ["showing \(shown == total ? "all " : "")\(share)"]
     if !leftOut.isEmpty {
       let counts = leftOut.map { Numerals.count($0.events, $0.category.singular, $0.category.plural) }
-      parts.append("left out: " + counts.joined(separator: ", "))
+      parts.append("omitted: " + counts.joined(separator: ", "))
     }
     if filtered > 0 { parts.append("\(Numerals.count(filtered, "event")) filtered out") }
-    if ofOtherGroups > 0 { parts.append("\(Numerals.count(ofOtherGroups, "event")) of other groups") }
+    if ofOtherGroups > 0 { parts.append("\(Numerals.count(ofOtherGroups, "event")) in other groups") }
     return parts.joined(separator: "; ")
   }
 

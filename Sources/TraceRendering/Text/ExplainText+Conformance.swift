@@ -32,14 +32,18 @@ extension ExplainText {
     page.flow([TextSpan("i is the server, and ′ marks a value after the step.", .remark)], indent: 2)
     page.blank()
     for file in requirement.sourceFiles {
-      page.flow([TextSpan("Source", .heading), TextSpan(file, .location)])
+      page.flow([TextSpan("Checked in", .heading), TextSpan(file, .location)])
     }
-    page.flow([TextSpan("Model", .heading), TextSpan(requirement.step.sourceFile, .location)])
+    page.flow(
+      [
+        TextSpan("The model's version of the step, which check does not run:", .heading),
+        TextSpan(requirement.step.sourceFile, .location),
+      ], hanging: 2)
     return page.text(options.colour)
   }
 
   private func writeRequirements(to page: inout TextPage) {
-    page.flow([TextSpan("Requirements", .heading), TextSpan("(raft-trace explain NAME tells each)")])
+    page.flow([TextSpan("Requirements", .heading), TextSpan("(raft-trace explain NAME describes each one)")])
     let column = 4 + (ReplayStep.allCases.map(\.rawValue.count).max() ?? 0)
     for step in ReplayStep.allCases {
       let requirements = ReplayRequirement.allCases.filter { $0.step == step }.map(\.rawValue)

@@ -33,12 +33,12 @@ public struct HuntText {
       page.flow(
         [
           TextSpan("NOTHING FOUND", .undecided),
-          TextSpan("– which proves nothing; explore visits every state"),
+          TextSpan("– random walks are not exhaustive; use explore to check every state within bounds"),
         ],
         hanging: 4)
       page.blank()
     }
-    page.flow([TextSpan("Hunted", .heading), TextSpan(model)], hanging: 4)
+    page.flow([TextSpan("Searched", .heading), TextSpan(model)], hanging: 4)
     page.flow([TextSpan(extent)], indent: 2, hanging: 4)
     if !next.isEmpty { page.blank() }
     page.next(next)
@@ -49,8 +49,8 @@ public struct HuntText {
     let walked =
       "\(Numerals.count(result.walkCount, "random walk")), \(Numerals.count(result.stepCount, "step")), seed \(seed)"
     guard let find = result.find else { return walked }
-    return walked + "; found in a walk of \(Numerals.count(find.originalStepCount, "step"))"
-      + ", of which these matter"
+    return walked
+      + "; the counterexample was reduced from a walk of \(Numerals.count(find.originalStepCount, "step"))"
   }
 }
 

@@ -62,14 +62,14 @@ public struct MinimizationText {
     let words: String
     switch minimization.method {
     case .evidence:
-      words = "Evidence: lines of the trace as they are, which by themselves prove the violation"
+      words = "Kept a subset of the original lines that proves the violation"
     case .untouched:
       words =
         summary.isVerified
-        ? "Run again in the model, where no step of it could be left out; the trace is written as it is"
-        : "Run again in the model, where nothing shorter shows the same fault; the trace is written as it is"
+        ? "Re-executed in the model. No step could be removed, so the trace is unchanged"
+        : "Re-executed in the model. No shorter run with the same fault was found, so the trace is unchanged"
     case .rerun(let rerun):
-      words = "Run again by the rules of \(rules(rerun)), with steps left out" + kept(rerun.deviationCount)
+      words = "Re-executed with fewer steps in the model of \(rules(rerun))" + kept(rerun.deviationCount)
     }
     page.flow([TextSpan(words)], indent: 2, hanging: 4)
   }
@@ -77,17 +77,17 @@ public struct MinimizationText {
   /// The rules that explain the trace, and which others do as well.
   private func rules(_ rerun: Minimization.RerunDescription) -> String {
     guard let mutation = rerun.mutation else { return "Raft" }
-    guard !rerun.alternatives.isEmpty else { return "Raft mutated by \(mutation)" }
+    guard !rerun.alternatives.isEmpty else { return "Raft with mutation \(mutation)" }
     let others = rerun.alternatives.prefix(2).joined(separator: ", ")
     let more = rerun.alternatives.count > 2 ? " and \(rerun.alternatives.count - 2) more" : ""
-    return "Raft mutated by \(mutation) (\(others)\(more) would explain the trace as well)"
+    return "Raft with mutation \(mutation) (\(others)\(more) would also explain the trace)"
   }
 
   /// How many steps are not of the rules.
   private func kept(_ count: Int) -> String {
     guard count > 0 else { return "" }
-    let them = count == 1 ? "it" : "them"
-    return "; \(Numerals.count(count, "step")) kept as the trace shows \(them), against the rules"
+    let verb = count == 1 ? "breaks the model's rules and was" : "break the model's rules and were"
+    return "; \(Numerals.count(count, "step")) \(verb) copied from the trace"
   }
 
   /// Says whether nothing more can go, and how much was tried.
@@ -110,14 +110,13 @@ public struct MinimizationText {
     }
     let steps = minimization.after.steps
     let count = steps ?? minimization.after.events
-    let (one, rest) = steps == nil ? ("event", ", with what rests on it,") : ("step", "")
+    let (one, rest) = steps == nil ? ("event", " (with the events that depend on it)") : ("step", "")
     let removal =
       count == 1
-      ? "the one \(one) was removed" : "each of the \(Numerals.count(count, one)) was removed\(rest)"
+      ? "removing the only \(one)" : "removing any one of the \(Numerals.count(count, one))\(rest)"
     let others = minimization.conditionStepCount
-    guard others > 0 else { return "\(removal) and the violation vanished" }
-    return "\(removal) and the violation vanished or, for \(Numerals.count(others, "step")), "
-      + "no longer arose as it does in the trace"
+    guard others > 0 else { return "\(removal) removes the violation" }
+    return "\(removal) removes the violation or, for \(Numerals.count(others, "step")), changes how it arises"
   }
 
   private var excuse: String {
@@ -126,8 +125,8 @@ public struct MinimizationText {
     }
     return switch summary.ending {
     case .finished: "not every part of the result was shown to be necessary for the violation"
-    case .budget: "the budget was used up; this is the smallest found until then"
-    case .interrupted: "interrupted; this is the smallest found until then"
+    case .budget: "the budget ran out; this is the smallest trace found so far"
+    case .interrupted: "interrupted; this is the smallest trace found so far"
     }
   }
 
@@ -150,7 +149,7 @@ public struct MinimizationText {
     page.flow([TextSpan("Steps", .heading)])
     let column = 4 + String(steps.count).count
     for (i, step) in steps.enumerated() {
-      let remark = step.isDeviation ? [TextSpan("← as in the trace", .remark, isUnbroken: true)] : []
+      let remark = step.isDeviation ? [TextSpan("← copied from the trace", .remark, isUnbroken: true)] : []
       page.entry(TextSpan("\(i + 1)", .location), column: column, [TextSpan(step.words)] + remark)
     }
     page.blank()

@@ -10,8 +10,8 @@ extension ReportText {
       }
     }
     writeDoubt(
-      "term or commit index begin anew, and no line tells of a start", at: places,
-      "That was taken for a restart. It violates Raft if there was none: {life} or isComplete in the mapping decides it.",
+      "the term or commit index was reset, but no restart was logged", at: places,
+      "A restart was assumed. Without one, this is a violation. To remove the doubt, capture the process ID with {life} or set isComplete in the mapping.",
       to: &page)
   }
 
@@ -19,15 +19,15 @@ extension ReportText {
   func writeSecondVotes(to page: inout TextPage) {
     let places = report.troubles.secondVotes.map(sentences.location).sorted(by: NaturalOrder.isBefore)
     writeDoubt(
-      "a server seems to vote a second time in a term", at: places.map { .location($0) },
-      "That violates OneVotePerTerm, unless the line of a later request is missing.", to: &page)
+      "a server may have voted twice in one term", at: places.map { .location($0) },
+      "This violates OneVotePerTerm, unless a later vote request is missing from the log.", to: &page)
   }
 
   private func writeDoubt(
     _ title: String, at places: [TextSpan], _ consequence: String, to page: inout TextPage
   ) {
     guard !places.isEmpty else { return }
-    page.flow([TextSpan("To look at", .undecided), TextSpan("– \(title)")], hanging: 4)
+    page.flow([TextSpan("Warning", .undecided), TextSpan("– \(title)")], hanging: 4)
     page.flow(places, indent: 2, hanging: 4)
     page.flow([TextSpan(consequence)], indent: 2, hanging: 4)
     page.blank()

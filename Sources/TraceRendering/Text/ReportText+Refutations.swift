@@ -40,7 +40,7 @@ extension ReportText {
     page.flow([shown(refutation)], indent: 2, hanging: 4)
     if !refutation.nearMisses.isEmpty {
       page.blank()
-      page.flow([TextSpan("Nearest steps", .heading), subject(refutation)])
+      page.flow([TextSpan("Closest matching steps", .heading), subject(refutation)])
       writeNearMisses(refutation, to: &page)
     }
     writeCauses(refutation, to: &page)
@@ -89,7 +89,7 @@ extension ReportText {
   private func writeConsequences(_ refutation: Refutation, to page: inout TextPage) -> Bool {
     let all = report.consequences(of: refutation)
     guard !all.isEmpty else { return false }
-    page.flow([TextSpan("What became visible later", .heading)])
+    page.flow([TextSpan("Later consequences", .heading)])
     let column = sentenceColumn(all.map(\.position))
     for (position, violation) in all {
       let sentence = "\(violation.property.rawValue): \(sentences.sentence(violation.clash))"

@@ -7,7 +7,7 @@ extension ReportText {
     guard let conformance = report.conformance else { return }
     if conformance.replayedEvents > 0 || conformance.limits.isEmpty {
       writeOutcome(of: conformance, to: &page)
-      writeLimits("Not judged:", conformance.limits, indent: 2, to: &page)
+      writeLimits("Not checked:", conformance.limits, indent: 2, to: &page)
     } else {
       writeLimits("Not replayed:", conformance.limits, indent: 0, to: &page)
     }
@@ -20,7 +20,7 @@ extension ReportText {
     let requirements = Numerals.count(conformance.facts, "requirement")
     page.flow(
       [
-        TextSpan("Replayed", .heading), TextSpan("\(events) of \(servers):"), outcome(conformance),
+        TextSpan("Replayed", .heading), TextSpan("\(events) from \(servers):"), outcome(conformance),
         TextSpan("\(requirements) tested", isUnbroken: true),
       ], hanging: 4)
   }
@@ -34,13 +34,13 @@ extension ReportText {
 
   private func outcome(_ conformance: ConformanceResult) -> TextSpan {
     switch conformance.status {
-    case .conforms where conformance.facts == 0: TextSpan("no step showed enough to compare it;", .undecided)
-    case .conforms where report.verdict == .violates: TextSpan("no line alone is refuted;")
-    case .conforms: TextSpan("every step is one of Raft's;", .held)
+    case .conforms where conformance.facts == 0: TextSpan("no event had enough detail to check;", .undecided)
+    case .conforms where report.verdict == .violates: TextSpan("no single line breaks a rule;")
+    case .conforms: TextSpan("every step follows Raft's rules;", .held)
     case .violates:
       TextSpan(
         "no step of Raft explains \(Numerals.count(conformance.refutationCount, "line"));", .violated)
-    case .inconclusive: TextSpan("not decided;", .undecided)
+    case .inconclusive: TextSpan("inconclusive;", .undecided)
     }
   }
 }

@@ -6,7 +6,7 @@ extension ReportText {
   func writeRivals(to page: inout TextPage) {
     guard !report.rivals.isEmpty else { return }
     let shown = report.rivals.prefix(options.isDetailed ? .max : Self.rivalMaximum)
-    page.flow([TextSpan("To look at", .undecided)])
+    page.flow([TextSpan("Warning", .undecided)])
     for rivals in shown {
       let places = rivals.claims.map { TextSpan.location(sentences.location($0.position)) }
       page.flow([TextSpan(sentences.sentence(rivals))] + places, indent: 2, hanging: 4)
@@ -24,10 +24,10 @@ extension Sentences {
   /// Who seems to have led which term.
   func sentence(_ rivals: PossibleRivals) -> String {
     let group = symbols.groups.count > 1 ? " in group \(name(rivals.group))" : ""
-    return "\(names(rivals.claims.map(\.leader))) seem to have led term \(rivals.term)\(group)"
+    return "\(names(rivals.claims.map(\.leader))) may each have been leader in term \(rivals.term)\(group)"
   }
 
   /// What would have to be known.
   static let consequenceOfRivals =
-    "That violates ElectionSafety, unless lines are missing in between or the leaders are of two clusters."
+    "This violates ElectionSafety, unless lines are missing or the leaders belong to different clusters."
 }

@@ -9,7 +9,8 @@ extension ReportText {
     page.flow(
       [
         TextSpan("Read", .heading),
-        TextSpan("\(Numerals.count(tally.lines, "line")) of \(Numerals.count(context.inputs.count, "file"))"),
+        TextSpan(
+          "\(Numerals.count(tally.lines, "line")) from \(Numerals.count(context.inputs.count, "file"))"),
       ])
     let shown = context.inputs.prefix(options.isDetailed ? .max : options.fileMaximum)
     let columns = InputColumns(shown, width: options.width)
@@ -19,17 +20,17 @@ extension ReportText {
     if tally.linesWithoutServer > 0 {
       page.flow(
         [
-          TextSpan("\(Numerals.count(tally.linesWithoutServer, "line")) about Raft left out:", .undecided),
+          TextSpan("\(Numerals.count(tally.linesWithoutServer, "line")) about Raft skipped:", .undecided),
           TextSpan(
-            "they name no server and their file may hold several; give each server's whole log a file of its own"
+            "no server is named, and the file may contain several servers' logs. Put each server's whole log in a separate file."
           ),
         ], indent: 2, hanging: 4)
     }
     if tally.cutLines > 0 {
       page.flow(
         [
-          TextSpan("\(Numerals.count(tally.cutLines, "line")) not read:", .undecided),
-          TextSpan("cut off at the end, as it seems, and so may be a value"),
+          TextSpan("\(Numerals.count(tally.cutLines, "line")) skipped:", .undecided),
+          TextSpan("the input ends without a newline, so a value may be truncated"),
         ], indent: 2, hanging: 4)
     }
     // What was on a disk cannot be joined with anything.
@@ -40,29 +41,32 @@ extension ReportText {
       let names = report.serversInSeveralFiles.map { sentences.name($0) }
       page.flow(
         [
-          TextSpan("\(Numerals.list(names, "and")): lines in several files,", .undecided),
-          TextSpan("which have no proven order; join a server's files, oldest first, to compare them"),
+          TextSpan("\(Numerals.list(names, "and")): lines in several files.", .undecided),
+          TextSpan(
+            "The order of the files is unknown. Concatenate each server's files, oldest first, to check across them."
+          ),
         ], indent: 2, hanging: 4)
     }
     if !report.doubtfulServers.isEmpty {
       let names = report.doubtfulServers.map { sentences.name($0) }
       page.flow(
         [
-          TextSpan("\(Numerals.list(names, "and")): not judged,", .undecided),
-          TextSpan("as one name, perhaps an address that was given away, was several servers'"),
+          TextSpan("\(Numerals.list(names, "and")): not checked.", .undecided),
+          TextSpan("Several servers used the same name, perhaps because an address was reassigned."),
         ], indent: 2, hanging: 4)
     }
     if !report.serversInParts.isEmpty {
       let names = report.serversInParts.map { sentences.name($0) }
       page.flow(
         [
-          TextSpan("\(Numerals.list(names, "and")): lines out of order,", .undecided),
-          TextSpan("as both times and terms step back; what stands before is not compared with what follows"),
+          TextSpan("\(Numerals.list(names, "and")): lines out of order.", .undecided),
+          TextSpan(
+            "Both timestamps and terms go backwards. Events before and after that point are not compared."),
         ], indent: 2, hanging: 4)
     }
     writeSetbacks(to: &page)
     if rest > 0, tally.badLines > 0 {
-      page.flow([TextSpan("\(Numerals.count(tally.badLines, "bad line")) in all", .undecided)], indent: 2)
+      page.flow([TextSpan("\(Numerals.count(tally.badLines, "bad line")) in total", .undecided)], indent: 2)
     }
     page.blank()
   }
@@ -97,7 +101,7 @@ extension ReportText {
     let decided = report.properties.filter { $0.status == status }
     guard let last = decided.last else { return }
     let properties = decided.map { property in
-      let facts = Numerals.count(property.facts, "fact")
+      let facts = Numerals.count(property.facts, "check")
       let end = property.name == last.name ? "" : ","
       return TextSpan("\(property.name.rawValue) (\(facts))\(end)", isUnbroken: true)
     }
@@ -129,7 +133,7 @@ extension ReportText {
     let events = Numerals.count(report.events, "event")
     let servers = Numerals.count(report.servers.count, "server")
     let groups = report.groups > 1 ? " in \(Numerals.count(report.groups, "group"))" : ""
-    return "\(properties) over \(events) of \(servers)\(groups): "
+    return "\(properties) over \(events) from \(servers)\(groups): "
       + "\(report.count(.violated)) violated, \(report.count(.held)) held,"
   }
 }

@@ -5,22 +5,22 @@ extension ReportText {
   /// Says that nothing was found, and how far that reaches.
   func writeConformity(to page: inout TextPage) {
     let cut = context.inputs.count { !$0.wasReadToEnd }
-    let extent = cut > 0 ? "as far as it was read " : ""
+    let extent = cut > 0 ? "in the part that was read " : ""
     page.flow(
-      [TextSpan("CONFORMS", .held), TextSpan("\(extent)– nothing the trace shows contradicts \(scope)")],
+      [TextSpan("CONFORMS", .held), TextSpan("\(extent)– nothing in the trace contradicts \(scope)")],
       hanging: 4)
     if report.count(.notObservable) > 0 {
       page.flow(
-        [TextSpan("What it does not show is not judged: see the properties not observable below.")],
+        [TextSpan("Some properties could not be checked. They are listed below as not observable.")],
         indent: 2)
     }
     if context.tally.badLines > 0 {
-      let lines = Numerals.count(context.tally.badLines, "bad line")
-      page.flow([TextSpan("Nor is what stood in \(lines) that could not be read.")], indent: 2)
+      let lines = Numerals.count(context.tally.badLines, "line")
+      page.flow([TextSpan("The check omits \(lines) that could not be parsed.")], indent: 2)
     }
     if cut > 0 {
       let files = Numerals.count(cut, "file")
-      page.flow([TextSpan("Nor is the rest of \(files) in which reading stopped at a bad line.")], indent: 2)
+      page.flow([TextSpan("Reading stopped early in \(files). The rest was not checked.")], indent: 2)
     }
     page.blank()
   }
@@ -30,15 +30,15 @@ extension ReportText {
     let count = report.properties.count
     guard report.isRestricted, count > 0 else { return "Raft" }
     let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
-    return chosen + (report.conformance == nil ? "" : " or Raft's steps")
+    return chosen + (report.conformance == nil ? "" : " or Raft's rules")
   }
 
   /// Says that nothing could be decided, and what would have to be logged for that.
   func writeIndecision(to page: inout TextPage) {
     let reason =
       report.layers.contains(.facts)
-      ? "– \(report.reasonForGivingUp ?? "the trace shows too little to decide any property")"
-      : "– the trace shows too little to compare it with Raft's steps"
+      ? "– \(report.reasonForGivingUp ?? "the trace has too little information to check any property")"
+      : "– the trace has too little information to replay it against Raft's rules"
     page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan(reason)], hanging: 4)
     if report.events == 0 {
       page.flow([TextSpan(absence)], indent: 2)
@@ -52,20 +52,21 @@ extension ReportText {
   private var absence: String {
     let badLines = context.tally.badLines
     if badLines == 0, Set(context.inputs.map(\.format)) == ["tlc"] {
-      return "TLC printed no behavior: it does so for an error, or for an invariant that is false on purpose"
+      return
+        "TLC printed no behavior. It prints one only for an error, such as a violated invariant. To get one, add an invariant that is deliberately false."
     }
-    if badLines == 0 { return "No line was read as an event of Raft: wrong format, or too quiet a level?" }
+    if badLines == 0 { return "No line was recognized as a Raft event. Check the format and the log level." }
     let stopped = context.inputs.contains { !$0.wasReadToEnd }
-    let lines = Numerals.count(badLines, "bad line")
+    let lines = Numerals.count(badLines, "line")
     return stopped
-      ? "No event stood before the line at which reading stopped." : "No event was read besides \(lines)."
+      ? "Reading stopped before the first event." : "No event was found, and \(lines) could not be parsed."
   }
 
   private func writeWishes(to page: inout TextPage) {
     let wishes = LoggingWish.all(in: report.properties).prefix(options.wishMaximum)
     guard !wishes.isEmpty else { return }
     page.blank()
-    page.flow([TextSpan("To decide more, log", .heading)])
+    page.flow([TextSpan("To check more properties, log", .heading)])
     for wish in wishes {
       let properties = wish.properties.map(\.rawValue)
       page.flow(

@@ -65,7 +65,7 @@ public struct ReportText {
     }
     guard !troubles.isEmpty else { return }
     page.flow([
-      TextSpan("Servers tell of troubles", .undecided), TextSpan("– raft-trace stats explains them"),
+      TextSpan("The servers logged problems", .undecided), TextSpan("– raft-trace stats explains them"),
     ])
     page.flow([TextSpan(troubles.joined(separator: ", "))], indent: 2, hanging: 4)
     page.blank()

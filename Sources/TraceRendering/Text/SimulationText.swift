@@ -14,12 +14,12 @@ public struct SimulationText {
     let options = simulator.options
     let servers = Numerals.count(simulator.state.serverCount, "server")
     var lines = [
-      "\(Numerals.count(simulator.stepCount, "step")) of \(servers), seed \(options.seed): "
+      "\(Numerals.count(simulator.stepCount, "step")) with \(servers), seed \(options.seed): "
         + "\(Numerals.count(events, "event")), \(broken)"
     ]
     lines += simulator.breaks.map { "step \($0.step) violates \($0.invariant.name): \($0.reason)" }
     if simulator.breaks.isEmpty, simulator.stepCount < options.stepMaximum {
-      lines.append("nothing more can happen")
+      lines.append("the simulation ended early, because no further step is possible")
     }
     return lines + limits
   }
@@ -35,14 +35,17 @@ public struct SimulationText {
     let limitations = simulator.limitations
     var lines: [String] = []
     if limitations.refusedAppends > 0 {
-      let remedy = simulator.model.rules.options.hasSnapshots ? "" : "; with snapshots they could compact it"
+      let remedy =
+        simulator.model.rules.options.hasSnapshots
+        ? "" : "; the snapshots feature lets servers compact their logs"
       lines.append(
-        "\(Numerals.count(limitations.refusedAppends, "command")) not taken: a log of the model was full\(remedy)"
+        "\(Numerals.count(limitations.refusedAppends, "command")) rejected because the model's log capacity was reached\(remedy)"
       )
     }
     if limitations.lostMessages > 0 {
       lines.append(
-        "\(Numerals.count(limitations.lostMessages, "message")) lost: the receiver could not take it in")
+        "\(Numerals.count(limitations.lostMessages, "message")) dropped because the receiver exceeded the model's capacity"
+      )
     }
     return lines
   }

@@ -12,10 +12,10 @@ public enum StateWords {
   }
 
   private static func words(_ server: ServerState) -> String {
-    var parts = ["\(word(server.role)) of term \(server.currentTerm)"]
-    if let votedFor = server.votedFor { parts.append("voted \(votedFor.modelName)") }
+    var parts = ["\(word(server.role)) in term \(server.currentTerm)"]
+    if let votedFor = server.votedFor { parts.append("voted for \(votedFor.modelName)") }
     if server.log.snapshot.position.index > .zero {
-      parts.append("snapshot to \(server.log.snapshot.position.index)")
+      parts.append("snapshot up to \(server.log.snapshot.position.index)")
     }
     if server.log.count > 0 { parts.append("log \(entries(server.log))") }
     if server.commitIndex > .zero { parts.append("committed \(server.commitIndex)") }
@@ -45,9 +45,9 @@ public enum StateWords {
   public static func lines(_ state: TutorialState) -> [String] {
     (0..<TutorialState.serverCount).map { i in
       let server = state.servers[i]
-      let vote = server.votedFor.map { ", voted Node#\($0)" } ?? ""
+      let vote = server.votedFor.map { ", voted for Node#\($0)" } ?? ""
       let commit = server.commitIndex > 0 ? ", committed \(server.commitIndex)" : ""
-      return "Node#\(i) \(server.mode) of term \(server.currentTerm)\(vote)\(commit)"
+      return "Node#\(i) \(server.mode) in term \(server.currentTerm)\(vote)\(commit)"
     }
   }
 }

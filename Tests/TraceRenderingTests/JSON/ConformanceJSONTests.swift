@@ -53,7 +53,7 @@ struct ConformanceJSONTests {
                     "file": "all.ndjson",
                     "line": 25,
                     "server": "n2",
-                    "says": "n2 receives n3's RequestVote of term 1: its log is empty"
+                    "says": "n2 receives n3's RequestVote for term 1: its log is empty"
                   }
                 ]
               }
@@ -76,7 +76,7 @@ struct ConformanceJSONTests {
       violations[1]["because"]
         == .string(
           "n2's vote in term 1 is for n3, but HandleRequestVoteRequest requires "
-            + "votedFor(i)′ = votedFor(i) unless that is none; expected n1, seen n3"))
+            + "votedFor(i)′ = votedFor(i) unless that is none; expected n1, found n3"))
     #expect(
       violations[1]["firstUnexplained"] == .object(["file": .string("all.ndjson"), "line": .integer(26)]))
     let lines = try Self.elements(violations[1]["witnesses"]).map { $0["line"] }
@@ -101,7 +101,7 @@ struct ConformanceJSONTests {
     let document = try JSONValue(fixture.json)
     #expect(
       document["conformance"]?["limits"]
-        == .array([.string("30 events come from sources that may leave out lines")]))
+        == .array([.string("30 events come from sources that are not known to be complete")]))
     #expect(try ReportJSONTests.schema().accepts(document))
   }
 

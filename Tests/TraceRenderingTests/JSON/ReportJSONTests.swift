@@ -51,7 +51,7 @@ struct ReportJSONTests {
               "property": "ElectionSafety",
               "layer": "facts",
               "sentence": "at most one leader is elected in a given term",
-              "because": "n1 and n3 both won term 4",
+              "because": "n1 and n3 were both elected leader in term 4",
               "group": "default",
               "reference": "Raft §5.2",
               "witnesses": [
@@ -65,7 +65,7 @@ struct ReportJSONTests {
                   "file": "n2.log",
                   "line": 131,
                   "server": "n2",
-                  "says": "n2 starts in term 4, without a vote"
+                  "says": "n2 starts in term 4 with no vote"
                 },
                 {
                   "file": "n2.log",

@@ -45,7 +45,7 @@ struct SequenceDiagramMermaidTests {
       of: trace.events, for: .sequenceDiagram, maximum: 1_000, violations: [violation])
     let text = SequenceDiagram(selection, symbols: trace.symbols).mermaid()
     #expect(text.utf16.count < 50_000)
-    #expect(text.contains("left out of the middle"))
+    #expect(text.contains("omitted from the middle"))
     #expect(text.contains("VIOLATES ElectionSafety"))
     #expect(text.components(separatedBy: "✗1 ").count == 3, "the witness and the proof name the line")
   }

@@ -18,7 +18,7 @@ struct EventLabelsTests {
     #expect(Set(kinds.map(\.name)) == Set(EventName.allCases))
     #expect(Set(texts).count == texts.count)
     #expect(texts.allSatisfy { !$0.isEmpty })
-    #expect(texts.contains("votes n2 t4") && texts.contains("leads t4") && texts.contains("commits 7@4"))
+    #expect(texts.contains("votes for n2 t4") && texts.contains("leads t4") && texts.contains("commits 7@4"))
   }
 
   /// One event of every kind, and one message of every type.

@@ -38,7 +38,7 @@ struct EventSelectionTests {
     #expect(kept.map(\.ordinal) == kept.map(\.ordinal).sorted())
     #expect(kept.prefix(22).map(\.ordinal) == Array(1...22))
     #expect(kept.suffix(22).map(\.ordinal) == Array(3_193...3_214))
-    #expect(selection.omission.sentence == "showing 50 of 3,214 events; left out: 3,164 commits")
+    #expect(selection.omission.sentence == "showing 50 of 3,214 events; omitted: 3,164 commits")
   }
 
   @Test("Witnesses come first, then the election steps around them")

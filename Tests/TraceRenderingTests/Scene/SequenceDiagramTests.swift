@@ -100,7 +100,7 @@ struct SequenceDiagramTests {
     trace.add("n1", .observed, term: 4)
     trace.add("n1", .observed, commit: 7)
     #expect(notes(trace) == ["t4, vote n1", "commit 7"])
-    #expect(diagram(trace).omission.sentence == "showing 2 of 3 events; left out: 1 observation")
+    #expect(diagram(trace).omission.sentence == "showing 2 of 3 events; omitted: 1 observation")
   }
 
   @Test("The violation stands behind its last witness, and witnesses are marked")
@@ -111,7 +111,7 @@ struct SequenceDiagramTests {
       Issue.record("the violation is not the last element")
       return
     }
-    #expect(summary.clash == "n1 and n3 both won term 4")
+    #expect(summary.clash == "n1 and n3 were both elected leader in term 4")
     #expect(summary.proofs.map(\.location) == ["n2.log:2", "n1.log:4", "n2.log:4", "n2.log:5", "n3.log:4"])
     let marked = elements.compactMap { element -> [Int]? in
       switch element {

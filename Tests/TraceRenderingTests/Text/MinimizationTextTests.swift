@@ -12,19 +12,18 @@ struct MinimizationTextTests {
     #expect(
       MinimizationFixture().text == """
         MINIMIZED – events 18,204 → 4, servers 5 → 2, terms 12 → 1
-          Evidence: lines of the trace as they are, which by themselves prove the
-            violation
-          1-minimal: verified – each of the 4 events was removed, with what rests on it,
-            and the violation vanished
+          Kept a subset of the original lines that proves the violation
+          1-minimal: verified – removing any one of the 4 events (with the events that
+            depend on it) removes the violation
           1,224 candidates checked
 
         VIOLATES ElectionSafety – at most one leader is elected in a given term
             (Raft §5.2)
-          n1 and n3 both won term 4
+          n1 and n3 were both elected leader in term 4
 
         Because
           n2.log:118   n2 votes for n1 in term 4
-          n2.log:131   n2 starts in term 4, without a vote ← first wrong line
+          n2.log:131   n2 starts in term 4 with no vote ← first wrong line
           n2.log:1140  n2 votes for n3 in term 4
 
         Next: raft-trace check 'a b/small.ndjson'
@@ -40,17 +39,17 @@ struct MinimizationTextTests {
       text.hasPrefix(
         """
         MINIMIZED – events 18,204 → 4, steps 467 → 3, servers 5 → 2, terms 12 → 1
-          Run again by the rules of Raft mutated by forget-vote-on-restart, with steps
-            left out; 1 step kept as the trace shows it, against the rules
-          1-minimal: verified – each of the 3 steps was removed and the violation
-            vanished
+          Re-executed with fewer steps in the model of Raft with mutation
+            forget-vote-on-restart; 1 step breaks the model's rules and was copied from
+            the trace
+          1-minimal: verified – removing any one of the 3 steps removes the violation
           1,224 candidates checked
           Servers: n1 was node-b
 
         Steps
           1  n1 times out
-          2  n2 handles RequestVoteRequest of term 1 of n1
-          3  n2 crashes and starts again ← as in the trace
+          2  n2 handles RequestVoteRequest for term 1 from n1
+          3  n2 crashes and restarts ← copied from the trace
 
         VIOLATES ElectionSafety
         """))
@@ -82,7 +81,7 @@ struct MinimizationTextTests {
     var summary = MinimizationFixture.rerun(mutation: nil).summary
     summary.minimization.conditionStepCount = 2
     let words = MinimizationText(summary).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("vanished or, for 2 steps, no longer arose as it does in the trace"))
+    #expect(words.contains("removes the violation or, for 2 steps, changes how it arises"))
   }
 
   @Test("says so where nothing is smaller")

@@ -12,13 +12,15 @@ extension StatementSample {
     Self(.votedForIs(Cast.n2, .unknown), "n2's vote is for itself"),
     Self(.votedForIs(nil, .known(Term(4))), "n2's vote in term 4 is for nobody"),
     Self(.commitIs(LogIndex(7)), "n2's commit index is 7"),
-    Self(.tookSnapshot(snapshot), "n2 takes a snapshot through entry 7 (term 3)"),
-    Self(.installedSnapshot(snapshot), "n2 installs a snapshot through entry 7 (term 3)"),
+    Self(.tookSnapshot(snapshot), "n2 takes a snapshot up to entry 7 (term 3)"),
+    Self(.installedSnapshot(snapshot), "n2 installs a snapshot up to entry 7 (term 3)"),
     Self(.configurationIs(ConfigurationID(0)), "n2's configuration is n1, n2 and n3"),
     Self(
       .configurationIs(ConfigurationID(1)), "n2's configuration is n1 joint with n1 and n2, with learner n3"),
     Self(.stopped, "n2 stops"),
-    Self(.hearsAcknowledgement(from: Cast.n3, LogIndex(7)), "n2 hears n3 acknowledge entries through 7"),
+    Self(
+      .hearsAcknowledgement(from: Cast.n3, LogIndex(7)),
+      "n2 receives n3's acknowledgement of entries up to index 7"),
   ]
 
   private static let messages = [
@@ -29,7 +31,7 @@ extension StatementSample {
             AppendEntriesRequest(
               prevLogIndex: .known(LogIndex(5)), prevLogTerm: .known(Term(3)), entries: EntryBatch(count: 2),
               leaderCommit: .known(LogIndex(4)))))),
-      "n2 receives n1's AppendEntries of term 4: 2 entries after entry 5 (term 3), leaderCommit 4"),
+      "n2 receives n1's AppendEntries for term 4: 2 entries after entry 5 (term 3), leaderCommit 4"),
     Self(
       .sent(
         message(
@@ -38,19 +40,19 @@ extension StatementSample {
             AppendEntriesRequest(
               prevLogIndex: .known(.zero), prevLogTerm: .known(.zero),
               entries: EntryBatch([Cast.entry(1, 4, payload: 0xab)]))))),
-      "n2 sends n1 AppendEntries of term 4: entry 1 (term 4)"),
+      "n2 sends n1 AppendEntries for term 4: entry 1 (term 4)"),
     Self(
       .received(message(.appendEntriesRequest(AppendEntriesRequest(entries: EntryBatch(count: 0))))),
-      "n2 receives n1's AppendEntries of term 4: no entries"),
+      "n2 receives n1's AppendEntries for term 4: no entries"),
     Self(
       .received(message(.appendEntriesRequest(AppendEntriesRequest()))),
-      "n2 receives n1's AppendEntries of term 4: entries"),
+      "n2 receives n1's AppendEntries for term 4: entries"),
     Self(
       .received(
         message(
           .requestVoteRequest(
             RequestVoteRequest(lastLogIndex: .known(LogIndex(7)), lastLogTerm: .known(Term(3)))))),
-      "n2 receives n1's RequestVote of term 4: its log ends at entry 7 (term 3)"),
+      "n2 receives n1's RequestVote for term 4: its log ends at entry 7 (term 3)"),
     Self(
       .sent(
         Message(
@@ -58,38 +60,38 @@ extension StatementSample {
           body: .requestVoteRequest(RequestVoteRequest()))), "n2 sends RequestVote"),
     Self(
       .sent(message(from: Cast.n2, to: Cast.n1, .requestVoteResponse(response(true)))),
-      "n2 sends n1 an answer to RequestVote of term 4: vote granted"),
+      "n2 sends n1 a reply to RequestVote for term 4: vote granted"),
     Self(
       .received(message(.requestVoteResponse(response(false)))),
-      "n2 receives n1's answer to RequestVote of term 4: no vote"),
+      "n2 receives n1's reply to RequestVote for term 4: vote denied"),
     Self(
       .received(message(from: Cast.n2, .preVoteRequest(PreVoteRequest()))),
-      "n2 receives its own PreVote of term 4"),
+      "n2 receives its own PreVote for term 4"),
     Self(
       .received(message(.preVoteResponse(PreVoteResponse(voteGranted: .known(true))))),
-      "n2 receives n1's answer to PreVote of term 4: granted"),
+      "n2 receives n1's reply to PreVote for term 4: granted"),
     Self(
       .received(
         message(
           .appendEntriesResponse(
             AppendEntriesResponse(success: .known(true), matchIndex: .known(LogIndex(7)))))),
-      "n2 receives n1's answer to AppendEntries of term 4: success, matchIndex 7"),
+      "n2 receives n1's reply to AppendEntries for term 4: success, matchIndex 7"),
     Self(
       .received(message(.appendEntriesResponse(AppendEntriesResponse(success: .known(false))))),
-      "n2 receives n1's answer to AppendEntries of term 4: refused"),
+      "n2 receives n1's reply to AppendEntries for term 4: rejected"),
     Self(
       .received(message(.installSnapshotRequest(InstallSnapshotRequest(snapshot: snapshot)))),
-      "n2 receives n1's InstallSnapshot of term 4: through entry 7 (term 3)"),
+      "n2 receives n1's InstallSnapshot for term 4: up to entry 7 (term 3)"),
     Self(
       .received(
         message(.installSnapshotResponse(InstallSnapshotResponse(matchIndex: .known(LogIndex(7)))))),
-      "n2 receives n1's answer to InstallSnapshot of term 4: matchIndex 7"),
-    Self(.received(message(.timeoutNow)), "n2 receives n1's TimeoutNow of term 4"),
+      "n2 receives n1's reply to InstallSnapshot for term 4: matchIndex 7"),
+    Self(.received(message(.timeoutNow)), "n2 receives n1's TimeoutNow for term 4"),
     Self(
-      .received(message(.readIndexRequest(ReadIndexRequest()))), "n2 receives n1's ReadIndex of term 4"),
+      .received(message(.readIndexRequest(ReadIndexRequest()))), "n2 receives n1's ReadIndex for term 4"),
     Self(
       .received(message(.readIndexResponse(ReadIndexResponse(readIndex: .known(LogIndex(7)))))),
-      "n2 receives n1's answer to ReadIndex of term 4: readIndex 7"),
+      "n2 receives n1's reply to ReadIndex for term 4: readIndex 7"),
   ]
 
   private static let snapshot = Snapshot(

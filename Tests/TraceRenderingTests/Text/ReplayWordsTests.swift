@@ -24,21 +24,22 @@ struct ReplayWordsTests {
     let sentences = Cast().sentences
     #expect(
       sentences.sentence(NearMiss(.restartKeepsTerm, expected: .term(Term(4)), found: .term(Term(3))))
-        == "requires currentTerm(i)′ = currentTerm(i); expected term 4, seen term 3")
+        == "requires currentTerm(i)′ = currentTerm(i); expected term 4, found term 3")
     #expect(
       sentences.sentence(NearMiss(.onlyLeaderAppends, found: .role(.follower)))
-        == "requires role(i) = leader; seen follower")
+        == "requires role(i) = leader; found follower")
     #expect(
       sentences.sentence(
         NearMiss(.acknowledgesOnlyVerified, expected: .index(LogIndex(4)), found: .index(LogIndex(7))))
-        == "requires matchIndex ≤ last index that a request compared; expected at most index 4, seen index 7")
+        == "requires matchIndex ≤ last index that a request compared; expected at most index 4, found index 7"
+    )
     #expect(
       sentences.sentence(NearMiss(.leaderHasVotes, expected: .count(2), found: .servers([Cast.n1])))
-        == "requires votesGranted(i) is a quorum of voters(i); expected at least 2 servers, seen n1")
+        == "requires votesGranted(i) is a quorum of voters(i); expected at least 2 servers, found n1")
     #expect(
       sentences.sentence(
         NearMiss(.campaignerIsVoter, expected: .servers([Cast.n1, Cast.n2]), found: .server(Cast.n3)))
-        == "requires i ∈ voters(i); expected n1 or n2, seen n3")
+        == "requires i ∈ voters(i); expected n1 or n2, found n3")
     #expect(sentences.sentence(NearMiss(.messageWasSent)) == "requires m ∈ messages sent to i")
   }
 
@@ -47,7 +48,7 @@ struct ReplayWordsTests {
     let sentences = Cast().sentences
     #expect(
       sentences.sentence(.incompleteSource(events: 1))
-        == "1 event comes from sources that may leave out lines")
+        == "1 event comes from sources that are not known to be complete")
   }
 
   @Test(
@@ -58,7 +59,7 @@ struct ReplayWordsTests {
     let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.hasPrefix("\(requirement.rawValue) – \(requirement.sentence) (\(requirement.reference)) "))
     #expect(words.contains("\(requirement.step.rawValue) requires \(requirement.formula) "))
-    #expect(words.hasSuffix("Model \(requirement.step.sourceFile)"))
+    #expect(words.hasSuffix("which check does not run: \(requirement.step.sourceFile)"))
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 })
     #expect(requirement.sentence.first?.isLowercase == true && requirement.sentence.last != ".")
   }

@@ -13,34 +13,34 @@ struct ReportReplayTests {
         VIOLATES Raft – no step of Raft explains all.ndjson:26
           n2's vote in term 1 is for n3
 
-        Nearest steps (i is n2)
+        Closest matching steps (i is n2)
           HandleRequestVoteRequest  requires votedFor(i)′ = votedFor(i) unless that is
-                                    none; expected n1, seen n3 (Raft §5.2, Figure 2)
+                                    none; expected n1, found n3 (Raft §5.2, Figure 2)
           Restart                   requires votedFor(i)′ = votedFor(i); expected n1,
-                                    seen n3 (Raft Figure 2, persistent state)
+                                    found n3 (Raft Figure 2, persistent state)
 
         Because
           all.ndjson:17   n2 votes for n1 in term 1
-          all.ndjson:25   n2 receives n3's RequestVote of term 1: its log is empty
+          all.ndjson:25   n2 receives n3's RequestVote for term 1: its log is empty
 
-        What became visible later
-          all.ndjson:34   ElectionSafety: n1 and n3 both won term 1
+        Later consequences
+          all.ndjson:34   ElectionSafety: n1 and n3 were both elected leader in term 1
 
         VIOLATES ElectionSafety – at most one leader is elected in a given term
             (Raft §5.2)
-          n1 and n3 both won term 1
+          n1 and n3 were both elected leader in term 1
 
         Because
-          all.ndjson:21   n1 becomes leader of term 1
-          all.ndjson:34   n3 becomes leader of term 1
+          all.ndjson:21   n1 becomes leader in term 1
+          all.ndjson:34   n3 becomes leader in term 1
 
-        Read 40 lines of 1 file
+        Read 40 lines from 1 file
           all.ndjson  raft-trace  40 lines  40 events
 
-        Checked 1 property over 18,204 events of 3 servers: 1 violated, 0 held,
+        Checked 1 property over 18,204 events from 3 servers: 1 violated, 0 held,
             0 not observable
-          Violated: ElectionSafety (2 facts)
-        Replayed 26 events of 3 servers: no step of Raft explains 1 line;
+          Violated: ElectionSafety (2 checks)
+        Replayed 26 events from 3 servers: no step of Raft explains 1 line;
             120 requirements tested
 
         Next: raft-trace minimize -o small.ndjson all.ndjson
@@ -59,25 +59,25 @@ struct ReportReplayTests {
         """
         VIOLATES ElectionSafety – at most one leader is elected in a given term
             (Raft §5.2)
-          n1 and n3 both won term 1
+          n1 and n3 were both elected leader in term 1
 
         Because
-          all.ndjson:21   n1 becomes leader of term 1
-          all.ndjson:34   n3 becomes leader of term 1
+          all.ndjson:21   n1 becomes leader in term 1
+          all.ndjson:34   n3 becomes leader in term 1
           all.ndjson:26   ← first wrong line
 
         No step of Raft explains all.ndjson:26 (i is n2)
           n2's vote in term 1 is for n3
           HandleRequestVoteRequest  requires votedFor(i)′ = votedFor(i) unless that is
-                                    none; expected n1, seen n3 (Raft §5.2, Figure 2)
+                                    none; expected n1, found n3 (Raft §5.2, Figure 2)
           Restart                   requires votedFor(i)′ = votedFor(i); expected n1,
-                                    seen n3 (Raft Figure 2, persistent state)
+                                    found n3 (Raft Figure 2, persistent state)
 
         Because
           all.ndjson:17   n2 votes for n1 in term 1
-          all.ndjson:25   n2 receives n3's RequestVote of term 1: its log is empty
+          all.ndjson:25   n2 receives n3's RequestVote for term 1: its log is empty
 
-        Read 40 lines of 1 file
+        Read 40 lines from 1 file
         """))
     #expect(!fixture.wholeText.contains("VIOLATES Raft"))
   }
@@ -100,7 +100,7 @@ struct ReportReplayTests {
   func notLater(file: String) {
     var fixture = ReportFixture.refuted
     fixture.violations[0].witnesses[1].position = fixture.at(file, file == "n3.log" ? 99 : 25)
-    #expect(!fixture.wholeText.contains("What became visible later"))
+    #expect(!fixture.wholeText.contains("Later consequences"))
   }
 
   @Test("when both layers are content, one line tells of the replay")
@@ -112,12 +112,12 @@ struct ReportReplayTests {
     fixture.conformance?.facts = 12_345
     #expect(
       fixture.wholeText == """
-        CONFORMS – nothing the trace shows contradicts Raft
+        CONFORMS – nothing in the trace contradicts Raft
 
-        Checked 1 property over 18,204 events of 3 servers: 0 violated, 1 held,
+        Checked 1 property over 18,204 events from 3 servers: 0 violated, 1 held,
             0 not observable
-          Held: ElectionSafety (41 facts)
-        Replayed 4,888 events of 3 servers: every step is one of Raft's;
+          Held: ElectionSafety (41 checks)
+        Replayed 4,888 events from 3 servers: every step follows Raft's rules;
             12,345 requirements tested
 
         Next: raft-trace render -o trace.svg
@@ -134,12 +134,12 @@ struct ReportReplayTests {
     fixture.conformance?.limits = [.incompleteSource(events: 30), .logRuns(maximum: 64)]
     #expect(
       fixture.wholeText == """
-        INCONCLUSIVE – the trace shows too little to compare it with Raft's steps
+        INCONCLUSIVE – the trace has too little information to replay it against Raft's
+            rules
 
-        Replayed 31 events of 3 servers: not decided; 0 requirements tested
-          Not judged: 30 events come from sources that may leave out lines
-          Not judged: a log has more than 64 changes of term, of which the oldest were
-            forgotten
+        Replayed 31 events from 3 servers: inconclusive; 0 requirements tested
+          Not checked: 30 events come from sources that are not known to be complete
+          Not checked: a log has more than 64 term changes, so the oldest were not kept
 
         Next: raft-trace convert -o trace.ndjson
               raft-trace explain Conformance
@@ -156,7 +156,7 @@ struct ReportReplayTests {
     fixture.conformance?.limits = [.incompleteSource(events: 18_204)]
     #expect(
       fixture.wholeText.contains(
-        "\nNot replayed: 18,204 events come from sources that may leave out lines\n\n"))
+        "\nNot replayed: 18,204 events come from sources that are not known to be complete\n\n"))
   }
 
   @Test("a replay that refutes no line does not say that all is well where a property is violated")
@@ -167,7 +167,7 @@ struct ReportReplayTests {
     fixture.conformance?.facts = 1
     #expect(
       fixture.wholeText.contains(
-        "\nReplayed 31 events of 3 servers: no line alone is refuted; 1 requirement tested\n\n"))
+        "\nReplayed 31 events from 3 servers: no single line breaks a rule;\n    1 requirement tested\n\n"))
   }
 
   @Test("the clashes of a property stand together, and what leads back to the line does not come later")
@@ -179,11 +179,11 @@ struct ReportReplayTests {
     fixture.violations.append(second)
     fixture.properties[0].violationCount = 2
     let text = fixture.wholeText
-    #expect(!text.contains("What became visible later"))
+    #expect(!text.contains("Later consequences"))
     #expect(text.ranges(of: "No step of Raft explains").count == 1)
     #expect(
       text.contains(
-        "\n  all.ndjson:22   n1 becomes leader of term 1\n  all.ndjson:34   n3 becomes leader of term 1\n"
+        "\n  all.ndjson:22   n1 becomes leader in term 1\n  all.ndjson:34   n3 becomes leader in term 1\n"
           + "\nNo step of Raft explains all.ndjson:26 (i is n2)\n"))
   }
 
@@ -204,7 +204,7 @@ struct ReportReplayTests {
     #expect(text.ranges(of: "VIOLATES Raft").count == 5)
     #expect(text.contains("\n  group region 2: n2's vote in term 1 is for n3\n"))
     #expect(text.contains("\nand 1,202 more lines that no step of Raft explains\n"))
-    #expect(text.contains("Replayed 26 events of 3 servers: no step of Raft explains 1,207 lines;\n"))
+    #expect(text.contains("Replayed 26 events from 3 servers: no step of Raft explains 1,207 lines;\n"))
     #expect(text.hasSuffix("\n      raft-trace explain voteIsKept\n"))
   }
 }

@@ -12,22 +12,22 @@ struct ReportTextTests {
       ReportFixture.violating.wholeText == """
         VIOLATES ElectionSafety – at most one leader is elected in a given term
             (Raft §5.2)
-          n1 and n3 both won term 4
+          n1 and n3 were both elected leader in term 4
 
         Because
           n2.log:118    n2 votes for n1 in term 4
-          n2.log:131    n2 starts in term 4, without a vote ← first wrong line
+          n2.log:131    n2 starts in term 4 with no vote ← first wrong line
           n2.log:1140   n2 votes for n3 in term 4
 
-        Read 18,312 lines of 3 files
+        Read 18,312 lines from 3 files
           n1.log  etcd-raft  6,104 lines  6,068 events
           n2.log  etcd-raft  6,104 lines  6,068 events
           n3.log  etcd-raft  6,104 lines  6,068 events
 
-        Checked 3 properties over 18,204 events of 3 servers: 1 violated, 1 held,
+        Checked 3 properties over 18,204 events from 3 servers: 1 violated, 1 held,
             1 not observable
-          Violated: ElectionSafety (41 facts)
-          Held: OneVotePerTerm (1,204 facts)
+          Violated: ElectionSafety (41 checks)
+          Held: OneVotePerTerm (1,204 checks)
           Not observable, because no event shows
             LogMatching  the terms of log entries
 
@@ -47,16 +47,16 @@ struct ReportTextTests {
     fixture.notObservable(.committedNeverOverwritten, missing: "commit indices", "removed entries")
     #expect(
       fixture.text() == """
-        CONFORMS – nothing the trace shows contradicts Raft
-          What it does not show is not judged: see the properties not observable below.
-          Nor is what stood in 2 bad lines that could not be read.
+        CONFORMS – nothing in the trace contradicts Raft
+          Some properties could not be checked. They are listed below as not observable.
+          The check omits 2 lines that could not be parsed.
 
-        Read 4 lines of 1 file
+        Read 4 lines from 1 file
           all.ndjson  raft-trace  4 lines  1 event  2 bad lines
 
-        Checked 2 properties over 1 event of 3 servers: 0 violated, 1 held,
+        Checked 2 properties over 1 event from 3 servers: 0 violated, 1 held,
             1 not observable
-          Held: ElectionSafety (1 fact)
+          Held: ElectionSafety (1 check)
           Not observable, because no event shows
             CommittedNeverOverwritten  commit indices or removed entries
 
@@ -73,7 +73,7 @@ struct ReportTextTests {
     fixture.inputs[0].wasReadToEnd = false
     fixture.held(.electionSafety, on: 1)
     let text = fixture.text()
-    #expect(text.contains("\n  Nor is the rest of 1 file in which reading stopped at a bad line.\n"))
+    #expect(text.contains("\n  Reading stopped early in 1 file. The rest was not checked.\n"))
     #expect(text.contains("\n  a.log  etcd-raft  9 lines  4 events  1 bad line  stopped early\n"))
   }
 
@@ -88,17 +88,17 @@ struct ReportTextTests {
     fixture.notObservable(.voteDurable, missing: "restarts", "votes")
     #expect(
       fixture.text() == """
-        INCONCLUSIVE – the trace shows too little to decide any property
+        INCONCLUSIVE – the trace has too little information to check any property
 
-        To decide more, log
+        To check more properties, log
           votes – for OneVotePerTerm and VoteDurable
           who wins an election – for ElectionSafety
           restarts – for VoteDurable
 
-        Read 100 lines of 1 file
+        Read 100 lines from 1 file
           a.log  etcd-raft  100 lines  12 events
 
-        Checked 3 properties over 12 events of 1 server: 0 violated, 0 held,
+        Checked 3 properties over 12 events from 1 server: 0 violated, 0 held,
             3 not observable
           Not observable, because no event shows
             ElectionSafety  who wins an election
@@ -121,8 +121,8 @@ struct ReportTextTests {
     #expect(
       fixture.text().hasPrefix(
         """
-        INCONCLUSIVE – the trace shows too little to decide any property
-          No line was read as an event of Raft: wrong format, or too quiet a level?
+        INCONCLUSIVE – the trace has too little information to check any property
+          No line was recognized as a Raft event. Check the format and the log level.
 
         Next: raft-trace formats
         """))
@@ -135,10 +135,10 @@ struct ReportTextTests {
     fixture.events = 0
     fixture.read("a.log", lines: 2, events: 0, badLines: 2)
     fixture.notObservable(.electionSafety, missing: "who wins an election")
-    #expect(fixture.text().contains("\n  No event was read besides 2 bad lines.\n"))
+    #expect(fixture.text().contains("\n  No event was found, and 2 lines could not be parsed.\n"))
     #expect(fixture.text().hasSuffix("\nNext: raft-trace formats\n"))
     fixture.inputs[0].wasReadToEnd = false
-    #expect(fixture.text().contains("\n  No event stood before the line at which reading stopped.\n"))
+    #expect(fixture.text().contains("\n  Reading stopped before the first event.\n"))
   }
 
   @Test("no command is offered on what came from standard input")
@@ -174,10 +174,10 @@ struct ReportTextTests {
     fixture.violations = [first, second, first]
     fixture.properties[0].violationCount = 1_202
     let text = fixture.wholeText
-    #expect(text.contains("\n  group default: n1 and n3 both won term 4\n"))
-    #expect(text.contains("\n  group region 7: n1 and n3 both won term 4\n"))
+    #expect(text.contains("\n  group default: n1 and n3 were both elected leader in term 4\n"))
+    #expect(text.contains("\n  group region 7: n1 and n3 were both elected leader in term 4\n"))
     #expect(text.contains("\n  and 1,199 more violations of ElectionSafety\n"))
-    #expect(text.contains("over 18,204 events of 3 servers in 2 groups:"))
+    #expect(text.contains("over 18,204 events from 3 servers in 2 groups:"))
   }
 
   @Test("lines that prove an earlier violation too are not repeated")
@@ -188,7 +188,9 @@ struct ReportTextTests {
     second.witnesses.reverse()
     fixture.violations.append(second)
     let text = fixture.wholeText
-    #expect(text.contains("\n  n1 and n3 both won term 4\n\nBecause of the same lines as above\n\nRead "))
+    #expect(
+      text.contains(
+        "\n  n1 and n3 were both elected leader in term 4\n\nBecause of the same lines as above\n\nRead "))
     #expect(text.ranges(of: "n2 votes for n1 in term 4").count == 1)
   }
 
@@ -198,7 +200,7 @@ struct ReportTextTests {
     fixture.violations[0].firstUnexplained = fixture.at("n1.log", 9)
     let text = fixture.wholeText
     #expect(text.contains("\n  n1.log:9      ← first wrong line\n"))
-    #expect(text.contains("\n  n2.log:131    n2 starts in term 4, without a vote\n"))
+    #expect(text.contains("\n  n2.log:131    n2 starts in term 4 with no vote\n"))
   }
 
   @Test("a server with a name for people is called by it, and its identity is told once")

@@ -23,31 +23,32 @@ struct StatementSample: Sendable {
           $0.lastLogIndex = .known(LogIndex(7))
           $0.lastLogTerm = .known(Term(3))
           $0.commitIndex = .known(LogIndex(5))
-        }), "n2 starts in term 4, with its vote for n1, its log ends at entry 7 (term 3), commit index 5"),
+        }), "n2 starts in term 4 with a vote for n1, a log that ends at entry 7 (term 3) and commit index 5"),
     Self(
       .started(
         Cast.recovered {
           $0.votedFor = .known(nil)
           $0.lastLogIndex = .known(.zero)
-        }), "n2 starts without a vote, its log is empty"),
+        }), "n2 starts with no vote and an empty log"),
     Self(.inTerm(Term(4)), "n2 is in term 4"),
-    Self(.becameCandidate(Term(4)), "n2 becomes candidate of term 4"),
-    Self(.becameLeader(Term(4)), "n2 becomes leader of term 4"),
-    Self(.leads(Term(4)), "n2 leads term 4"),
-    Self(.followsLeader(Cast.n1, Term(4)), "n2 follows n1 as leader of term 4"),
+    Self(.becameCandidate(Term(4)), "n2 becomes candidate in term 4"),
+    Self(.becameLeader(Term(4)), "n2 becomes leader in term 4"),
+    Self(.leads(Term(4)), "n2 is leader in term 4"),
+    Self(.followsLeader(Cast.n1, Term(4)), "n2 follows n1 as leader in term 4"),
     Self(.voted(candidate: Cast.n1, Term(4)), "n2 votes for n1 in term 4"),
     Self(.voted(candidate: Cast.n2, Term(4)), "n2 votes for itself in term 4"),
-    Self(.votedForNobody(Term(4)), "n2 has voted for nobody in term 4"),
+    Self(.votedForNobody(Term(4)), "n2 has not voted in term 4"),
     Self(.countedVote(voter: Cast.n3, Term(4)), "n2 counts the vote of n3 in term 4"),
     Self(.countedVote(voter: Cast.n2, Term(4)), "n2 counts its own vote in term 4"),
     Self(
       .candidateLog(candidate: Cast.n2, Term(4), Cast.log(7, 3)),
-      "n2 asks for votes in term 4; its log ends at entry 7 (term 3)"),
+      "n2 requests votes in term 4; its log ends at entry 7 (term 3)"),
     Self(
       .candidateLog(candidate: Cast.n1, Term(4), Cast.log(nil, 3)),
-      "n2 hears n1 ask for votes in term 4; n1's log ends in term 3"),
+      "n2 receives n1's vote request for term 4; n1's log ends in term 3"),
     Self(
-      .candidateLog(candidate: Cast.n1, Term(4), Cast.log(nil, nil)), "n2 hears n1 ask for votes in term 4"),
+      .candidateLog(candidate: Cast.n1, Term(4), Cast.log(nil, nil)),
+      "n2 receives n1's vote request for term 4"),
   ]
 
   private static let logs = [
@@ -64,24 +65,26 @@ struct StatementSample: Sendable {
       .entryFollows(Cast.entry(7, 3), prevTerm: Term(2)), "n2's entry 7 (term 3) follows an entry of term 2"),
     Self(
       .askedToAppend(after: LogPosition(term: Term(2), index: LogIndex(13))),
-      "n2 is asked to append behind entry 13 (term 2)"),
-    Self(.acknowledged(LogIndex(14)), "n2 acknowledges entries through 14"),
-    Self(.verified(LogIndex(9)), "n2 gets a request that reaches entry 9, and none that reaches further"),
-    Self(.truncated(from: LogIndex(5)), "n2 removes its entries from 5 on"),
-    Self(.committed(LogIndex(7), entryTerm: .known(Term(3))), "n2 commits through entry 7 (term 3)"),
-    Self(.committed(LogIndex(7), entryTerm: .unknown), "n2 commits through entry 7"),
+      "n2 is asked to append after entry 13 (term 2)"),
+    Self(.acknowledged(LogIndex(14)), "n2 acknowledges entries up to index 14"),
+    Self(
+      .verified(LogIndex(9)),
+      "n2 receives a request that covers its log up to index 9, and none that goes further"),
+    Self(.truncated(from: LogIndex(5)), "n2 truncates its log from index 5"),
+    Self(.committed(LogIndex(7), entryTerm: .known(Term(3))), "n2 commits up to entry 7 (term 3)"),
+    Self(.committed(LogIndex(7), entryTerm: .unknown), "n2 commits up to entry 7"),
     Self(.committed(.zero, entryTerm: .unknown), "n2 has committed nothing"),
     Self(.applied(Cast.entry(7, 3)), "n2 applies entry 7 (term 3)"),
-    Self(.appliedThrough(LogIndex(7)), "n2 has applied through entry 7"),
+    Self(.appliedThrough(LogIndex(7)), "n2 has applied up to index 7"),
     Self(.appliedThrough(.zero), "n2 has applied nothing"),
-    Self(.persisted(persistence(true, 7)), "n2 has its term, vote and log through entry 7 on disk"),
+    Self(.persisted(persistence(true, 7)), "n2 has its term, vote and log up to index 7 on disk"),
     Self(.persisted(persistence(true, nil)), "n2 has its term and vote on disk"),
-    Self(.persisted(persistence(false, 7)), "n2 has its log through entry 7 on disk"),
+    Self(.persisted(persistence(false, 7)), "n2 has its log up to index 7 on disk"),
     Self(.persisted(persistence(false, nil)), "n2 finishes a write to disk"),
     Self(
       .stateHash(LogIndex(7), PayloadHash(0xab)), "n2's state machine has hash 00000000000000ab at index 7"),
     Self(.clientCalled(operation(.write)), "client c asks to write v to k"),
-    Self(.clientCalled(operation(.read)), "client c asks for k"),
+    Self(.clientCalled(operation(.read)), "client c asks to read k"),
     Self(.clientAnswered(operation(.write)), "client c's write of v to k is acknowledged at index 7"),
     Self(.clientAnswered(operation(.read)), "client c reads v from k at index 7"),
     Self(

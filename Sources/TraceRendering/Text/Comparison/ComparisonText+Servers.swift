@@ -12,7 +12,7 @@ extension ComparisonText {
     }
     let more = report.servers.count - chosen.count
     if more > 0 {
-      page.flow([TextSpan("and \(Numerals.count(more, "server")) more (see --details)")], indent: 2)
+      page.flow([TextSpan("and \(Numerals.count(more, "more server")) (see --details)")], indent: 2)
     }
     page.blank()
   }
@@ -24,7 +24,7 @@ extension ComparisonText {
   private func story(of server: ServerComparison) -> String {
     guard server.divergence != nil else {
       return server.equalCount == 0
-        ? "nothing to compare" : "\(Numerals.count(server.equalCount, "event")) equal, to the end"
+        ? "nothing to compare" : "\(Numerals.count(server.equalCount, "event")), all equal"
     }
     guard server.server.a != nil, server.server.b != nil else {
       let side: ComparedSide = server.server.a == nil ? .b : .a
@@ -35,7 +35,7 @@ extension ComparisonText {
   }
 
   private func beginning(of server: ServerComparison) -> String {
-    guard let last = server.lastEqual else { return "differs from the beginning" }
+    guard let last = server.lastEqual else { return "differs at the first event" }
     return "equal up to \(words.place(last.a, .a)), \(words.place(last.b, .b))"
       + " (\(Numerals.count(server.equalCount, "event")))"
   }
@@ -61,7 +61,7 @@ extension ComparisonText {
     let end = ComparedSide.allCases.first { side in
       server.stretchCount == 1 && server.ownCount[side] == 0
     }
-    return end.map { "\($0.rawValue) ends before" } ?? "never equal again to the end"
+    return end.map { "\($0.rawValue) ends earlier" } ?? "not known to be equal again at the end"
   }
 
   /// Everything that differs: each server's divergence and the stretches behind it.
@@ -72,14 +72,14 @@ extension ComparisonText {
       if number != report.first.first { write(divergence, of: server, to: &page) }
       for stretch in server.stretches { write(stretch, of: server, to: &page) }
       let more = server.stretchCount - server.stretches.count
-      if more > 0 { page.flow([TextSpan("and \(Numerals.count(more, "place")) more")], indent: 2) }
+      if more > 0 { page.flow([TextSpan("and \(Numerals.count(more, "more difference"))")], indent: 2) }
       page.blank()
     }
   }
 
   private func extent(of divergence: ServerDivergence) -> String {
     let incarnation = divergence.state.a.incarnation
-    return incarnation > 1 ? "(in A its life number \(incarnation))" : ""
+    return incarnation > 1 ? "(incarnation \(incarnation) in A)" : ""
   }
 
   private func write(_ stretch: DifferingStretch, of server: ServerComparison, to page: inout TextPage) {

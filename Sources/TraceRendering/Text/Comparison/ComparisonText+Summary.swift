@@ -11,12 +11,12 @@ extension ComparisonText {
         [
           TextSpan(
             "\(side.rawValue) is too long: its last \(Numerals.count(report.eventsWithoutRoom[side], "event")) "
-              + "were not kept")
+              + "could not be compared")
         ], hanging: 2)
     }
     if report.isPairedByOrder {
       page.flow(
-        [TextSpan("No server has the same name in both; they were paired in the order of their names")],
+        [TextSpan("The traces have no server name in common, so servers were paired in name order")],
         hanging: 2)
     }
     for side in ComparedSide.allCases {
@@ -37,8 +37,8 @@ extension ComparisonText {
   /// The kinds of events that were left out, over all servers.
   private func writeLeftOut(to page: inout TextPage) {
     for (reason, words) in [
-      (ComparisonReport.LeftOut.Reason.onlyOneSide, "Left out, as only one side shows it:"),
-      (.ignored, "Left out, as told:"),
+      (ComparisonReport.LeftOut.Reason.onlyOneSide, "Not compared, because only one trace records them:"),
+      (.ignored, "Ignored with --ignore:"),
     ] {
       let all = report.leftOut.filter { $0.reason == reason }
       guard !all.isEmpty else { continue }
@@ -57,7 +57,7 @@ extension ComparisonText {
       page.flow(
         [
           TextSpan(
-            "Only \(side.rawValue) shows the field\(report.ownFields[side].count == 1 ? "" : "s") "
+            "Only \(side.rawValue) records the field\(report.ownFields[side].count == 1 ? "" : "s") "
               + Numerals.list(report.ownFields[side], "and"))
         ],
         hanging: 2)
@@ -67,13 +67,13 @@ extension ComparisonText {
       page.flow(
         [
           TextSpan(
-            "Only \(side.rawValue) shows \(names); if the source of \(side.other.rawValue) cannot, add --kinds shared"
+            "Only \(side.rawValue) records \(names). If \(side.other.rawValue) cannot record such events, add --kinds shared"
           )
         ], hanging: 2)
     }
     if report.payloadsAreShown, !report.payloadsAreCompared {
       page.flow(
-        [TextSpan("Payloads were not compared, as each side has its own (see --payloads)")], hanging: 2)
+        [TextSpan("Payloads were not compared (use --payloads always to compare them)")], hanging: 2)
     }
   }
 }

@@ -37,12 +37,13 @@ public struct ComparisonText {
     let count = report.servers.filter { $0.equalCount > 0 }.count
     let events = report.servers.reduce(0) { $0 + $1.equalCount }
     let extent =
-      isWhole ? "show the same" : "show the same as far as both show anything"
+      isWhole ? "are equal" : "are equal in everything that was compared"
     page.flow(
       [
         TextSpan("SAME", .held),
         TextSpan(
-          "– both traces \(extent): \(Numerals.count(events, "event")) of \(Numerals.count(count, "server"))"),
+          "– the traces \(extent): \(Numerals.count(events, "event")) from \(Numerals.count(count, "server"))"
+        ),
       ], hanging: 2)
   }
 
@@ -55,7 +56,7 @@ public struct ComparisonText {
   private func writeNotComparable(to page: inout TextPage) {
     page.flow(
       [
-        TextSpan("NOTHING TO COMPARE", .undecided), TextSpan("– no event is of a kind that both traces show"),
+        TextSpan("NOTHING TO COMPARE", .undecided), TextSpan("– the traces have no kind of event in common"),
       ],
       hanging: 2)
   }
@@ -127,7 +128,7 @@ public struct ComparisonText {
       page.flow(
         [
           TextSpan(
-            "No message tells whether \(others) diverged earlier or later; \(names[0]) comes first by term and index"
+            "No message shows whether \(others) diverged before or after \(names[0]), which comes first by term and index"
           )
         ], hanging: 2)
     }
@@ -135,7 +136,10 @@ public struct ComparisonText {
       let list = report.divergences.filter { report.servers[$0].divergence?.isCaused == true }
         .map { words.name(report.servers[$0]) }
       page.flow(
-        [TextSpan("After a message from a server that had diverged: \(Numerals.list(list, "and"))")],
+        [
+          TextSpan(
+            "Diverged after a message from a server that had already diverged: \(Numerals.list(list, "and"))")
+        ],
         hanging: 2)
     }
   }

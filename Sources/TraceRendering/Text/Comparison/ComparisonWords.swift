@@ -40,7 +40,7 @@ struct ComparisonWords {
   /// What a side shows, or that it has ended.
   func sentence(_ event: TraceEvent?, _ side: ComparedSide, of server: ServerComparison) -> String {
     guard let event else {
-      return server.server[side] == nil ? "has no such server" : "shows no more of it"
+      return server.server[side] == nil ? "has no such server" : "has no more events for this server"
     }
     let label =
       event.kind == .observed

@@ -22,15 +22,15 @@ enum ReportExplanations {
   private static let outcomes: [(name: String, sentence: String)] = [
     (Verdict.conforms.rawValue, "at least one check could be made, and no check found a violation"),
     (Verdict.violates.rawValue, "every run that is consistent with the trace violates Raft"),
-    (Verdict.inconclusive.rawValue, "the trace shows too little for a verdict"),
-    (PropertyStatus.held.rawValue, "the trace could have refuted the property, and did not"),
-    (PropertyStatus.violated.rawValue, "the trace refutes the property"),
+    (Verdict.inconclusive.rawValue, "the trace has too little information for a verdict"),
+    (PropertyStatus.held.rawValue, "the property was checked at least once and was not violated"),
+    (PropertyStatus.violated.rawValue, "the trace proves a violation of the property"),
     (
       PropertyStatus.notObservable.rawValue,
       "the trace lacks the events that are needed to check the property"
     ),
     (
-      CheckLayer.facts.rawValue, "the layer that checks properties, and counts each observation that it tests"
+      CheckLayer.facts.rawValue, "the layer of check that tests the safety properties of the whole cluster"
     ),
   ]
 
@@ -39,7 +39,9 @@ enum ReportExplanations {
     return Explanation(
       name: step.rawValue, sentence: sentence(step),
       paragraphs: ["A step of Raft. In a complete trace, check tests these requirements of it:"]
-        + requirements.map { "\($0.rawValue): \($0.sentence)." }, source: step.sourceFile)
+        + requirements.map { "\($0.rawValue): \($0.sentence)." }
+        + ["The model's version of the step, which check does not run, is in \(step.sourceFile)."],
+      source: "Sources/TraceReplay/Rules")
   }
 
   private static func sentence(_ step: ReplayStep) -> String {
@@ -68,7 +70,7 @@ enum ReportExplanations {
 
   private static func sentence(_ kind: ClashKind) -> String {
     switch kind {
-    case .twoLeaders: "two servers won the same term"
+    case .twoLeaders: "two servers were elected leader in the same term"
     case .twoVotes: "a server voted for two candidates in one term"
     case .voteForgotten: "a server lost or changed its vote within a term"
     case .termFell: "a server's term decreased"

@@ -5,7 +5,8 @@ extension Sentences {
   /// Says which two facts cannot both hold, on one line and without a full stop.
   public func sentence(_ clash: Clash) -> String {
     switch clash {
-    case .twoLeaders(let a, let b, let term): "\(name(a)) and \(name(b)) both won term \(term)"
+    case .twoLeaders(let a, let b, let term):
+      "\(name(a)) and \(name(b)) were both elected leader in term \(term)"
     case .twoVotes(let voter, let a, let b, let term):
       "\(name(voter)) voted for both \(name(a, from: voter)) and \(name(b, from: voter)) in term \(term)"
     case .voteForgotten(let voter, let given, let now, let term): voteForgotten(voter, given, now, term)
@@ -13,20 +14,20 @@ extension Sentences {
     case .voteForStaleLog(let voter, let candidate, let candidateLog, let voterLog):
       voteForStaleLog(voter, candidate, candidateLog, voterLog)
     case .campaignWithoutNewTerm(let server, let term):
-      "\(name(server)) campaigned in term \(term) without entering a new term"
+      "\(name(server)) started an election in term \(term) without incrementing its term"
     case .candidateVotesForOther(let server, let other, let term):
-      "\(name(server)) campaigned in term \(term) but "
+      "\(name(server)) started an election in term \(term) but "
         + (other.map { "voted for \(name($0))" } ?? "did not vote for itself")
     case .logTermNotBelowCampaign(let server, let term, let lastLogTerm):
-      "\(name(server)) campaigned in term \(term) with an entry of term \(lastLogTerm) in its log"
+      "\(name(server)) started an election in term \(term) with an entry of term \(lastLogTerm) in its log"
     case .entryTermFalls(let server, let entry, let term):
       "\(name(server))'s \(phrase(entry)) follows an entry of term \(term)"
     case .entryTermAheadOfServer(let server, let entryTerm, let currentTerm):
       "\(name(server)) is in term \(currentTerm) with an entry of term \(entryTerm) in its log"
     case .entryGap(let server, let expected, let found):
-      "\(name(server)) appended entry \(found) where entry \(expected) comes next"
+      "\(name(server)) appended entry \(found), but its next index was \(expected)"
     case .leaderShortensLog(let server, let term, let index):
-      "\(name(server)) removed its entries from \(index) on while it led term \(term)"
+      "\(name(server)) truncated its log from index \(index) while it was leader in term \(term)"
     case .entriesDiffer(let index, let term): "two different entries have index \(index) and term \(term)"
     case .predecessorsDiffer(let position, let a, let b):
       "entry \(position.index) (term \(position.term)) follows an entry of term \(a) in one log "
@@ -34,47 +35,50 @@ extension Sentences {
     case .commitFell(let server, let from, let to):
       "\(name(server))'s commit index fell from \(from) to \(to)"
     case .commitsOldTerm(let leader, let term, let index, let entryTerm):
-      "\(name(leader)), leader of term \(term), committed through "
-        + "\(phrase(LogEntry(index: index, term: entryTerm))), which is not of its term"
+      "\(name(leader)), leader in term \(term), committed up to "
+        + "\(phrase(LogEntry(index: index, term: entryTerm))), which is not from its own term"
     case .commitBeyondLog(let server, let commitIndex, let last):
-      "\(name(server)) was to commit through entry \(commitIndex), but its log \(end(last))"
+      "\(name(server)) tried to commit up to index \(commitIndex), but its log \(end(last))"
     case .committedEntryLost(let server, let commitIndex, let index):
-      "\(name(server)) was to lose its entries from \(index) on, "
-        + "after it had committed through entry \(commitIndex)"
+      "\(name(server)) tried to truncate its log from index \(index), "
+        + "but it had already committed up to index \(commitIndex)"
         + (commitIndex > index ? " (\(commitIndex.rawValue - index.rawValue &+ 1) committed entries)" : "")
     case .leaderLacksCommitted(let leader, let term, let log, let committed, let entryTerm, let by):
-      "\(name(leader)) won term \(term) without \(phrase(LogEntry(index: committed, term: entryTerm))), "
-        + (by == term ? "which is from an earlier term and was " : "") + "committed by term \(by)"
+      "\(name(leader)) was elected in term \(term) without \(phrase(LogEntry(index: committed, term: entryTerm))), "
+        + (by == term ? "which is from an earlier term and was " : "which was ") + "committed by term \(by)"
         + (phrase(log).map { "; its log \($0)" } ?? "")
     case .differentEntriesCommitted(let index, let a, let b): differentEntriesCommitted(index, a, b)
     case .appliedBeyondCommit(let server, let lastApplied, let commitIndex):
-      "\(name(server)) applied through entry \(lastApplied) with commit index \(commitIndex)"
+      "\(name(server)) applied up to index \(lastApplied), but its commit index was \(commitIndex)"
     case .appliedOutOfOrder(let server, let index, let previous):
       "\(name(server)) applied entry \(index) right after entry \(previous)"
     case .stateHashesDiffer(let index, let a, let b):
       "state machines at index \(index) have different hashes, \(phrase(a)) and \(phrase(b))"
     case .acknowledgedBehindOther(let server, let index, let previous, let own):
-      "\(name(server)) acknowledged entries through \(index) behind entry \(previous.index) of term \(previous.term), "
-        + (own.map { "but its own is of term \($0)" } ?? "which it does not have")
+      "\(name(server)) acknowledged entries up to index \(index) that follow entry \(previous.index) (term \(previous.term)), "
+        + (own.map { "but its own entry \(previous.index) has term \($0)" }
+          ?? "but it does not have that entry")
     case .committedBeyondVerified(let server, let index, let term, let verified):
-      "\(name(server)) committed entry \(index) as follower in term \(term), "
-        + "whose leader had verified its log \(verified == .zero ? "nowhere" : "through entry \(verified)")"
+      "\(name(server)) committed entry \(index) as a follower in term \(term), but the leader had "
+        + (verified == .zero
+          ? "not verified any of its log" : "verified its log only up to index \(verified)")
     case .electedWithoutQuorum(let server, let term, let votes, let voters):
-      "\(name(server)) won term \(term) without a quorum: "
-        + "\(Numerals.count(votes, "vote")) among \(Numerals.count(voters, "voter"))"
+      "\(name(server)) became leader in term \(term) without a quorum: "
+        + "\(Numerals.count(votes, "vote")) from \(Numerals.count(voters, "voter"))"
     case .committedWithoutQuorum(let server, let index, let term, let acknowledgements, let voters):
-      "\(name(server)), leader of term \(term), committed through entry \(index) without a quorum: "
+      "\(name(server)), leader in term \(term), committed up to index \(index) without a quorum: "
         + "stored by \(Numerals.grouped(acknowledgements)) of \(Numerals.count(voters, "voter"))"
     case .durableTermLost(let server, let had, let now):
-      "\(name(server)) came back in term \(now) after it had term \(had) on disk"
+      "\(name(server)) restarted in term \(now), although it had term \(had) on disk"
     case .durableEntriesLost(let server, let had, let now):
-      "\(name(server)) came back with a log that \(end(now)) after it had committed entry \(had) on disk"
+      "\(name(server)) restarted with \(now == .zero ? "an empty log" : "last index \(now)"), "
+        + "although it had committed entry \(had) and stored it on disk"
     case .acknowledgedWriteLost(let index, let key, let later):
       "a write" + (key.map { " of \(phrase($0))" } ?? "") + " was acknowledged at index \(index), "
-        + "and one that was called after it got index \(later)"
+        + "but a write that was invoked later got index \(later)"
     case .notLinearizable(let key, let operations):
       "no order of \(Numerals.count(operations, "operation"))"
-        + (key.map { " on \(phrase($0))" } ?? "") + " explains what the clients were answered"
+        + (key.map { " on \(phrase($0))" } ?? "") + " explains the results that the clients received"
     }
   }
 
@@ -102,17 +106,17 @@ extension Sentences {
     let fact = "two different entries are committed at index \(index)"
     if a.index > index, let older = a.term.value, let later = b.term.value {
       return
-        "\(fact): one of term \(later), and one of term \(older) at most, as entry \(a.index) behind it is of that term"
+        "\(fact): one has term \(later), and the other has at most term \(older) because it precedes entry \(a.index) (term \(older))"
     }
     guard let first = details(a), let second = details(b) else { return fact }
-    return "\(fact): one of \(first), one of \(second)"
+    return "\(fact): one with \(first) and one with \(second)"
   }
 }
 
 extension Sentences {
-  /// Where the fault may be when a server cuts committed entries off its log.
+  /// Where the fault may be when a server truncates committed entries.
   func earlierCause(ofLossAt server: ServerID) -> String {
-    "\(name(server)) may only have obeyed a leader that lacks them: look at who voted for that leader, "
-      + "and whether one of them had restarted with a lost or restored disk"
+    "\(name(server)) may just have followed a leader that lacks these entries. Check whether a server that "
+      + "voted for that leader had restarted with a lost or restored disk."
   }
 }

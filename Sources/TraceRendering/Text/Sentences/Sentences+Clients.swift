@@ -5,11 +5,11 @@ extension Sentences {
   func asks(_ operation: ClientOperation) -> String {
     let client = "client \(phrase(operation.client))"
     return switch operation.action.value {
-    case .read: "\(client) asks for \(object(operation))"
+    case .read: "\(client) asks to read \(object(operation))"
     case .write: "\(client) asks to write \(value(operation)) to \(object(operation))"
     case .compareAndSwap: "\(client) asks to swap \(swapped(operation))"
     case nil where operation.isAppend: "\(client) asks to append \(value(operation)) to \(object(operation))"
-    case nil: "\(client) asks"
+    case nil: "\(client) sends a request"
     }
   }
 
@@ -24,7 +24,7 @@ extension Sentences {
     case .compareAndSwap: "\(client)'s swap of \(swapped(operation)) \(outcome)"
     case nil where operation.isAppend:
       "\(client)'s append of \(value(operation)) to \(object(operation)) \(outcome)"
-    case nil: "\(client) is answered" + place
+    case nil: "\(client) gets a response" + place
     }
   }
 

@@ -3,39 +3,39 @@ import TraceFormat
 
 /// What a message says, for people; fields that the trace does not show are left out.
 extension Sentences {
-  /// `n2 receives n1's AppendEntries of term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
+  /// `n2 receives n1's AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
   func receives(_ message: Message, _ server: ServerID) -> String {
     let sender = message.source == server ? "its own" : "\(name(message.source))'s"
     return "\(name(server)) receives \(sender) \(title(message))" + details(message.body)
   }
 
-  /// `n1 sends n2 AppendEntries of term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
+  /// `n1 sends n2 AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
   func sends(_ message: Message, _ server: ServerID) -> String {
     let receiver = message.destination.value.map { " " + name($0, from: server) } ?? ""
     return "\(name(server)) sends\(receiver) \(article(message.body.type))\(title(message))"
       + details(message.body)
   }
 
-  private func article(_ type: MessageType) -> String { word(type).hasPrefix("answer") ? "an " : "" }
+  private func article(_ type: MessageType) -> String { word(type).hasPrefix("reply") ? "a " : "" }
 
   private func title(_ message: Message) -> String {
-    word(message.body.type) + phrase(message.term, after: "of")
+    word(message.body.type) + phrase(message.term, after: "for")
   }
 
-  /// The RPC as the paper calls it; an answer is told from its request.
+  /// The RPC as the paper calls it; a reply is distinguished from its request.
   private func word(_ type: MessageType) -> String {
     switch type {
     case .requestVoteRequest: "RequestVote"
-    case .requestVoteResponse: "answer to RequestVote"
+    case .requestVoteResponse: "reply to RequestVote"
     case .preVoteRequest: "PreVote"
-    case .preVoteResponse: "answer to PreVote"
+    case .preVoteResponse: "reply to PreVote"
     case .appendEntriesRequest: "AppendEntries"
-    case .appendEntriesResponse: "answer to AppendEntries"
+    case .appendEntriesResponse: "reply to AppendEntries"
     case .installSnapshotRequest: "InstallSnapshot"
-    case .installSnapshotResponse: "answer to InstallSnapshot"
+    case .installSnapshotResponse: "reply to InstallSnapshot"
     case .timeoutNow: "TimeoutNow"
     case .readIndexRequest: "ReadIndex"
-    case .readIndexResponse: "answer to ReadIndex"
+    case .readIndexResponse: "reply to ReadIndex"
     }
   }
 
@@ -49,14 +49,14 @@ extension Sentences {
     switch body {
     case .requestVoteRequest(let request): lastLog(request.lastLogIndex, request.lastLogTerm)
     case .preVoteRequest(let request): lastLog(request.lastLogIndex, request.lastLogTerm)
-    case .requestVoteResponse(let response): field(response.voteGranted, "vote granted", "no vote")
-    case .preVoteResponse(let response): field(response.voteGranted, "granted", "refused")
+    case .requestVoteResponse(let response): field(response.voteGranted, "vote granted", "vote denied")
+    case .preVoteResponse(let response): field(response.voteGranted, "granted", "denied")
     case .appendEntriesRequest(let request): fields(of: request)
     case .appendEntriesResponse(let response):
-      field(response.success, "success", "refused") + field(response.matchIndex, "matchIndex")
-    case .installSnapshotRequest(let request): ["through \(phrase(request.snapshot.lastIncluded))"]
+      field(response.success, "success", "rejected") + field(response.matchIndex, "matchIndex")
+    case .installSnapshotRequest(let request): ["up to \(phrase(request.snapshot.lastIncluded))"]
     case .installSnapshotResponse(let response):
-      field(response.success, "success", "refused") + field(response.matchIndex, "matchIndex")
+      field(response.success, "success", "rejected") + field(response.matchIndex, "matchIndex")
     case .timeoutNow, .readIndexRequest: []
     case .readIndexResponse(let response): field(response.readIndex, "readIndex")
     }

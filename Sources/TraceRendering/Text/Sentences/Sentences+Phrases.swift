@@ -42,16 +42,17 @@ extension Sentences {
     index == .zero ? "is empty" : "ends at entry \(index)"
   }
 
-  /// The recovered state behind "starts", with a comma-separated list of what is known.
+  /// The known parts of the recovered state, to follow "starts": ` in term 4 with no vote and an empty log`.
   func phrase(_ recovered: Recovered, of server: ServerID) -> String {
     var parts: [String] = []
-    if case .known(let term) = recovered.term { parts.append("in term \(term)") }
     if case .known(let vote) = recovered.votedFor {
-      parts.append(vote.map { "with its vote for \(name($0, from: server))" } ?? "without a vote")
+      parts.append(vote.map { "a vote for \(name($0, from: server))" } ?? "no vote")
     }
-    if let end = phrase(recovered.lastLog) { parts.append("its log \(end)") }
+    if let end = phrase(recovered.lastLog) {
+      parts.append(recovered.lastLog.index == .known(.zero) ? "an empty log" : "a log that \(end)")
+    }
     if case .known(let index) = recovered.commitIndex { parts.append("commit index \(index)") }
-    return parts.isEmpty ? "" : " " + parts.joined(separator: ", ")
+    return phrase(recovered.term, after: "in") + (parts.isEmpty ? "" : " with " + Numerals.list(parts, "and"))
   }
 
   /// What a finished write put on disk, to follow the server's name.
@@ -59,7 +60,7 @@ extension Sentences {
     if persistence.lastLogIndex == .known(.zero), !persistence.coversTermAndVote {
       return "has no entries on disk"
     }
-    let log = persistence.lastLogIndex.map { "log through entry \($0)" }.value
+    let log = persistence.lastLogIndex.map { "log up to index \($0)" }.value
     return switch (persistence.coversTermAndVote, log) {
     case (true, let log?): "has its term, vote and \(log) on disk"
     case (true, nil): "has its term and vote on disk"

@@ -20,9 +20,9 @@ extension Sentences {
   public func sentence(_ limit: ReplayLimit) -> String {
     switch limit {
     case .incompleteSource(let events):
-      "\(Numerals.count(events, "event")) \(events == 1 ? "comes" : "come") from sources that may leave out lines"
+      "\(Numerals.count(events, "event")) \(events == 1 ? "comes" : "come") from sources that are not known to be complete"
     case .logRuns(let maximum):
-      "a log has more than \(Numerals.count(maximum, "change")) of term, of which the oldest were forgotten"
+      "a log has more than \(Numerals.count(maximum, "term change")), so the oldest were not kept"
     }
   }
 
@@ -65,7 +65,7 @@ extension Sentences {
   /// What a requirement asks for and what the trace shows instead; empty where neither is a value.
   func contrast(_ nearMiss: NearMiss) -> String {
     [
-      expectation(nearMiss).map { "expected \($0)" }, nearMiss.found.map { "seen \(phrase($0))" },
+      expectation(nearMiss).map { "expected \($0)" }, nearMiss.found.map { "found \(phrase($0))" },
     ].compactMap { $0 }.joined(separator: ", ")
   }
 }

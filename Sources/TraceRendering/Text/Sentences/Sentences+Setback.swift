@@ -5,12 +5,12 @@ extension Sentences {
   func sentence(_ setback: Setback) -> String { "\(shortSentence(setback)); \(consequence(setback))" }
 
   func shortSentence(_ setback: Setback) -> String {
-    "\(name(setback.server)) was in term \(setback.from) and starts in term \(setback.to)"
+    "\(name(setback.server)) was in term \(setback.from) but restarted in term \(setback.to)"
   }
 
   func consequence(_ setback: Setback) -> String {
     setback.mayBeNewCluster
-      ? "no server is shown to have gone on, so this may be a new cluster, and lines before are not compared with lines behind"
-      : "no line proves that the later term was on disk; if it was, a vote may be forgotten"
+      ? "no server is known to have kept its state, so the cluster may have been re-created; events before and after the restart are not compared"
+      : "the trace does not prove that the higher term was on disk; if it was, the server may have forgotten a vote"
   }
 }
