@@ -51,10 +51,12 @@ public struct TraceChecker {
   /// - Parameter input: distinguishes the sources of one trace, as `TraceInput.Batch.source` does.
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int = 0) {
     events += 1
+    var stamped = event
+    stamped.position.time = event.time.value
     let kind = event.kind
-    identity.consider(asRead: event)
-    suspicions.consider(asRead: event)
-    guard var event = Self.judged(event) else { return }
+    identity.consider(asRead: stamped)
+    suspicions.consider(asRead: stamped)
+    guard var event = Self.judged(stamped) else { return }
     if clients.accepts(&event, dialect: dialect, input: input, symbols) { takeClients(event, dialect, input) }
     suspicions.consider(ofServerOrClient: event)
     // Clients are not servers, and nothing about a server follows from their lines.

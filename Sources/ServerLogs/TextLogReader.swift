@@ -130,6 +130,7 @@ public struct TextLogReader: TraceReader {
       let before = tally.events
       try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
         seam?.consider(bytes)
+        tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
         if isOfPage {
           try read(PageText.line(bytes).span, line, into: &events)

@@ -9,6 +9,8 @@ public struct Finding: Hashable, Sendable {
   public var term: Term?
   /// The term before, where one ended or went back.
   public var earlierTerm: Term?
+  /// The terms that a server may have led, if the logs do not show which one it was.
+  public var possibleTerms: ClosedRange<Term>?
   /// How often the cluster's terms had gone back before `term`; nil where they never had.
   public var turn: Int?
   public var index: LogIndex?
@@ -48,7 +50,7 @@ public struct Finding: Hashable, Sendable {
   public var file: FileID?
   public var evidence: [SourcePosition] = []
 
-  init(_ kind: FindingKind, _ change: (inout Finding) -> Void = { _ in }) {
+  package init(_ kind: FindingKind, _ change: (inout Finding) -> Void = { _ in }) {
     self.kind = kind
     change(&self)
   }

@@ -137,4 +137,20 @@ public enum FindingKind: String, CaseIterable, Sendable {
   case snapshotsSent
   /// The same, so often and so soon that it does not seem to catch up.
   case snapshotLoop
+  /// The commit index of `server`, leader of `term`, stayed at `earlierIndex` for `duration` although `others` had acknowledged `index`.
+  case commitStalled
+  /// `server` rejected `count` consecutive AppendEntries from `others[0]` at prevLogIndex `index`; its log ends at `earlierIndex`.
+  case followerStuck
+  /// `count` consecutive elections of `others` all began after nearly the same `duration`.
+  case identicalTimeouts
+  /// `server` started `count` of `total` elections while its leader's requests still arrived, the first `duration` after one.
+  case timerNotReset
+  /// `server` has made `count` attempts to be elected in `duration` when its log ends; with a `reason`, no majority has a leader.
+  case noLeaderAtEnd
+  /// `server` started two elections for `term`.
+  case termRepeated
+  /// `others` may each have been leader in `term`; only `check` finds this.
+  case possibleRivals
+  /// A reader assumed a restart because a term or commit index was reset; only `check` finds this.
+  case restartAssumed
 }

@@ -17,21 +17,37 @@ struct LineNumbers {
   func turned(_ event: TraceEvent) -> TraceEvent {
     var event = event
     event.position = turned(event.position)
+    event.position.time = event.time.value
     return event
   }
 
   func turned(_ group: StatisticsReport.Group) -> StatisticsReport.Group {
     var group = group
     for i in group.answers.indices {
-      for j in group.answers[i].findings.indices {
-        group.answers[i].findings[j].evidence = group.answers[i].findings[j].evidence.map(turned)
-      }
+      group.answers[i].findings = group.answers[i].findings.map(turned)
     }
+    for i in group.warnings.indices { group.warnings[i].findings = group.warnings[i].findings.map(turned) }
+    for i in group.keyEvents.indices { group.keyEvents[i].position = turned(group.keyEvents[i].position) }
+    group.discontinuities = group.discontinuities.map(turned)
+    group.leaders = group.leaders.map(turned)
     for i in group.timeline.lanes.indices { turn(&group.timeline.lanes[i]) }
     group.timeline.gaps = group.timeline.gaps.map { gap in
       StatisticsTimeline.Gap(from: turned(gap.from), to: turned(gap.to), server: gap.server)
     }
     return group
+  }
+
+  private func turned(_ finding: Finding) -> Finding {
+    var finding = finding
+    finding.evidence = finding.evidence.map(turned)
+    return finding
+  }
+
+  private func turned(_ row: Leadership) -> Leadership {
+    var row = row
+    (row.elected, row.gap) = (turned(row.elected), turned(row.gap))
+    (row.change, row.precursor) = (row.change.map(turned), row.precursor.map(turned))
+    return row
   }
 
   private func turn(_ lane: inout StatisticsTimeline.Lane) {

@@ -38,7 +38,11 @@ public struct StatisticsCollector {
     tracks[place].isComplete = dialect.isComplete
     tracks[place].isOfDisk = dialect.durability == .atOnce
     let event = LineNumbers(symbols: symbols).turned(event)
+    let configuration = tracks[place].configuration
     tracks[place].consider(event)
+    if let id = tracks[place].configuration, id != configuration {
+      tracks[place].commits.voterSets = [symbols[id].voters, symbols[id].outgoingVoters].filter { !$0.isEmpty }
+    }
     missingEntries[event.group, default: MissingEntries()].consider(event)
   }
 
@@ -50,7 +54,9 @@ public struct StatisticsCollector {
   ) -> StatisticsReport {
     clusters.settle(symbols)
     for i in tracks.indices { tracks[i].settleStop() }
-    let groups = Set(tracks.map(\.group)).sorted { a, b in
+    let byGroup = Dictionary(grouping: tracks, by: \.group)
+    let period = options.window.period(in: timeRange)
+    let groups = byGroup.keys.sorted { a, b in
       NaturalOrder.isBefore(symbols[a], symbols[b])
     }
     let shown = filesOfClients.union(tracks.map(\.file))
@@ -58,31 +64,37 @@ public struct StatisticsCollector {
       empty: files.filter { !shown.contains($0) && !symbols.isSequel($0) },
       linesWithoutServer: linesWithoutServer)
     let answered = groups.flatMap { group in
-      let split = clusters.split(tracks.filter { $0.group == group })
+      let split = clusters.split(byGroup[group] ?? [])
       return split.map { own in
-        var answers = history(of: own, group).answered(
+        var answers = history(of: own, group, processes: byGroup[TraceSymbols.defaultGroup] ?? [], period).answered(
           options, gaps, split.count == 1 ? missingEntries[group] : nil)
         answers.isOneOfSeveral = split.count > 1
         return LineNumbers(symbols: symbols).turned(answers)
       }
     }
     let telling = answered.filter { $0.group != TraceSymbols.defaultGroup || $0.tellsOfRaft }
-    return StatisticsReport(groups: telling.isEmpty ? answered : telling, eventCount: events)
+    return StatisticsReport(groups: telling.isEmpty ? answered : telling, eventCount: events, period: period)
   }
 
-  private func history(of own: [ServerTrack], _ group: GroupID) -> GroupHistory {
-    let all = own + processTracks(for: own)
-    let history = GroupHistory(group: group, symbols: symbols, tracks: all)
-    return history.identifyLeaders() ? GroupHistory(group: group, symbols: symbols, tracks: all) : history
+  private var timeRange: ClosedRange<WallTime>? {
+    let stamps = tracks.flatMap { [$0.first, $0.last, $0.troubles.spells.first?.first, $0.troubles.spells.last?.last] }
+    let times = stamps.compactMap { $0?.time.value }
+    return times.min().flatMap { first in times.max().map { first...$0 } }
+  }
+
+  private func history(of own: [ServerTrack], _ group: GroupID, processes: [ServerTrack], _ period: Period) -> GroupHistory {
+    let all = own + processTracks(for: own, among: processes)
+    let history = GroupHistory(group: group, symbols: symbols, tracks: all, period: period)
+    guard history.identifyLeaders() else { return history }
+    return GroupHistory(group: group, symbols: symbols, tracks: all, period: period)
   }
 
   /// What processes tell of their troubles beside their groups concerns each group that they are in.
-  private func processTracks(for own: [ServerTrack]) -> [ServerTrack] {
+  private func processTracks(for own: [ServerTrack], among processes: [ServerTrack]) -> [ServerTrack] {
     guard own.first?.group != TraceSymbols.defaultGroup else { return [] }
     let servers = Set(own.map { symbols.canonical($0.server) })
-    return tracks.filter {
-      $0.group == TraceSymbols.defaultGroup && !$0.troubles.spells.isEmpty
-        && servers.contains(symbols.canonical($0.server))
+    return processes.filter {
+      !$0.troubles.spells.isEmpty && servers.contains(symbols.canonical($0.server))
     }.map { process in
       var track = ServerTrack(group: process.group, server: process.server, file: process.file)
       track.isComplete = process.isComplete
@@ -109,6 +121,8 @@ public struct StatisticsCollector {
 public struct StatisticsOptions: Sendable {
   /// The stretch in which three terms are a storm, in nanoseconds.
   public var stormWindow: Int64 = 10_000_000_000
+  /// The period to report on.
+  public var window = TimeWindow()
 
   public init() {}
 }
@@ -120,7 +134,7 @@ extension GroupHistory {
   {
     let noLeader = NoLeader(self)
     let depositions = LeaderChanges(self).answer
-    let answers = StatisticsQuestion.allCases.map { question -> StatisticsAnswer in
+    var answers = StatisticsQuestion.allCases.map { question -> StatisticsAnswer in
       switch question {
       case .noLeader: noLeader.answer
       case .depositions: depositions
@@ -146,8 +160,34 @@ extension GroupHistory {
       case .missingEvidence: MissingEvidence(self, gaps).answer
       }
     }
-    return StatisticsReport.Group(
+    let restarts = answers.first { $0.question == .restarts }?.findings ?? []
+    for i in answers.indices { answers[i].findings.removeAll { !period.overlaps($0.linesThatDate) } }
+    var result = StatisticsReport.Group(
       group: group, servers: servers.map(\.server), answers: answers,
       timeline: StatisticsTimeline(self, gaps: noLeader.gaps))
+    result.leaders = leaderships(gaps: noLeader.answer.findings, changes: depositions.findings)
+    result.warnings = WarningRules(self, answers, options).warnings
+    result.keyEvents = keyEvents
+    result.discontinuities = restarts + operatorActions
+    return result
+  }
+
+  private var operatorActions: [Finding] {
+    servers.flatMap { history in
+      history.troubles.filter { TroubleReport.Trouble.operatorActions.contains($0.trouble) }.map { spell in
+        Finding(.troubled) { ($0.server, $0.trouble, $0.evidence) = (history.server, spell.trouble, [spell.first.position]) }
+      }
+    }
+  }
+}
+
+extension Finding {
+  /// The lines that say when the finding happened; its other lines show the state before or after.
+  package var linesThatDate: [SourcePosition] {
+    switch kind {
+    case .restarted, .termWentBack, .panicked: Array(evidence.prefix(1))
+    case .logWentBack, .deposed, .noLeaderUntil, .entriesAbandoned: Array(evidence.suffix(1))
+    default: evidence
+    }
   }
 }

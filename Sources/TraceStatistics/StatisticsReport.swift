@@ -12,6 +12,14 @@ public struct StatisticsReport: Sendable {
     /// In the order of `StatisticsQuestion`.
     public var answers: [StatisticsAnswer]
     public var timeline: StatisticsTimeline
+    /// The leaders whose terms are known, in order.
+    public var leaders: [Leadership] = []
+    /// Most serious first.
+    public var warnings: [ClusterWarning] = []
+    /// The starts, votes and elections of the whole trace, whatever the time window.
+    package var keyEvents: [Witness] = []
+    /// The restarts, losses of state and operator actions of the whole trace, whatever the time window.
+    package var discontinuities: [Finding] = []
 
     /// Whether anything is known of it: lines of a process that belong to no group make one without Raft.
     var tellsOfRaft: Bool {
@@ -26,6 +34,8 @@ public struct StatisticsReport: Sendable {
 
   public var groups: [Group]
   public var eventCount: Int
+  /// The time window that was applied; it is unbounded if none was given or the trace has no timestamps.
+  public var period = Period()
 }
 
 /// What is known about one question.

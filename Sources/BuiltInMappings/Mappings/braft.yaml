@@ -25,6 +25,10 @@ rules:
     event: start
   - line: "shutdown, current_term {_}"
     event: stop
+  # An operator called reset_peers, which replaces the configuration outside of Raft.
+  - line: "set_peer from {_}"
+    event: troubleReported
+    set: {trouble: membershipForced}
 
   # Roles. A candidate's line is printed before it raises its term, as is that of a step down within a term.
   - line: "term {currentTerm} start pre_vote"

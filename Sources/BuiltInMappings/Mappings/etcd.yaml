@@ -636,12 +636,24 @@ rules:
     event: troubleReported
     set: {trouble: memberRemoved}
 
+  # Operator actions that suspend Raft's guarantees.
+  - line: ["force new cluster", "forcing restart of member {server} in cluster {cluster} at commit index {_:int}"]
+    event: troubleReported
+    set: {trouble: newClusterForced}
+  - line: "forcing restart member"
+    keys: {cluster-id: "{cluster}"}
+    event: troubleReported
+    set: {trouble: newClusterForced}
+  - line: "restored snapshot"
+    keys: {wal-dir: "{_}"}
+    event: troubleReported
+    set: {trouble: backupRestored}
+
   # Known, and no events: they tell that a log is etcd's.
   - line:
       - "starting member {server} in cluster {cluster}"
       - "restarting member {server} in cluster {cluster} at commit index {_:int}"
-      - "forcing restart of member {server} in cluster {cluster} at commit index {_:int}"
-  - line: ["starting local member", "restarting local member", "forcing restart member"]
+  - line: ["starting local member", "restarting local member"]
     keys: {cluster-id: "{cluster}"}
   # A member that was wiped may come back under another id in the same log.
   - line: ["starting an etcd server", "etcd Version: {_}"]

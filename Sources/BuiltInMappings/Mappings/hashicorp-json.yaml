@@ -35,6 +35,16 @@ rules:
   - line: ["panic: {detail}", "fatal error: {detail}"]
     event: troubleReported
     set: {trouble: panic}
+  - line: ["no known peers, aborting election"]
+    event: troubleReported
+    set: {trouble: noVoters}
+  # Operator actions that suspend Raft's guarantees: recovery with peers.json in Consul, Nomad and Vault, and a restore.
+  - line: ["found peers.json file, recovering Raft configuration...", "raft recovery initiated"]
+    event: troubleReported
+    set: {trouble: membershipForced}
+  - line: ["restored user snapshot"]
+    event: troubleReported
+    set: {trouble: backupRestored}
   - line: "failed to contact"
     keys: {server-id: "{peer}", time: "{duration:nanoseconds}"}
     event: troubleReported
@@ -242,7 +252,7 @@ rules:
     keys: {last-leader: "{peer:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
-    keep: {timeouts: 1}
+    keep: {timeouts: 1, lacksPreVote: 1}
     forget: [term, vote, tally, needed]
   - line: ["heartbeat timeout reached, starting election", "Election timeout reached, restarting election"]
     keep: {timeouts: 1}
@@ -273,7 +283,15 @@ rules:
     set: {role: follower}
     keep: {leads: 0}
     forget: [term, vote, tally, needed]
-  # Who proposes a term again has not campaigned in it, but asked for pre-votes.
+  # The versions that write the key "last-leader" are older than pre-vote, so every candidate starts a real election.
+  - line: "entering candidate state"
+    keys: {term: "{$proposed}"}
+    where: {$lacksPreVote: 1}
+    event: campaignStarted
+    set: {before.currentTerm: $proposed-1}
+    keep: {leads: 0}
+    forget: [term, vote, tally, needed, failed1, failed2, failed3, failed4, timeouts]
+  # In later versions, a server that proposes the same term again has only asked for pre-votes.
   - line: "entering candidate state"
     keys: {term: "{=proposed}"}
     event: roleChanged
@@ -428,9 +446,8 @@ rules:
     event: troubleReported
     set: {trouble: leaderUnknown}
 
-  # Known, and no events: they tell that a log is of this library. Who knows no peers has no membership yet.
+  # Known, and no events: they tell that a log is of this library.
   - line:
-      - "no known peers, aborting election"
       - "aborting pipeline replication"
       - "added peer, starting replication"
       - "updating peer"

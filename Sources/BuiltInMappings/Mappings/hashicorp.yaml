@@ -305,7 +305,7 @@ rules:
     keys: {last-leader: "{peer:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
-    keep: {timeouts: 1}
+    keep: {timeouts: 1, lacksPreVote: 1}
     forget: [term, vote, tally, needed]
   - line: ["heartbeat timeout reached, starting election", "Election timeout reached, restarting election"]
     keep: {timeouts: 1}
@@ -340,7 +340,15 @@ rules:
     set: {role: follower}
     keep: {leads: 0}
     forget: [term, vote, tally, needed]
-  # Who proposes a term again has not campaigned in it, but asked for pre-votes.
+  # The versions that write the key "last-leader" are older than pre-vote, so every candidate starts a real election.
+  - line: "entering candidate state"
+    keys: {node: "Node at {server} [{_}]", term: "{$proposed}"}
+    where: {$lacksPreVote: 1}
+    event: campaignStarted
+    set: {before.currentTerm: $proposed-1}
+    keep: {leads: 0}
+    forget: [term, vote, tally, needed, failed1, failed2, failed3, failed4, timeouts]
+  # In later versions, a server that proposes the same term again has only asked for pre-votes.
   - line: "entering candidate state"
     keys: {node: "Node at {server} [{_}]", term: "{=proposed}"}
     event: roleChanged
@@ -589,6 +597,16 @@ rules:
       - "heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election"
     event: troubleReported
     set: {trouble: notVoter}
+  - line: ["no known peers, aborting election", "EnableSingleNode disabled, and no known peers. Aborting election."]
+    event: troubleReported
+    set: {trouble: noVoters}
+  # Operator actions that suspend Raft's guarantees: recovery with peers.json in Consul, Nomad and Vault, and a restore.
+  - line: ["found peers.json file, recovering Raft configuration...", "raft recovery initiated"]
+    event: troubleReported
+    set: {trouble: membershipForced}
+  - line: ["restored user snapshot", "Restored user snapshot (index {_:int})"]
+    event: troubleReported
+    set: {trouble: backupRestored}
   - line: "failed to contact"
     keys: {server-id: "{peer}", time: "{duration}"}
     event: troubleReported
@@ -678,10 +696,8 @@ rules:
     event: troubleReported
     set: {trouble: leaderUnknown}
 
-  # Known, and no events: they tell that a log is of this library. Who knows no peers has no membership yet.
+  # Known, and no events: they tell that a log is of this library.
   - line:
-      - "no known peers, aborting election"
-      - "EnableSingleNode disabled, and no known peers. Aborting election."
       - "Failed to get log at index {_:int}"
       - "Failed to get log at {_:int}"
       - "Failed to get previous log"

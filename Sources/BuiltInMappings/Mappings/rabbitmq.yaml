@@ -51,6 +51,9 @@ rules:
     event: start
     keep: {knowsLast: 1}
   # A member whose data is gone.
+  - line: "{group:text}: Forcing cluster change. New cluster {_}"
+    event: troubleReported
+    set: {trouble: membershipForced}
   - line: "Quorum queue recovery: configured member of {group:text} was not found on this node. {_}"
     event: start
     set: {currentTerm: 0, after.lastLogIndex: 0}

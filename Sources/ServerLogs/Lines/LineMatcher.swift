@@ -62,6 +62,11 @@ struct LineMatcher {
   ) {
     let outcome = try match(line)
     if case .rule(let shape, let pattern) = outcome {
+      if mapping.shapes[shape].isBare, mapping.patterns[pattern].template.beginsWithHole,
+        let inner = try matchWithoutPrefix(line)
+      {
+        return inner
+      }
       return try matchWithoutEnd(line, shape, pattern) ?? (outcome, line.indices)
     }
     let isPlain = !isTelling(outcome)
@@ -80,6 +85,22 @@ struct LineMatcher {
       return (try match(line), line.indices)
     }
     return (outcome, line.indices)
+  }
+
+  /// Matches the log line after a collector's prefix, which a leading hole of a rule would otherwise capture with the message.
+  ///
+  /// If there is none, the matcher is left with the outcome of the whole line.
+  private mutating func matchWithoutPrefix(
+    _ line: Span<UInt8>
+  ) throws(JSONError) -> (outcome: Outcome, contents: Range<Int>)? {
+    if let contents = LineEnvelope.contents(of: line), let inner = try? match(line.extracting(contents)),
+      inner.isRule, isTelling(inner)
+    {
+      return (inner, contents)
+    }
+    if let quoted = matchQuotation(in: line), quoted.outcome.isRule, isTelling(quoted.outcome) { return quoted }
+    _ = try match(line)
+    return nil
   }
 
   /// Matches a line without the blanks and colours at its end, where it then follows an earlier rule than with them.

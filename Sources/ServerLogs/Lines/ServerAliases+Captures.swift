@@ -3,7 +3,10 @@ extension ServerAliases {
   /// The value of a field's kind; nil where the text stands for nobody and the field cannot say so.
   func value(of capture: Capture, as kind: FieldKind, _ type: HoleType, in text: Span<UInt8>) -> UInt64? {
     switch kind {
-    case .number, .time, .duration, .boolean, .role, .messageType, .action, .outcome, .trouble, .servers:
+    case .time:
+      if type.element == .date, !TimeText.hasZone(text.extracting(capture.range)) { symbols.hasLocalTimes = true }
+      return capture.number
+    case .number, .duration, .boolean, .role, .messageType, .action, .outcome, .trouble, .servers:
       return capture.number
     case .server: return server(of: capture, type, in: text).map { UInt64($0.rawValue) }
     case .serverOrNobody:

@@ -62,6 +62,9 @@ struct Template: Hashable, Sendable {
   /// Whether the template is one fixed text.
   var isLiteral: Bool { holes.isEmpty }
 
+  /// Whether any text may come before the first fixed words.
+  var beginsWithHole: Bool { parts.first?.isHole ?? false }
+
   /// Whether a hole must equal what earlier lines have told.
   var isConditional: Bool {
     holes.contains { if case .equal = $0.target { true } else { false } }

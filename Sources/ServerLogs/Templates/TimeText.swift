@@ -26,6 +26,14 @@ enum TimeText {
     return Capture(start: start, end: scanner.position, number: UInt64(bitPattern: scaled &+ Int64(fraction)))
   }
 
+  /// Whether a text that `date` accepted is a moment in UTC: it ends with a zone, or it counts seconds since 1970.
+  static func hasZone(_ text: Span<UInt8>) -> Bool {
+    guard text.count > 10, text.endOfDigits(from: 0) != 10 else { return true }
+    let (last, signs) = (text[text.count - 1], (text[text.count - 6], text[text.count - 5]))
+    func isSign(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "+") || byte == UInt8(ascii: "-") }
+    return last == UInt8(ascii: "Z") || last == UInt8(ascii: "z") || isSign(signs.0) || isSign(signs.1)
+  }
+
   /// `Nov 23 07:00:42` or `Nov  3 07:00:42` at the start of a line, in nanoseconds; the year is not told, and taken for 2000.
   static func syslogDate(in line: Span<UInt8>) -> Int64? {
     guard line.count >= 15, line[3] == UInt8(ascii: " "), line[9] == UInt8(ascii: ":"),

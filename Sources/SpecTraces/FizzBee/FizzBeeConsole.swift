@@ -23,6 +23,8 @@ struct FizzBeeConsole {
     while !isAtBlock {
       guard let line = try nextLine(&tally) else { return try end() }
       note(line.text)
+      let text = line.text
+      tally.noteRemark(text.span, line: line.number)
       isAtBlock = line.text.elementsEqual(Self.rule)
     }
     guard !hasEnded, let name = try nextLine(&tally), let dashes = try nextLine(&tally),

@@ -90,6 +90,7 @@ public struct TLCTextReader: TraceReader {
       return false
     case .other:
       announced = lines.withBytes(of: line) { TLCHeader(comment: $0) } ?? announced
+      lines.withBytes(of: line) { tally.noteRemark($0, line: line.number) }
       tally.linesWithoutEvents += 1
       guard header != nil, !text.isEmpty else { return false }
       try finishState(&events)

@@ -7,6 +7,15 @@ public struct SourcePosition: Hashable, Comparable, Sendable, BitwiseCopyable {
   public var state: UInt32
   /// The lines without which the event would show less; two events of one line have equal positions all the same.
   public var context = ContextLines()
+  private var nanoseconds = Int64.min
+
+  /// The line's timestamp, which the checker and the statistics attach so that a report can show it.
+  ///
+  /// It takes no part in equality or order.
+  public package(set) var time: WallTime? {
+    get { nanoseconds == .min ? nil : WallTime(nanoseconds: nanoseconds) }
+    set { nanoseconds = newValue?.nanoseconds ?? .min }
+  }
 
   public init(file: FileID, line: UInt32, state: UInt32 = 0) {
     self.file = file

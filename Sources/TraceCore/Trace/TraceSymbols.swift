@@ -12,6 +12,10 @@ public final class TraceSymbols {
   package var payloadTexts = PayloadTexts()
   /// What was learned about servers and files, in order; a writer records it beside the events.
   package private(set) var identityChanges: [IdentityChange] = []
+  /// Which servers have events in which file.
+  package var logOwners = LogOwners()
+  /// Whether a timestamp had no time zone, so that times are shown as written and not as UTC.
+  package var hasLocalTimes = false
   private var turnedFiles: Set<FileID> = []
   private var parts: Set<FileID> = []
   private var partsOfSources: [FileID: [Int: FileID]] = [:]

@@ -74,6 +74,14 @@ public struct TroubleReport: Hashable, Sendable, BitwiseCopyable {
     case secondVote
     /// The server deleted all that it had of the group: one that it tells of later may be another of the same name.
     case groupDeleted
+    /// An operator restarted the server as a new cluster of one, as etcd's `--force-new-cluster` does.
+    case newClusterForced
+    /// An operator replaced the membership outside of Raft, for example with a peers file.
+    case membershipForced
+    /// An operator replaced the replicated state with a backup.
+    case backupRestored
+    /// The server cannot start an election, because its configuration has no voters.
+    case noVoters
   }
 
   public var trouble: Trouble

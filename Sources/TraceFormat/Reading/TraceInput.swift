@@ -25,6 +25,7 @@ public struct TraceInput {
   public private(set) var refusals: [ReadingError] = []
   var sources: [Source] = []
   private let options: ReadingOptions
+  private let symbols: TraceSymbols
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
   private var sourceCount = 0
 
@@ -76,6 +77,7 @@ public struct TraceInput {
   /// - Throws: why the first source was not recognized, if none was.
   public init(sources: [ByteSource], options: ReadingOptions, symbols: TraceSymbols) throws(ReadingError) {
     self.options = options
+    self.symbols = symbols
     let (format, table) = (options.format, options.table)
     let aliases = ServerAliases(symbols: symbols)
     let readers = sources.map { LineReader($0) }
@@ -227,6 +229,7 @@ public struct TraceInput {
     batch.dialect = currentDialect(of: file)
     files[next].tally = sources[next].reader.tally
     for event in events[start...] { sources[next].progress.advance(past: event) }
+    symbols.logOwners.note(events[start...])
     if nextSource == nil { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
     return batch
   }

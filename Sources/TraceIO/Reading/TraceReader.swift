@@ -43,8 +43,15 @@ public struct ReadingTally: Hashable, Sendable {
   public var cutLines = 0
   /// The first lines, twenty at most, that were taken for those of a new process, as term or commit index begin anew in them.
   public var assumedStarts: [Int] = []
+  /// The first failure that the input reports itself.
+  package private(set) var statedVerdict: StatedVerdict?
 
   package static let assumedStartMaximum = 20
+
+  /// Takes in a line that is not an event, in case it states a verdict.
+  package mutating func noteRemark(_ bytes: Span<UInt8>, line: Int) {
+    if statedVerdict == nil { statedVerdict = StatedVerdict(bytes, line: line) }
+  }
 
   public init() {}
 }

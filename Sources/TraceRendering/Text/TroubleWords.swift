@@ -1,13 +1,13 @@
 import TraceFormat
 
-/// What a server's trouble is called, in pictures and in statistics.
+/// The name of each diagnostic in diagrams and statistics.
 enum TroubleWords {
   /// A noun phrase without an article: "slow disk".
   static func name(_ trouble: TroubleReport.Trouble) -> String {
     switch trouble {
     case .panic: "panic"
     case .slowDisk: "slow disk"
-    case .diskFailed: "failed write to disk"
+    case .diskFailed: "failed disk write"
     case .stalled: "stalled process"
     case .lateHeartbeat: "late heartbeat"
     case .peerUnreachable: "unreachable peer"
@@ -21,8 +21,8 @@ enum TroubleWords {
     case .leaderLost: "lost leader"
     case .quorumLost: "lost quorum"
     case .requestIgnored: "ignored request"
-    case .laterTerm: "later term"
-    case .notVoter: "server without a vote"
+    case .laterTerm: "higher term"
+    case .notVoter: "non-voter"
     case .quorumMissing: "missing quorum"
     case .misdirected: "misdirected message"
     case .catchUpFailed: "failed catch-up"
@@ -31,10 +31,14 @@ enum TroubleWords {
     case .memberRemoved: "removed member"
     case .entriesLost: "lost entries"
     case .leaderAssumed: "assumed leader"
-    case .quorumRefused: "refusal by a quorum"
+    case .quorumRefused: "rejection by a quorum"
     case .logDiscarded: "discarded log"
     case .groupDeleted: "deleted group"
-    case .secondVote: "seeming second vote in a term"
+    case .secondVote: "suspected second vote"
+    case .newClusterForced: "forced new cluster"
+    case .membershipForced: "forced membership"
+    case .backupRestored: "restore from backup"
+    case .noVoters: "empty voter set"
     case .transferFailed: "failed transfer"
     case .proposalAborted: "aborted proposal"
     case .snapshotNeeded: "catch-up by snapshot"

@@ -17,13 +17,55 @@ extension Campaigns {
       }
     }
     let terms = lines.keys.sorted()
-    guard terms.count > 1 else { return nil }
+    guard terms.count > 1 else { return rivalries }
     return Finding(.splitVotes) {
       $0.count = terms.count
       ($0.earlierTerm, $0.term) = (terms.first, terms.last)
       $0.evidence = [terms[0], terms[terms.count - 1]].compactMap { lines[$0] }
     }
   }
+
+  /// The terms in which several servers were candidates and nobody was elected, if there are several in a row.
+  ///
+  /// This needs no line on the voters' logs, but it needs the log of every server, or one of them may have won.
+  private var rivalries: Finding? {
+    guard group.withoutLog.isEmpty else { return nil }
+    let led = Set(group.leaderTerms.map(\.term))
+    var runs: [[Term]] = []
+    for term in rivals.keys.sorted() where Set(rivals[term] ?? []).count > 1 && !led.contains(term) {
+      if runs.last?.last?.next == term { runs[runs.count - 1].append(term) } else { runs.append([term]) }
+    }
+    guard let terms = runs.max(by: { $0.count < $1.count }), terms.count > 2 else { return nil }
+    return Finding(.splitVotes) {
+      ($0.count, $0.reason) = (terms.count, .rival)
+      ($0.earlierTerm, $0.term) = (terms.first, terms.last)
+      $0.evidence = [terms[0], terms[terms.count - 1]].compactMap { term in
+        group.campaigns.first { $0.term == term && !$0.isPreVote }?.begin.position
+      }
+    }
+  }
+
+  /// The servers that started two elections for one term without a restart in between.
+  var repeatedTerms: [Finding] {
+    group.servers.compactMap { history in
+      var last: (term: Term, stamp: Stamp)?
+      for milestone in history.milestones {
+        if milestone.isStart { last = nil }
+        if case .role(.preCandidate) = milestone.kind { last = nil }
+        if case .asked(_, isPreVote: true, _, _) = milestone.kind { last = nil }
+        guard case .campaign(nil, let term?) = milestone.kind else { continue }
+        if let last, last.term == term, isElection(at: last.stamp), isElection(at: milestone.stamp) {
+          return Finding(.termRepeated) {
+            ($0.server, $0.term, $0.evidence) = (history.server, term, [last.stamp.position, milestone.stamp.position])
+          }
+        }
+        last = (term, milestone.stamp)
+      }
+      return nil
+    }
+  }
+
+  private func isElection(at stamp: Stamp) -> Bool { group.campaigns.contains { $0.begin == stamp && !$0.isPreVote } }
 
   /// The candidates whose logs stood still from request to request while a voter's grew: no leader reaches them.
   var fallingBehind: [Finding] {

@@ -7,7 +7,7 @@ extension Campaigns {
   /// Who else is shown to have won the term.
   func winner(of campaign: Campaign) -> ServerID? {
     guard !campaign.isPreVote, let term = campaign.term,
-      let winner = group.leaderTerms.first(where: { $0.term == term && $0.leader != campaign.server })?.leader
+      let winner = group.leaders[term]?.first(where: { $0 != campaign.server })
     else { return nil }
     guard termsWentBack else { return winner }
     if case .another(let leader) = campaign.outcome, group.hasLed(leader, term) { return leader }

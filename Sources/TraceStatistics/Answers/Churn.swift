@@ -24,7 +24,7 @@ struct Churn {
   }
 
   /// The most frequent first.
-  private var causes: [Finding] {
+  var causes: [Finding] {
     changes.map(\.reason).uniqued.map { reason in
       let own = changes.filter { $0.reason == reason }
       return Finding(.leaderChanges) {

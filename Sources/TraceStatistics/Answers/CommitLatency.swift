@@ -23,7 +23,8 @@ struct CommitLatency {
         $0.evidence = [slowest.appended.position, slowest.committed.position]
       }
     }
-    guard !findings.isEmpty else {
+    let stalls = group.servers.flatMap(stalls)
+    guard !findings.isEmpty || !stalls.isEmpty else {
       var lacks: [Lack] = []
       if !group.showsCommits { lacks.append(.commits) }
       if lacks.isEmpty
@@ -34,7 +35,18 @@ struct CommitLatency {
       if !group.hasTimes { lacks.append(.times) }
       return .notObservable(.commitLatency, lacks)
     }
-    return StatisticsAnswer(.commitLatency, findings + group.servers.flatMap(quorumMakers))
+    return StatisticsAnswer(.commitLatency, stalls + findings + group.servers.flatMap(quorumMakers))
+  }
+
+  private func stalls(of history: ServerRecord) -> [Finding] {
+    history.commitStalls.map { stall in
+      Finding(.commitStalled) {
+        ($0.server, $0.term) = (history.server, stall.term)
+        $0.others = stall.followers.map(group.symbols.canonical).sorted(by: group.isBefore)
+        ($0.earlierIndex, $0.index) = (stall.commit, stall.acknowledged)
+        stall.persistence.describe(in: &$0, clock: history.server)
+      }
+    }
   }
 
   /// Whose answer, or the leader's own write, came last before each commit; the most frequent first.

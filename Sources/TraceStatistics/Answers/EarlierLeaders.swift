@@ -41,8 +41,11 @@ struct EarlierLeaders {
           && ($0.end.map { $0.position >= spell.first.position } ?? true)
       }
       guard !isKnown else { continue }
-      let led = spell.trouble == .quorumLost ? history.termKept(behind: spell.first) : nil
+      let terms = history.possibleTerms(ofLeadershipEndingAt: spell.first)
+      let kept = spell.trouble == .quorumLost ? history.termKept(behind: spell.first) : nil
+      let led = kept ?? (terms?.lowerBound == terms?.upperBound ? terms?.lowerBound : nil)
       add(history.server, witness: history, spell.first, spell.endReason, by: spell.peer, led: led)
+      if led == nil { findings[findings.count - 1].possibleTerms = terms }
     }
   }
 
@@ -136,7 +139,7 @@ struct EarlierLeaders {
             !segment.leaderTermIsShown && segment.leader.map { isOther($0, nil) } ?? false
           }
       }
-    guard !mayHaveLed, let end = next?.begin ?? later.last?.last,
+    guard !mayHaveLed, let end = witness.endOfTimeWithoutLeader(after: stamp),
       let lower = stamp.bounds(to: end).lower.value, lower > 0
     else { return .unknown }
     return .known(lower)
@@ -202,8 +205,42 @@ extension ServerRecord {
     let next = milestones.first {
       $0.stamp.position.file == stamp.position.file && $0.stamp.position > stamp.position
     }
-    guard let next, case .role(.follower) = next.kind else { return nil }
+    guard let next, case .role(.follower) = next.kind,
+      segmentPlaces[next.stamp.position].map({ segments[$0].termIsShown }) ?? false
+    else { return nil }
     return next.term
+  }
+
+  /// The terms that the server may have led when a line shows that it lost leadership, and no line shows its election.
+  ///
+  /// The term is at least that of its last campaign, and at most the next one that it logs.
+  fileprivate func possibleTerms(ofLeadershipEndingAt stamp: Stamp) -> ClosedRange<Term>? {
+    let own = milestones.filter { $0.stamp.position.file == stamp.position.file }
+    let earlier = own.filter { $0.stamp.position < stamp.position }.reversed().prefix { !$0.isStart }
+    let campaigns = earlier.compactMap { milestone -> Term? in
+      if case .campaign(let term, let next) = milestone.kind { term ?? next } else { milestone.term }
+    }
+    let next = segments.first {
+      $0.termIsShown && $0.begin.position.file == stamp.position.file && $0.begin.position > stamp.position
+    }
+    guard let lowest = campaigns.max(), let highest = next?.term, lowest <= highest else { return nil }
+    return lowest...highest
+  }
+
+  /// The last line up to which the server shows that it had no leader, counting from a line; nil if it does not show that.
+  ///
+  /// Silence is no evidence: a follower may have a leader that it does not log.
+  fileprivate func endOfTimeWithoutLeader(after stamp: Stamp) -> Stamp? {
+    var end: Stamp?
+    for place in segments.indices
+    where segments[place].begin.position.file == stamp.position.file
+      && segments[place].begin.position > stamp.position
+    {
+      let segment = segments[place]
+      guard segment.leader == nil, isWithoutLeader(in: place) else { return segment.begin }
+      end = segment.last
+    }
+    return end
   }
 
   /// The same, unless it may have followed a leader of a later term by then.

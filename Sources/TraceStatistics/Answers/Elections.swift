@@ -189,7 +189,7 @@ struct Elections {
         count = Int(step) - excused.count { $0 > latest && $0 < term }
       }
       (latest, latestRise) = (term, segment.begin)
-      if !excused.contains(term) { rises.append((term, segment.begin, count)) }
+      if !excused.contains(term), group.period.overlaps([segment.begin.position]) { rises.append((term, segment.begin, count)) }
     }
     return rises
   }

@@ -118,7 +118,7 @@ struct LeaderChanges {
       return .transfer
     }
     if isRemoved(leaderTerm) || hasDropped(next.leader, leaderTerm, before: first?.begin) { return .removal }
-    if let own = ownReason(leaderTerm), own != .higherTerm { return own }
+    if let own = ownReason(leaderTerm), own != .higherTerm, !outlived(leaderTerm, next) { return own }
     // Where the terms went back, the new leader's campaign tells nothing of the old leader.
     let silence =
       first == nil || leaderTerm.turn != next.turn ? FindingReason.unknown : .timeoutAfterSilence
@@ -131,6 +131,15 @@ struct LeaderChanges {
     if leaderTerm.standstill != nil || wasReplaced(leaderTerm, by: next) { return silence }
     // A request for votes reached the leader while it led: it was alive. Entries of a new leader only tell it the news.
     return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
+  }
+
+  /// Whether messages prove that the leader's process ended only after its successor was elected, so that its end is not the cause.
+  private func outlived(_ leaderTerm: LeaderTerm, _ next: LeaderTerm) -> Bool {
+    guard [.died, .stopped, .panicked].contains(leaderTerm.endReason), leaderTerm.leader != next.leader,
+      leaderTerm.turn == next.turn, let alive = leaderTerm.lastSign
+    else { return false }
+    let later = group.offsets.duration(from: next.begin, of: next.witness, to: alive, of: leaderTerm.leader)
+    return later.lower.value ?? 0 > 0
   }
 
   /// Whether the next leader had been elected for a second when the old one heard of a later term: what it heard had been held up.
@@ -180,7 +189,11 @@ struct LeaderChanges {
     for milestone in history.memberships.reversed() {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       let (shown, begin) = (milestone.stamp.position, leaderTerm.begin.position)
-      if let end = leaderTerm.end?.position, shown.file == end.file, shown > end { continue }
+      if let end = leaderTerm.end?.position, shown.file == end.file,
+        shown > end || shown == end && leaderTerm.endsWithRestart
+      {
+        continue
+      }
       return shown.file == begin.file && shown < begin ? nil : id
     }
     return nil

@@ -9,7 +9,8 @@ struct MembershipTimeline {
   init(_ group: GroupHistory) { self.group = group }
 
   var answer: StatisticsAnswer {
-    var findings = group.troubles([.notVoter]).filter(\.isOfNonvoter) + oddities()
+    var findings = group.troubles(TroubleReport.Trouble.operatorActions + [.noVoters])
+    findings += group.troubles([.notVoter]).filter(\.isOfNonvoter) + oddities()
     findings += configurations() + changes(.memberAdded) + changes(.memberRemoved)
     guard !findings.isEmpty else { return .notObservable(.membership, [.memberships]) }
     return StatisticsAnswer(.membership, findings, missing: group.missingLogs)

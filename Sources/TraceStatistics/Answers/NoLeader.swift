@@ -22,6 +22,7 @@ struct NoLeader {
     guard !group.leaderTerms.isEmpty else {
       if findings.isEmpty { findings = UnnamedLeaders(group).findings }
       if findings.isEmpty { findings = group.servers.compactMap(ignorance) }
+      findings += FinalOutage(group).findings
       let missing = [.leaders] + group.missingLogs
       answer =
         findings.isEmpty
@@ -34,6 +35,7 @@ struct NoLeader {
       findings.append(interval(before: leaderTerm, behind: earlier, &missing))
     }
     if let finding = end() { findings.append(finding) }
+    findings += FinalOutage(group).findings
     if !group.hasTimes { missing.append(.times) }
     if group.leaderTerms.allSatisfy({ $0.firstCommit == nil }) {
       missing.append(group.showsCommits ? .firstCommits : .commits)

@@ -72,6 +72,7 @@ struct Reachability {
       var passed = 0
       for campaign in group.campaigns.filter({ $0.server == history.server }) {
         while passed < signs.count, let last = run.last, signs[passed] <= last.begin.position { passed += 1 }
+        if let last = run.last, last.showsContact(before: campaign) { close(&run, &result) }
         if !run.isEmpty, passed < signs.count, signs[passed] <= campaign.begin.position {
           close(&run, &result)
         }
@@ -99,6 +100,15 @@ struct Reachability {
         })
     }
     run = []
+  }
+}
+
+extension Campaign {
+  /// Whether the candidate heard from a leader between this campaign and a later one: it became a follower, or its log changed.
+  func showsContact(before later: Campaign) -> Bool {
+    if case .gaveUp = outcome { return true }
+    guard let log, let next = later.log else { return false }
+    return log.isCertainlyOther(than: next)
   }
 }
 

@@ -28,9 +28,25 @@ struct ReplicationLag {
         }
       }
     }
-    let all = snapshots + findings
+    let all = stuckFollowers + snapshots + findings
     guard !all.isEmpty else { return .notObservable(.replicationLag, [.answers]) }
     return StatisticsAnswer(.replicationLag, all, missing: findings.isEmpty ? [.answers] : [])
+  }
+
+  /// The followers that kept rejecting entries, by their own lines if those show messages, otherwise by their leaders' lines.
+  private var stuckFollowers: [Finding] {
+    group.servers.flatMap { history in
+      history.rejectionRuns.compactMap { run -> Finding? in
+        let follower = group.symbols.canonical(run.follower)
+        let showsOwn = group.history(of: follower)?.contacts.sent[group.symbols.canonical(run.leader)] != nil
+        guard follower == history.server || !showsOwn else { return nil }
+        return Finding(.followerStuck) {
+          ($0.server, $0.others, $0.term) = (follower, [group.symbols.canonical(run.leader)], run.term)
+          ($0.index, $0.earlierIndex) = (run.previous, run.lastIndex)
+          run.rejections.describe(in: &$0, clock: history.server)
+        }
+      }
+    }
   }
 
   /// One finding a receiver, by its own lines or by those of all senders: both tell of the same ones.

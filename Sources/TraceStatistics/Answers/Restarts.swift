@@ -32,8 +32,12 @@ struct Restarts {
     _ history: ServerRecord, _ begin: Int, _ place: Int, _ recovered: Observation
   ) -> (Finding, Finding?, Finding?) {
     let milestone = history.milestones[begin]
-    let before = history.segments.last { $0.end == milestone.stamp }
-    let back = history.segments.first {
+    let first = history.segmentPlaces[milestone.stamp.position] ?? 0
+    let sameLine = history.segments[first...].prefix { $0.begin == milestone.stamp }.count
+    let before = history.segments[..<(sameLine > 0 ? first + sameLine : history.segments.count)].last {
+      $0.end == milestone.stamp
+    }
+    let back = history.segments[first...].first {
       $0.firstMilestone >= place && $0.isUp && $0.leader != nil
         && $0.begin.position != milestone.stamp.position
     }

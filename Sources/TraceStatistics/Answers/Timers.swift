@@ -12,6 +12,8 @@ struct Timers {
   private static let heartbeatsPerTimeout: Int64 = 2
   /// A median of fewer says nothing.
   private static let sampleMinimum = 3
+  /// Timeouts that differ by less than a twentieth are not drawn from a useful range.
+  private static let spreadDivisor: Int64 = 20
 
   private let group: GroupHistory
 
@@ -23,7 +25,8 @@ struct Timers {
     let timeout = settings.compactMap(\.timeout).min() ?? timers.compactMap(\.duration?.lower.value).min()
     let measures = group.servers.flatMap { [heartbeats(of: $0, timeout), roundTrips(of: $0, timeout)] }
       .compactMap { $0 }
-    let findings = (timeout.map(troubles) ?? []) + settings + timers + measures
+    let faults = [identicalTimeouts].compactMap { $0 } + group.servers.compactMap(timerNotReset)
+    let findings = faults + (timeout.map(troubles) ?? []) + settings + timers + measures
     guard !findings.isEmpty else { return .notObservable(.timers, group.hasTimes ? [.timers] : [.times]) }
     return StatisticsAnswer(.timers, findings, missing: (timeout == nil ? [.timers] : []) + group.missingLogs)
   }
@@ -36,16 +39,47 @@ struct Timers {
     }
   }
 
-  /// From a campaign that nothing ended to the next one; terms show that none is missing between them.
-  private func electionTimer(of history: ServerRecord) -> Finding? {
-    let own = group.campaigns.filter { $0.server == history.server }
-    let waits = zip(own, own.dropFirst()).compactMap { one, next -> Interval? in
+  /// The servers whose consecutive elections all began after nearly the same interval, if there are several.
+  ///
+  /// Raft §5.2. Pre-vote rounds do not count, because some programs repeat them at a fixed rate.
+  private var identicalTimeouts: Finding? {
+    let regular = group.servers.compactMap { history -> (server: ServerID, waits: [Interval])? in
+      let waits = waits(between: group.campaigns.filter { $0.server == history.server && !$0.isPreVote })
+      return waits.count >= Self.sampleMinimum ? (history.server, waits) : nil
+    }
+    let lengths = regular.flatMap(\.waits).map(\.length)
+    guard regular.count > 1, let shortest = lengths.min(), let longest = lengths.max(),
+      longest - shortest <= shortest / Self.spreadDivisor
+    else { return nil }
+    return Finding(.identicalTimeouts) {
+      ($0.others, $0.count, $0.evidence) = (regular.map(\.server), lengths.count, regular[0].waits[0].lines)
+      $0.duration = DurationBounds(lower: .known(shortest), upper: .known(longest), clock: regular[0].server)
+    }
+  }
+
+  private func timerNotReset(of history: ServerRecord) -> Finding? {
+    guard let timer = history.electionTimers.first(where: \.isFaulty), let example = timer.example else { return nil }
+    return Finding(.timerNotReset) {
+      ($0.server, $0.count, $0.total) = (history.server, timer.early, timer.timeouts)
+      let silence = example.heard.duration(to: example.campaign)
+      $0.duration = DurationBounds(lower: silence, upper: silence, clock: history.server)
+      $0.evidence = [example.campaign.position, example.heard.position]
+    }
+  }
+
+  /// The intervals from a campaign that timed out to the next one, shortest first; terms show that none is missing in between.
+  private func waits(between own: [Campaign]) -> [Interval] {
+    zip(own, own.dropFirst()).compactMap { one, next -> Interval? in
       guard case .again = one.outcome, one.isPreVote == next.isPreVote, next.transferredBy == nil,
         let term = one.term,
         next.term?.rawValue == term.rawValue &+ (one.isPreVote ? 0 : 1)
       else { return nil }
       return Interval(one.begin, next.begin)
     }.filter { $0.length > 0 }.sorted { $0.length < $1.length }
+  }
+
+  private func electionTimer(of history: ServerRecord) -> Finding? {
+    let waits = waits(between: group.campaigns.filter { $0.server == history.server })
     guard let shortest = waits.first, let longest = waits.last else { return nil }
     return Finding(.electionTimer) {
       ($0.server, $0.count) = (history.server, waits.count)

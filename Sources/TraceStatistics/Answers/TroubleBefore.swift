@@ -79,7 +79,7 @@ struct TroubleBefore {
     guard let end = end.time.value?.nanoseconds, let last = spell.last.time.value?.nanoseconds,
       let first = spell.first.time.value?.nanoseconds
     else { return nil }
-    let begin = first &- (spell.longest ?? 0)
+    let begin = min(first, (spell.longestAt.time.value?.nanoseconds ?? first) &- (spell.longest ?? 0))
     guard begin <= end, case let distance = end.subtractingReportingOverflow(last), !distance.overflow,
       distance.partialValue <= Self.window
     else { return nil }

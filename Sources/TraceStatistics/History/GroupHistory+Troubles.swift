@@ -11,6 +11,7 @@ extension GroupHistory {
     var sums: [TroubleSpell] = []
     let ends = trouble == .peerUnreachable ? history.processEnds : []
     for spell in history.troubles where spell.trouble == trouble && !isOfEnd(spell, ends) {
+      guard period.overlaps([spell.first.position, spell.last.position]) else { continue }
       if let i = sums.firstIndex(where: { $0.peer == spell.peer }) {
         sums[i].extend(by: spell)
       } else {

@@ -9,6 +9,10 @@ struct GroupHistory {
   /// By name.
   let servers: [ServerRecord]
   let leaderTerms: [LeaderTerm]
+  /// The leaders of each term.
+  let leaders: [Term: [ServerID]]
+  /// The period that the user asked about; diagnostics and storms outside of it are ignored.
+  let period: Period
   let campaigns: [Campaign]
   /// Those of servers whose own lines tell of none.
   let heardCampaigns: [Campaign]
@@ -24,12 +28,14 @@ struct GroupHistory {
   /// Every server that took part by a line, a membership, a message or a vote, by name.
   let participants: [ServerID]
 
-  init(group: GroupID, symbols: TraceSymbols, tracks: [ServerTrack]) {
+  init(group: GroupID, symbols: TraceSymbols, tracks: [ServerTrack], period: Period) {
+    self.period = period
     self.group = group
     self.symbols = symbols
     let servers = Self.join(tracks, symbols)
     self.servers = servers
     leaderTerms = LeaderTerms.all(servers, symbols)
+    leaders = Dictionary(grouping: leaderTerms, by: \.term).mapValues { $0.map(\.leader) }
     campaigns = Campaign.all(servers)
     heardCampaigns = Campaign.heardOf(servers, besides: campaigns)
     attempts = Attempts.all(servers, besides: campaigns + heardCampaigns)

@@ -39,6 +39,7 @@ extension ServerRecord {
   /// Since when the server has no leader for certain in a stretch: nobody else leads the term that it led itself.
   private func leaderlessSince(_ place: Int, _ mayBeLed: (Term) -> Bool) -> Stamp? {
     let segment = segments[place]
+    guard !hidesTerms(in: place) else { return nil }
     if segment.isUp, segment.leader == nil, let term = segment.term, !mayBeLed(term) { return segment.begin }
     if place > 0, segment.isUp, segment.leader == nil, let led = segments[place - 1].ledTerm,
       led == segment.term

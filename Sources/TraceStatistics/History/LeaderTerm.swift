@@ -75,6 +75,14 @@ extension LeaderTerm {
     }
   }
 
+  /// Whether `end` is the start of the next process, so that what it shows came later.
+  var endsWithRestart: Bool {
+    switch ending {
+    case .overtaken, .died, .panicked: true
+    case .notShown, .steppedDown, .higherTerm, .stopped: false
+    }
+  }
+
   /// What the leader's own lines say of the end; nil where they show none.
   var endReason: FindingReason? {
     switch ending {

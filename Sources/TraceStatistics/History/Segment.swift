@@ -62,6 +62,8 @@ struct Segment {
   /// Whether the server and the segment's own state say that it leads.
   var leads: Bool { isUp && role == .leader }
 
+  var isCampaigning: Bool { isUp && (role == .candidate || role == .preCandidate) }
+
   /// The term that the server led, where a line shows it.
   var ledTerm: Term? { leads && !termIsFilledIn ? term : nil }
 

@@ -17,6 +17,9 @@ struct ServerRecord {
   /// Leaders of terms by messages that only they send, in the order of the lines.
   var heardLeaders: [(leader: ServerID, term: Term, stamp: Stamp)] = []
   var works: [LeaderWork] = []
+  var commitStalls: [CommitProgress.Stall] = []
+  var rejectionRuns: [AppendRejections.Run] = []
+  var electionTimers: [ElectionTimerWatch] = []
   var replication = ReplicationTimes()
   var times: [TimeQuality] = []
   /// In the order of its lines.
@@ -54,6 +57,9 @@ struct ServerRecord {
     }
     lastConfiguration = track.configuration ?? lastConfiguration
     works.append(track.work)
+    commitStalls += track.commits.stalls
+    rejectionRuns += track.rejections.runs
+    electionTimers.append(track.electionTimer)
     replication.append(track.replication, canonical)
     applies.append(track.applies)
     snapshots.append(track.snapshots)
@@ -109,6 +115,17 @@ extension ServerRecord {
     let segment = segments[place]
     return milestones[min(segment.firstMilestone, milestones.count)...].prefix { $0.stamp == segment.begin }
       .contains { $0.isStart }
+  }
+
+  /// Whether the server may have been in later terms during a segment without logging them.
+  ///
+  /// Such a segment does not show that the server had no leader: it may have followed one silently.
+  func hidesTerms(in place: Int) -> Bool {
+    guard place + 1 < segments.count, segments[place].endIsLate, let term = segments[place].term,
+      let next = segments[place + 1].term, next > term
+    else { return false }
+    let isOwnElection = segments[place].isCampaigning || segments[place + 1].role == .candidate
+    return next.rawValue - term.rawValue > (isOwnElection ? 1 : 0)
   }
 
   /// Whether the process ended itself between a stretch of its lines and the start that ended it.

@@ -9,7 +9,7 @@ extension ServerTrack {
       if !isOfArrival { enter(term: shown, stamp) }
     }
     if let role = observation.role.value {
-      if role != current?.role {
+      if role != self.role {
         change(to: role, stamp)
       } else if role == .leader {
         noteLeading(stamp)
@@ -46,7 +46,7 @@ extension ServerTrack {
     case .crash: end(.crash, stamp)
     case .roleChanged(let role):
       // The term in which a leader steps down need not be the one that it led, where no line told that.
-      let endsUntoldTerm = current?.role == .leader && term == nil && role != .leader
+      let endsUntoldTerm = self.role == .leader && term == nil && role != .leader
       if event.observation.moment == .after, let term = event.observation.currentTerm.value, !endsUntoldTerm {
         enter(term: term, stamp)
       } else if role == .candidate {
@@ -67,7 +67,7 @@ extension ServerTrack {
       receive(message, in: isAfter ? event.observation.currentTerm.value : nil, stamp)
     case .entriesAppended(let batch):
       if let last = batch.entries.last {
-        if current?.leads == true { work.append(through: last.index, isSure: true, stamp) }
+        if leads { work.append(through: last.index, isSure: true, stamp) }
         endLog(at: LogEnd(index: .known(last.index), term: last.term), stamp)
       }
       noteProgress(stamp)
@@ -78,7 +78,7 @@ extension ServerTrack {
       segments[segments.count - 1].lastIndex = index.previous
       segments[segments.count - 1].lastIndexAt = stamp
     case .persisted(let write):
-      if let index = write.lastLogIndex.value, current?.leads == true {
+      if let index = write.lastLogIndex.value, leads {
         work.append(through: index, isSure: false, stamp)
         work.lastStored = (server, index)
       }
@@ -119,6 +119,7 @@ extension ServerTrack {
       segments[segments.count - 1].end(withStart: stamp)
       push(Segment(isUp: true, at: stamp))
       work.reset()
+      commits.reset()
     }
     lastLog = LogEnd(index: .unknown, term: .unknown)
     let held = recovered.currentTerm == .known(.zero) ? .zero : recovered.lastHeldIndex ?? LogIndex(.max)
@@ -137,7 +138,7 @@ extension ServerTrack {
     guard observation.moment == .after, let shown, term.map({ $0 < shown }) ?? true else {
       add(.campaign(in: nil, next: nextTerm), stamp)
       // It may ask for pre-votes first.
-      if current?.role != .candidate, current?.role != .leader {
+      if self.role != .candidate, self.role != .leader {
         enter(role: .preCandidate, term: term, leader: nil, stamp)
       }
       return
@@ -167,19 +168,19 @@ extension ServerTrack {
     _ leader: ServerID?, termIsShown: Bool, isSign: Bool = true, _ stamp: Stamp
   ) {
     guard let leader else {
-      guard current?.role != .leader else { return }
-      enter(role: current?.role, term: term, leader: nil, stamp)
+      guard self.role != .leader else { return }
+      enter(role: self.role, term: term, leader: nil, stamp)
       let i = segments.count - 1
       segments[i].leaderDenied = segments[i].leaderDenied ?? stamp
       return
     }
     note(leader, stamp)
     if leader == server {
-      if current?.role != .leader { change(to: .leader, stamp) }
+      if self.role != .leader { change(to: .leader, stamp) }
       return
     }
     if self.leader != leader { add(.follows(leader), stamp) }
-    let role: Role = current?.role == .learner ? .learner : .follower
+    let role: Role = self.role == .learner ? .learner : .follower
     enter(role: role, term: term, leader: leader, stamp)
     if termIsShown { segments[segments.count - 1].leaderTermIsShown = true }
     if isSign { noteProgress(stamp) }

@@ -9,7 +9,7 @@ extension ServerTrack {
     }
     let end = current?.lastIndex.flatMap { $0 >= index ? $0 : nil }
     // Only a follower cuts its log: who is none by its lines has met a leader since, of whichever term.
-    let term = [.leader, .candidate, .preCandidate].contains(current?.role) ? nil : segments.certainTerm
+    let term = [.leader, .candidate, .preCandidate].contains(self.role) ? nil : segments.certainTerm
     cuts.append(
       LogCut(first: index, last: end, term: term, commit: max(commit ?? .zero, earlierCommit), stamp: stamp))
     earlierCommit = min(earlierCommit, index.previous)

@@ -47,7 +47,7 @@ extension ServerTrack {
   /// Only the leader sends entries.
   private mutating func lead(_ shown: Observed<Term>, _ stamp: Stamp) {
     if let shown = shown.value { enter(term: shown, stamp) }
-    if current?.role == nil { enter(role: .leader, stamp) }
+    if self.role == nil { enter(role: .leader, stamp) }
     noteLeading(stamp)
   }
 
@@ -101,7 +101,7 @@ extension ServerTrack {
     case .installSnapshotRequest:
       obey(source, message.term, in: ownTerm, stamp)
     case .appendEntriesResponse(let response):
-      guard current?.leads == true else { return }
+      guard leads else { return }
       // Who takes what the leader sent is in its term.
       if term == nil, response.success != .known(false), let shown = message.term.value {
         enter(term: shown, stamp)
@@ -139,17 +139,17 @@ extension ServerTrack {
     guard source != server else { return }
     if let shown = shown.value {
       hear(leader: source, of: shown, stamp)
-      if ownTerm == nil, term.map({ shown > $0 }) ?? (current?.role != .leader) {
+      if ownTerm == nil, term.map({ shown > $0 }) ?? (self.role != .leader) {
         enter(term: shown, stamp)
         broughtTerm = shown
       }
     }
     let term = ownTerm ?? term
-    guard current?.role != .leader else { return }
+    guard self.role != .leader else { return }
     if let shown = shown.value, let term, shown != term { return }
     if leader == nil, shown.isKnown {
       add(.follows(source), stamp)
-      enter(role: current?.role == .learner ? .learner : .follower, term: term, leader: source, stamp)
+      enter(role: self.role == .learner ? .learner : .follower, term: term, leader: source, stamp)
     }
     if shown.isKnown, leader == source { segments[segments.count - 1].leaderTermIsShown = true }
     if leader == source { noteProgress(stamp) }

@@ -20,6 +20,9 @@ struct ServerTrack {
   var segments: [Segment] = []
   var contacts = Contacts()
   var work = LeaderWork()
+  var commits = CommitProgress()
+  var rejections = AppendRejections()
+  var electionTimer = ElectionTimerWatch()
   var replication = ReplicationTimes()
   var troubles = DiagnosticLog()
   var applies = ApplyProgress()
@@ -60,7 +63,10 @@ struct ServerTrack {
   }
 
   var current: Segment? { segments.last }
-  var term: Term? { segments.last?.term }
+  /// Reads one member without copying the segment, as this runs for every event.
+  var term: Term? { segments.isEmpty ? nil : segments[segments.count - 1].term }
+  var role: Role? { segments.isEmpty ? nil : segments[segments.count - 1].role }
+  var leads: Bool { !segments.isEmpty && segments[segments.count - 1].leads }
 
   mutating func consider(_ event: TraceEvent) {
     let stamp = Stamp(event)
@@ -76,6 +82,10 @@ struct ServerTrack {
     if event.observation.moment == .before { take(event.observation, of: event.kind, stamp) }
     apply(event, stamp)
     if event.observation.moment == .after { take(event.observation, of: event.kind, stamp) }
+    watchProgress(event, stamp)
+    if place < segments.count - 1, segments[place].role == .follower, role == .candidate || role == .preCandidate {
+      electionTimer.expire(at: stamp)
+    }
     if firstTerm == nil { firstTerm = term }
     if place < segments.count - 1, !event.kind.showsChange { segments[place].endIsLate = true }
     segments[segments.count - 1].extend(to: stamp)
@@ -132,8 +142,8 @@ struct ServerTrack {
   /// A leader is not: that a server follows one now says nothing of its earlier lines.
   mutating func enter(role: Role?, term: Term?, leader: ServerID?, isUp: Bool = true, _ stamp: Stamp) {
     let i = segments.count - 1
+    if segments[i].isUp == isUp, self.role == role, self.term == term, self.leader == leader { return }
     let present = segments[i]
-    if present.isUp == isUp, present.role == role, present.term == term, present.leader == leader { return }
     let fillsIn =
       present.isUp == isUp && (present.role == nil || present.role == role)
       && (present.term == nil || present.term == term) && (present.leader == nil || present.leader == leader)
@@ -141,6 +151,7 @@ struct ServerTrack {
     // Another leadership begins, or this one ends.
     if role == .leader ? !present.leads || !fillsIn : present.leads {
       work.reset(behind: lastLog.index.value ?? .zero)
+      commits.reset()
     }
     if fillsIn {
       if present.leads, present.term == nil, term != nil, present.begin != stamp {
@@ -191,15 +202,15 @@ struct ServerTrack {
   }
 
   private mutating func change(to newTerm: Term, _ stamp: Stamp) {
-    let isOwnCampaign = !termIsCertain && (current?.role == .candidate || current?.role == .preCandidate)
+    let isOwnCampaign = !termIsCertain && (self.role == .candidate || self.role == .preCandidate)
     termIsCertain = true
     nextTerm = nil
     guard newTerm != term else { return }
     let rises = term.map { $0 < newTerm } ?? false
     if rises || term == nil {
       // A later term makes a follower of any other server, unless it is the campaigner's own.
-      let follows = current?.role == .follower || current?.role == .learner
-      let role = follows || !rises || isOwnCampaign ? current?.role : nil
+      let follows = self.role == .follower || self.role == .learner
+      let role = follows || !rises || isOwnCampaign ? self.role : nil
       enter(role: role, term: newTerm, leader: rises ? nil : leader, stamp)
       if rises {
         let cause = heard.flatMap { $0.term == newTerm ? $0 : nil }
@@ -210,11 +221,11 @@ struct ServerTrack {
     }
   }
 
-  var leader: ServerID? { segments.last?.leader }
+  var leader: ServerID? { segments.isEmpty ? nil : segments[segments.count - 1].leader }
 
   /// The line shows the server at a leader's work, so that a term that was shown meanwhile is the one that it leads.
   mutating func noteLeading(_ stamp: Stamp) {
-    guard current?.leads == true else { return }
+    guard leads else { return }
     segments[segments.count - 1].lastWork = stamp
     segments[segments.count - 1].termIsFilledIn = false
   }
