@@ -35,7 +35,7 @@ package struct MappingNode {
   }
 
   package func text() throws(MappingError) -> String {
-    guard case .scalar(let scalar) = node else { throw error(found: kind, expected: "a text") }
+    guard case .scalar(let scalar) = node else { throw error(found: kind, expected: "a string") }
     return scalar.string
   }
 
@@ -85,7 +85,7 @@ package struct MappingNode {
 
   private var kind: String {
     switch node {
-    case .scalar: "a text"
+    case .scalar: "a string"
     case .mapping: "keys and values"
     case .sequence: "a list"
     case .alias: "an alias"
@@ -102,9 +102,9 @@ extension MappingError {
         expected: "each key once")
     case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
       .composer(_, let problem, let mark, _):
-      self.init(file: file, line: mark.line, found: "no YAML: \(problem)", expected: "YAML")
+      self.init(file: file, line: mark.line, found: "a syntax error (\(problem))", expected: "valid YAML")
     case .reader(let problem, _, _, _):
-      self.init(file: file, line: nil, found: "no YAML: \(problem)", expected: "YAML")
+      self.init(file: file, line: nil, found: "a syntax error (\(problem))", expected: "valid YAML")
     case .no, .memory, .writer, .emitter, .representer, .dataCouldNotBeDecoded, nil:
       self.init(file: file, line: nil, found: "\(error)", expected: "YAML")
     }

@@ -50,11 +50,11 @@ public enum Deviation: Sendable {
   /// The sentence for a person.
   public var sentence: String {
     switch self {
-    case .notTaken(let disabled): "Raft does not take this step: it \(disabled.sentence)"
+    case .notTaken(let disabled): "Raft does not allow this step: it \(disabled.sentence)"
     case .field(let field, of: let i, let found, let expected):
       "\(field.rawValue) of \(i.modelName) is \(field.text(in: found)); by Raft's rules it is \(field.text(in: expected))"
-    case .sent(let packet): "\(packet.route) is sent, which Raft does not send"
-    case .notSent(let packet): "\(packet.route) is missing, which Raft sends"
+    case .sent(let packet): "\(packet.route) is sent, but Raft does not send it"
+    case .notSent(let packet): "\(packet.route) is not sent, but Raft sends it"
     }
   }
 }
@@ -116,7 +116,8 @@ public enum ServerField: String, CaseIterable, Sendable {
 
   private static func text(_ read: PendingRead) -> String {
     guard read.isPending else { return "none" }
-    return "one of index \(read.readIndex) in round \(read.round), confirmed by \(text(read.acknowledgedBy))"
+    return
+      "a read at index \(read.readIndex) in round \(read.round), confirmed by \(text(read.acknowledgedBy))"
   }
 
   private static func text(_ log: ServerLog) -> String {

@@ -4,7 +4,7 @@ import TraceCore
 public enum SometimesCondition: String, CaseIterable, Sendable {
   case leaderElected = "a leader is elected"
   case entryCommitted = "an entry is committed"
-  case twoLeaders = "an old leader does not know yet that there is a new one"
+  case twoLeaders = "an old leader has not yet learned of its successor"
   case logsDiffer = "two logs hold different entries at one index"
   case snapshotTaken = "a server has a snapshot"
   case membershipChanged = "a new configuration is committed"

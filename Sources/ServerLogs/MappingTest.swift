@@ -35,14 +35,14 @@ public struct MappingTest {
     public var description: String {
       switch reading {
       case .events(let events, _): "\(number): " + events.joined(separator: "; ")
-      case .known: "\(number): known, no event: \(text)"
-      case .withoutServer: "\(number): left, names no server: \(text)"
-      case .waiting: "\(number): of the server that a later line names: \(text)"
-      case .left: "\(number): left: \(text)"
+      case .known: "\(number): matched, no event: \(text)"
+      case .withoutServer: "\(number): skipped, server unknown: \(text)"
+      case .waiting: "\(number): assigned to the server that a later line names: \(text)"
+      case .left: "\(number): unmatched: \(text)"
       case .leftForKey(let key, let rule):
-        "\(number): left, as \(key) is not what the rule of line \(rule ?? 0) says: \(text)"
-      case .otherShape: "\(number): left, of another shape: \(text)"
-      case .cut: "\(number): left, may be cut, as it has no newline: \(text)"
+        "\(number): unmatched, key \(key) does not match the rule at line \(rule ?? 0): \(text)"
+      case .otherShape: "\(number): unmatched, unknown line format: \(text)"
+      case .cut: "\(number): skipped, possibly truncated (no final newline): \(text)"
       }
     }
   }

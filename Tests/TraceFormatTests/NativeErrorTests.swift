@@ -33,15 +33,15 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"start","server":"n1","candidate":"n2"}"#,
-      #"t.ndjson:2:32: found the key "candidate" in "start", expected a key of every event"#
+      #"t.ndjson:2:32: found the key "candidate" in "start", expected a key common to all events"#
     ),
     (
       #"{"event":"committed","server":"n1","role":"leader","index":1}"#,
-      #"t.ndjson:2:36: found the key "role" in "committed", expected term, index or a key of every event"#
+      #"t.ndjson:2:36: found the key "role" in "committed", expected term, index or a key common to all events"#
     ),
     (
       #"{"server":"n1"}"#,
-      #"t.ndjson:2: found an event without "event", expected its name"#
+      #"t.ndjson:2: found an event without "event", expected the event name"#
     ),
     (
       #"{"event":"start"}"#,
@@ -77,15 +77,15 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"messageSent","server":"n1","message":{"type":"TimeoutNow","from":"n1","success":true}}"#,
-      #"t.ndjson:2:48: found the key "success" in "TimeoutNow", expected a key of every message"#
+      #"t.ndjson:2:48: found the key "success" in "TimeoutNow", expected a key common to all messages"#
     ),
     (
       #"{"event":"start","server":"n1","before":{},"after":{}}"#,
-      #"t.ndjson:2: found "before" and "after", expected one of them"#
+      #"t.ndjson:2: found "before" and "after", expected only one of them"#
     ),
     (
       #"{"event":"start","server":"n1","after":{"currentTerm":null}}"#,
-      #"t.ndjson:2:55: found "null", expected a number; a key whose value is unknown is left out"#
+      #"t.ndjson:2:55: found "null", expected a number; omit the key if its value is unknown"#
     ),
     (
       #"{"event":"start","server":"n1","after":{"currentTerm":18446744073709551616}}"#,
@@ -113,7 +113,7 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"start","server":"n1","at":"n1.log"}"#,
-      #"t.ndjson:2:37: found "n1.log", expected a place such as "n1.log:118""#
+      #"t.ndjson:2:37: found "n1.log", expected a location such as "n1.log:118""#
     ),
     (
       #"{"event":"start","server":"n1","clock":{"n1":1,"n1":2}}"#,
@@ -121,11 +121,11 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"entriesAppended","server":"n1","count":1,"entries":[{"index":7},{"index":8}]}"#,
-      #"t.ndjson:2: found "count":1, expected from 2, the number of entries shown, to 9223372036854775807"#
+      #"t.ndjson:2: found "count":1, expected a number from 2 (the number of entries listed) to 9223372036854775807"#
     ),
     (
       #"{"event":"entriesAppended","server":"n1","entries":[{"index":7},{"index":7}]}"#,
-      #"t.ndjson:2:65: found the index 7 behind 7, expected entries by rising index"#
+      #"t.ndjson:2:65: found the index 7 after 7, expected entries in increasing index order"#
     ),
     (
       #"{"event":"entriesAppended","server":"n1","entries":[{"term":7}]}"#,
@@ -133,7 +133,7 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"entriesAppended","server":"n1","count":1,"isPartial":true}"#,
-      #"t.ndjson:2: found "count" and "isPartial", expected one of them"#
+      #"t.ndjson:2: found "count" and "isPartial", expected only one of them"#
     ),
     (
       #"{"event":"configurationInUse","server":"n1","configuration":{"learners":[]}}"#,
@@ -141,7 +141,7 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"start","server":"n1"} {}"#,
-      #"t.ndjson:2:33: found "{}", expected nothing behind the value"#
+      #"t.ndjson:2:33: found "{}", expected nothing after the value"#
     ),
     (
       #"{"event":"start","server":"n1""#,
@@ -157,7 +157,7 @@ struct NativeErrorTests {
     ),
     (
       NativeReading.header,
-      #"t.ndjson:2: found another header, expected an event; a header begins the file"#
+      #"t.ndjson:2: found another header, expected an event; a header is allowed only at the start of the file"#
     ),
   ]
 
@@ -186,7 +186,7 @@ struct NativeErrorTests {
       """)
     #expect(
       reading.errors.map(\.description) == [
-        "t.ndjson:1: found version 3 of the native format, expected at most version 2: a later raft-trace can read it"
+        "t.ndjson:1: found version 3 of the native format, expected at most version 2; upgrade raft-trace to read this file"
       ])
     #expect(reading.events == [])
     #expect(reading.errors.first?.linesBehindAreReadable == false)
@@ -199,7 +199,7 @@ struct NativeErrorTests {
       (#"{"format":"raft-trace"}"#, #"t.ndjson:1: found a header without "version", expected this key"#),
       (
         #"{"format":"raft-trace","version":0}"#,
-        "t.ndjson:1: found version 0 of the native format, expected at most version 2: a later raft-trace can read it"
+        "t.ndjson:1: found version 0 of the native format, expected at most version 2; upgrade raft-trace to read this file"
       ),
       (
         #"{"format":"raft-trace","version":1,"dialekt":{}}"#,
@@ -207,7 +207,7 @@ struct NativeErrorTests {
       ),
       (
         #"{"format":"raft-trace","version":1,"dialect":{"durability":"never"}}"#,
-        #"t.ndjson:1:60: found "never", expected a durability: "onEvidence", "atOnce""#
+        #"t.ndjson:1:60: found "never", expected a value of durability: "onEvidence", "atOnce""#
       ),
       (
         #"{"format":"raft-trace","version":1,"dialect":{"isComplete":1}}"#,

@@ -1,5 +1,5 @@
 mapping: cockroachdb
-title: CockroachDB 1 to 26, server log; each range is a group, each of its replicas a server
+title: CockroachDB 1 to 26, server log; each range is a group and each replica is a server
 
 lines:
   # The counter of lines is of version 21.1 and later.

@@ -1,5 +1,5 @@
 mapping: dgraph
-title: Dgraph Zero and Alpha, all versions, and others that log etcd's Raft library through glog or with the place in the source
+title: Dgraph Zero and Alpha, all versions; other programs that log etcd's Raft library with glog or with source locations
 
 lines:
   - text: "{time:date} {_:word}: {_:levels}: {message}"

@@ -1,5 +1,5 @@
 mapping: dqlite
-title: dqlite (LXD, MicroK8s, k3s) with C-raft 0.15 and later, trace of LIBRAFT_TRACE=1 or LIBDQLITE_TRACE=1
+title: dqlite (LXD, MicroK8s, k3s) with C-raft 0.15 and later, trace written with LIBRAFT_TRACE=1 or LIBDQLITE_TRACE=1
 
 # From C-raft 0.18.1 on a line has its process, a date, a thread, a level and the function; later the library is part of dqlite.
 lines:

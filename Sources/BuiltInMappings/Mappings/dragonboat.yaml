@@ -1,5 +1,5 @@
 mapping: dragonboat
-title: Dragonboat 3 and 4, lines of its package raft in any frame; each shard is a group
+title: Dragonboat 3 and 4, lines of its raft package in any layout; each shard is a group
 
 # What a replica has stands before each of its messages: its first and last index, the term of the last entry, what is committed and
 # applied. A last entry that is in the snapshot only has term 0 there.

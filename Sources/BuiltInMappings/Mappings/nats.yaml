@@ -1,5 +1,5 @@
 mapping: nats
-title: NATS JetStream, nats-server 2.2 to 2.15, at best with -D (one file holds many groups)
+title: NATS JetStream, nats-server 2.2 to 2.15, preferably with -D (one file holds many groups)
 
 lines:
   # Of a group that has lines of -D, `$level` is "BG".

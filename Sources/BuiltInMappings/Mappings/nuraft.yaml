@@ -1,5 +1,5 @@
 mapping: nuraft
-title: NuRaft in ClickHouse Keeper and RaftKeeper, text or JSON log, and its own logger's
+title: NuRaft in ClickHouse Keeper and RaftKeeper, text or JSON log, and NuRaft's own log format
 
 lines:
   - text: "{time:date} [ {_:int} ] {{{_:text}} <{_:word}> RaftInstance: {message}"

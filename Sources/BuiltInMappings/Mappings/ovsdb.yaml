@@ -1,5 +1,5 @@
 mapping: ovsdb
-title: OVSDB in a cluster, Open vSwitch 2.9 to 3.x, file log (votes, appends and commits with -vraft:file:dbg)
+title: Clustered OVSDB, Open vSwitch 2.9 to 3.x, file log (votes, appends and commits with -vraft:file:dbg)
 
 lines:
   # Each thread numbers its lines.

@@ -1,5 +1,5 @@
 mapping: pysyncobj
-title: PySyncObj 0.3, what an application logs of its status, its state changes and its applies
+title: PySyncObj 0.3, application log of status, state changes and applied entries
 
 lines:
   - text: "{time:date} {_:word} {_:word} [{life}]: {message}"

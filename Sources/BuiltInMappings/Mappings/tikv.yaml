@@ -1,5 +1,5 @@
 mapping: tikv
-title: TiKV 1 to 8 and TiFlash, server log, each region as a group and each of its peers as a server; Qdrant, and others with raft-rs
+title: TiKV 1 to 8 and TiFlash, server log (each region is a group and each peer is a server); Qdrant and other programs that use raft-rs
 
 lines:
   - text: "[{time:date} {_}] [{_:word}] [{_}] {message}"

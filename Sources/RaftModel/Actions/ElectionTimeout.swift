@@ -7,7 +7,7 @@ extension RaftRules {
   public func electionTimeout(_ i: ServerID, in state: inout ClusterState) throws(DisabledAction) {
     try require(state[i].role != .leader, "role(i) ≠ leader", found: .role(.leader))
     try require(
-      mayCampaign(i, in: state), "a configuration(i) where i is no learner",
+      mayCampaign(i, in: state), "a configuration(i) in which i is not a learner",
       found: .membership(membershipInUse(by: i, in: state)))
 
     if options.hasPreVote {

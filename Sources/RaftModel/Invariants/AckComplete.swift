@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A follower acknowledges all that it holds of what the leader sent.
+/// A follower acknowledges every entry of the request that it stores.
 ///
 /// Raft §5.3, Figure 2 (Leaders) and Figure 13.
 public enum AckComplete: Invariant {
-  public static let sentence = "a follower acknowledges all that it holds of what the leader sent"
+  public static let sentence = "a follower acknowledges every entry of the request that it stores"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.sent(.appendEntriesResponse), .sent(.installSnapshotResponse)]
@@ -22,6 +22,6 @@ public enum AckComplete: Invariant {
     }
     guard let short else { return .held }
     return .violated(
-      "\(i.modelName) acknowledges index \(short.matchIndex) only to \(request.source.modelName)")
+      "\(i.modelName) acknowledges only index \(short.matchIndex) to \(request.source.modelName)")
   }
 }

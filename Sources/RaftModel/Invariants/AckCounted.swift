@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A leader takes note of every acknowledgement of its term.
+/// A leader records every acknowledgement from its current term.
 ///
 /// Raft §5.3 and Figure 2 (Leaders).
 public enum AckCounted: Invariant {
-  public static let sentence = "a leader takes note of every acknowledgement of its term"
+  public static let sentence = "a leader records every acknowledgement from its current term"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [
@@ -20,6 +20,7 @@ public enum AckCounted: Invariant {
     guard index > .zero else { return .notConcerned }
     return Judgement(
       after[i].matchIndex[packet.source] >= index,
-      otherwise: "\(i.modelName) does not note that \(packet.source.modelName) matches up to index \(index)")
+      otherwise: "\(i.modelName) does not record that \(packet.source.modelName) matches up to index \(index)"
+    )
   }
 }

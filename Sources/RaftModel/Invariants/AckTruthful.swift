@@ -1,13 +1,13 @@
 import TraceCore
 
-/// An acknowledged index is one up to which the follower holds what the leader sent.
+/// A follower acknowledges an index only if it stores the leader's entries up to that index.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, Leaders) · §7 and Figure 13.
 ///
 /// A refusal names the index that was refused.
 public enum AckTruthful: Invariant {
   public static let sentence =
-    "an acknowledged index is one up to which the follower holds what the leader sent"
+    "a follower acknowledges an index only if it stores the leader's entries up to that index"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.sent(.appendEntriesResponse), .sent(.installSnapshotResponse)]
@@ -19,7 +19,7 @@ public enum AckTruthful: Invariant {
     let lie = context.firstSent(in: after) { !isTruthful($0, to: request, after[i]) }
     guard let lie else { return .held }
     return .violated(
-      "\(i.modelName) answers \(request.source.modelName) with index \(lie.matchIndex), which is not so")
+      "\(i.modelName) responds to \(request.source.modelName) with the incorrect index \(lie.matchIndex)")
   }
 
   private static func isTruthful(_ answer: Packet, to request: Packet, _ follower: ServerState) -> Bool {

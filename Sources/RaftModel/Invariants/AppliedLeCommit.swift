@@ -16,6 +16,6 @@ public enum AppliedLeCommit: Invariant {
     let (applied, commit) = (after[i].lastApplied, after[i].commitIndex)
     return Judgement(
       applied <= commit,
-      otherwise: "\(i.modelName) has applied up to index \(applied) and committed up to \(commit)")
+      otherwise: "\(i.modelName) has applied up to index \(applied) but committed only up to \(commit)")
   }
 }

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A server applies entries in the order of the log, each once in a life.
+/// A server applies entries in log order, each once between restarts.
 ///
 /// Raft §5.3 and Figure 2 (All Servers).
 public enum ApplyInOrder: Invariant {
-  public static let sentence = "a server applies entries in the order of the log, each once in a life"
+  public static let sentence = "a server applies entries in log order, each once between restarts"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.applied, .apply]
@@ -22,7 +22,7 @@ public enum ApplyInOrder: Invariant {
     var index = before[i].lastApplied
     guard after[i].lastApplied >= index else {
       return .violated(
-        "\(i.modelName), which has applied up to \(index), goes back to \(after[i].lastApplied)")
+        "\(i.modelName) decreases lastApplied from \(index) to \(after[i].lastApplied)")
     }
     if case .apply = action, after[i].lastApplied != index.next {
       return .violated("\(i.modelName) does not apply index \(index.next), which comes next")
@@ -37,6 +37,6 @@ public enum ApplyInOrder: Invariant {
     }
     return Judgement(
       machine == after[i].machine,
-      otherwise: "\(i.modelName) applies something else than its log has up to index \(index)")
+      otherwise: "\(i.modelName) applies commands that differ from its log up to index \(index)")
   }
 }

@@ -25,6 +25,6 @@ public enum CampaignWellFormed: Invariant {
     }
     return Judgement(
       before[i].log.lastTerm < term,
-      otherwise: "\(i.modelName) campaigns in term \(term), of which it has an entry")
+      otherwise: "\(i.modelName) campaigns in term \(term) but already has an entry of that term")
   }
 }

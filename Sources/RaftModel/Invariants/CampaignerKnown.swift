@@ -17,6 +17,6 @@ public enum CampaignerKnown: Invariant {
     else { return .notConcerned }
     return Judgement(
       !before[i].membership.voters.isEmpty,
-      otherwise: "\(i.modelName) campaigns in term \(after[i].currentTerm) and knows no configuration")
+      otherwise: "\(i.modelName) campaigns in term \(after[i].currentTerm) without a configuration")
   }
 }

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A candidate claims the end of its own log when it asks for votes.
+/// A candidate reports its own last log entry when it requests votes.
 ///
 /// Raft §5.4.1 and Figure 2 (RequestVote RPC, arguments).
 public enum ClaimTruthful: Invariant {
-  public static let sentence = "a candidate claims the end of its own log when it asks for votes"
+  public static let sentence = "a candidate reports its own last log entry when it requests votes"
   public static let reference = "Raft §5.4.1, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.sent(.requestVoteRequest), .sent(.preVoteRequest)]

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A server's commit index never lies beyond the end of its log.
+/// A server's commit index never exceeds its last log index.
 ///
 /// Raft Figure 2.
 public enum CommitLeLast: Invariant {
-  public static let sentence = "a server's commit index never lies beyond the end of its log"
+  public static let sentence = "a server's commit index never exceeds its last log index"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.commitIndex, .log]
@@ -16,6 +16,6 @@ public enum CommitLeLast: Invariant {
     let (commit, end) = (after[i].commitIndex, after[i].log.lastIndex)
     return Judgement(
       commit <= end,
-      otherwise: "\(i.modelName) has committed up to index \(commit) and its log ends at \(end)")
+      otherwise: "\(i.modelName) has committed up to index \(commit), but its log ends at \(end)")
   }
 }

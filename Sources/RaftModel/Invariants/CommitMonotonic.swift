@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A server's commit index never goes back while it runs.
+/// A server's commit index never decreases while it runs.
 ///
 /// Raft Figure 2 (Volatile state on all servers).
 public enum CommitMonotonic: Invariant {
-  public static let sentence = "a server's commit index never goes back while it runs"
+  public static let sentence = "a server's commit index never decreases while it runs"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.commitIndex]
@@ -16,6 +16,6 @@ public enum CommitMonotonic: Invariant {
     if case .restart = action { return .notConcerned }
     let (old, new) = (before[i].commitIndex, after[i].commitIndex)
     return Judgement(
-      new > old, otherwise: "the commit index of \(i.modelName) goes back from \(old) to \(new)")
+      new > old, otherwise: "the commit index of \(i.modelName) decreases from \(old) to \(new)")
   }
 }

@@ -20,11 +20,11 @@ public enum CommitQuorum: Invariant {
     let acknowledgers = Tally.acknowledgers(of: index, to: i, before: before, action, after: after)
     guard membership.hasQuorum(acknowledgers) else {
       return .violated(
-        "\(i.modelName) commits index \(index), acknowledged by \(acknowledgers.modelNames) only")
+        "\(i.modelName) commits index \(index), acknowledged only by \(acknowledgers.modelNames)")
     }
     let holders = Tally.holders(of: index, as: i, in: after)
     return Judgement(
       membership.hasQuorum(holders),
-      otherwise: "\(i.modelName) commits index \(index), which is in the logs of \(holders.modelNames) only")
+      otherwise: "\(i.modelName) commits index \(index), which is stored only on \(holders.modelNames)")
   }
 }

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// What is committed is applied at once, where applying is no step of its own.
+/// Committed entries are applied immediately, unless applying is a separate step.
 ///
 /// Raft §5.3 and Figure 2 (All Servers).
 public enum CommittedIsApplied: Invariant {
-  public static let sentence = "what is committed is applied at once, where applying is no step of its own"
+  public static let sentence = "committed entries are applied immediately, unless applying is a separate step"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.commitIndex, .applied]

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A server compacts only what it has applied, and keeps the log right behind it.
+/// A server compacts only applied entries and keeps the entries after them.
 ///
 /// Raft §7 · dissertation §5.1.
 public enum CompactionBound: Invariant {
-  public static let sentence = "a server compacts only what it has applied, and keeps the log right behind it"
+  public static let sentence = "a server compacts only applied entries and keeps the entries after them"
   public static let reference = "Raft §7; dissertation §5.1"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.takeSnapshot]
@@ -17,16 +17,17 @@ public enum CompactionBound: Invariant {
     guard position.index <= before[i].lastApplied, position.index > before[i].log.snapshot.position.index
     else {
       return .violated(
-        "\(i.modelName) compacts up to index \(position.index) and has applied up to \(before[i].lastApplied)"
+        "\(i.modelName) compacts up to index \(position.index) but has applied only up to \(before[i].lastApplied)"
       )
     }
     guard position.term == before[i].log.term(at: position.index) else {
       return .violated(
-        "\(i.modelName) compacts up to index \(position.index) and notes term \(position.term)")
+        "\(i.modelName) compacts up to index \(position.index) and records the incorrect term \(position.term)"
+      )
     }
     return Judgement(
       after[i].log.lastIndex == before[i].log.lastIndex
         && after[i].log.keeps(before[i].log, through: before[i].log.lastIndex),
-      otherwise: "\(i.modelName) loses entries behind index \(position.index), up to which it compacts")
+      otherwise: "\(i.modelName) compacts up to index \(position.index) and loses later entries")
   }
 }

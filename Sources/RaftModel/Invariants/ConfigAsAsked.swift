@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A leader changes the configuration to the one that it is asked for.
+/// A leader changes the configuration to the requested one.
 ///
 /// Raft §6 · dissertation §4.1.
 public enum ConfigAsAsked: Invariant {
-  public static let sentence = "a leader changes the configuration to the one that it is asked for"
+  public static let sentence = "a leader changes the configuration to the requested one"
   public static let reference = "Raft §6; dissertation §4.1"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.changeMembership]
@@ -18,7 +18,7 @@ public enum ConfigAsAsked: Invariant {
     return Judgement(
       next.voters == target.voters && next.learners == target.learners,
       otherwise: """
-        \(i.modelName), asked for the voters \(target.voters.modelNames), changes to \(next.voters.modelNames)
+        \(i.modelName) changes the voters to \(next.voters.modelNames) instead of \(target.voters.modelNames)
         """)
   }
 }

@@ -1,13 +1,13 @@
 import TraceCore
 
-/// Votes are asked from, and entries are sent to, members of the latest configuration in the log.
+/// Vote requests and entries go only to members of the latest configuration in the log.
 ///
 /// Raft §6 · dissertation §4.1.
 ///
 /// That elections and commitment use it too is what LeaderHasQuorum and CommitQuorum judge.
 public enum ConfigInUse: Invariant {
   public static let sentence =
-    "votes are asked from, and entries are sent to, members of the latest configuration in the log"
+    "vote requests and entries go only to members of the latest configuration in the log"
   public static let reference = "Raft §6; dissertation §4.1"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [
@@ -31,6 +31,7 @@ public enum ConfigInUse: Invariant {
     }
     guard let wrong else { return .held }
     return .violated(
-      "\(i.modelName) sends \(wrong.destination.modelName), outside its configuration, a \(wrong.kind)")
+      "\(i.modelName) sends \(wrong.kind) to \(wrong.destination.modelName), which is not in its configuration"
+    )
   }
 }

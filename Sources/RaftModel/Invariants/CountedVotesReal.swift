@@ -24,7 +24,8 @@ public enum CountedVotesReal: Invariant {
     let counted = after[i].votesGranted.subtracting(known)
     guard !counted.isEmpty else { return .held }
     for j in counted where !isGranted(by: j, to: i, action, after) {
-      return .violated("\(i.modelName) counts a vote of \(j.modelName) that was not granted for term \(term)")
+      return .violated(
+        "\(i.modelName) counts a vote from \(j.modelName) that was not granted for term \(term)")
     }
     return .held
   }

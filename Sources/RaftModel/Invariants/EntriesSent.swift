@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A leader sends as many of the next entries as a message carries.
+/// A leader sends as many pending entries as fit in a message.
 ///
 /// Raft §5.3 and Figure 2 (Leaders).
 public enum EntriesSent: Invariant {
-  public static let sentence = "a leader sends as many of the next entries as a message carries"
+  public static let sentence = "a leader sends as many pending entries as fit in a message"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.sent(.appendEntriesRequest)]

@@ -24,8 +24,8 @@ public enum FollowerCommitBound: Invariant {
     return Judgement(
       after[i].commitIndex <= verified,
       otherwise: """
-        \(i.modelName) commits up to index \(after[i].commitIndex), and its leader has verified and committed up to \
-        \(verified) only
+        \(i.modelName) commits up to index \(after[i].commitIndex), but its leader has verified and committed only up to \
+        \(verified)
         """)
   }
 }

@@ -1,6 +1,6 @@
 import TraceCore
 
-/// An answer confirms a round of heartbeats only to the leader of the term that asked.
+/// A response confirms a heartbeat round only for the term of the request.
 ///
 /// Dissertation §6.4.
 ///
@@ -8,7 +8,7 @@ import TraceCore
 /// confirm a leadership that nobody was asked about.
 public enum HeartbeatAnswerTruthful: Invariant {
   public static let sentence =
-    "an answer confirms a round of heartbeats only to the leader of the term that asked"
+    "a response confirms a heartbeat round only for the term of the request"
   public static let reference = "Dissertation §6.4"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.sent(.appendEntriesResponse)]

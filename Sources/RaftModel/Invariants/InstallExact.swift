@@ -1,13 +1,13 @@
 import TraceCore
 
-/// A server that installs a snapshot has it, with its state machine, and goes on from there.
+/// A server that installs a snapshot stores it and resets its state machine to it.
 ///
 /// Raft §7 and Figure 13 (receiver implementation 5 to 8).
 ///
 /// A snapshot that covers no more than what the server has committed changes nothing.
 public enum InstallExact: Invariant {
   public static let sentence =
-    "a server that installs a snapshot has it, with its state machine, and goes on from there"
+    "a server that installs a snapshot stores it and resets its state machine to it"
   public static let reference = "Raft §7, Figure 13"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.received(.installSnapshotRequest)]
@@ -27,6 +27,6 @@ public enum InstallExact: Invariant {
       after[i].log.snapshot == snapshot && after[i].commitIndex == snapshot.position.index
         && after[i].lastApplied == snapshot.position.index && after[i].machine == snapshot.content,
       otherwise:
-        "\(i.modelName) does not install the snapshot up to index \(snapshot.position.index) as it is")
+        "\(i.modelName) does not install the snapshot up to index \(snapshot.position.index) exactly as sent")
   }
 }

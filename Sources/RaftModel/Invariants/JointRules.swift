@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A change goes through a joint configuration, which decides with both majorities and is committed.
+/// A change goes through a joint configuration, which needs both majorities and must be committed.
 ///
 /// Raft §6 · dissertation §4.3.
 public enum JointRules: Invariant {
   public static let sentence =
-    "a change goes through a joint configuration, which decides with both majorities and is committed"
+    "a change goes through a joint configuration, which needs both majorities and must be committed"
   public static let reference = "Raft §6; dissertation §4.3"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [
@@ -41,12 +41,14 @@ public enum JointRules: Invariant {
   private static func refute(_ old: Membership, _ next: Membership, _ leader: ServerState) -> String? {
     if old.isJoint {
       if next.isJoint || next.voters != old.voters || next.learners != old.learners {
-        return "leaves a joint configuration for another than its new one"
+        return "leaves a joint configuration for a configuration other than C_new"
       }
       return leader.log.membershipIndex <= leader.commitIndex
         ? nil : "leaves a joint configuration that is not committed"
     }
-    if next.voters == old.voters { return next.isJoint ? "enters a joint configuration without need" : nil }
+    if next.voters == old.voters {
+      return next.isJoint ? "enters a joint configuration although the voters do not change" : nil
+    }
     return next.outgoingVoters == old.voters
       ? nil : "changes the voters without a joint configuration of old and new"
   }

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// Only a leader creates entries, each of its own term, behind the end of its log.
+/// Only a leader creates entries, with its current term, at the end of its log.
 ///
 /// Raft §5.3 and Figure 2 (Leaders) · §8 for the empty entry.
 public enum LeaderCreatesEntries: Invariant {
   public static let sentence =
-    "only a leader creates entries, each of its own term, behind the end of its log"
+    "only a leader creates entries, with its current term, at the end of its log"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [
@@ -28,14 +28,14 @@ public enum LeaderCreatesEntries: Invariant {
     if isElected, before[i].log == after[i].log {
       let isWanted = context.options.appendsNoOperation && !before[i].log.isFull
       return Judgement(
-        !isWanted, otherwise: "\(i.modelName), elected in term \(term), begins without an empty entry")
+        !isWanted, otherwise: "\(i.modelName), elected in term \(term), does not append a no-op entry")
     }
     guard after[i].log.lastIndex == index, let entry = after[i].log[index],
       after[i].log.keeps(before[i].log, through: index.previous)
-    else { return .violated("\(i.modelName) does not put one entry behind its log in term \(term)") }
+    else { return .violated("\(i.modelName) does not append exactly one entry to its log in term \(term)") }
     return Judgement(
       entry.term == term && isExpected(entry, action, i, isElected, context.options),
-      otherwise: "\(i.modelName), in term \(term), puts another entry into its log than it is asked to")
+      otherwise: "\(i.modelName), in term \(term), appends an entry other than the requested one")
   }
 
   private static func isExpected(

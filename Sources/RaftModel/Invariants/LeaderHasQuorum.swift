@@ -21,6 +21,6 @@ public enum LeaderHasQuorum: Invariant {
     for j in votes.removing(i) where Tally.neverVoted(j, for: i, in: term, after) { votes.remove(j) }
     return Judgement(
       before[i].membership.hasQuorum(votes),
-      otherwise: "\(i.modelName) becomes leader of term \(term) with votes from \(votes.modelNames) only")
+      otherwise: "\(i.modelName) becomes leader of term \(term) with votes only from \(votes.modelNames)")
   }
 }

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A new leader knows nothing of the others' logs: matchIndex 0, nextIndex behind its own log.
+/// A new leader initializes matchIndex to 0 and nextIndex to its last log index + 1.
 ///
 /// Raft §5.3 and Figure 2 (Volatile state on leaders).
 public enum LeaderStartsFresh: Invariant {
   public static let sentence =
-    "a new leader knows nothing of the others' logs: matchIndex 0, nextIndex behind its own log"
+    "a new leader initializes matchIndex to 0 and nextIndex to its last log index + 1"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.role, .term]
@@ -18,6 +18,7 @@ public enum LeaderStartsFresh: Invariant {
     return Judgement(
       after[i].matchIndex == ServerTable() && after[i].nextIndex == ServerTable(repeating: next)
         && after[i].transferTarget == nil && !after[i].read.isPending,
-      otherwise: "\(i.modelName), elected in term \(after[i].currentTerm), starts with what it cannot know")
+      otherwise:
+        "\(i.modelName), elected in term \(after[i].currentTerm), does not reinitialize its leader state")
   }
 }

@@ -28,7 +28,7 @@ public enum LeaderSublog: Invariant {
         return .violated(
           """
           \(i.modelName) has an entry of term \(entry.term) at index \(index), which \(leader.modelName), the leader of that \
-          term, has not
+          term, does not have
           """)
       }
     }

@@ -1,12 +1,12 @@
 import TraceCore
 
-/// Learners neither campaign nor count for a vote or an acknowledgement.
+/// Learners neither campaign nor count toward a quorum.
 ///
 /// Dissertation §4.2.1.
 ///
 /// What a learner answers is not judged: it may not know yet that it is a learner.
 public enum LearnerPassive: Invariant {
-  public static let sentence = "learners neither campaign nor count for a vote or an acknowledgement"
+  public static let sentence = "learners neither campaign nor count toward a quorum"
   public static let reference = "Dissertation §4.2.1"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.role, .term, .commitIndex]

@@ -1,11 +1,12 @@
 import TraceCore
 
-/// A log changes only by its leader's entries, by those of a leader, and by snapshots.
+/// A log changes only when a server creates entries as leader, receives entries, or takes or installs a
+/// snapshot.
 ///
 /// Raft §5.3 and §7 · Figure 2 (Persistent state).
 public enum LogChangesExplained: Invariant {
   public static let sentence =
-    "a log changes only by its leader's entries, by those of a leader, and by snapshots"
+    "a log changes only when a server creates entries as leader, receives entries, or takes or installs a snapshot"
   public static let reference = "Raft §5.3, §7"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.log]
@@ -29,6 +30,7 @@ public enum LogChangesExplained: Invariant {
       .abortTransfer, .requestRead:
       mayChange = false
     }
-    return Judgement(mayChange, otherwise: "the log of \(i.modelName) changes and nothing asks for it")
+    return Judgement(
+      mayChange, otherwise: "the log of \(i.modelName) changes in a step that must not change it")
   }
 }

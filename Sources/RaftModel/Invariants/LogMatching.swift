@@ -19,7 +19,8 @@ public enum LogMatching: Invariant {
     for j in after.allServers where j != i {
       if let index = firstDifference(after[i].log, after[j].log) {
         return .violated(
-          "the logs of \(i.modelName) and \(j.modelName) agree behind index \(index) and differ there")
+          "the logs of \(i.modelName) and \(j.modelName) differ at index \(index) but have the same term at that or a later index"
+        )
       }
     }
     return .held

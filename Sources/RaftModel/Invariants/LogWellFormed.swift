@@ -1,13 +1,13 @@
 import TraceCore
 
-/// Indices in a log are contiguous and its terms never fall nor run ahead of the server's term.
+/// Log indices are contiguous, and entry terms never decrease or exceed the server's term.
 ///
 /// Raft §5.3 and §5.4.1.
 ///
 /// Indices are contiguous in a modelled log by its making.
 public enum LogWellFormed: Invariant {
   public static let sentence =
-    "indices in a log are contiguous and its terms never fall nor run ahead of the server's term"
+    "log indices are contiguous, and entry terms never decrease or exceed the server's term"
   public static let reference = "Raft §5.3, §5.4.1"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.log, .term]
@@ -22,7 +22,7 @@ public enum LogWellFormed: Invariant {
     while index < after[i].log.lastIndex {
       index = index.next
       guard let entry = after[i].log[index], entry.term >= term, entry.term > .zero else {
-        return .violated("the log of \(i.modelName) falls below term \(term) at index \(index)")
+        return .violated("the terms in the log of \(i.modelName) drop below \(term) at index \(index)")
       }
       term = entry.term
     }

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A leader's matchIndex rises only to what the server itself acknowledged in this term.
+/// A leader's matchIndex increases only to an index that the follower acknowledged in this term.
 ///
 /// Raft §5.3 and Figure 2 (Leaders).
 public enum MatchAcknowledged: Invariant {
   public static let sentence =
-    "a leader's matchIndex rises only to what the server itself acknowledged in this term"
+    "a leader's matchIndex increases only to an index that the follower acknowledged in this term"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.matchIndex]
@@ -19,7 +19,7 @@ public enum MatchAcknowledged: Invariant {
       let acknowledged = packet?.source == j ? packet?.acknowledged(in: after[i].currentTerm) : nil
       if acknowledged != after[i].matchIndex[j] {
         return .violated(
-          "\(i.modelName) notes that \(j.modelName) matches up to index \(after[i].matchIndex[j]), which it was not told"
+          "\(i.modelName) records that \(j.modelName) matches up to index \(after[i].matchIndex[j]) without such an acknowledgement"
         )
       }
     }

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A leader's matchIndex of a server never goes back.
+/// A leader's matchIndex for a server never decreases.
 ///
 /// Raft Figure 2 (Volatile state on leaders).
 public enum MatchMonotonic: Invariant {
-  public static let sentence = "a leader's matchIndex of a server never goes back"
+  public static let sentence = "a leader's matchIndex for a server never decreases"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.matchIndex]
@@ -16,7 +16,7 @@ public enum MatchMonotonic: Invariant {
     for j in after.allServers where after[i].matchIndex[j] < before[i].matchIndex[j] {
       return .violated(
         """
-        matchIndex of \(i.modelName) for \(j.modelName) goes back from \(before[i].matchIndex[j]) to \
+        matchIndex of \(i.modelName) for \(j.modelName) decreases from \(before[i].matchIndex[j]) to \
         \(after[i].matchIndex[j])
         """)
     }

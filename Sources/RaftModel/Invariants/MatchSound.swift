@@ -1,6 +1,6 @@
 import TraceCore
 
-/// A leader's matchIndex never lies beyond what the follower's log has in common with its own.
+/// A leader's matchIndex never exceeds the prefix that the follower's log shares with its own.
 ///
 /// Raft §5.3 and Figure 2 (Volatile state on leaders).
 ///
@@ -8,7 +8,7 @@ import TraceCore
 /// for those before.
 public enum MatchSound: Invariant {
   public static let sentence =
-    "a leader's matchIndex never lies beyond what the follower's log has in common with its own"
+    "a leader's matchIndex never exceeds the prefix that the follower's log shares with its own"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.matchIndex, .log]

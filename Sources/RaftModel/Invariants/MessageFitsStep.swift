@@ -1,11 +1,11 @@
 import TraceCore
 
-/// Every message is the one that the step calls for, and an answer goes to who asked.
+/// A server sends only the messages that a step requires, and responds only to the requester.
 ///
 /// Raft Figure 2 and Figure 13 · dissertation §3.10, §9.6.
 public enum MessageFitsStep: Invariant {
   public static let sentence =
-    "every message is the one that the step calls for, and an answer goes to who asked"
+    "a server sends only the messages that a step requires, and responds only to the requester"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = .sentAny
@@ -16,7 +16,7 @@ public enum MessageFitsStep: Invariant {
     let wrong = context.firstSent(in: after) { !fits($0, action) }
     guard let wrong else { return .held }
     return .violated(
-      "\(wrong.source.modelName) sends \(wrong.destination.modelName) a \(wrong.kind) that nothing asks for")
+      "\(wrong.source.modelName) sends an unexpected \(wrong.kind) to \(wrong.destination.modelName)")
   }
 
   private static func fits(_ packet: Packet, _ action: Action) -> Bool {

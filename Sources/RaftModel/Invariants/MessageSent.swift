@@ -1,13 +1,13 @@
 import TraceCore
 
-/// A server sends what a step calls for: an answer to a request, a message to a follower.
+/// A server sends every message that a step requires, such as the response to a request.
 ///
 /// Raft Figure 2 and Figure 13 · dissertation §3.10, §9.6.
 ///
 /// Not judged where the network is full and may have lost it.
 public enum MessageSent: Invariant {
   public static let sentence =
-    "a server sends what a step calls for: an answer to a request, a message to a follower"
+    "a server sends every message that a step requires, such as the response to a request"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [

@@ -1,12 +1,13 @@
 import TraceCore
 
-/// A message bears its sender's term, and comes from one in the role to send it.
+/// A message carries its sender's term, and the sender's role allows that message.
 ///
 /// Raft §5.1 and Figure 2.
 ///
 /// Also: a server sends nothing to itself. A pre-vote names the term that would be campaigned in.
 public enum MessageTermSane: Invariant {
-  public static let sentence = "a message bears its sender's term, and comes from one in the role to send it"
+  public static let sentence =
+    "a message carries its sender's term, and the sender's role allows that message"
   public static let reference = "Raft §5.1, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = .sentAny

@@ -1,10 +1,11 @@
 import TraceCore
 
-/// A leader that is refused goes back, as far as the server may match.
+/// After a rejection, a leader decreases nextIndex unless it is already matchIndex + 1.
 ///
 /// Raft §5.3 and Figure 2 (Leaders).
 public enum NextGoesBack: Invariant {
-  public static let sentence = "a leader that is refused goes back, as far as the server may match"
+  public static let sentence =
+    "after a rejection, a leader decreases nextIndex unless it is already matchIndex + 1"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.received(.appendEntriesResponse)]
@@ -20,6 +21,6 @@ public enum NextGoesBack: Invariant {
     return Judgement(
       after[i].nextIndex[j] < before[i].nextIndex[j] || after[i].nextIndex[j] == after[i].matchIndex[j].next,
       otherwise:
-        "\(i.modelName), refused by \(j.modelName), would send from index \(after[i].nextIndex[j]) again")
+        "\(i.modelName) is rejected by \(j.modelName) but leaves nextIndex at \(after[i].nextIndex[j])")
   }
 }

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A leader's nextIndex of a server lies behind its matchIndex and not beyond the log.
+/// A leader's nextIndex for a server is greater than matchIndex and at most its last log index + 1.
 ///
 /// Raft §5.3 and Figure 2 (Volatile state on leaders).
 public enum NextGtMatch: Invariant {
   public static let sentence =
-    "a leader's nextIndex of a server lies behind its matchIndex and not beyond the log"
+    "a leader's nextIndex for a server is greater than matchIndex and at most its last log index + 1"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.nextIndex, .matchIndex, .role, .log]

@@ -1,11 +1,12 @@
 import TraceCore
 
-/// A leader's nextIndex goes on to what was acknowledged or sent, and back only after a refusal.
+/// A leader's nextIndex advances only past acknowledged or sent entries, and decreases only after a
+/// rejection.
 ///
 /// Raft §5.3 and Figure 2 (Leaders) · dissertation §10.2.1 for pipelines.
 public enum NextIndexMoves: Invariant {
   public static let sentence =
-    "a leader's nextIndex goes on to what was acknowledged or sent, and back only after a refusal"
+    "a leader's nextIndex advances only past acknowledged or sent entries, and decreases only after a rejection"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.nextIndex]

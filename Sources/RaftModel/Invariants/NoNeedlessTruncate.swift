@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A follower deletes entries only from where the leader's entries have another term.
+/// A follower deletes entries only from the first one that conflicts with the leader's.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 3).
 public enum NoNeedlessTruncate: Invariant {
   public static let sentence =
-    "a follower deletes entries only from where the leader's entries have another term"
+    "a follower deletes entries only from the first one that conflicts with the leader's"
   public static let reference = "Raft §5.3, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.log]

@@ -1,12 +1,12 @@
 import TraceCore
 
-/// A server forgets its campaign or leadership when it ends.
+/// A server clears its candidate or leader state when it leaves that role.
 ///
 /// Raft Figure 2 (Volatile state on leaders).
 ///
 /// What is left over would count in the next campaign or leadership.
 public enum NothingLeftOver: Invariant {
-  public static let sentence = "a server forgets its campaign or leadership when it ends"
+  public static let sentence = "a server clears its candidate or leader state when it leaves that role"
   public static let reference = "Raft Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [
@@ -25,6 +25,6 @@ public enum NothingLeftOver: Invariant {
     let isForgotten =
       after[i].nextIndex == ServerTable() && after[i].matchIndex == ServerTable()
       && after[i].transferTarget == nil && after[i].heartbeatRound == 0 && !after[i].read.isPending
-    return Judgement(isForgotten, otherwise: "\(i.modelName), \(role), still has what only a leader has")
+    return Judgement(isForgotten, otherwise: "\(i.modelName), \(role), still has leader state")
   }
 }

@@ -19,7 +19,7 @@ public enum OneConfigInFlight: Invariant {
     return Judgement(
       latest <= commit,
       otherwise: """
-        \(i.modelName), which has committed up to index \(commit), changes the configuration of index \(latest)
+        \(i.modelName) changes the configuration from index \(latest) but has committed only up to index \(commit)
         """)
   }
 }

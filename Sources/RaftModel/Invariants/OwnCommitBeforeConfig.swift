@@ -1,13 +1,13 @@
 import TraceCore
 
-/// A leader changes one server only after it has committed an entry of its own term.
+/// A leader makes a single-server change only after it has committed an entry of its own term.
 ///
 /// Dissertation §4.1 · raft-dev 2015, bug in single-server membership changes.
 ///
 /// Otherwise two leaders can change the same configuration in two ways, and the two have disjoint quorums.
 public enum OwnCommitBeforeConfig: Invariant {
   public static let sentence =
-    "a leader changes one server only after it has committed an entry of its own term"
+    "a leader makes a single-server change only after it has committed an entry of its own term"
   public static let reference = "Dissertation §4.1, corrected 2015"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.changeMembership, .leaveJointMembership]
@@ -22,8 +22,8 @@ public enum OwnCommitBeforeConfig: Invariant {
     return Judgement(
       term == before[i].currentTerm,
       otherwise: """
-        \(i.modelName), leader of term \(before[i].currentTerm), changes the configuration and has committed up to an entry \
-        of term \(term ?? .zero)
+        \(i.modelName), leader of term \(before[i].currentTerm), changes the configuration, but its last committed entry is \
+        from term \(term ?? .zero)
         """)
   }
 }

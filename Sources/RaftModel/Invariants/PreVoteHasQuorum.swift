@@ -1,11 +1,11 @@
 import TraceCore
 
-/// With pre-votes a server campaigns only after those of a quorum, or for a transfer.
+/// With PreVote, a server campaigns only after a quorum grants pre-votes, or for a leadership transfer.
 ///
 /// Dissertation §9.6 and §3.10.
 public enum PreVoteHasQuorum: Invariant {
   public static let sentence =
-    "with pre-votes a server campaigns only after those of a quorum, or for a transfer"
+    "with PreVote, a server campaigns only after a quorum grants pre-votes, or for a leadership transfer"
   public static let reference = "Dissertation §9.6, §3.10"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.role, .term]
@@ -28,7 +28,7 @@ public enum PreVoteHasQuorum: Invariant {
     return Judgement(
       before[i].membership.hasQuorum(votes),
       otherwise: """
-        \(i.modelName) campaigns in term \(after[i].currentTerm) with pre-votes from \(votes.modelNames) only
+        \(i.modelName) campaigns in term \(after[i].currentTerm) with pre-votes only from \(votes.modelNames)
         """)
   }
 }

@@ -15,7 +15,8 @@ public enum PreVotePure: Invariant {
     guard let i = action.server else { return .notConcerned }
     if let request = action.received, request.kind == .preVoteRequest {
       guard context.aspects.isDisjoint(with: [.term, .vote, .role, .log, .commitIndex, .votesGranted]) else {
-        return .violated("\(i.modelName) changes its state for a pre-vote of \(request.source.modelName)")
+        return .violated(
+          "\(i.modelName) changes its state for a pre-vote request from \(request.source.modelName)")
       }
       let mayGrant = request.term > before[i].currentTerm && request.lastLog >= before[i].lastLog
       let grant = context.firstSent(in: after) { $0.kind == .preVoteResponse && $0.voteGranted }

@@ -22,7 +22,7 @@ public enum PrevLogConform: Invariant {
     return Judgement(
       answer.success == mayAccept,
       otherwise: """
-        \(i.modelName) \(answer.success ? "accepts" : "refuses") entries of term \(request.term) behind index \
+        \(i.modelName) \(answer.success ? "accepts" : "rejects") entries of term \(request.term) after index \
         \(request.prevLog.index) of term \(request.prevLog.term), which it \(isHeld ? "holds" : "does not hold")
         """)
   }

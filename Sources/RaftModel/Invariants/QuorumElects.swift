@@ -19,8 +19,8 @@ public enum QuorumElects: Invariant {
     return Judgement(
       !after[i].membership.hasQuorum(after[i].votesGranted),
       otherwise: """
-        \(i.modelName) has votes from \(after[i].votesGranted.modelNames) in term \(after[i].currentTerm) and goes no \
-        further
+        \(i.modelName) has votes from \(after[i].votesGranted.modelNames) in term \(after[i].currentTerm) but does not \
+        act on this quorum
         """)
   }
 }

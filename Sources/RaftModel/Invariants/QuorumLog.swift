@@ -1,6 +1,6 @@
 import TraceCore
 
-/// Every quorum of the latest leader's configuration has a server with all that is committed.
+/// Every quorum of the latest leader's configuration includes a server with all committed entries.
 ///
 /// Raft §5.4.3 (the proof of Leader Completeness).
 ///
@@ -8,7 +8,7 @@ import TraceCore
 /// have such a quorum.
 public enum QuorumLog: Invariant {
   public static let sentence =
-    "every quorum of the latest leader's configuration has a server with all that is committed"
+    "every quorum of the latest leader's configuration includes a server with all committed entries"
   public static let reference = "Raft §5.4.3"
   public static let layer = InvariantLayer.harm
   public static let concerns: StepAspects = [.commitIndex, .log, .role, .restart]

@@ -21,8 +21,8 @@ public enum QuorumsOverlap: Invariant {
       if old.hasQuorum(part), next.hasQuorum(all.subtracting(part)) {
         return .violated(
           """
-          \(part.modelNames) decide in the old configuration of \(i.modelName) and \(all.subtracting(part).modelNames) in \
-          the new one
+          \(part.modelNames) is a quorum of the old configuration of \(i.modelName), and \
+          \(all.subtracting(part).modelNames) is a disjoint quorum of the new one
           """)
       }
     }

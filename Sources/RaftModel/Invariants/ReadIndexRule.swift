@@ -1,13 +1,13 @@
 import TraceCore
 
-/// A read is served after a quorum has confirmed the leader, and sees all that was committed before.
+/// A read is served after a quorum has confirmed the leader, and reflects all earlier commits.
 ///
 /// Dissertation §6.4.
 ///
 /// The number of reads served and what a read must see are history variables.
 public enum ReadIndexRule: Invariant {
   public static let sentence =
-    "a read is served after a quorum has confirmed the leader, and sees all that was committed before"
+    "a read is served after a quorum has confirmed the leader, and reflects all earlier commits"
   public static let reference = "Dissertation §6.4"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.read, .requestRead]
@@ -32,7 +32,7 @@ public enum ReadIndexRule: Invariant {
     let isSame =
       old.isPending && new.isPending && old.round == new.round && old.readIndex == new.readIndex
       && old.requirement == new.requirement && before[i].heartbeatRound == after[i].heartbeatRound
-    guard isSame else { return .violated("\(i.modelName) changes a read that is under way") }
+    guard isSame else { return .violated("\(i.modelName) changes a pending read") }
     let counted = new.acknowledgedBy.subtracting(old.acknowledgedBy)
     return Judgement(
       counted.subtracting(confirmers(i, before, action)).isEmpty,
@@ -50,13 +50,13 @@ public enum ReadIndexRule: Invariant {
   private static func refuteRequest(
     _ i: ServerID, _ before: ClusterState, _ after: ClusterState, _ isServed: Bool
   ) -> String? {
-    guard before[i].role == .leader else { return "takes a read and is no leader" }
-    guard !before[i].read.isPending else { return "takes a read while another is under way" }
+    guard before[i].role == .leader else { return "accepts a read but is not the leader" }
+    guard !before[i].read.isPending else { return "accepts a read while another is pending" }
     guard before[i].log.term(at: before[i].commitIndex) == before[i].currentTerm else {
-      return "takes a read before it has committed in term \(before[i].currentTerm)"
+      return "accepts a read before it has committed in term \(before[i].currentTerm)"
     }
     guard after[i].heartbeatRound == before[i].nextHeartbeatRound else {
-      return "takes a read and begins no new round of heartbeats"
+      return "accepts a read without starting a new heartbeat round"
     }
     let committed = before.history.lastCommitted
     if isServed {
@@ -68,9 +68,9 @@ public enum ReadIndexRule: Invariant {
     let read = after[i].read
     guard read.isPending, read.round == after[i].heartbeatRound, read.acknowledgedBy.isEmpty,
       read.requirement == committed
-    else { return "takes a read and notes it wrongly" }
+    else { return "accepts a read and records it incorrectly" }
     return read.readIndex >= before[i].commitIndex
-      ? nil : "takes a read with index \(read.readIndex) and has committed up to \(before[i].commitIndex)"
+      ? nil : "accepts a read with index \(read.readIndex) but has committed up to \(before[i].commitIndex)"
   }
 
   private static func refuteService(
@@ -78,7 +78,7 @@ public enum ReadIndexRule: Invariant {
   ) -> String? {
     let read = before[i].read
     guard read.isPending, after[i].stillLeads(since: before[i]) else {
-      return "serves a read that is not under way"
+      return "serves a read that is not pending"
     }
     let confirmed = read.acknowledgedBy.union(confirmers(i, before, action)).inserting(i)
     guard after[i].membership.hasQuorum(confirmed) else {

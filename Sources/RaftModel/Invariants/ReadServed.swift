@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A leader serves a read once a quorum has confirmed it and the state machine is far enough.
+/// A leader serves a read once a quorum has confirmed it and the read index is applied.
 ///
 /// Dissertation §6.4.
 public enum ReadServed: Invariant {
   public static let sentence =
-    "a leader serves a read once a quorum has confirmed it and the state machine is far enough"
+    "a leader serves a read once a quorum has confirmed it and the read index is applied"
   public static let reference = "Dissertation §6.4"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.received(.appendEntriesResponse), .requestRead, .apply]

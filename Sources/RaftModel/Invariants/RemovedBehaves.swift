@@ -1,6 +1,6 @@
 import TraceCore
 
-/// A leader that is removed leads until the configuration without it is committed, and no longer.
+/// A removed leader steps down exactly when the configuration without it is committed.
 ///
 /// Raft §6 · dissertation §4.2.2.
 ///
@@ -8,7 +8,7 @@ import TraceCore
 /// then.
 public enum RemovedBehaves: Invariant {
   public static let sentence =
-    "a leader that is removed leads until the configuration without it is committed, and no longer"
+    "a removed leader steps down exactly when the configuration without it is committed"
   public static let reference = "Raft §6; dissertation §4.2.2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.role, .commitIndex]
@@ -36,7 +36,7 @@ public enum RemovedBehaves: Invariant {
       return Judgement(
         isRemoved && isCommitted,
         otherwise:
-          "\(i.modelName) ceases to lead term \(after[i].currentTerm), and no committed configuration removes it"
+          "\(i.modelName) steps down in term \(after[i].currentTerm), but no committed configuration removes it"
       )
     }
   }

@@ -16,7 +16,7 @@ public enum RestartRestores: Invariant {
   ) -> Judgement {
     guard let i = action.server, case .restart = action else { return .notConcerned }
     guard context.aspects.isDisjoint(with: [.term, .vote, .log]) else {
-      return .violated("\(i.modelName) restarts with another term, vote or log than it had")
+      return .violated("\(i.modelName) restarts with a different term, vote or log")
     }
     let begin = after[i].log.snapshot.position.index
     guard after[i].role == .follower, after[i].commitIndex >= begin,
@@ -27,6 +27,6 @@ public enum RestartRestores: Invariant {
     }
     return Judgement(
       after[i].lastApplied != begin || after[i].machine == after[i].log.snapshot.content,
-      otherwise: "\(i.modelName) restarts with another state machine than its snapshot has")
+      otherwise: "\(i.modelName) restarts with a state machine that differs from its snapshot")
   }
 }

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A change of one server at a time adds or removes one voter.
+/// A single-server change adds or removes at most one voter.
 ///
 /// Dissertation §4.1.
 public enum SingleStep: Invariant {
-  public static let sentence = "a change of one server at a time adds or removes one voter"
+  public static let sentence = "a single-server change adds or removes at most one voter"
   public static let reference = "Dissertation §4.1"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.changeMembership, .leaveJointMembership]

@@ -1,10 +1,11 @@
 import TraceCore
 
-/// A snapshot has the configuration in use at its end, and hands it on.
+/// A snapshot stores the configuration in effect at its last entry, and compaction preserves it.
 ///
 /// Raft §7 and Figure 13 · dissertation §5.1.
 public enum SnapshotConfig: Invariant {
-  public static let sentence = "a snapshot has the configuration in use at its end, and hands it on"
+  public static let sentence =
+    "a snapshot stores the configuration in effect at its last entry, and compaction preserves it"
   public static let reference = "Raft §7, Figure 13"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.snapshot]
@@ -22,6 +23,6 @@ public enum SnapshotConfig: Invariant {
     }
     return Judgement(
       action.received != nil || after[i].membership == before[i].membership,
-      otherwise: "\(i.modelName) compacts its log and uses another configuration afterwards")
+      otherwise: "\(i.modelName) compacts its log and then uses a different configuration")
   }
 }

@@ -19,6 +19,6 @@ public enum SnapshotContent: Invariant {
     return Judgement(
       after[i].log.snapshot.content == before[i].machine,
       otherwise:
-        "the snapshot of \(i.modelName) up to index \(before[i].lastApplied) is not its state machine")
+        "the snapshot of \(i.modelName) up to index \(before[i].lastApplied) differs from its state machine")
   }
 }

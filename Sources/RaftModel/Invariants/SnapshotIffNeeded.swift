@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A leader sends a snapshot where it has discarded the next entry, and entries otherwise.
+/// A leader sends a snapshot if it has discarded the next entry, and entries otherwise.
 ///
 /// Raft §7 and Figure 13.
 public enum SnapshotIffNeeded: Invariant {
   public static let sentence =
-    "a leader sends a snapshot where it has discarded the next entry, and entries otherwise"
+    "a leader sends a snapshot if it has discarded the next entry, and entries otherwise"
   public static let reference = "Raft §7, Figure 13"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.sent(.appendEntriesRequest), .sent(.installSnapshotRequest)]

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// Taking or installing a snapshot changes neither term nor vote, but by the message's term.
+/// Taking or installing a snapshot changes neither term nor vote, unless the message has a higher term.
 ///
 /// Raft §7 and Figure 13.
 public enum SnapshotKeepsTermVote: Invariant {
   public static let sentence =
-    "taking or installing a snapshot changes neither term nor vote, but by the message's term"
+    "taking or installing a snapshot changes neither term nor vote, unless the message has a higher term"
   public static let reference = "Raft §7, Figure 13"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.takeSnapshot, .received(.installSnapshotRequest)]

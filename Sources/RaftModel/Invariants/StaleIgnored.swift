@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A message of an older term has no effect but a refusal.
+/// A message from an earlier term is rejected or ignored.
 ///
 /// Raft §5.1 and Figure 2 (receiver implementations, rule 1).
 public enum StaleIgnored: Invariant {
-  public static let sentence = "a message of an older term has no effect but a refusal"
+  public static let sentence = "a message from an earlier term is rejected or ignored"
   public static let reference = "Raft §5.1, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = .receivedAny
@@ -16,7 +16,7 @@ public enum StaleIgnored: Invariant {
     else { return .notConcerned }
     guard context.aspects.isDisjoint(with: changes) else {
       return .violated(
-        "\(i.modelName), in term \(before[i].currentTerm), obeys a \(packet.kind) of term \(packet.term)")
+        "\(i.modelName), in term \(before[i].currentTerm), acts on a \(packet.kind) of term \(packet.term)")
     }
     let consent = context.firstSent(in: after) {
       $0.flag || ($0.kind == .installSnapshotResponse && $0.matchIndex > .zero)
@@ -24,7 +24,7 @@ public enum StaleIgnored: Invariant {
     return Judgement(
       consent == nil,
       otherwise:
-        "\(i.modelName), in term \(before[i].currentTerm), consents to a \(packet.kind) of term \(packet.term)"
+        "\(i.modelName), in term \(before[i].currentTerm), accepts a \(packet.kind) of term \(packet.term)"
     )
   }
 

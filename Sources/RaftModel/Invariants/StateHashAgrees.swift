@@ -18,7 +18,8 @@ public enum StateHashAgrees: Invariant {
       isJudged = true
       if after[j].machine != after[i].machine {
         return .violated(
-          "\(i.modelName) and \(j.modelName) have applied up to index \(after[i].lastApplied) and differ")
+          "\(i.modelName) and \(j.modelName) have applied up to index \(after[i].lastApplied), but their state machines differ"
+        )
       }
     }
     return isJudged ? .held : .notConcerned

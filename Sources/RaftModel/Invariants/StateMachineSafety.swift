@@ -35,6 +35,7 @@ public enum StateMachineSafety: Invariant {
 
   private static func violation(_ i: ServerID, _ index: LogIndex, _ term: Term) -> Judgement {
     .violated(
-      "\(i.modelName) commits another entry at index \(index) than was committed there in term \(term)")
+      "\(i.modelName) commits an entry at index \(index) that differs from the one committed there in term \(term)"
+    )
   }
 }

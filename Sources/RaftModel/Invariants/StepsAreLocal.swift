@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A step changes no server but the one at which it happens.
+/// A step changes only the server that takes it.
 ///
 /// Raft §2 and §5.1: servers share nothing and communicate by messages.
 public enum StepsAreLocal: Invariant {
-  public static let sentence = "a step changes no server but the one at which it happens"
+  public static let sentence = "a step changes only the server that takes it"
   public static let reference = "Raft §2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.step]

@@ -17,6 +17,7 @@ public enum TermExplained: Invariant {
     else { return .notConcerned }
     let term = after[i].currentTerm
     let isAdopted = action.received.map { $0.bindsReceiver && $0.term == term } ?? false
-    return Judgement(isAdopted, otherwise: "\(i.modelName) enters term \(term), which no message told it")
+    return Judgement(
+      isAdopted, otherwise: "\(i.modelName) enters term \(term) without receiving a message of that term")
   }
 }

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A server's term never goes back, over restarts too.
+/// A server's term never decreases, even across restarts.
 ///
 /// Raft §5.1 and Figure 2 (Persistent state).
 public enum TermMonotonic: Invariant {
-  public static let sentence = "a server's term never goes back, over restarts too"
+  public static let sentence = "a server's term never decreases, even across restarts"
   public static let reference = "Raft §5.1, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.term]
@@ -15,6 +15,6 @@ public enum TermMonotonic: Invariant {
     guard let i = action.server else { return .notConcerned }
     let (old, new) = (before[i].currentTerm, after[i].currentTerm)
     guard new != old else { return .notConcerned }
-    return Judgement(new > old, otherwise: "the term of \(i.modelName) goes back from \(old) to \(new)")
+    return Judgement(new > old, otherwise: "the term of \(i.modelName) decreases from \(old) to \(new)")
   }
 }

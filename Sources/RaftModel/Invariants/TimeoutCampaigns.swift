@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A server that hears from no leader campaigns, after a pre-vote where there is one.
+/// A server that hears from no leader campaigns, after a pre-vote if PreVote is enabled.
 ///
 /// Raft §5.2 and Figure 2 · dissertation §9.6.
 public enum TimeoutCampaigns: Invariant {
   public static let sentence =
-    "a server that hears from no leader campaigns, after a pre-vote where there is one"
+    "a server that hears from no leader campaigns, after a pre-vote if PreVote is enabled"
   public static let reference = "Raft §5.2, Figure 2; dissertation §9.6"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.electionTimeout]

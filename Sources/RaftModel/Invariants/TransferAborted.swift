@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A leader that gives a transfer up takes commands again.
+/// A leader that aborts a leadership transfer accepts commands again.
 ///
 /// Dissertation §3.10.
 public enum TransferAborted: Invariant {
-  public static let sentence = "a leader that gives a transfer up takes commands again"
+  public static let sentence = "a leader that aborts a leadership transfer accepts commands again"
   public static let reference = "Dissertation §3.10"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.abortTransfer]
@@ -15,6 +15,6 @@ public enum TransferAborted: Invariant {
     guard let i = action.server, case .abortTransfer = action else { return .notConcerned }
     return Judgement(
       after[i].transferTarget == nil,
-      otherwise: "\(i.modelName) gives its transfer up and still refuses commands")
+      otherwise: "\(i.modelName) aborts its leadership transfer but still rejects commands")
   }
 }

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A leader hands over to one up-to-date voter at a time, and takes no commands meanwhile.
+/// A leader transfers leadership to one up-to-date voter at a time, and accepts no commands meanwhile.
 ///
 /// Dissertation §3.10.
 public enum TransferSafe: Invariant {
   public static let sentence =
-    "a leader hands over to one up-to-date voter at a time, and takes no commands meanwhile"
+    "a leader transfers leadership to one up-to-date voter at a time, and accepts no commands meanwhile"
   public static let reference = "Dissertation §3.10"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [
@@ -20,11 +20,11 @@ public enum TransferSafe: Invariant {
       guard before[i].role == .leader else { return .notConcerned }
       return Judgement(
         before[i].transferTarget == nil || before[i].log == after[i].log,
-        otherwise: "\(i.modelName) takes a command while it hands its leadership over")
+        otherwise: "\(i.modelName) accepts a command during a leadership transfer")
     }
     if case .transferLeadership = action { return judgeTransfer(i, before, after, context) }
     if let target = after[i].transferTarget, target != before[i].transferTarget {
-      return .violated("\(i.modelName) hands over to \(target.modelName) without being asked to")
+      return .violated("\(i.modelName) transfers leadership to \(target.modelName) without being asked to")
     }
     let isAsked = action.received?.kind == .timeoutNow
     let wrong = context.firstSent(in: after) { $0.kind == .requestVoteRequest && $0.isTransfer != isAsked }
@@ -32,7 +32,8 @@ public enum TransferSafe: Invariant {
     return Judgement(
       wrong == nil,
       otherwise:
-        "\(i.modelName) is \(isAsked ? "" : "not ")asked to campaign by its leader and says otherwise")
+        "\(i.modelName) is \(isAsked ? "" : "not ")asked to campaign by its leader, but its vote request says otherwise"
+    )
   }
 
   private static func judgeTransfer(
@@ -41,24 +42,26 @@ public enum TransferSafe: Invariant {
     guard let target = after[i].transferTarget else {
       return Judgement(
         !context.aspects.contains(.sent(.timeoutNow)),
-        otherwise: "\(i.modelName) hands over and does not note it")
+        otherwise: "\(i.modelName) sends TimeoutNow without recording the transfer")
     }
     let end = before[i].log.lastIndex
     guard before[i].transferTarget == nil else {
-      return .violated("\(i.modelName) hands over to \(target.modelName) while another transfer is under way")
+      return .violated(
+        "\(i.modelName) transfers leadership to \(target.modelName) while another transfer is under way")
     }
     guard before[i].membership.voters.contains(target), target != i else {
-      return .violated("\(i.modelName) hands over to \(target.modelName), which is no other voter")
+      return .violated(
+        "\(i.modelName) transfers leadership to \(target.modelName), which is not one of the other voters")
     }
     guard before[i].matchIndex[target] == end else {
       return .violated(
         """
-        \(i.modelName) hands over to \(target.modelName), known to match up to index \(before[i].matchIndex[target]) of \
+        \(i.modelName) transfers leadership to \(target.modelName), known to match up to index \(before[i].matchIndex[target]) of \
         \(end)
         """)
     }
     let other = context.firstSent(in: after) { $0.kind == .timeoutNow && $0.destination != target }
     return Judgement(
-      other == nil, otherwise: "\(i.modelName) asks another server than \(target.modelName) to campaign")
+      other == nil, otherwise: "\(i.modelName) asks a server other than \(target.modelName) to campaign")
   }
 }

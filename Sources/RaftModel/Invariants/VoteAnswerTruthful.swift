@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A server says that it voted for a candidate only if it did, in the term that it says.
+/// A response grants a vote only if the server voted for that candidate in that term.
 ///
 /// Raft §5.2 and Figure 2 (RequestVote RPC).
 public enum VoteAnswerTruthful: Invariant {
   public static let sentence =
-    "a server says that it voted for a candidate only if it did, in the term that it says"
+    "a response grants a vote only if the server voted for that candidate in that term"
   public static let reference = "Raft §5.2, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.sent(.requestVoteResponse)]

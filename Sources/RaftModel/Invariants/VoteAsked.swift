@@ -1,13 +1,13 @@
 import TraceCore
 
-/// A server votes only for who asks for its vote in this term, or for itself in a campaign.
+/// A server votes only for a candidate that requests its vote in this term, or for itself in a campaign.
 ///
 /// Raft §5.2 and Figure 2 (RequestVote RPC, receiver implementation 1 and 2).
 ///
 /// A vote that is carried over into a new term is such a vote.
 public enum VoteAsked: Invariant {
   public static let sentence =
-    "a server votes only for who asks for its vote in this term, or for itself in a campaign"
+    "a server votes only for a candidate that requests its vote in this term, or for itself in a campaign"
   public static let reference = "Raft §5.2, Figure 2"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.vote, .term]

@@ -1,10 +1,10 @@
 import TraceCore
 
-/// A server keeps its vote for the whole term, over restarts too.
+/// A server keeps its vote for the whole term, even across restarts.
 ///
 /// Raft Figure 2 (Persistent state) · dissertation §3.8.
 public enum VoteDurable: Invariant {
-  public static let sentence = "a server keeps its vote for the whole term, over restarts too"
+  public static let sentence = "a server keeps its vote for the whole term, even across restarts"
   public static let reference = "Raft Figure 2, persistent state; dissertation §3.8"
   public static let layer = InvariantLayer.accounting
   public static let concerns: StepAspects = [.vote, .restart, .role]

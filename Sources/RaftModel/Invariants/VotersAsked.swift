@@ -1,12 +1,12 @@
 import TraceCore
 
-/// A campaign asks every voter of the configuration in use.
+/// A candidate requests a vote from every voter in its configuration.
 ///
 /// Raft §5.2, §6 and Figure 2 (Candidates).
 ///
 /// Not judged where the network is full and may have lost a request.
 public enum VotersAsked: Invariant {
-  public static let sentence = "a campaign asks every voter of the configuration in use"
+  public static let sentence = "a candidate requests a vote from every voter in its configuration"
   public static let reference = "Raft §5.2, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [.role, .term, .electionTimeout]

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// A candidate counts its own vote and every one that is granted to it in its term.
+/// A candidate counts its own vote and every vote granted to it in its term.
 ///
 /// Raft §5.2 and Figure 2 (Candidates) · dissertation §9.6.
 public enum VotesCounted: Invariant {
   public static let sentence =
-    "a candidate counts its own vote and every one that is granted to it in its term"
+    "a candidate counts its own vote and every vote granted to it in its term"
   public static let reference = "Raft §5.2, Figure 2"
   public static let layer = InvariantLayer.progress
   public static let concerns: StepAspects = [

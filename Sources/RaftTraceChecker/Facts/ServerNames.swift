@@ -9,7 +9,7 @@ struct ServerNames {
   let reusedGroups: Set<GroupID>
 
   /// What is missing where lines contradict each other, but may be of two clusters.
-  static let clusterNeed = "whether lines that differ are of one cluster"
+  static let clusterNeed = "whether conflicting lines belong to the same cluster"
 
   /// Whether all that the violation speaks of may be taken for that of one cluster, and each line for that of its server.
   func areOfOneCluster(_ violation: Violation) -> Bool {

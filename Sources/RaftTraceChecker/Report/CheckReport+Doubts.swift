@@ -12,14 +12,14 @@ extension CheckReport {
   /// Leaves the properties open that rivals, second votes and setbacks put in doubt.
   mutating func leaveDoubtsOpen() {
     if !rivals.isEmpty {
-      leaveOpen(.electionSafety, forWantOf: "which of the servers that seem to have led a term did so")
+      leaveOpen(.electionSafety, forWantOf: "which of a term's suspected leaders was elected")
     }
     if !troubles.secondVotes.isEmpty {
-      leaveOpen(.oneVotePerTerm, forWantOf: "the term of what seems to be a second vote")
+      leaveOpen(.oneVotePerTerm, forWantOf: "the term of a suspected second vote")
     }
     for name in [PropertyName.termMonotonic, .identityStable]
     where setbacks.contains(where: \.suggestsLostDisk) {
-      leaveOpen(name, forWantOf: "whether a term that a server has lost was on its disk")
+      leaveOpen(name, forWantOf: "whether a term lost in a restart had been persisted")
     }
   }
 }

@@ -102,9 +102,9 @@ extension DraftRule {
     switch event {
     case .observed, .committed, .applied:
       question =
-        "{\(fall.field)} falls \(place). Is it the value of who prints the line, and has a new process a rule with event: start?"
+        "{\(fall.field)} decreases \(place). Is it the logging server's own value, and is there a rule with event: start for restarts?"
     default:
-      drop(fall.field, because: "Without {\(fall.field)}, as it would fall \(place).")
+      drop(fall.field, because: "{\(fall.field)} is omitted because it would decrease \(place).")
     }
   }
 
@@ -113,10 +113,10 @@ extension DraftRule {
     if event == .roleChanged, holes.values.contains("{currentTerm}") {
       drop(
         "currentTerm",
-        because: "Did this happen? Then write {currentTerm} for the term: check reports \(words) by it.")
+        because: "Did this happen? If so, write {currentTerm} for the term. With it, check reports \(words).")
     } else {
       question =
-        "Did this happen? With the rule, check reports \(words). If not, the line means something else."
+        "Did this happen? With this rule, check reports \(words). If it did not happen, the line means something else."
     }
   }
 }

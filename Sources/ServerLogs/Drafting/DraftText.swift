@@ -24,8 +24,8 @@ struct DraftText {
     let names = survey.fileNames.prefix(3).map(ReadingError.escape).joined(separator: ", ")
     let more = survey.fileNames.count > 3 ? " and others" : ""
     lines = [
-      "# A first mapping, drafted from the words of \(names)\(more) (\(survey.lines) lines).",
-      "# Each rule says what its lines seem to prove, and no more. Read it against what the program does.",
+      "# Draft mapping, generated from the wording of \(names)\(more) (\(survey.lines) lines).",
+      "# Each rule records only what its lines appear to prove. Check it against the program's behavior.",
       "mapping: draft",
       "title: drafted from a log",
       "",
@@ -34,10 +34,12 @@ struct DraftText {
     for form in frame.layout.forms { add(form, frame.layout.keys, frame.serverKey) }
     lines += [""]
     if frame.isMerge {
-      lines += ["# One file has the lines of several servers, and each line names its own: {server}."]
+      lines += [
+        "# One file contains the lines of several servers. Each line names its server, captured by {server}."
+      ]
     } else {
       lines += [
-        "# Each file is the log of one server. Where one file has the lines of several, each line must name its own: {server}.",
+        "# Each file is the log of one server. If a file mixes several servers, capture each line's server with {server}.",
         "servers:", "  file: one",
       ]
     }
@@ -47,7 +49,7 @@ struct DraftText {
     let doubtful = rules.indices.filter { rules[$0].question != nil }
     if active.isEmpty {
       lines += [
-        "  # No line proves enough by its words alone. This one only keeps the mapping whole.",
+        "  # No line was clear enough for a rule. This dummy rule only keeps the mapping valid.",
         "  - line: \"no such line\"",
       ]
     }
@@ -64,15 +66,15 @@ struct DraftText {
     if !others.isEmpty {
       lines += [
         "",
-        "  # What follows is not used. Where the answer to a question is yes, take away the # before its rule.",
+        "  # The following rules are disabled. Uncomment a rule if the answer to its question is yes.",
       ]
     }
     for number in Self.narrowFirst(others, rules) { addQuestion(rules[number], survey) }
     lines += [
       "",
-      "# Next:  raft-trace formats --test THIS.yaml LOG                    what each line becomes, and which are left",
-      "#        raft-trace check --mapping THIS.yaml LOG…                 the verdict, and what was not observable",
-      "#        raft-trace stats --mapping THIS.yaml LOG…                 who led which term",
+      "# Next:  raft-trace formats --test THIS.yaml LOG                    shows each line's events and the unmatched lines",
+      "#        raft-trace check --mapping THIS.yaml LOG…                 shows the verdict and what could not be checked",
+      "#        raft-trace stats --mapping THIS.yaml LOG…                 shows the leader of each term",
     ]
   }
 
@@ -112,10 +114,10 @@ struct DraftText {
   func text(reporting reports: [String]) -> String {
     guard !reports.isEmpty else { return text }
     let head =
-      ["#", "# By this mapping check reports of these logs, as their lines say it in plain words:"]
+      ["#", "# With this mapping, check reports the following, based on explicit statements in the logs:"]
       + reports.map { "#   \($0)" }
       + [
-        "# If that cannot be, the lines are of two clusters or groups: let {cluster} or {group} take what tells."
+        "# If the logs mix several clusters or groups, this may be false. Capture their IDs with {cluster} or {group}."
       ]
     return (lines[..<2] + head + lines[2...]).joined(separator: "\n") + "\n"
   }
@@ -136,14 +138,14 @@ struct DraftText {
   private mutating func add(_ beginning: TestBeginning) {
     lines += [
       "",
-      "  # A test begins: its servers are others than those of the test before, though they have their names.",
+      "  # A new test starts here. Its servers are distinct from the previous test's, even if they have the same names.",
       "  - line: \(Self.quoted(beginning.rule))", "    beginsCluster: true",
     ]
   }
 
   private mutating func addQuestion(_ rule: DraftRule, _ survey: LogSurvey, isAmongOthers: Bool = false) {
     addComment(rule, survey)
-    if isAmongOthers { lines.append("  # Not used; where the answer is yes, take away the # before it.") }
+    if isAmongOthers { lines.append("  # This rule is disabled. Uncomment it if the answer is yes.") }
     add(rule, mark: "#")
   }
 

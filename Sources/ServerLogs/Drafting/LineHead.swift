@@ -58,7 +58,7 @@ struct LineHead {
     var rule = DraftRule(
       shape: form, holes: [server: "{server}", server + 2: "{currentTerm}"], event: .observed)
     rule.takesAnyLine = true
-    rule.hints = ["All lines name the term of who prints them."]
+    rule.hints = ["Every line contains the current term of the server that logs it."]
     return rule
   }
 }

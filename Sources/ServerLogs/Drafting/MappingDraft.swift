@@ -41,19 +41,21 @@ public struct MappingDraft {
     questionCount = revision.rules.count - ruleCount
     if survey.linesOfOtherShape * 4 > survey.lines {
       warnings.append(
-        "\(survey.linesOfOtherShape) of \(survey.lines) lines have no shape that the draft knows")
+        "\(survey.linesOfOtherShape) of \(survey.lines) lines have a format that the draft does not recognize"
+      )
     }
     if fileCount == 1, !isMerge {
-      warnings.append("one log only: with the logs of all servers the draft tells better what names a server")
+      warnings.append(
+        "only one log was given; server names are detected more reliably with the logs of all servers")
     }
-    for report in revision.reports { warnings.append("by this draft check reports \(report)") }
+    for report in revision.reports { warnings.append("with this draft, check reports \(report)") }
     if revision.doubtCount > 0 {
       warnings.append(
-        "check would report more by all that the words seem to say; the draft asks behind \"Did this happen?\" whether it is a fault"
+        "some rules or fields are disabled because check would report violations with them; review the comments marked \"Did this happen?\""
       )
     }
     if ruleCount == 0 {
-      warnings.append("no line proves enough by its words; the questions in the draft are where to begin")
+      warnings.append("no line was clear enough for a rule; start with the questions in the draft")
     }
   }
 

@@ -47,7 +47,7 @@ extension RuleProposer {
           rule.drop(
             "currentTerm",
             because:
-              "Nobody leads term 0, so this term may be that of its last entry. Write {currentTerm} for the number that is the server's own."
+              "Term 0 has no leader, so this number may be the term of the last log entry. Write {currentTerm} for the server's current term."
           )
         }
       }
@@ -67,21 +67,21 @@ extension RuleProposer {
       && !rules[i].holes.values.contains("{currentTerm}")
     {
       rules[i].hints.append(
-        "The line names no term. If a leader's is that of its last campaign, write {$term} for the \(term) of line \(campaign.shape.line), and here set: {role: leader, currentTerm: $term}."
+        "The line contains no term. If a leader's term is that of its last election, write {$term} for the \(term) in line \(campaign.shape.line), and give this rule set: {role: leader, currentTerm: $term}."
       )
     }
   }
 
   /// Asks which term a candidate names: it may be the old one, or one that a pre-vote only asks about.
   private static func questionOnCampaign(_ value: String) -> String {
-    "If \(value) is the term of the election, and never that of a pre-vote, write {currentTerm} for it; if it is the term before, {before.currentTerm}."
+    "If \(value) is the term of the election, and never that of a pre-vote, write {currentTerm} for it. If it is the previous term, write {before.currentTerm}."
   }
 
   /// Asks for the meaning of a number among the first of a line, where nothing says what it is.
   private func hintAtNumber(_ rule: inout DraftRule, _ values: ShapeValues) {
     guard values.term == nil, let number = values.unnamedNumber(except: Set(rule.holes.keys)) else { return }
     rule.hints.append(
-      "If \(values.text(number)) is the term of who prints the line, write {currentTerm} for it.")
+      "If \(values.text(number)) is the logging server's current term, write {currentTerm} for it.")
   }
 
   func seeLeader(_ leader: Int, _ rule: inout DraftRule, _ values: ShapeValues) {
@@ -90,11 +90,12 @@ extension RuleProposer {
       rule.event = .observed
       rule.holes[term] = "{currentTerm}"
       rule.hints.append(
-        "If \(values.text(leader)) leads this very term, write {leader} for it, and event: leaderObserved.")
+        "If \(values.text(leader)) is the leader of this term, write {leader} for it and use event: leaderObserved."
+      )
     } else {
       rule.event = .leaderObserved
       rule.holes[leader] = "{leader}"
-      rule.question = "Does \(values.text(leader)) lead the term that the server is in by now?"
+      rule.question = "Is \(values.text(leader)) the leader of the logging server's current term?"
     }
   }
 
@@ -105,11 +106,11 @@ extension RuleProposer {
     rule.event = isPreVote ? .preVoteGranted : .voteGranted
     if !isPreVote, let term = values.voteTerm { rule.holes[term] = "{term}" }
     if values.isPartOfPair(candidate) {
-      rule.question = "Which of the values names the candidate? Write {candidate} for that one."
+      rule.question = "Which value identifies the candidate? Write {candidate} for that value."
     } else if !isPreVote, values.voteTerm == nil {
-      rule.question = "Is it a vote that was given, not one that is asked for, and never a pre-vote?"
+      rule.question = "Does this line always report a granted vote, never a vote request or a pre-vote?"
     } else if !isPreVote, !isReal {
-      rule.question = "Is it a real vote, never a pre-vote?"
+      rule.question = "Does this line always report a real vote, never a pre-vote?"
     }
   }
 
@@ -142,7 +143,7 @@ extension RuleProposer {
     if !isPreVote, let term = values.term { rule.holes[term] = "{message.term}" }
     let isYes = phrase.tokens.contains { $0.isOne(of: ["granted", "grant", "grants"]) }
     if !isYes || values.isAnswerAValue || !(isPreVote || isOfRealVotes(phrase)) {
-      rule.question = "Is it the answer to a real vote request, never to a pre-vote, and a yes?"
+      rule.question = "Does this line always report a response that grants a real vote, never a pre-vote?"
     }
   }
 
@@ -160,13 +161,13 @@ extension RuleProposer {
       rule.holes[former] = "{before.commitIndex}"
       if let term = values.term {
         rule.hints.append(
-          "If \(values.text(term)) is the term of who prints the line, not of an entry, write {before.currentTerm} for it."
+          "If \(values.text(term)) is the logging server's current term, not an entry's term, write {before.currentTerm} for it."
         )
       }
     }
     if !knowsLives {
       rule.question =
-        "Which line does a new process print first? Give it event: start, or a restart looks like a fall."
+        "Which line does a new process log first? Give it event: start; otherwise the index appears to decrease after a restart."
     }
   }
 
@@ -177,7 +178,7 @@ extension RuleProposer {
     rule.holes[term] = "{currentTerm}"
     if own == nil, !isOwn {
       rule.question =
-        "Is \(values.text(term)) the term of who prints the line, not that of a message or of another server?"
+        "Is \(values.text(term)) the logging server's current term, not the term of a message or of another server?"
     }
     guard own != nil || isOwn, knowsLives else { return }
     if let index = values.only(.commitIndex) { rule.holes[index] = "{commitIndex}" }

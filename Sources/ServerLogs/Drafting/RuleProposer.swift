@@ -48,11 +48,12 @@ struct RuleProposer {
     var rule = DraftRule(shape: shape, holes: ownerHoles(shape), event: .start)
     let isNamed = rule.holes.values.contains("{server}")
     if isFirst, !isNamed, case .servers = owners { rule.ownerFollows = true }
-    rule.hints.append("Taken for a line that each new process prints, once, before it tells of its state.")
+    rule.hints.append(
+      "This rule assumes that each new process logs this line once, before it logs its state.")
     let values = ShapeValues(shape, Phrase(shape.pieces))
     if let term = values.term, rule.holes[term] == nil {
       rule.hints.append(
-        "If \(values.text(term)) is the term that it has read back from its disk, write {currentTerm} for it."
+        "If \(values.text(term)) is the term that the server recovered from disk, write {currentTerm} for it."
       )
     }
     return rule
@@ -159,7 +160,7 @@ struct RuleProposer {
       if let answer = values.answer {
         rule.holes[answer] = "true"
       } else if !phrase.tokens.contains(where: { $0.isOne(of: Self.grants) }) {
-        rule.question = "Does it say that a vote was given, and never a pre-vote?"
+        rule.question = "Does this line always report a granted vote, never a pre-vote?"
       }
       return rule
     }
@@ -169,7 +170,7 @@ struct RuleProposer {
     case .takesRole(let role, let subject)?:
       takeRole(isPreVote && role == .candidate ? .preCandidate : role, &rule, values)
       if !isPrinter(subject, rule) {
-        rule.question = "Does the line speak of the server that prints it, and of no other?"
+        rule.question = "Does this line always refer to the server that logs it?"
       }
     case .winsElection?:
       guard !isPreVote else { return nil }
@@ -177,7 +178,7 @@ struct RuleProposer {
     case .hasMajority?:
       guard !isPreVote else { return nil }
       takeRole(.leader, &rule, values)
-      rule.question = "Does the server that prints the line become leader there, each time?"
+      rule.question = "Does this line always mean that the logging server becomes leader?"
     case .campaigns?:
       guard !isPreVote else { return nil }
       takeRole(.candidate, &rule, values)
@@ -201,7 +202,7 @@ struct RuleProposer {
       tellState(&rule, values, isOwn: !Self.isOfMessage(phrase))
     case nil where Self.namesLeaderOnly(phrase):
       takeRole(.leader, &rule, values)
-      rule.question = "Does the server that prints the line become leader there?"
+      rule.question = "Does this line mean that the logging server becomes leader?"
     case nil:
       tellState(&rule, values, isOwn: false)
     }
@@ -234,7 +235,7 @@ struct RuleProposer {
       takeRole(role, &rule, values)
       rule.holes[key] = word
       if values.namesOthers(except: survey.owners.serverKeys) {
-        rule.question = "Does the line speak of the server that prints it, and of no other?"
+        rule.question = "Does this line always refer to the server that logs it?"
       }
       return rule
     }

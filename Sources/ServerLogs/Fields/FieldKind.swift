@@ -50,15 +50,15 @@ enum FieldKind: Hashable, Sendable {
     case .servers: "a list of servers"
     case .group: "a group"
     case .name: "a name"
-    case .detail, .digest: "a text"
+    case .detail, .digest: "a string"
     case .time: "a time"
     case .duration: "a duration"
     case .boolean: "true or false"
     case .role: "a role"
-    case .messageType: "a type of message"
-    case .action: "an action of a client"
+    case .messageType: "a message type"
+    case .action: "a client action"
     case .outcome: "an outcome"
-    case .trouble: "a trouble"
+    case .trouble: "a trouble name"
     }
   }
 }

@@ -4,7 +4,8 @@ extension MappingLoader {
     guard let node, try node.boolean() else { return false }
     guard events.isEmpty else {
       throw node.error(
-        found: "beginsCluster beside an event", expected: "a line without one, as it is of all servers")
+        found: "beginsCluster in a rule with an event",
+        expected: "a rule without an event, because beginsCluster applies to all servers")
     }
     return true
   }

@@ -22,7 +22,7 @@ extension MappingLoader {
     let text = try node.text()
     if text.hasPrefix("$") { return try variable(text, node) }
     guard let field = field(text, events), field.kind != .servers else {
-      throw node.error(found: "\"\(text)\"", expected: "a field of one value, or a $variable")
+      throw node.error(found: "\"\(text)\"", expected: "a single-valued field or a $variable")
     }
     return (.field(field), field.kind)
   }
@@ -57,7 +57,7 @@ extension MappingLoader {
     _ text: String, _ node: MappingNode
   ) throws(MappingError) -> (RuleCondition.Operand, FieldKind) {
     guard let number = parser.variables.firstIndex(of: String(text.dropFirst())) else {
-      throw node.error(found: text, expected: "a variable that a hole {\(text)} fills, or $server")
+      throw node.error(found: text, expected: "$server, or a variable captured by a placeholder {\(text)}")
     }
     return (.variable(number, parser.variableKinds[number]), parser.variableKinds[number])
   }

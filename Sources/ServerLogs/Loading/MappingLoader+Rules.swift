@@ -56,7 +56,8 @@ extension MappingLoader {
   ) throws(MappingError) -> [EventRule] {
     if let events = fields["events"] {
       if let one = fields["event"] ?? fields["set"] {
-        throw one.error(found: "event or set beside events", expected: "them inside of events")
+        throw one.error(
+          found: "event or set next to events", expected: "event and set inside the items of events")
       }
       var rules: [EventRule] = []
       for node in try events.list() {
@@ -85,7 +86,7 @@ extension MappingLoader {
       guard let field = MappingField(name)?.meant(for: [event]),
         field.kind != .servers
       else {
-        throw key.error(found: "the field \"\(name)\"", expected: "a field that one value fills")
+        throw key.error(found: "the field \"\(name)\"", expected: "a single-valued field")
       }
       settings.append(try setting(field, value))
     }
@@ -129,7 +130,8 @@ extension MappingLoader {
         terms.append(Setting.Term(variable: number, isSubtracted: isSubtracted))
       } else {
         throw node.error(
-          found: text, expected: "variables that holes {$name} above fill, and numbers, with + and - between")
+          found: text,
+          expected: "numbers and variables captured by earlier {$name} placeholders, joined by + or -")
       }
       guard end < rest.endIndex else { break }
       isSubtracted = rest[end] == "-"
@@ -166,7 +168,7 @@ extension MappingLoader {
   private func needsLife(_ node: MappingNode?) throws(MappingError) -> Bool {
     guard let node, try node.boolean() else { return false }
     guard parts.shapes.contains(where: \.tellsLife) else {
-      throw node.error(found: "needsLife", expected: "a hole {life} in lines")
+      throw node.error(found: "needsLife", expected: "a {life} placeholder under lines")
     }
     return true
   }
@@ -176,7 +178,8 @@ extension MappingLoader {
     for name in try node?.list() ?? [] {
       let text = try name.text()
       guard let number = parser.variables.firstIndex(of: text) else {
-        throw name.error(found: "\"\(text)\"", expected: "a variable that a hole {$\(text)} above fills")
+        throw name.error(
+          found: "\"\(text)\"", expected: "a variable captured by an earlier placeholder {$\(text)}")
       }
       numbers.append(number)
     }
@@ -196,8 +199,8 @@ extension MappingLoader {
       guard isTaken else { continue }
       let line = rule?.line ?? node.line ?? 0
       throw node.error(
-        found: "a rule that no line reaches",
-        expected: "it before the rule of line \(line), which takes them all")
+        found: "an unreachable rule",
+        expected: "it before the rule at line \(line), which matches all of its lines")
     }
   }
 }
@@ -231,7 +234,8 @@ extension FieldKind {
     case .number: "a number or a $variable"
     case .server: "$server or a $variable"
     case .serverOrNobody: "none, $server or a $variable"
-    case .servers, .group, .name, .detail, .digest, .time, .duration: "a hole: such a field has no constants"
+    case .servers, .group, .name, .detail, .digest, .time, .duration:
+      "a placeholder, because this field cannot be set to a constant"
     case .boolean, .role, .messageType, .action, .outcome, .trouble:
       (words ?? []).map(\.word).joined(separator: ", ")
     }

@@ -50,14 +50,15 @@ struct MappingLoader {
       !holes.contains(where: { $0.target == .field(.event(.server)) })
     else { return }
     throw try required("rules").error(
-      found: "no hole {server}", expected: "one in lines or rules, or servers: {file: one}")
+      found: "no {server} placeholder", expected: "one under lines or rules, or servers: {file: one}")
   }
 
   /// Refuses a hole `{=name}` that no line could ever equal.
   private func checkThatComparedVariablesAreFilled() throws(MappingError) {
     let filled = parser.filledVariables.union(parts.rules.flatMap(\.keeps).map(\.variable))
     for (number, name) in parser.variables.enumerated() where !filled.contains(number) {
-      throw try required("rules").error(found: "{=\(name)}", expected: "a hole {$\(name)} that fills it")
+      throw try required("rules").error(
+        found: "{=\(name)}", expected: "a placeholder {$\(name)} that captures its value")
     }
   }
 
@@ -85,7 +86,8 @@ struct MappingLoader {
       var parser = self.parser
       let template = try form.locating { () throws(MappingFault) in try parser.template(text, at: .member) }
       guard template.endsInFixedText else {
-        throw form.error(found: "\"\(text)\"", expected: "a form that ends in text of its own, as }")
+        throw form.error(
+          found: "\"\(text)\"", expected: "a member template that ends in literal text, such as }")
       }
       self.parser.members.append(template)
     }
@@ -98,7 +100,9 @@ struct MappingLoader {
       for (word, means) in try words.pairs() { entries.append((try word.text(), try means.text())) }
       let name = try key.text()
       guard !entries.isEmpty, HoleType.named.allSatisfy({ $0.name != name }) else {
-        throw key.error(found: "the table \"\(name)\"", expected: "words, and a name that is no type's")
+        throw key.error(
+          found: "the table \"\(name)\"",
+          expected: "a non-empty table whose name is not that of a built-in type")
       }
       parser.tables[name] = entries
     }
@@ -125,7 +129,7 @@ struct MappingLoader {
     let keys = try keyTemplates(fields["keys"], at: .shapeKey)
     let layouts = [fields["json"], fields["logfmt"], fields["text"]].compactMap { $0 }
     guard layouts.count == 1 else {
-      throw node.error(found: "\(layouts.count) of json, logfmt and text", expected: "one of them")
+      throw node.error(found: "\(layouts.count) of json, logfmt and text", expected: "exactly one of them")
     }
     if let message = fields["json"] {
       return LineShape(layout: .json, messageSlot: parts.slot(ofKey: try message.text()), keys: keys)
@@ -142,7 +146,7 @@ struct MappingLoader {
     let template = try node.locating { () throws(MappingFault) in try parser.template(text, at: .prefix) }
     self.parser = parser
     guard template.holes.filter({ $0.target == .message || $0.target == .line }).count == 1 else {
-      throw node.error(found: "\"\(text)\"", expected: "one hole {message}")
+      throw node.error(found: "\"\(text)\"", expected: "exactly one {message} placeholder")
     }
     return template
   }
@@ -179,7 +183,7 @@ extension LogMapping {
         file: file, line: nil, found: "\(yaml.count) bytes", expected: "at most \(Self.lengthMaximum)")
     }
     guard let text = String(validating: yaml, as: UTF8.self) else {
-      throw MappingError(file: file, line: nil, found: "bytes that are no UTF-8", expected: "UTF-8")
+      throw MappingError(file: file, line: nil, found: "invalid UTF-8", expected: "UTF-8 text")
     }
     var loader = try MappingLoader(text: text, file: file, isChecked: isChecked)
     self.init(try loader.load(), isOfKnownSystem: isChecked)

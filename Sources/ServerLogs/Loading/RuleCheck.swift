@@ -18,19 +18,19 @@ struct RuleCheck {
     for hole in holes {
       guard case .field(let field) = hole.target else { continue }
       guard !seen.contains(field) else {
-        throw node.error(found: "two holes for \(field.name)", expected: "one")
+        throw node.error(found: "two placeholders for \(field.name)", expected: "only one")
       }
       seen.append(field)
       guard rule.events.isEmpty || rule.events.contains(where: { $0.takes(field) }) else {
         let names = rule.events.map(\.name.rawValue).joined(separator: ", ")
-        throw node.error(found: "the field \(field.name)", expected: "a field that \(names) has")
+        throw node.error(found: "the field \(field.name)", expected: "a field of \(names)")
       }
     }
     for event in rule.events {
       for setting in event.settings where !event.takes(setting.field) {
         throw node.error(
           found: "the field \(setting.field.name)",
-          expected: "a field that \(event.name.rawValue) has")
+          expected: "a field of \(event.name.rawValue)")
       }
     }
   }
@@ -47,13 +47,16 @@ struct RuleCheck {
     let moments = Set(fields.compactMap(\.moment))
     guard moments.count < 2 || rule.showsStateBefore else {
       throw node.error(
-        found: "fields before and after \(event.name)",
-        expected: "one moment an event; a field without one is after: write before.currentTerm for before")
+        found: "state fields from both before and after \(event.name)",
+        expected:
+          "only one of the two; a field without a prefix means after, so write before.currentTerm for the earlier term"
+      )
     }
     for type in messageTypes(event) {
       guard let missing = missing(in: event, fields, type) else { continue }
       throw node.error(
-        found: "\(event.name) without \(missing)", expected: "a hole, a key or a set: that gives \(missing)")
+        found: "\(event.name) without \(missing)",
+        expected: "a placeholder, a key or a set: entry that provides \(missing)")
     }
   }
 

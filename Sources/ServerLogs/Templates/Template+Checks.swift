@@ -5,7 +5,7 @@ extension Template {
       let type = holes[Int(parts[i].hole)].type
       if parts[i + 1].isHole {
         guard type.endsItself else {
-          throw MappingFault(found: "two holes side by side", expected: "text between them")
+          throw MappingFault(found: "two adjacent placeholders", expected: "literal text between them")
         }
       } else {
         try check(type, isFollowedBy: literal(parts[i + 1]))
@@ -13,7 +13,8 @@ extension Template {
     }
     guard !samples.isEmpty else {
       throw MappingFault(
-        found: "a template that misses lines like itself", expected: "holes that leave the text behind them")
+        found: "a template that does not match its own example lines",
+        expected: "placeholders that do not consume the text after them")
     }
   }
 
@@ -46,7 +47,7 @@ extension Template {
     guard let first = literal.first, type.takes(first) else { return }
     throw MappingFault(
       found: "\(type.title) before \"\(String(decoding: literal, as: UTF8.self))\"",
-      expected: "text that \(type.title) does not take itself")
+      expected: "text that \(type.title) does not consume")
   }
 }
 
@@ -88,11 +89,11 @@ extension HoleType {
 
   fileprivate var title: String {
     switch element {
-    case .rest: "a hole for the rest of the line"
-    case .int, .decimalAsHex: "a hole for digits"
-    case .hex: "a hole for hexadecimal digits"
-    case .date, .seconds, .milliseconds, .microseconds, .nanoseconds: "a hole for a time"
-    case .duration: "a hole for a duration"
+    case .rest: "a placeholder for the rest of the line"
+    case .int, .decimalAsHex: "a placeholder for digits"
+    case .hex: "a placeholder for hexadecimal digits"
+    case .date, .seconds, .milliseconds, .microseconds, .nanoseconds: "a placeholder for a time"
+    case .duration: "a placeholder for a duration"
     case .word, .text, .quoted, .table: "a list"
     }
   }

@@ -42,7 +42,8 @@ struct TemplateParser {
       }
       guard let end = rest.firstIndex(of: "}") else {
         throw MappingFault(
-          found: "\"{\(rest.prefix(30))\"", expected: "a hole that ends with }, or {{ for a brace")
+          found: "\"{\(rest.prefix(30))\"",
+          expected: "a placeholder that ends with }, or {{ for a literal brace")
       }
       template.append(literal: literal)
       literal = []
@@ -63,7 +64,8 @@ struct TemplateParser {
     }
     guard variableKinds[number] == kind else {
       throw MappingFault(
-        found: "$\(name) for \(kind.title)", expected: "\(variableKinds[number].title), as before")
+        found: "$\(name) for \(kind.title)", expected: "\(variableKinds[number].title), as in its earlier use"
+      )
     }
     return number
   }
@@ -96,7 +98,7 @@ struct TemplateParser {
     }
     if name == "members" {
       guard !members.isEmpty else {
-        throw MappingFault(found: "{members}", expected: "a key members: that shows how a member is written")
+        throw MappingFault(found: "{members}", expected: "a members: key that defines the format of a member")
       }
       return Template.Hole(target: .members(members), type: HoleType(element: .text))
     }
@@ -122,7 +124,7 @@ struct TemplateParser {
     guard let field = MappingField(name) else {
       throw MappingFault(
         found: "the field \"\(name)\"",
-        expected: "a field of events, message.…, before.… or after.…, a $variable or _")
+        expected: "an event field, message.…, before.… or after.…, a $variable or _")
     }
     return field
   }
@@ -138,7 +140,7 @@ struct TemplateParser {
     let type = try type(typeName ?? "int", for: nil, of: "$\(name)")
     let kind: FieldKind = type.element == .int ? .number : .server
     guard type.gives(kind), !type.mayBeNobody else {
-      throw MappingFault(found: "{$\(name):\(typeName ?? "int")}", expected: "a type of numbers or servers")
+      throw MappingFault(found: "{$\(name):\(typeName ?? "int")}", expected: "a number type or a server type")
     }
     let number = try variable(name, kind: kind)
     if fills { filledVariables.insert(number) }
@@ -154,7 +156,8 @@ struct TemplateParser {
     }
     let isMember = place == .member && field.kind == .servers
     guard isMember || field.kind == .server || field.kind == .serverOrNobody else {
-      throw MappingFault(found: "another name of \(name)", expected: "one of a field that names a server")
+      throw MappingFault(
+        found: "an alias or display name for \(name)", expected: "a field that identifies a server")
     }
     let type = try type(typeName, for: isTitle ? .name : .server, of: name)
     return Template.Hole(target: isTitle ? .title(of: field) : .alias(of: field), type: type)
@@ -171,10 +174,12 @@ struct TemplateParser {
     guard type.gives(kind) else {
       throw MappingFault(
         found: "{\(field):\(name ?? "")}",
-        expected: "a type that gives \(kind.title), as \(examples(for: kind))")
+        expected: "a type that yields \(kind.title), such as \(examples(for: kind))")
     }
     if type.mayBeNobody, kind != .server, kind != .serverOrNobody {
-      throw MappingFault(found: "{\(field):\(name ?? "")}", expected: "no ? but for one server")
+      throw MappingFault(
+        found: "{\(field):\(name ?? "")}",
+        expected: "a type without ?, which is allowed only for a single server")
     }
     return type
   }
@@ -207,7 +212,9 @@ struct TemplateParser {
       return ValueTable(kind: .name, words: words.map { ($0.word, 0) })
     }
     guard let values = kind.words else {
-      throw MappingFault(found: "a table for \(kind.title)", expected: "a table for an enumeration only")
+      throw MappingFault(
+        found: "a table for \(kind.title)",
+        expected: "a built-in type, because only enumerated fields can use a table")
     }
     var entries: [(word: String, value: UInt64)] = []
     for (word, means) in words {

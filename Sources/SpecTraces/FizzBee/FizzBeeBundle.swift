@@ -25,7 +25,7 @@ struct FizzBeeBundle {
       throw ReadingError(
         file: name,
         kind: .malformed(
-          found: "a graph of \(nodes.count) states, as a run writes that finds nothing",
+          found: "a graph of \(nodes.count) states, as written by a run that finds no failure",
           expected: "the path to a failure (nodes_errors.pb)"))
     }
   }
@@ -71,7 +71,7 @@ struct FizzBeeBundle {
       throw ReadingError(
         file: name,
         kind: .malformed(
-          found: "states without their links", expected: "nodes_errors.pb under its own name"))
+          found: "states without their links", expected: "nodes_errors.pb under its original file name"))
     }
     let path = "\(folder)adjacency_lists_\(base.dropFirst("nodes_".count))"
     let bytes = try ByteSource(path: path).readToEnd(lengthMaximum: StateDocument.lengthMaximum)
@@ -82,7 +82,8 @@ struct FizzBeeBundle {
     _ type: Content.Type, _ bytes: [UInt8], file: String
   ) throws(ReadingError) -> Content {
     guard let content = Content(protobuf: bytes.span) else {
-      throw ReadingError(file: file, kind: .malformed(found: "something else", expected: "protobuf"))
+      throw ReadingError(
+        file: file, kind: .malformed(found: "undecodable data", expected: "a protobuf message"))
     }
     return content
   }

@@ -68,7 +68,8 @@ struct FizzBeeConsole {
     hasEnded = true
     if state.roles.count < max(roleCount, 1) {
       throw ReadingError(
-        file: lines.name, line: tally.lines, kind: .unexpectedEnd(expected: "the rest of a state, and ------")
+        file: lines.name, line: tally.lines,
+        kind: .unexpectedEnd(expected: "the rest of the state, followed by ------")
       )
     }
     return state
@@ -91,7 +92,7 @@ struct FizzBeeConsole {
     var scanner = StarlarkScanner()
     do throws(StarlarkError) {
       guard let reference = scanner.name(text), reference.contains("#") else {
-        throw StarlarkError(offset: 0, expected: "an instance of a role, as Node#0, or ------")
+        throw StarlarkError(offset: 0, expected: "a role instance such as Node#0, or ------")
       }
       var role = FizzBeeState.Role(reference: reference)
       try scanner.require(":", text)
@@ -118,7 +119,8 @@ struct FizzBeeConsole {
     throw ReadingError(
       file: lines.name,
       kind: .malformed(
-        found: outcome.map { "a run that ends with \(ReadingError.quote($0))" } ?? "a run without its end",
+        found: outcome.map { "a run that ends with \(ReadingError.quote($0))" }
+          ?? "the output of an unfinished run",
         expected: "the path to a failure, which FizzBee prints between lines of ------"))
   }
 

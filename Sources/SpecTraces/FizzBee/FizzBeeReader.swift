@@ -100,7 +100,7 @@ public struct FizzBeeReader: TraceReader {
         file: lines.name,
         kind: .malformed(
           found: "the links of a path without its states",
-          expected: "nodes_errors.pb; this file is read beside it"))
+          expected: "nodes_errors.pb; specify that file, and this one is read with it"))
     case .graph:
       return .graph(try FizzBeeGraph(StateDocument(lines, tally: &tally), file: file))
     case .console, nil: return .console(FizzBeeConsole(lines, file: file))

@@ -12,7 +12,7 @@ struct StarlarkScanner {
   mutating func value(_ text: Span<UInt8>) throws(StarlarkError) -> SpecValue {
     skipSpace(text)
     guard depth < Self.depthMaximum else {
-      throw error("at most \(Self.depthMaximum) values within each other")
+      throw error("at most \(Self.depthMaximum) levels of nested values")
     }
     depth += 1
     defer { depth -= 1 }
@@ -157,7 +157,7 @@ struct StarlarkScanner {
       try appendEscape(escaped, to: &bytes, text)
     }
     position = start
-    throw error("a string that is closed")
+    throw error("a closing quotation mark")
   }
 
   private mutating func appendEscape(
@@ -175,7 +175,9 @@ struct StarlarkScanner {
   }
 
   private func append(_ scalar: UInt32, to bytes: inout [UInt8]) throws(StarlarkError) {
-    guard let scalar = Unicode.Scalar(scalar) else { throw error("the number of a character before this") }
+    guard let scalar = Unicode.Scalar(scalar) else {
+      throw error("a valid Unicode code point in the preceding escape")
+    }
     bytes += String(scalar).utf8
   }
 

@@ -35,7 +35,7 @@ extension SpecLayout {
     return StateError(
       found: names.isEmpty ? "no variables" : "the variables \(names.prefix(40).joined(separator: ", "))",
       expected:
-        "a term for each server, and its role, vote or log; a mapping can name them (Documentation/Mappings.md, State sequences)"
+        "variables for each server's term and its role, vote or log; name them in a mapping (see Documentation/Mappings.md, State sequences)"
     )
   }
 }

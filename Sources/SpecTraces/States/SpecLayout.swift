@@ -233,7 +233,7 @@ struct SpecLayout {
       let value = candidates.first { $0.isCalled(SpecWord(name)) }?.value
       throw StateError(
         found: "\(value?.kindName ?? "nothing") in the variable \(ReadingError.quote(name))",
-        expected: "the \(concept.rawValue) of each server, as the mapping says")
+        expected: "the \(concept.rawValue) of each server, as declared in the mapping")
     }
   }
 

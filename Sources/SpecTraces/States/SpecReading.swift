@@ -80,7 +80,7 @@ struct SpecReading {
   private func term(_ name: String, in state: SpecState) throws(StateError) -> Term {
     let value = layout.value(.currentTerm, of: name, in: state)
     guard let number = value?.integer, let term = UInt64(exactly: number) else {
-      throw misfit(.currentTerm, of: name, value, "a term, which is a number from 0")
+      throw misfit(.currentTerm, of: name, value, "a term (an integer of at least 0)")
     }
     return Term(term)
   }
@@ -112,7 +112,7 @@ struct SpecReading {
   ) throws(StateError) -> Observed<LogIndex> {
     guard let value = layout.value(concept, of: name, in: state) else { return .unknown }
     guard let number = value.integer ?? value["index"]?.integer, let index = index(number) else {
-      throw misfit(concept, of: name, value, "an index of the log, which is a number from \(-indexShift)")
+      throw misfit(concept, of: name, value, "a log index (an integer of at least \(-indexShift))")
     }
     return .known(index)
   }
@@ -161,7 +161,7 @@ struct SpecReading {
     let stated = indexField(of: pair.value).map { $0 &+ indexShift }
     let counted = isFunction ? position &+ indexShift : first &+ position &- 1
     guard let index = UInt64(exactly: stated ?? counted) else {
-      throw misfit(.log, of: name, pair.value, "an entry whose index is no less than 0")
+      throw misfit(.log, of: name, pair.value, "an entry with a non-negative index")
     }
     if index <= log.offset.rawValue, log.entries.isEmpty {
       if index == log.offset.rawValue { log.offsetTerm = term(ofEntry: pair.value) }
@@ -175,7 +175,7 @@ struct SpecReading {
         return
       }
       throw misfit(
-        .log, of: name, .integer(Int64(clamping: index)), "entries whose indexes follow each other")
+        .log, of: name, .integer(Int64(clamping: index)), "entries with consecutive indices")
     }
     log.entries.append(entry(pair.value, at: LogIndex(index)))
   }

@@ -83,9 +83,9 @@ extension SpecValue {
     case .boolean(let value): value ? "TRUE" : "FALSE"
     case .integer(let value): "the number \(value)"
     case .text(let text): ReadingError.quote(Array(text.utf8).span)
-    case .sequence(let values): values.isEmpty ? "<<>>" : "a sequence of \(values.count)"
-    case .set(let values): "a set of \(values.count)"
-    case .function(let pairs): "a function or record of \(pairs.count)"
+    case .sequence(let values): values.isEmpty ? "<<>>" : "a sequence of length \(values.count)"
+    case .set(let values): "a set of size \(values.count)"
+    case .function(let pairs): "a function or record of size \(pairs.count)"
     }
   }
 

@@ -18,7 +18,7 @@ struct TLAValueScanner {
     var scanner = TLAValueScanner()
     let value = try scanner.value(bytes)
     guard scanner.isAtEnd(bytes) else {
-      throw TLASyntaxError("nothing behind the value", at: scanner.position, in: bytes)
+      throw TLASyntaxError("nothing after the value", at: scanner.position, in: bytes)
     }
     return value
   }
@@ -83,7 +83,7 @@ struct TLAValueScanner {
     let start = position
     position += 1
     guard let digits = name(bytes), let number = Int64("-" + digits) else {
-      throw TLASyntaxError("a whole number of 64 bits", at: start, in: bytes)
+      throw TLASyntaxError("a 64-bit integer", at: start, in: bytes)
     }
     return .integer(number)
   }
@@ -102,7 +102,7 @@ struct TLAValueScanner {
       return .text("\(word) \(String(decoding: operand.canonical, as: UTF8.self))")
     default:
       guard !word.utf8.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) else {
-        throw TLASyntaxError("a whole number of 64 bits", at: start, in: bytes)
+        throw TLASyntaxError("a 64-bit integer", at: start, in: bytes)
       }
       return .text(word)
     }

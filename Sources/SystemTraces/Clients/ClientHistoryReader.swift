@@ -184,7 +184,7 @@ public struct ClientHistoryReader: TraceReader {
     } catch {
       throw ReadingError(
         file: lines.name, line: line,
-        kind: .malformed(found: "no \(error.field)", expected: "one in each operation of a client"))
+        kind: .malformed(found: "no \(error.field)", expected: "this field in every client operation"))
     }
     guard let record else {
       tally.linesWithoutEvents += 1
@@ -194,7 +194,7 @@ public struct ClientHistoryReader: TraceReader {
       throw ReadingError(
         file: lines.name,
         kind: .malformed(
-          found: "more than \(ClientHistory.recordMaximum) records", expected: "at most that"))
+          found: "more than \(ClientHistory.recordMaximum) records", expected: "a shorter history"))
     }
     history.append(record)
   }

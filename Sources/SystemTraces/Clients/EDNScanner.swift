@@ -51,7 +51,7 @@ struct EDNScanner {
   private mutating func value(_ bytes: Span<UInt8>) throws(Fault) -> Value {
     try skipBlanks(bytes)
     guard position < bytes.count else { throw end("a value") }
-    guard depth < Self.depthMaximum else { throw fault("values that nest at most 64 deep") }
+    guard depth < Self.depthMaximum else { throw fault("at most 64 levels of nested values") }
     depth += 1
     defer { depth -= 1 }
     let start = position

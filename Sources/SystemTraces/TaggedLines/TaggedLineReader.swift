@@ -69,7 +69,8 @@ extension TaggedLineReader {
     } catch {
       throw ReadingError(
         file: lines.name, line: line.number,
-        kind: .malformed(found: "no \(error.field)", expected: "one in a line with the tag \(Self.tag)"))
+        kind: .malformed(
+          found: "no \(error.field)", expected: "this field in a line with the tag \(Self.tag)"))
     }
   }
 

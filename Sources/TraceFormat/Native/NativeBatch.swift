@@ -30,11 +30,12 @@ struct NativeBatch {
       return EntryBatch(count: isKnown ? .known(shown.count) : .unknown, entries: shown)
     }
     guard isPartial == nil else {
-      throw NativeScanner.malformed("\"count\" and \"isPartial\"", expected: "one of them")
+      throw NativeScanner.malformed("\"count\" and \"isPartial\"", expected: "only one of them")
     }
     guard let count = Int(exactly: count), count >= shown.count else {
       throw NativeScanner.malformed(
-        "\"count\":\(count)", expected: "from \(shown.count), the number of entries shown, to \(Int.max)")
+        "\"count\":\(count)",
+        expected: "a number from \(shown.count) (the number of entries listed) to \(Int.max)")
     }
     return EntryBatch(count: .known(count), entries: shown)
   }

@@ -51,7 +51,7 @@ extension NativeEventParser {
     if let stray = seen.first(notIn: shape.keys) {
       throw NativeScanner.malformed(
         "the key \"\(stray.name)\" in \"\(shape.type.rawValue)\"",
-        expected: shape.details.list(or: "a key of every message"), column: column)
+        expected: shape.details.list(or: "a key common to all messages"), column: column)
     }
     return shape.type
   }

@@ -47,7 +47,7 @@ extension NativeEventParser {
     let text = try scanner.string(line)
     guard let position = text.withUTF8(in: line, { position(from: $0) }) else {
       throw NativeScanner.malformed(
-        ReadingError.quote(text.text(in: line)), expected: "a place such as \"n1.log:118\"",
+        ReadingError.quote(text.text(in: line)), expected: "a location such as \"n1.log:118\"",
         column: text.range.lowerBound)
     }
     return position
@@ -110,7 +110,7 @@ extension NativeEventParser {
       let entry = try entry(line)
       if let last = entries.last, entry.index <= last.index {
         throw NativeScanner.malformed(
-          "the index \(entry.index) behind \(last.index)", expected: "entries by rising index",
+          "the index \(entry.index) after \(last.index)", expected: "entries in increasing index order",
           column: start + 1)
       }
       entries.append(entry)

@@ -126,14 +126,16 @@ struct NativeEventParser {
 
   /// The event's name, once its keys are known to be allowed with it.
   private func name(for seen: KeySet<EventKey>, _ line: Span<UInt8>) throws(ReadingError) -> EventName {
-    guard let shape else { throw NativeScanner.malformed("an event without \"event\"", expected: "its name") }
+    guard let shape else {
+      throw NativeScanner.malformed("an event without \"event\"", expected: "the event name")
+    }
     if let stray = seen.first(notIn: shape.keys) {
       throw NativeScanner.malformed(
         "the key \"\(stray.name)\" in \"\(shape.name.rawValue)\"",
-        expected: shape.details.list(or: "a key of every event"), column: Self.column(of: stray, line))
+        expected: shape.details.list(or: "a key common to all events"), column: Self.column(of: stray, line))
     }
     if seen.contains(.before), seen.contains(.after) {
-      throw NativeScanner.malformed("\"before\" and \"after\"", expected: "one of them")
+      throw NativeScanner.malformed("\"before\" and \"after\"", expected: "only one of them")
     }
     return shape.name
   }

@@ -95,7 +95,7 @@ struct NativeHeader: Hashable {
     guard (1...Self.version).contains(number) else {
       throw unknownFormat(
         "version \(number) of the native format",
-        expected: "at most version \(Self.version): a later raft-trace can read it")
+        expected: "at most version \(Self.version); upgrade raft-trace to read this file")
     }
   }
 
@@ -167,9 +167,9 @@ struct NativeHeader: Hashable {
   }
 
   private static let durabilities = NativeVocabulary(
-    "a durability", SourceDialect.Durability.allCases.map { ($0.rawValue, $0) })
+    "a value of durability", SourceDialect.Durability.allCases.map { ($0.rawValue, $0) })
   private static let configurationUses = NativeVocabulary(
-    "a use of configurations", SourceDialect.ConfigurationUse.allCases.map { ($0.rawValue, $0) })
+    "a value of configurationUse", SourceDialect.ConfigurationUse.allCases.map { ($0.rawValue, $0) })
   private static let divergences = NativeVocabulary(
     "a divergence", Divergence.allCases.map { ($0.rawValue, $0) })
 }

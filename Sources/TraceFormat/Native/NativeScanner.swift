@@ -123,7 +123,7 @@ struct NativeScanner {
       return reading
     }
     return malformed(
-      found, expected: expected + "; a key whose value is unknown is left out", column: reading.column)
+      found, expected: expected + "; omit the key if its value is unknown", column: reading.column)
   }
 }
 

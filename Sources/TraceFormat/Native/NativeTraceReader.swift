@@ -102,7 +102,8 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
         return pending = .directive(try NativeDirective(line), line: number)
       }
       guard NativeHeader.isHeader(line) else { throw error }
-      throw NativeScanner.malformed("another header", expected: "an event; a header begins the file")
+      throw NativeScanner.malformed(
+        "another header", expected: "an event; a header is allowed only at the start of the file")
     }
     guard parser.source == section.source else {
       return pending = .event(events.removeLast(), source: parser.source)

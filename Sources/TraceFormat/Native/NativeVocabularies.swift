@@ -15,5 +15,5 @@ struct NativeVocabularies: Sendable {
   let actions = NativeVocabulary<Observed<ClientOperation.Action>>(
     "an action", ClientOperation.Action.allCases.map { ($0.word, .known($0)) } + [("append", .unknown)])
   let outcomes = NativeVocabulary("an outcome", ClientOperation.Outcome.allCases.map { ($0.word, $0) })
-  let troubles = NativeVocabulary("a trouble", TroubleReport.Trouble.allCases.map { ($0.word, $0) })
+  let troubles = NativeVocabulary("a trouble name", TroubleReport.Trouble.allCases.map { ($0.word, $0) })
 }

@@ -41,7 +41,8 @@ public struct FormatTable: Sendable {
     guard !prefix.isEmpty else { throw ReadingError(file: file, kind: .emptyInput) }
     if prefix.starts(with: [0x50, 0x4b, 3, 4]) {
       throw ReadingError(
-        file: file, kind: .unknownFormat(found: "a ZIP archive", expected: "the files in it"))
+        file: file,
+        kind: .unknownFormat(found: "a ZIP archive", expected: "a trace or a log; extract the archive first"))
     }
     let text = PageText.plain(prefix)
     if let format = Self.best(of: own, for: text) ?? Self.best(of: marked, for: prefix) { return format }
@@ -49,10 +50,10 @@ public struct FormatTable: Sendable {
     if let format = Self.best(of: builtIn.map { .mapped($0) }, for: text) { return format }
     let expected =
       own.isEmpty
-      ? "a trace, or a log of a program that raft-trace formats lists; for other logs "
-        + "raft-trace formats --draft LOG begins a mapping (Documentation/Mappings.md)"
-      : "a line that a rule of the mapping \(own.map { $0.name }.joined(separator: ", ")) takes, or a trace of a "
-        + "known format; raft-trace formats --test MAPPING LOG shows what becomes of each line"
+      ? "a trace or a log in a format listed by `raft-trace formats`; for other logs, "
+        + "draft a mapping with `raft-trace formats --draft LOG` (see Documentation/Mappings.md)"
+      : "a line that matches the mapping \(own.map { $0.name }.joined(separator: ", ")), or a trace in a "
+        + "known format; `raft-trace formats --test MAPPING LOG` shows how each line is read"
     throw ReadingError(
       file: file,
       kind: .unknownFormat(found: ReadingError.quote(Self.tellingLine(of: prefix).span), expected: expected))

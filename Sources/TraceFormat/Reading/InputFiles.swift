@@ -47,7 +47,8 @@ public struct InputFiles: Sendable {
     let all = names.map { prefix + $0 }
     let traces = options.format == nil ? options.table.traces(among: all) : all
     guard !traces.isEmpty else {
-      throw ReadingError(file: folder, kind: .unreadable(reason: "no file in it is a trace"))
+      throw ReadingError(
+        file: folder, kind: .unreadable(reason: "the directory contains no file in a known format"))
     }
     let known = Set(traces)
     let others = names.filter { !known.contains(prefix + $0) }
@@ -70,10 +71,10 @@ extension InputFiles.Omission: CustomStringConvertible {
   public var description: String {
     switch self {
     case .unrecognized(let names, let folder):
-      "\(ReadingError.escape(folder)): no format recognizes \(names.map { ReadingError.escape($0) }.joined(separator: ", "))"
-    case .namedTwice(let path): "\(ReadingError.escape(path)) is named twice; it is read once"
+      "\(ReadingError.escape(folder)): skipped files in no known format: \(names.map { ReadingError.escape($0) }.joined(separator: ", "))"
+    case .namedTwice(let path): "\(ReadingError.escape(path)) was given twice; it is read only once"
     case .copy(let path, let original):
-      "\(ReadingError.escape(path)) is a copy of \(ReadingError.escape(original)); it is not read"
+      "\(ReadingError.escape(path)) is a copy of \(ReadingError.escape(original)) and is skipped"
     }
   }
 }

@@ -260,7 +260,8 @@ public struct TraceInput {
     files[batch.file].wasReadToEnd = false
     files[batch.file].errorCount += 1
     files[batch.file].errors.append(
-      ReadingError(file: files[batch.file].name, kind: .malformed(found: found, expected: "a whole trace")))
+      ReadingError(file: files[batch.file].name, kind: .malformed(found: found, expected: "a complete trace"))
+    )
   }
 
   /// Takes in a line that could not be read.

@@ -42,7 +42,7 @@ struct ShiVizInterpreter {
       guard event.server == server else {
         throw NativeScanner.malformed(
           "an event of \(ReadingError.quote(symbols[event.server]))",
-          expected: "one of its host, \(ReadingError.quote(symbols[server]))")
+          expected: "an event of the line's host, \(ReadingError.quote(symbols[server]))")
       }
       if case .serverNamed(let name) = event.kind { symbols.setDisplayName(name, of: server) }
       return event.with(clock, group: isOwn ? event.group : group)
@@ -85,7 +85,8 @@ struct ShiVizInterpreter {
       counts.map { VectorClock.Component(server: self.server($0.host.span), count: $0.count) })
     guard clock[server] > 0 else {
       var error = NativeScanner.malformed(
-        "a clock without \(ReadingError.quote(symbols[server]))", expected: "a count of the event's own host")
+        "a clock without \(ReadingError.quote(symbols[server]))",
+        expected: "a counter for the event's own host")
       error.line = line
       throw error
     }

@@ -16,9 +16,9 @@ public enum OutputFormat: String, CaseIterable, Sendable {
   /// One line of help.
   public var title: String {
     switch self {
-    case .native: "raft-trace's own traces (NDJSON); nothing is lost"
-    case .itf: "states in the Informal Trace Format, in the variables of raft.tla"
-    case .tlcJSON: "the same states as TLC's -dumpTrace json writes them"
+    case .native: "raft-trace's own traces (NDJSON); lossless"
+    case .itf: "states in the Informal Trace Format, using the variables of raft.tla"
+    case .tlcJSON: "the same states in the format of TLC's -dumpTrace json"
     case .shiViz: "a log with vector clocks, for shiviz.io"
     case .perfetto: "Chrome trace events (JSON), for ui.perfetto.dev"
     }

@@ -49,7 +49,7 @@ final class GzipDecoder {
     input.consume { bytes in bytes.firstIndex { $0 != 0 } ?? bytes.count }
     guard input.unreadCount > 0 else { return false }
     guard input.peek(0) == Compression.gzip.magic[0] else {
-      throw corrupt(input, "something else follows them")
+      throw corrupt(input, "unexpected bytes follow the compressed stream")
     }
     inflateReset(stream)
     memberIsOpen = true

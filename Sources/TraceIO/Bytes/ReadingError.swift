@@ -93,12 +93,12 @@ extension ReadingError.Kind {
     switch self {
     case .missingFile: "no such file"
     case .unreadable(let reason): "cannot be read: \(reason)"
-    case .isDirectory: "found a directory, expected a file; name the files in it"
-    case .truncatedCompression(let format): "the \(format) data end too early; the file was cut"
-    case .corruptCompression(let format, let reason): "the \(format) data are corrupt: \(reason)"
+    case .isDirectory: "found a directory, expected a file; specify the files in it"
+    case .truncatedCompression(let format): "the \(format) data ends unexpectedly; the file is truncated"
+    case .corruptCompression(let format, let reason): "the \(format) data is corrupt: \(reason)"
     case .lineTooLong(let length, let maximum):
       "found a line of \(length) bytes, expected at most \(maximum)"
-    case .inputTooLong(let maximum): "found more than \(maximum) bytes, expected at most that"
+    case .inputTooLong(let maximum): "the input exceeds the limit of \(maximum) bytes"
     case .emptyInput: "found nothing, expected a trace"
     case .unknownFormat(let found, let expected), .malformed(let found, let expected),
       .numberOutOfRange(let found, let expected):

@@ -14,9 +14,9 @@ public struct JSONError: Error, Equatable, Sendable {
     case colon = "a colon"
     case commaOrObjectEnd = "a comma or }"
     case commaOrArrayEnd = "a comma or ]"
-    case end = "nothing behind the value"
+    case end = "nothing after the value"
     case closingQuote = "a closing quotation mark"
-    case controlEscape = "control characters as escapes"
+    case controlEscape = "an escape sequence instead of a control character"
     case escape = #"an escape: \" \\ \/ \b \f \n \r \t or \u and four hexadecimal digits"#
     case surrogatePair = "a surrogate pair"
     case utf8 = "valid UTF-8"

@@ -24,9 +24,9 @@ extension OutputError: CustomStringConvertible {
     case .isInput(let path, let input):
       "\(ReadingError.escape(path)) is the same file as the input \(ReadingError.escape(input)); \(advice)"
     case .isInInputFolder(let path, let folder):
-      "\(ReadingError.escape(path)) is a file of the input folder \(ReadingError.escape(folder)); \(advice)"
+      "\(ReadingError.escape(path)) is in the input directory \(ReadingError.escape(folder)); \(advice)"
     case .failed(let path, let reason): "\(ReadingError.escape(path)): cannot be written: \(reason)"
-    case .closedPipe: "the reader of the output has ended"
+    case .closedPipe: "the output pipe was closed by its reader"
     }
   }
 }

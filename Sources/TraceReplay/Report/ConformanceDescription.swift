@@ -3,20 +3,20 @@ public enum ConformanceDescription {
   /// The layer's name where a property has one: in a report, and as the argument of `--only` and `explain`.
   public static let name = "Conformance"
   /// As `PropertyDescription.sentence`.
-  public static let sentence = "every step is a step of Raft"
+  public static let sentence = "every step is allowed by Raft"
   public static let reference = "Raft §5, Figure 2"
   public static let why = """
-    Each line of a server is replayed against the rules of Figure 2. A line that no step explains, together with the \
-    lines before it, is a violation even where no property of the whole cluster has been broken yet: it is the first \
-    wrong step, and the two leaders or the lost entry come later.
-    What a line does not show may be anything, and lines that may be missing may explain anything: the replay refutes \
-    only where no run of Raft shows what the trace shows.
+    Each server's events are replayed against the rules of Figure 2. An event that no Raft action explains, given the \
+    events before it, is a violation even if no cluster-wide property is violated yet. It is the first faulty step; \
+    consequences such as two leaders or a lost entry come later.
+    The replay allows any value for a field that is not shown, and any events where lines may be missing. It rejects an \
+    event only if no execution of Raft is consistent with the trace.
     """
   /// What must be shown for much to be decided, each to follow a dot.
   public static let needs = [
-    "the state of a server at its events: term, role, vote, end of the log, commit index",
-    "the messages that it gets and sends",
-    "that no line of the shown kinds is missing (the dialect's isComplete)",
+    "a server's state at each event: term, role, vote, last log entry, commit index",
+    "the messages that the server receives and sends",
+    "a declaration that no event of the recorded kinds is missing (the dialect's isComplete)",
   ]
   /// The folder that holds the replay, from the package's root.
   public static let sourceFolder = "Sources/TraceReplay"

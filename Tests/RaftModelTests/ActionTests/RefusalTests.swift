@@ -31,8 +31,9 @@ struct RefusalTests {
     #expect(cluster[n1].role == .candidate)
     expectRefused(
       .electionTimeout(n3), in: cluster,
-      "a configuration(i) where i is no learner; it is n1, n2 with learners n3")
-    expectRefused(.electionTimeout(n4), in: cluster, "a configuration(i) where i is no learner; it is none")
+      "a configuration(i) in which i is not a learner; it is n1, n2 with learners n3")
+    expectRefused(
+      .electionTimeout(n4), in: cluster, "a configuration(i) in which i is not a learner; it is none")
     try cluster.deliverAll()
     expectRefused(.electionTimeout(n1), in: cluster, "role(i) ≠ leader; it is leader")
   }
@@ -193,10 +194,10 @@ struct RefusalTests {
       ),
       (
         Membership(voters: voters, learners: ServerSet([n2])),
-        "none that is voter and learner of the target; it is n2"
+        "a target in which no server is both voter and learner; it is n2"
       ),
       (Membership(voters: voters, learners: ServerSet([n4])), "the option hasLearners; it is off"),
-      (Membership(voters: ServerSet([n1, n2, n4])), "at most one voter that comes or goes; it is n3, n4"),
+      (Membership(voters: ServerSet([n1, n2, n4])), "at most one added or removed voter; it is n3, n4"),
     ] {
       expectRefused(.changeMembership(n1, to: target), in: cluster, sentence)
     }

@@ -34,7 +34,7 @@ struct ConformanceTests {
         "n3 receives requestVoteRequest of n1", "n1 receives requestVoteResponse of n3",
         "n1 changes to {n1 n2 n3}",
       ])
-    #expect(found?.hasPrefix("Raft does not take this step: it requires") == true)
+    #expect(found?.hasPrefix("Raft does not allow this step: it requires") == true)
   }
 
   @Test("A message that Raft does not send is named")
@@ -42,7 +42,7 @@ struct ConformanceTests {
     #expect(
       try sentence(
         AckOffByOne.model, election + ["n1 sends entries to n2", "n2 receives appendEntriesRequest of n1"])
-        == "appendEntriesResponse n2 → n1 of term 1 is sent, which Raft does not send")
+        == "appendEntriesResponse n2 → n1 of term 1 is sent, but Raft does not send it")
   }
 
   @Test("Raft's own steps conform, and what only the history or the room for variants shows does not count")

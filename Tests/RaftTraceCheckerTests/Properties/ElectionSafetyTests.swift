@@ -87,7 +87,7 @@ struct ElectionSafetyTests {
     trace.role("b1", .leader, term: 2)
     let result = try #require(trace.check().properties.first { $0.name == .electionSafety })
     #expect(result.status == .notObservable)
-    #expect(result.missing == ["whether lines that differ are of one cluster"])
+    #expect(result.missing == ["whether conflicting lines belong to the same cluster"])
     trace.role("b1", .leader, term: 3)
     #expect(trace.check().status(.electionSafety) == .notObservable)
   }

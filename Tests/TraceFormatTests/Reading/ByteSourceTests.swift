@@ -45,7 +45,7 @@ import TraceFormat
     let error = #expect(throws: ReadingError.self) {
       try ByteSource(bytes: ReadingFixtures.gzip, name: "a.json.gz").readToEnd(lengthMaximum: 100)
     }
-    #expect(error?.description == "a.json.gz: found more than 100 bytes, expected at most that")
+    #expect(error?.description == "a.json.gz: the input exceeds the limit of 100 bytes")
   }
 
   @Test func `A missing file and a directory are told apart`() {
@@ -53,7 +53,7 @@ import TraceFormat
     #expect(missing?.kind == .missingFile)
     #expect(missing?.category == .unavailable)
     let directory = #expect(throws: ReadingError.self) { try ByteSource(path: "/") }
-    #expect(directory?.description == "/: found a directory, expected a file; name the files in it")
+    #expect(directory?.description == "/: found a directory, expected a file; specify the files in it")
     let nothing = #expect(throws: ReadingError.self) { try ByteSource(path: "/dev/null/n1.log") }
     #expect(nothing?.kind == .unreadable(reason: "Not a directory"))
   }

@@ -46,7 +46,8 @@ import TraceFormat
     #expect(ReadingOutcome(ByteSource(bytes: padded)).error == nil)
     let followed = ReadingOutcome(ByteSource(bytes: padded + [7]))
     #expect(followed.holds(ReadingFixtures.votes))
-    #expect(followed.error == .corruptCompression(.gzip, reason: "something else follows them"))
+    #expect(
+      followed.error == .corruptCompression(.gzip, reason: "unexpected bytes follow the compressed stream"))
     let zstd = ReadingOutcome(ByteSource(bytes: ReadingFixtures.zstd + [1, 2, 3, 4, 5]))
     #expect(zstd.holds(ReadingFixtures.votes))
     #expect(zstd.error == .corruptCompression(.zstd, reason: "Unknown frame descriptor"))

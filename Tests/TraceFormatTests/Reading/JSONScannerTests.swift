@@ -98,8 +98,9 @@ import TraceFormat
     #expect(Self.error(in: "[01]") == #"byte 2: found "01", expected a number without leading zeros"#)
     #expect(Self.error(in: #"["\ud800x"]"#) == #"byte 3: found "\\ud800", expected a surrogate pair"#)
     #expect(
-      Self.error(in: "\"a\u{1b}[31m\"") == #"byte 3: found "\x1b", expected control characters as escapes"#)
-    #expect(Self.error(in: #"{"a":1}xyz"#) == #"byte 8: found "xyz", expected nothing behind the value"#)
+      Self.error(in: "\"a\u{1b}[31m\"")
+        == #"byte 3: found "\x1b", expected an escape sequence instead of a control character"#)
+    #expect(Self.error(in: #"{"a":1}xyz"#) == #"byte 8: found "xyz", expected nothing after the value"#)
     let bytes: [UInt8] = [0x22, 0xff, 0x22]
     let reading = Self.error(in: bytes)?.reading(file: "n1.log", line: 12)
     #expect(reading?.description == #"n1.log:12:2: found "\xff", expected valid UTF-8"#)

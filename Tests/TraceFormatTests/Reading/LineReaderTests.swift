@@ -80,7 +80,8 @@ import TraceFormat
 
   @Test func `What follows a truncated member is the cut line, then the error, then nothing`() {
     let cut = ReadingFixtures.storedGzip(Array("a\nbcd\n".utf8)).dropLast(8 + 3)
-    #expect(Self.lines(Array(cut)) == ["1:a", "2:b…", "t: the gzip data end too early; the file was cut"])
+    #expect(
+      Self.lines(Array(cut)) == ["1:a", "2:b…", "t: the gzip data ends unexpectedly; the file is truncated"])
   }
 
   @Test func `The first bytes can be looked at without consuming them`() throws {

@@ -113,9 +113,9 @@ struct ShiVizReaderTests {
       ),
       (
         #"(?<host>\S*) (?<clock>{.*} (?<event>.*)"#,
-        "t.log:1:14: found \"(?<clock>{.*} (?<eve\", expected a group that is closed"
+        "t.log:1:14: found \"(?<clock>{.*} (?<eve\", expected a closing parenthesis"
       ),
-      (#"(?<host>[a) (?<clock>{.*}) (?<event>.*)"#, "expected a class that is closed"),
+      (#"(?<host>[a) (?<clock>{.*}) (?<event>.*)"#, "expected ] to close the character class"),
       (#"(?<host>a{3,2}) (?<clock>{.*}) (?<event>.*)"#, "expected at most 1000 repetitions"),
       (#"(?<host>*) (?<clock>{.*}) (?<event>.*)"#, "expected something to repeat"),
       (#"(?<host>\S*) (?<clock>{.*}) (?<event>\k<host>)"#, #"expected one of \d \w"#),

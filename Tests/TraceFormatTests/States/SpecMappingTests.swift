@@ -88,7 +88,7 @@ struct SpecMappingTests {
     #expect(
       throws: StateError(
         found: #"nothing in the variable "ballot""#,
-        expected: "the votedFor of each server, as the mapping says")
+        expected: "the votedFor of each server, as declared in the mapping")
     ) { try StateFixtures.tell([StateFixtures.state(terms: [0, 0])], mapping: mapping) }
   }
 

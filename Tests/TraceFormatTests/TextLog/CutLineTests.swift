@@ -37,8 +37,8 @@ import Testing
   func cutLine(line: String) throws {
     let lines = try Self.lines(line, isCut: true)
     #expect(lines.count == 1)
-    #expect(try #require(lines.first).hasPrefix("1: left, may be cut"))
-    #expect(try #require(Self.lines(line, isCut: false).first).contains("may be cut") == false)
+    #expect(try #require(lines.first).hasPrefix("1: skipped, possibly truncated"))
+    #expect(try #require(Self.lines(line, isCut: false).first).contains("possibly truncated") == false)
   }
 
   @Test(

@@ -19,7 +19,7 @@ import Testing
     "Lines become these events",
     arguments: [
       ("old_state:2 new_state:3", "roleChanged server=1 role=leader"),
-      ("old_state:1 new_state:2", "known, no event: old_state:1 new_state:2"),
+      ("old_state:1 new_state:2", "matched, no event: old_state:1 new_state:2"),
       (
         "remote term 3 is higher than 2 -> bump local term and step down",
         "observed server=1 before.currentTerm=2"
@@ -48,7 +48,7 @@ import Testing
       ),
       (
         "self:1 from:2@b:9001 term:2 vote_granted:1 pre_vote:0",
-        "left: self:1 from:2@b:9001 term:2 vote_granted:1 pre_vote:0"
+        "unmatched: self:1 from:2@b:9001 term:2 vote_granted:1 pre_vote:0"
       ),
       (
         "self:1 from:2@b:9001 leader_commit:8 n_entries:4 prev_log_index:4 "
@@ -63,7 +63,7 @@ import Testing
       ),
       ("new commit index 119", "committed server=1 index=119 after.role=leader"),
       ("log mismatch -> truncate (60)", "logTruncated server=1 index=60"),
-      ("vote granted to 3", "known, no event: vote granted to 3"),
+      ("vote granted to 3", "matched, no event: vote granted to 3"),
     ])
   func singleLines(line: String, expected: String) throws {
     #expect(try Self.read([line]) == ["2: \(expected)"])
@@ -90,7 +90,7 @@ import Testing
   func starts(line: String, expected: String) throws {
     let named = "self:1 from:2@b:9001 last_log_index:4 rejected:0 term:1"
     let lines = try Self.read([line, named])
-    #expect(lines[0] == "2: of the server that a later line names: \(line)")
+    #expect(lines[0] == "2: assigned to the server that a later line names: \(line)")
     #expect(lines[1].hasPrefix("3: \(expected); messageReceived"))
   }
 
@@ -103,7 +103,7 @@ import Testing
     #expect(lines[0] == "2: committed server=1 index=9 after.role=leader")
     #expect(lines[3].hasPrefix("5: observed server=3 after.currentTerm=2"))
     #expect(lines[3].contains("committed server=3 index=3 after.role=leader; messageReceived server=3"))
-    #expect(lines[4].hasPrefix("6: left, names no server"))
+    #expect(lines[4].hasPrefix("6: skipped, server unknown"))
   }
 
   @Test("The lines of later versions have a date, a level and a function")

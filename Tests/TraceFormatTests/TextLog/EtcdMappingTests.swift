@@ -195,8 +195,8 @@ import Testing
         "voteRefused server=a1 before.lastLogTerm=1 before.lastLogIndex=6 before.votedFor=a1 candidate=a1 "
           + "lastLogTerm=1 lastLogIndex=6 term=11"
       ),
-      ("a1 switched to configuration voters=()", "known, no event: a1 switched to configuration voters=()"),
-      ("a1 is the best", "left: a1 is the best"),
+      ("a1 switched to configuration voters=()", "matched, no event: a1 switched to configuration voters=()"),
+      ("a1 is the best", "unmatched: a1 is the best"),
     ])
   func singleLines(message: String, expected: String) throws {
     let lines = try TextLogFixtures.lines("{\"msg\":\"\(message)\"}", Self.mapping())

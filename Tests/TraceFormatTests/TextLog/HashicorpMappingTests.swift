@@ -85,7 +85,7 @@ import Testing
       ),
       (
         "heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=",
-        "known, no event: heartbeat timeout reached, starting election"
+        "matched, no event: heartbeat timeout reached, starting election"
       ),
       (
         "Rejecting vote request from b:1 since we have a leader: a:1",
@@ -137,7 +137,7 @@ import Testing
 
   @Test("Behind words that may or may not be sources, lines without a server are nobody's")
   func wordsBeforeLines() throws {
-    #expect(try Self.last(behind: "prod a-1 app: ").hasPrefix("2: left, names no server"))
+    #expect(try Self.last(behind: "prod a-1 app: ").hasPrefix("2: skipped, server unknown"))
   }
 
   @Test(

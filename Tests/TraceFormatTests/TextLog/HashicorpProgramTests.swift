@@ -36,7 +36,7 @@ import Testing
       kinds == [
         "campaignStarted server=a:1 before.currentTerm=3",
         "roleChanged server=a:1 role=preCandidate before.currentTerm=3",
-        "known, no event: Election timeout reached, restarting election",
+        "matched, no event: Election timeout reached, restarting election",
         "roleChanged server=a:1 role=preCandidate before.currentTerm=4",
         "roleChanged server=a:1 after.currentTerm=5 role=candidate",
         // No timer fired: it was told to campaign.

@@ -130,13 +130,13 @@ import Testing
   func waitingLines() throws {
     #expect(
       try Self.lines("recovered 4\nleads in 5\na follows in 6\nrecovered 2\nb follows in 3\nleads in 3") == [
-        "1: of the server that a later line names: recovered 4",
-        "2: of the server that a later line names: leads in 5",
+        "1: assigned to the server that a later line names: recovered 4",
+        "2: assigned to the server that a later line names: leads in 5",
         "3: start server=a after.currentTerm=4; roleChanged server=a after.currentTerm=5 role=leader; "
           + "roleChanged server=a after.currentTerm=6 role=follower",
-        "4: of the server that a later line names: recovered 2",
+        "4: assigned to the server that a later line names: recovered 2",
         "5: start server=b after.currentTerm=2; roleChanged server=b after.currentTerm=3 role=follower",
-        "6: left, names no server: leads in 3",
+        "6: skipped, server unknown: leads in 3",
       ])
   }
 
@@ -164,7 +164,7 @@ import Testing
   @Test("A start that is nobody's may be of any server that the file names behind it")
   func unknownStart() throws {
     let lines = try Self.lines("a follows in 1\nb follows in 1\nrecovered 1\nb follows in 1\na follows in 1")
-    #expect(lines[2] == "3: left, names no server: recovered 1")
+    #expect(lines[2] == "3: skipped, server unknown: recovered 1")
     #expect(lines[3] == "4: start server=b; roleChanged server=b after.currentTerm=1 role=follower")
     #expect(lines[4] == "5: start server=a; roleChanged server=a after.currentTerm=1 role=follower")
   }
@@ -176,7 +176,7 @@ import Testing
     let lines = try TextLogFixtures.lines("a follows in 1\nends\nb follows in 1\nleads in 2", mapping)
     #expect(lines.last == "4: roleChanged server=b after.currentTerm=2 role=leader")
     let both = try TextLogFixtures.lines("a follows in 1\nb follows in 1\nends\nleads in 2", mapping)
-    #expect(both.last == "4: left, names no server: leads in 2")
+    #expect(both.last == "4: skipped, server unknown: leads in 2")
   }
 
   @Test("The lines behind a heading are of the file that it names")

@@ -227,7 +227,7 @@ struct MappingDraftTests {
     let log = [7, 5, 8].map { "2026-03-04 05:06:07 INFO [k7] became follower in term \($0)\n" }.joined()
     let text = try draft([log]).text
     #expect(!text.contains("{currentTerm}\""))
-    #expect(text.contains("it would fall from 7 to 5 at k.log:2"))
+    #expect(text.contains("it would decrease from 7 to 5 at k.log:2"))
   }
 
   @Test("A server behind other values is found by the word before its number")

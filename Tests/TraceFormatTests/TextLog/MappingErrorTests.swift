@@ -11,7 +11,7 @@ import Testing
       ("lines: [{text: \"{message}\"}]", 1, "no key \"rules\""),
       ("rule: []", 3, "the key \"rule\""),
       ("lines: 1\nlines: 2", 3, "the key \"lines\" twice"),
-      ("lines: [", 4, "no YAML"),
+      ("lines: [", 4, "a syntax error"),
       ("lines:\n  - json: msg\n    text: x\nrules: []", 4, "2 of json, logfmt and text"),
       ("lines: [{text: \"{_}\"}]\nrules: []", 3, "\"{_}\""),
       ("lines: []\nservers: {type: int}\nrules: []", 4, "\"int\""),
@@ -36,7 +36,7 @@ import Testing
       ),
       (
         "lines: []\nrules:\n  - line: \"{server} {index}\"\n    event: observed", 5,
-        "expected a field that observed has"
+        "expected a field of observed"
       ),
       (
         "lines: []\nrules:\n  - line: x\n    event: roleChanged\n    set: {role: boss}", 7,
@@ -44,20 +44,22 @@ import Testing
       ),
       ("lines: []\nrules:\n  - line: x\n    event: start\n    set: {currentTerm: $t}", 7, "$t"),
       ("lines: []\nrules:\n  - line: x\n    set: {role: leader}", 6, "set without event"),
-      ("lines: []\nrules:\n  - line: \"{term} {term}\"\n    event: committed", 5, "two holes for term"),
+      (
+        "lines: []\nrules:\n  - line: \"{term} {term}\"\n    event: committed", 5, "two placeholders for term"
+      ),
       (
         "lines: []\nrules:\n  - line: \"{before.currentTerm} {after.commitIndex}\"\n    event: observed", 5,
         "before and after"
       ),
-      ("lines: []\nrules:\n  - line: x\n    event: stop", 5, "no hole {server}"),
-      ("lines: []\nrules:\n  - line: \"{_:int}5\"", 5, "a hole for digits before \"5\""),
+      ("lines: []\nrules:\n  - line: x\n    event: stop", 5, "no {server} placeholder"),
+      ("lines: []\nrules:\n  - line: \"{_:int}5\"", 5, "a placeholder for digits before \"5\""),
       ("lines: []\nrules:\n  - line: \"{_:hex}add\"", 5, "hexadecimal digits before"),
-      ("lines: []\nrules:\n  - line: \"{_}{_}\"", 5, "two holes side by side"),
+      ("lines: []\nrules:\n  - line: \"{_}{_}\"", 5, "two adjacent placeholders"),
       ("lines: []\nrules:\n  - line: \"{_:rest} x\"", 5, "the rest of the line before"),
       ("lines: []\nrules:\n  - line: \"{voters:[word]} x\"", 5, "a list before"),
-      ("lines: []\nrules:\n  - line: a {_}\n  - line: a {_:int} b", 6, "a rule that no line reaches"),
-      ("lines: []\nrules:\n  - line: [x, x]", 5, "a rule that no line reaches"),
-      ("lines: []\nrules:\n  - line: x\n  - line: x\n    keys: {k: v}", 6, "a rule that no line reaches"),
+      ("lines: []\nrules:\n  - line: a {_}\n  - line: a {_:int} b", 6, "an unreachable rule"),
+      ("lines: []\nrules:\n  - line: [x, x]", 5, "an unreachable rule"),
+      ("lines: []\nrules:\n  - line: x\n  - line: x\n    keys: {k: v}", 6, "an unreachable rule"),
       ("lines: []\ntables: {roles: {L: boss}}\nrules:\n  - line: \"{role:roles}\"", 6, "\"boss\" for \"L\""),
       ("lines: []\nrules:\n  - line: \"{$x:int} {$y:word}\"\n  - line: \"{$x:word}\"", 6, "$x for a server"),
     ])

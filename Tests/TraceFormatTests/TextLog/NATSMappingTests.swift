@@ -29,7 +29,7 @@ import Testing
       [7] 2026/11/23 07:03:22.248 [DBG] RAFT [AAAAAAAA - S-R3F-y] Truncating and repairing WAL to Term 1 Index 140
       """#
     let expected = #"""
-      1: known, no event: 
+      1: matched, no event: 
       2: start server=AAAAAAAA group=_meta_
       3: roleChanged server=AAAAAAAA group=_meta_ role=candidate
       4: voteGranted server=AAAAAAAA group=_meta_ lastLogTerm=2 lastLogIndex=9 candidate=AAAAAAAA term=3
@@ -87,7 +87,7 @@ import Testing
     #expect(
       try TextLogFixtures.lines(log, Self.mapping()) == [
         "1: observed server=A group=_meta_ after.commitIndex=9",
-        "2: known, no event: AppendEntry pindex 3 below commit 9, marking success",
+        "2: matched, no event: AppendEntry pindex 3 below commit 9, marking success",
         "3: start server=A; observed server=A group=_meta_ after.commitIndex=2",
         "4: start server=A; roleChanged server=A group=S-R3F-x role=leader",
       ])

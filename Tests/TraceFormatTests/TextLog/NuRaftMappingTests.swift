@@ -15,7 +15,7 @@ import Testing
       2031.06.01 10:00:00.000002 [ 77 ] {} <Warning> RaftInstance: rollback sm commit index from 90 to 71
       """#
     let expected = #"""
-      1: known, no event: commit upto 90, current idx 88
+      1: matched, no event: commit upto 90, current idx 88
       2: observed server=file:n1.log after.commitIndex=90; logTruncated server=file:n1.log index=72; observed server=file:n1.log after.commitIndex=71
       """#
     #expect(try TextLogFixtures.lines(log, Self.mapping()).joined(separator: "\n") == expected)

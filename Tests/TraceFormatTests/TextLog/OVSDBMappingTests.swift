@@ -35,7 +35,7 @@ import Testing
       6: roleChanged server=0a1b after.currentTerm=2 role=leader
       7: messageSent server=0a1b message.to=3c1d message.prevLogIndex=64 message.prevLogTerm=1 message.leaderCommit=60 message.count=2 message.type=AppendEntriesRequest message.term=2 after.currentTerm=2
       8: committed server=0a1b index=66 after.role=leader
-      9: known, no event: <--0000 append_request: term=3 prev_log_index=64 prev_log_term=1 leader_commit=70 n_entries=9
+      9: matched, no event: <--0000 append_request: term=3 prev_log_index=64 prev_log_term=1 leader_commit=70 n_entries=9
       10: leaderObserved server=0a1b leader=3c1d after.currentTerm=3
       11: messageSent server=0a1b message.to=3c1d after.currentTerm=4 after.votedFor=5e6f message.type=RequestVoteResponse
       12: messageSent server=0a1b message.type=AppendEntriesResponse message.success=true message.term=4 after.currentTerm=4 after.lastLogIndex=105
@@ -66,8 +66,8 @@ import Testing
       """
     #expect(
       try TextLogFixtures.lines(log, Self.mapping()) == [
-        "1: start server=0a1b", "2: of the server that a later line names: opened log file n2.log",
-        "3: of the server that a later line names: term 1: elected leader by 1+ of 1 servers",
+        "1: start server=0a1b", "2: assigned to the server that a later line names: opened log file n2.log",
+        "3: assigned to the server that a later line names: term 1: elected leader by 1+ of 1 servers",
         "4: roleChanged server=5e6f after.currentTerm=1 role=leader; start server=5e6f",
       ])
   }

@@ -68,7 +68,7 @@ import Testing
         "8: messageSent server=7 message.term=8 message.type=AppendEntriesRequest; "
           + "roleChanged server=7 role=follower after.currentTerm=9",
       ])
-    #expect(read[1].hasPrefix("2: known, no event"))
+    #expect(read[1].hasPrefix("2: matched, no event"))
   }
 
   @Test("Three servers of SOFAJRaft in one process; the class is found in any layout of a line")
@@ -109,7 +109,7 @@ import Testing
         "4: roleChanged server=51 after.currentTerm=7 group=50 role=leader",
         "6: start server=53 group=50",
       ])
-    #expect(read[4].hasPrefix("5: known, no event"))
+    #expect(read[4].hasPrefix("5: matched, no event"))
   }
 
   @Test("A leader of Redpanda tells how far a follower is behind")

@@ -47,7 +47,7 @@ import Testing
         "4: start server=a; roleChanged server=a group=x role=leader",
         "5: roleChanged server=a group=x role=leader",
         "6: start server=a; roleChanged server=a group=y role=leader",
-        "7: roleChanged server=a group=z role=leader", "8: left: noise",
+        "7: roleChanged server=a group=z role=leader", "8: unmatched: noise",
       ])
   }
 
@@ -56,7 +56,7 @@ import Testing
     let lines = try Self.lines("<701> leads\n<702> noise\n<702> leads\n<703> started\n<703> leads")
     #expect(
       lines == [
-        "1: roleChanged server=file:n1.log role=leader", "2: left: noise",
+        "1: roleChanged server=file:n1.log role=leader", "2: unmatched: noise",
         "3: start server=file:n1.log; roleChanged server=file:n1.log role=leader",
         "4: start server=file:n1.log",
         "5: roleChanged server=file:n1.log role=leader",
@@ -69,7 +69,9 @@ import Testing
   func numbersOfContainers(life: String, isTold: Bool) throws {
     let told = try Self.lines("<\(life)> commit 7")
     #expect(
-      told == [isTold ? "1: observed server=file:n1.log after.commitIndex=7" : "1: known, no event: commit 7"]
+      told == [
+        isTold ? "1: observed server=file:n1.log after.commitIndex=7" : "1: matched, no event: commit 7"
+      ]
     )
   }
 
@@ -99,7 +101,7 @@ import Testing
     #expect(inRule?.found == "the field \"life\"")
     let nowhere = TextLogFixtures.mistake(
       "lines: [{text: \"{message}\"}]\nrules: [{line: \"{server} is\", event: observed, needsLife: true}]")
-    #expect(nowhere?.expected == "a hole {life} in lines")
+    #expect(nowhere?.expected == "a {life} placeholder under lines")
   }
 
   @Test("A killed process that prints what no rule takes does not end the next one")
@@ -115,7 +117,7 @@ import Testing
         == [
           "1: campaignStarted server=file:n1.log",
           "2: start server=file:n1.log; campaignStarted server=file:n1.log",
-          "3: known, no event: campaigns in 4", "4: observed server=file:n1.log after.commitIndex=7",
+          "3: matched, no event: campaigns in 4", "4: observed server=file:n1.log after.commitIndex=7",
         ])
   }
 }

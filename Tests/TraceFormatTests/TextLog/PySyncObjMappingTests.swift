@@ -25,7 +25,7 @@ import Testing
       ),
       (
         #"status {"state": 0, "leader": null, "raft_term": 4, "log_len": 9}"#,
-        #"known, no event: status {"state": 0, "leader": null, "raft_term": 4, "log_len": 9}"#
+        #"matched, no event: status {"state": 0, "leader": null, "raft_term": 4, "log_len": 9}"#
       ),
       (
         "truncating already-applied log entries from index 63 (last applied: 142) - state machine may differ",

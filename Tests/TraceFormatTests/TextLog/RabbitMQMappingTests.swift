@@ -20,7 +20,7 @@ import Testing
       {"msg":"queue 'qq' in vhost '/': leader -> await_condition in term: 4 machine version: 2"}
       """#
     let expected = #"""
-      1: known, no event:  node           : rabbit@10.77.0.1
+      1: matched, no event:  node           : rabbit@10.77.0.1
       2: start server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' after.lastLogIndex=127 after.lastLogTerm=1
       3: voteGranted server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' candidate=rabbit@10.77.0.3 lastLogIndex=210 lastLogTerm=1 term=3 before.currentTerm=2
       4: troubleReported server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' after.currentTerm=3 trouble=leaderAssumed peer=rabbit@10.77.0.2

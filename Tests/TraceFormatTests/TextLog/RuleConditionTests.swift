@@ -26,8 +26,8 @@ import Testing
     let log = "a got vote 2 in 7\na won with 3\na leads\nb won with 2\na won with 2\na leads"
     #expect(
       try Self.lines(rules, log) == [
-        "1: observed server=a", "2: known, no event: a won with 3", "3: roleChanged server=a role=leader",
-        "4: known, no event: b won with 2", "5: observed server=a after.currentTerm=7",
+        "1: observed server=a", "2: matched, no event: a won with 3", "3: roleChanged server=a role=leader",
+        "4: matched, no event: b won with 2", "5: observed server=a after.currentTerm=7",
         "6: roleChanged server=a role=leader after.currentTerm=7",
       ])
   }
@@ -48,7 +48,7 @@ import Testing
     let lines = try Self.lines(rules, line)
     #expect(
       lines == [
-        expected.isEmpty ? "1: known, no event: \(line)" : "1: voteGranted server=a candidate=a term=3"
+        expected.isEmpty ? "1: matched, no event: \(line)" : "1: voteGranted server=a candidate=a term=3"
       ])
   }
 
@@ -82,7 +82,7 @@ import Testing
         - line: "{server} {group} leads"
       """
     let lines = try Self.lines(rules, "a x leads\na _meta_ leads")
-    #expect(lines == ["1: known, no event: a x leads", "2: roleChanged server=a group=_meta_ role=leader"])
+    #expect(lines == ["1: matched, no event: a x leads", "2: roleChanged server=a group=_meta_ role=leader"])
   }
 
   @Test(
@@ -101,7 +101,7 @@ import Testing
           set: {index: $first+$count-$dropped}
       """
     #expect(try Self.lines(rules, line) == ["1: observed server=a" + expected])
-    #expect(try Self.lines(rules, "a drops 3") == ["1: known, no event: a drops 3"])
+    #expect(try Self.lines(rules, "a drops 3") == ["1: matched, no event: a drops 3"])
     #expect(
       try Self.lines(rules, "a holds 5 from 90\na drops 3").last == "2: logTruncated server=a index=92")
   }

@@ -328,7 +328,7 @@ import Testing
       lines == [
         "1: roleChanged server=a after.currentTerm=4 role=leader",
         "2: roleChanged server=b after.currentTerm=5 role=leader",
-        "3: left, as raft.state.role is not what the rule of line 7 says: elected",
+        "3: unmatched, key raft.state.role does not match the rule at line 7: elected",
       ])
   }
 
@@ -349,7 +349,7 @@ import Testing
       lines == [
         "1: voteGranted server=a after.currentTerm=2 candidate=a; "
           + "roleChanged server=a after.currentTerm=2 role=leader",
-        "2: left: b",
+        "2: unmatched: b",
       ])
   }
 

@@ -11,7 +11,7 @@ extension RaftRules {
     try mayChangeMembership(i, in: state)
     try checkTarget(target, from: membership)
     try require(
-      isOneStep(from: membership, to: target), "at most one voter that comes or goes",
+      isOneStep(from: membership, to: target), "at most one added or removed voter",
       found: .servers(membership.votersChanged(to: target)))
 
     let next = transition(from: membership, to: target)
@@ -43,7 +43,7 @@ extension RaftRules {
     try require(!target.voters.isEmpty, "a target with a voter", found: .membership(target))
     try require(!target.isJoint, "a target that is not joint", found: .membership(target))
     let both = target.voters.intersection(target.learners)
-    try require(both.isEmpty, "none that is voter and learner of the target", found: .servers(both))
+    try require(both.isEmpty, "a target in which no server is both voter and learner", found: .servers(both))
     try require(options.hasLearners || target.learners.isEmpty, "the option hasLearners", found: .off)
   }
 

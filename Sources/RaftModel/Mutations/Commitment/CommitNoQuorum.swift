@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft §5.3 · Figure 2 (Leaders).
 public struct CommitNoQuorum: Mutation {
   public static let description = MutationDescription(
-    rule: "a leader commits what a majority holds",
+    rule: "a leader commits only entries that a majority stores",
     reference: "Raft §5.3 · Figure 2 (Leaders)",
     bounds: {
       $0.termMaximum = 2

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft §5.4.2, Figure 8 · Figure 2 (Leaders).
 public struct CommitOldTerm: Mutation {
   public static let description = MutationDescription(
-    rule: "a leader commits by counting only entries of its own term",
+    rule: "a leader commits by counting replicas only for entries of its own term",
     reference: "Raft §5.4.2, Figure 8 · Figure 2 (Leaders)",
     bounds: {
       $0.logLengthMaximum = 1

@@ -3,7 +3,7 @@
 /// Raft Figure 2 (AppendEntries RPC, 2 and 5).
 public struct CommitOnRefusal: Mutation {
   public static let description = MutationDescription(
-    rule: "a request that is refused changes nothing but the term",
+    rule: "a rejected request changes nothing but the term",
     reference: "Raft Figure 2 (AppendEntries RPC, 2 and 5)",
     bounds: {
       $0.termMaximum = 2

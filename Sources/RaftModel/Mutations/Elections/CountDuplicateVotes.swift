@@ -8,7 +8,7 @@ public import TraceCore
 /// leaders need five.
 public struct CountDuplicateVotes: Mutation {
   public static let description = MutationDescription(
-    rule: "a majority is one of distinct servers",
+    rule: "a majority consists of distinct servers",
     reference: "Raft §5.2",
     seenIn: ["akka-raft#45"],
     serverCount: 5,

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 2 (RequestVote RPC, 1).
 public struct VoteForOldTerm: Mutation {
   public static let description = MutationDescription(
-    rule: "a request for a vote whose term is behind the server's is refused",
+    rule: "a vote request from an earlier term is rejected",
     reference: "Raft Figure 2 (RequestVote RPC, 1)",
     bounds: {
       $0.termMaximum = 2

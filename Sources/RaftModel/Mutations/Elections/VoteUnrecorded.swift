@@ -5,7 +5,7 @@ import TraceCore
 /// Raft Figure 2 (Persistent state; RequestVote RPC, 2).
 public struct VoteUnrecorded: Mutation {
   public static let description = MutationDescription(
-    rule: "a server that grants its vote notes the candidate in votedFor first",
+    rule: "a server that grants its vote records the candidate in votedFor first",
     reference: "Raft Figure 2 (Persistent state; RequestVote RPC, 2)",
     bounds: {
       $0.termMaximum = 1

@@ -5,7 +5,7 @@ public import TraceCore
 /// Dissertation §4.1.
 public struct SecondChangeInFlight: Mutation {
   public static let description = MutationDescription(
-    rule: "a change waits until the last one is committed",
+    rule: "a membership change waits until the previous one is committed",
     reference: "dissertation §4.1",
     serverCount: 3,
     bounds: {

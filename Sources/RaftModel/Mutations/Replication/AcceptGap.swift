@@ -8,7 +8,7 @@ public import TraceCore
 /// A leader that pipelines need not wait for a refusal, so a gap comes early.
 public struct AcceptGap: Mutation {
   public static let description = MutationDescription(
-    rule: "entries are refused where the log holds no entry at prevLogIndex",
+    rule: "entries are rejected if the log has no entry at prevLogIndex",
     reference: "Raft Figure 2 (AppendEntries RPC, 2)",
     bounds: {
       $0.termMaximum = 2

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 2 (AppendEntries RPC, 1).
 public struct AcceptStaleAppend: Mutation {
   public static let description = MutationDescription(
-    rule: "entries whose term is behind the server's are refused",
+    rule: "an AppendEntries request from an earlier term is rejected",
     reference: "Raft Figure 2 (AppendEntries RPC, 1)",
     bounds: {
       $0.termMaximum = 2

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft §5.3 · Figure 2 (AppendEntries RPC).
 public struct AckWholeLog: Mutation {
   public static let description = MutationDescription(
-    rule: "an acknowledgement reaches up to the last new entry",
+    rule: "an acknowledgement reports the index of the last new entry",
     reference: "Raft §5.3 · Figure 2 (AppendEntries RPC)",
     bounds: {
       $0.termMaximum = 2

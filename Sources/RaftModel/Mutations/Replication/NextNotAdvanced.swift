@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 2 (Leaders).
 public struct NextNotAdvanced: Mutation {
   public static let description = MutationDescription(
-    rule: "a success moves nextIndex and matchIndex",
+    rule: "a successful response advances nextIndex and matchIndex",
     reference: "Raft Figure 2 (Leaders)",
     seenIn: ["PySyncObj#167"],
     bounds: {

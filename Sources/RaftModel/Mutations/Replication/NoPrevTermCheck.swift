@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 2 (AppendEntries RPC, 2).
 public struct NoPrevTermCheck: Mutation {
   public static let description = MutationDescription(
-    rule: "entries are refused where the entry at prevLogIndex has another term than prevLogTerm",
+    rule: "entries are rejected if the term of the entry at prevLogIndex is not prevLogTerm",
     reference: "Raft Figure 2 (AppendEntries RPC, 2)",
     bounds: {
       $0.termMaximum = 2

@@ -3,7 +3,7 @@
 /// Raft §5.3 · Figure 2 (Leaders).
 public struct RefusalAsAck: Mutation {
   public static let description = MutationDescription(
-    rule: "a refusal lets the leader go back, and says nothing of what is stored",
+    rule: "a rejection decreases nextIndex and does not acknowledge any entry",
     reference: "Raft §5.3 · Figure 2 (Leaders)",
     bounds: {
       $0.termMaximum = 2

@@ -8,7 +8,7 @@ import TraceCore
 /// purpose.
 public struct TruncateOnRefusal: Mutation {
   public static let description = MutationDescription(
-    rule: "a follower deletes entries only where new ones conflict with them",
+    rule: "a follower deletes entries only if new ones conflict with them",
     reference: "Raft Figure 2 (AppendEntries RPC, 3)",
     bounds: {
       $0.termMaximum = 2

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 2 (Persistent state).
 public struct ForgetVoteOnRestart: Mutation {
   public static let description = MutationDescription(
-    rule: "votedFor is on stable storage before the server answers",
+    rule: "votedFor is on stable storage before the server responds",
     reference: "Raft Figure 2 (Persistent state)",
     bounds: {
       $0.termMaximum = 1

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 2 (Persistent state) · dissertation §10.2.1.
 public struct LoseTailOnRestart: Mutation {
   public static let description = MutationDescription(
-    rule: "the log is on stable storage before the server answers",
+    rule: "the log is on stable storage before the server responds",
     reference: "Raft Figure 2 (Persistent state) · dissertation §10.2.1",
     bounds: {
       $0.termMaximum = 2

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft Figure 13.
 public struct AckBeyondSnapshot: Mutation {
   public static let description = MutationDescription(
-    rule: "the answer to a snapshot reaches up to its last entry",
+    rule: "the response to a snapshot acknowledges only up to the snapshot's last entry",
     reference: "Raft Figure 13",
     bounds: {
       $0.termMaximum = 2

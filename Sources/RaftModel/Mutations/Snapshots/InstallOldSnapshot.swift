@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft §7.
 public struct InstallOldSnapshot: Mutation {
   public static let description = MutationDescription(
-    rule: "a snapshot does not take back what was committed",
+    rule: "installing a snapshot does not roll back committed entries",
     reference: "Raft §7",
     bounds: {
       $0.termMaximum = 1

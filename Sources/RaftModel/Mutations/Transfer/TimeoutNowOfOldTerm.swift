@@ -7,7 +7,7 @@ import TraceCore
 /// To campaign without need disturbs and does no harm.
 public struct TimeoutNowOfOldTerm: Mutation {
   public static let description = MutationDescription(
-    rule: "a message whose term is behind the server's has no effect",
+    rule: "a message from an earlier term has no effect",
     reference: "Raft §5.1 · dissertation §3.10",
     bounds: {
       $0.logLengthMaximum = 1

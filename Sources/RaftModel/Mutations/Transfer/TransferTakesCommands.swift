@@ -7,7 +7,7 @@ public import TraceCore
 /// The target may then lose its election; no harm is done.
 public struct TransferTakesCommands: Mutation {
   public static let description = MutationDescription(
-    rule: "a leader takes no commands while it transfers its leadership",
+    rule: "a leader accepts no commands during a leadership transfer",
     reference: "dissertation §3.10",
     bounds: {
       $0.termMaximum = 2

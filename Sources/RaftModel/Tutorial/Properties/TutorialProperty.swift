@@ -46,7 +46,7 @@ public enum TutorialProperty: String, CaseIterable, Sendable {
     case .stateMachineSafety:
       ("no two servers commit different entries at the same index", "Raft §5.4.3, Figure 3")
     case .committedNeverOverwritten:
-      ("a server keeps what it has committed", "Raft §5.4.3")
+      ("a server never overwrites an entry that it has committed", "Raft §5.4.3")
     case .commitMonotonic: ("a server's commit index never decreases", "Raft Figure 2")
     case .logWellFormed: ("terms in a log never decrease", "Raft §5.3")
     }

@@ -73,7 +73,7 @@ struct KeyHistories {
     }
     for entry in entries where entry.history.hasReads {
       guard !entry.isInSeveralFiles else {
-        needs.append("the order between the histories that use one key")
+        needs.append("the relative order of histories that use the same key")
         continue
       }
       let unknown = [entry.history.firstUnknownEffect, unknownKeys[entry.file]].compactMap { $0 }.min()
@@ -81,7 +81,7 @@ struct KeyHistories {
       if gaps[entry.file] != nil { needs.append("the operations in the lines that could not be read") }
       let end = min(unknown ?? .max, gaps[entry.file] ?? .max)
       guard let (register, failures) = entry.history.register(before: end, symbols.payloadTexts) else {
-        needs.append("the whole strings that a key with appends holds")
+        needs.append("the full values of a key that is appended to")
         continue
       }
       body(Partition(group: entry.key.group, key: entry.key.name, register: register, failures: failures))

@@ -16,10 +16,10 @@ struct AckedSurvives: FactProperty {
     sentence: "a write that was acknowledged to a client is never lost",
     reference: "Raft §8; dissertation §6.3",
     why: """
-      An acknowledgement is the promise that a write is committed and will be in the log of every later leader. A later write \
-      that gets the place of an acknowledged one in the log shows that this log never held it.
+      An acknowledgement promises that a write is committed and will be in the log of every later leader. If a later \
+      write is assigned the log index of an acknowledged write, the acknowledged write was lost.
       """,
-    needs: ["an answer to a client that names the log index of its write"])
+    needs: ["a client response with the log index of its write"])
 
   private struct Log: Hashable {
     var file: FileID

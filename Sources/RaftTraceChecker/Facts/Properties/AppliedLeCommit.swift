@@ -14,9 +14,9 @@ struct AppliedLeCommit: FactProperty {
     reference: "Raft §5.3, Figure 2",
     why: """
       Only a committed entry is safe to show to clients. An entry applied too early can still be replaced by a later \
-      leader's, and then the state machine holds what never happened.
+      leader's, and the state machine then reflects a command that was never committed.
       """,
-    needs: ["applied and commit index of one life"])
+    needs: ["applied and commit index of the same process"])
 
   private struct Applied {
     /// What the life began with, or took from a snapshot.

@@ -1,6 +1,6 @@
 import TraceFormat
 
-/// A server applies entries in the order of the log, each once in a life.
+/// A server applies entries in log order, each once between restarts.
 ///
 /// Raft §5.3 and Figure 2 (apply log[lastApplied] with lastApplied + 1).
 ///
@@ -9,13 +9,13 @@ import TraceFormat
 struct ApplyInOrder: FactProperty {
   static let description = PropertyDescription(
     name: .applyInOrder,
-    sentence: "a server applies entries in the order of the log, each once in a life",
+    sentence: "a server applies entries in log order, each once between restarts",
     reference: "Raft §5.3, Figure 2",
     why: """
-      State machines agree only if they take the same commands in the same order. An entry that is applied twice or out of \
-      order makes a replica differ although its log is right.
+      State machines agree only if they apply the same commands in the same order. An entry that is applied twice or out of \
+      order makes a replica diverge even though its log is correct.
       """,
-    needs: ["all entries applied in a life, declared complete"])
+    needs: ["every applied entry, in a trace declared complete"])
 
   private var last = SlotArray<(index: LogIndex, witness: Witness)?>(nil)
 

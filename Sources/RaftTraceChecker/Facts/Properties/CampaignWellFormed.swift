@@ -13,8 +13,8 @@ struct CampaignWellFormed: FactProperty {
     sentence: "a candidate campaigns in a new term, votes for itself, and has no entry of that term",
     reference: "Raft §5.2, Figure 2",
     why: """
-      A campaign begins by raising the term and voting for oneself. A server that campaigns in a term in which it already \
-      followed or voted can win a term that has a leader.
+      A candidate starts an election by incrementing its term and voting for itself. A server that campaigns in a term in \
+      which it has already voted or followed a leader can become a second leader of that term.
       """,
     needs: ["a server becoming candidate, with its term"])
 

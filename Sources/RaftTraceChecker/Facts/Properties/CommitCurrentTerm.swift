@@ -14,7 +14,7 @@ struct CommitCurrentTerm: FactProperty {
     reference: "Raft §5.4.2, Figure 8",
     why: """
       An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
-      (Figure 8). It is committed only together with an entry of the leader's own term behind it.
+      (Figure 8). It is committed only when a later entry from the leader's current term is committed.
       """,
     needs: ["the term of an entry that a leader commits"]
   )

@@ -1,6 +1,6 @@
 import TraceFormat
 
-/// A server's commit index never lies beyond the end of its log.
+/// A server's commit index never exceeds its last log index.
 ///
 /// Raft Figure 2 · etcd: "tocommit is out of range [lastIndex]".
 ///
@@ -8,11 +8,11 @@ import TraceFormat
 struct CommitLeLast: FactProperty {
   static let description = PropertyDescription(
     name: .commitLeLast,
-    sentence: "a server's commit index never lies beyond the end of its log",
+    sentence: "a server's commit index never exceeds its last log index",
     reference: "Raft Figure 2",
     why: """
-      A server can only commit what it holds. A commit index beyond the log says that entries were lost which this server \
-      had acknowledged, or that a commit index was taken over without looking at the log.
+      A server can commit only entries that are in its log. A commit index beyond the log means that the server lost entries \
+      that it had acknowledged, or that it adopted a commit index without checking its log.
       """,
     needs: ["commit index and last log index together"])
 

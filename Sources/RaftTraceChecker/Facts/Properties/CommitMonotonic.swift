@@ -1,6 +1,6 @@
 import TraceFormat
 
-/// A server's commit index never goes back while it runs.
+/// A server's commit index never decreases while it runs.
 ///
 /// Raft Figure 2 (volatile state: increases monotonically).
 ///
@@ -8,13 +8,13 @@ import TraceFormat
 struct CommitMonotonic: FactProperty {
   static let description = PropertyDescription(
     name: .commitMonotonic,
-    sentence: "a server's commit index never goes back while it runs",
+    sentence: "a server's commit index never decreases while it runs",
     reference: "Raft Figure 2",
     why: """
-      What is committed stays committed. A commit index that goes back lets a server apply entries again, or others in \
-      their place. A restart may reset it, and then it must be learned anew.
+      A committed entry stays committed. If the commit index decreases, a server can apply entries again or apply different \
+      entries in their place. A restart may reset the commit index, and the server must then learn it again.
       """,
-    needs: ["a server's commit index at two moments"])
+    needs: ["a server's commit index at two events"])
 
   private var highest = SlotArray<(index: LogIndex, witness: Witness)?>(nil)
 

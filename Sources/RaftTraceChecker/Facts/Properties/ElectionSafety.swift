@@ -12,9 +12,9 @@ struct ElectionSafety: FactProperty {
     sentence: "at most one leader is elected in a given term",
     reference: "Raft §5.2, Figure 3",
     why: """
-      A server votes once in a term, and a leader needs a majority, so two leaders of one term have a voter in common \
-      that voted twice. With two leaders, two different entries can be committed at one index. The history of all terms \
-      is kept: the two need not lead at the same moment.
+      A server votes once per term and a leader needs a majority, so a term can have only one leader. With two leaders, \
+      two different entries can be committed at the same index. The check covers the whole trace: the two leaders need not \
+      be in office at the same time.
       """,
     needs: ["which server leads a term"])
 

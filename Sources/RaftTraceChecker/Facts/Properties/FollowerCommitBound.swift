@@ -13,10 +13,10 @@ struct FollowerCommitBound: FactProperty {
     sentence: "a follower commits no further than the entries that its leader has verified in this term",
     reference: "Raft §5.3, Figure 2",
     why: """
-      Behind the last entry that the leader has compared, a follower's log may hold entries of an older leader that were never \
-      committed. If it takes over the leader's commit index without that bound, it applies them.
+      After the last entry that the leader has verified, a follower's log may hold uncommitted entries from an earlier leader. \
+      A follower that adopts the leader's commit index without this bound applies those entries.
       """,
-    needs: ["a follower's requests and commits, declared complete"])
+    needs: ["a follower's requests and commits, in a trace declared complete"])
 
   private struct Follower {
     var term: Term?

@@ -9,13 +9,13 @@ import TraceFormat
 struct IdentityStable: FactProperty {
   static let description = PropertyDescription(
     name: .identityStable,
-    sentence: "a server never comes back under its identity with less durable state than it had",
+    sentence: "a server never loses durable state and restarts under the same identity",
     reference: "Raft Figure 2, persistent state; dissertation §3.8",
     why: """
-      A server whose disk was wiped, or restored from a backup, and that keeps its identity has forgotten its votes and its \
-      acknowledged entries. Enough of them can elect a leader that lacks committed entries. It must rejoin as a new member.
+      A server whose disk was wiped or restored from a backup has forgotten votes and acknowledged entries. If it keeps its \
+      identity, it can help elect a leader that lacks committed entries. It must rejoin as a new member.
       """,
-    needs: ["a restart with what it recovered"])
+    needs: ["a restart with the recovered state"])
 
   private struct Durable {
     var term: (Term, Witness)?

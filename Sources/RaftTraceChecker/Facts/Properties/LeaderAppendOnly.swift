@@ -14,10 +14,10 @@ struct LeaderAppendOnly: FactProperty {
     sentence: "a leader never overwrites or deletes entries in its log; it only appends new ones",
     reference: "Raft §5.3, Figure 3",
     why: """
-      Followers are made equal to the leader, never the other way round. A leader that drops an entry can drop one that it \
-      has already counted as committed.
+      Followers' logs are made to match the leader's log, never the reverse. A leader that deletes entries can delete one \
+      that it has already committed.
       """,
-    needs: ["a leader's log at two moments of its term"])
+    needs: ["a leader's log at two events in its term"])
 
   private struct Leadership {
     var group: GroupID

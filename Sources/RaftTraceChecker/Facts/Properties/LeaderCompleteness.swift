@@ -17,10 +17,10 @@ struct LeaderCompleteness: FactProperty {
     sentence: "an entry committed in a term is in the log of every leader of a later term",
     reference: "Raft §5.4.3, Figure 3",
     why: """
-      A leader never asks for entries, it only hands out its own. If it lacks a committed entry, that entry is overwritten \
-      wherever it still is: an acknowledged write is lost.
+      Entries flow only from the leader to its followers. If a leader lacks a committed entry, it overwrites that entry on \
+      the other servers, and an acknowledged write is lost.
       """,
-    needs: ["a commit, and the log a later leader had"])
+    needs: ["a commit and a later leader's log"])
 
   /// What one group shows to be committed.
   ///

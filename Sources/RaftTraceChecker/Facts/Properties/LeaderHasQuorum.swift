@@ -13,10 +13,10 @@ struct LeaderHasQuorum: FactProperty {
     sentence: "a server becomes leader only with votes from a quorum of its configuration",
     reference: "Raft §5.2, Figure 2",
     why: """
-      Two majorities have a server in common, and that server votes once; this is the whole reason why a term has one \
-      leader. In a joint configuration a majority of the old and of the new members is needed.
+      Any two majorities share a server, and that server votes only once, so a term has at most one leader. A joint \
+      configuration requires majorities of both the old and the new voters.
       """,
-    needs: ["all votes and members, declared complete"])
+    needs: ["votes and members, in a trace declared complete"])
 
   private struct Candidate {
     var votes = ResponseTally()

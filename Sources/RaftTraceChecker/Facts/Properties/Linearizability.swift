@@ -9,13 +9,13 @@ import TraceFormat
 struct Linearizability: FactProperty {
   static let description = PropertyDescription(
     name: .linearizability,
-    sentence: "clients see each key as one register that changes at one moment within each write",
+    sentence: "clients see each key as one register that changes atomically during each write",
     reference: "Raft §8; dissertation §6.3",
     why: """
-      A client that was told that its write is done, or has read a value, must not find an older one afterwards. Where it does, a \
-      server answered from a state that the cluster had left, or the write was lost.
+      After a write is acknowledged or a value is read, no later read may return an older value. If one does, a server \
+      answered from stale state or the write was lost.
       """,
-    needs: ["reads and writes of one key by clients, with their values"])
+    needs: ["client reads and writes of a key, with their values"])
 
   enum Judgement {
     case linearizable
@@ -51,7 +51,7 @@ struct Linearizability: FactProperty {
       case .gaveUp:
         let key = partition.key.map { "key \(ReadingError.quote(symbols[$0]))" } ?? "the register"
         findings.giveUp(
-          "the search for an order of the \(register.calls.count) operations on \(key) was given up after \(register.stepMaximum) steps",
+          "the search for an order of the \(register.calls.count) operations on \(key) was abandoned after \(register.stepMaximum) steps",
           wanting: "a history with fewer overlapping operations")
       }
     }

@@ -13,10 +13,10 @@ struct LogMatching: FactProperty {
     sentence: "if two logs hold an entry with the same index and term, they are identical up to that entry",
     reference: "Raft §5.3, Figure 3",
     why: """
-      A leader creates one entry per index in its term, and a follower accepts it only behind the entry that precedes it \
-      at the leader. Everything that compares logs by their last entry rests on this.
+      A leader creates one entry per index in its term, and a follower accepts it only if its log contains the entry \
+      that precedes it in the leader's log. Every comparison of logs by their last entry depends on this property.
       """,
-    needs: ["terms of neighbouring entries, or payloads"])
+    needs: ["terms of adjacent entries, or payloads"])
 
   private struct Key: MixedKey {
     var group: Int

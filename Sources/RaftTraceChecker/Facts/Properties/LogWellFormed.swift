@@ -9,11 +9,11 @@ import TraceFormat
 struct LogWellFormed: FactProperty {
   static let description = PropertyDescription(
     name: .logWellFormed,
-    sentence: "indices in a log are contiguous and its terms never fall nor run ahead of the server's term",
+    sentence: "log indices are contiguous, and entry terms never decrease or exceed the server's term",
     reference: "Raft §5.3, §5.4.1",
     why: """
-      Leaders append entries of their own term at the end of a log whose terms are older, so terms rise along every log. \
-      Comparing logs by their last entry (§5.4.1) is only right because of it.
+      Leaders append entries of their own term at the end of a log whose terms are older, so terms never decrease along a log. \
+      Comparing logs by their last entry (§5.4.1) depends on this property.
       """,
     needs: ["the terms of log entries"])
 

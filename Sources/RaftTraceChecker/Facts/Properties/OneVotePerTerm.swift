@@ -12,10 +12,10 @@ struct OneVotePerTerm: FactProperty {
     sentence: "a server votes for at most one candidate in a given term",
     reference: "Raft §5.2, Figure 2",
     why: """
-      Majorities overlap, so one vote a server is what makes a leader unique. A server that votes twice can give the \
-      same term to two candidates. A candidate's vote for itself counts; a repeated answer to the same candidate does not.
+      Majorities overlap, so one vote per server makes the leader unique. A server that votes twice can let two \
+      candidates win the same term. A candidate's vote for itself counts; a repeated vote for the same candidate does not.
       """,
-    needs: ["to whom a server gives its vote, with the term"])
+    needs: ["the candidate and term of a granted vote"])
 
   /// One voter's vote of one term.
   private struct Ballot: Hashable {

@@ -13,11 +13,11 @@ struct PrevLogConform: FactProperty {
     sentence: "a follower acknowledges entries only if it holds the entry before them",
     reference: "Raft §5.3, Figure 2",
     why: """
-      The leader counts an acknowledgement as "this follower's log equals mine up to here". A follower that takes entries \
-      behind a gap, or behind an entry of another term, says so of a log that differs, and the leader may commit what no \
-      majority holds.
+      An acknowledgement means that the follower's log matches the leader's up to that index. If a follower accepts entries \
+      after a gap or after an entry from a different term, the logs do not match. The leader may then commit an entry that \
+      no majority stores.
       """,
-    needs: ["a request, its answer and the follower's log, in a trace declared complete"])
+    needs: ["a request, its response and the follower's log, in a trace declared complete"])
 
   /// A request of the present term, by the index that accepting it would acknowledge.
   private struct Request {

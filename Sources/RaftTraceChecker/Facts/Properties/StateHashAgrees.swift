@@ -9,8 +9,8 @@ struct StateHashAgrees: FactProperty {
     sentence: "state machines that have applied the same entries have the same hash",
     reference: "Raft §5.4.3, Figure 3",
     why: """
-      Replicas that applied the same log must be equal. Where they are not, an entry was applied twice, lost or applied \
-      differently – also when the logs themselves agree.
+      Replicas that applied the same log must be equal. If they differ, an entry was applied twice, skipped or applied \
+      differently. This can happen even when the logs agree.
       """,
     needs: ["hashes of two state machines at one index"])
 

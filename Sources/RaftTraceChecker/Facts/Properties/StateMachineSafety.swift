@@ -13,7 +13,7 @@ struct StateMachineSafety: FactProperty {
     sentence: "no two servers ever apply or commit different entries at the same index",
     reference: "Raft §5.4.3, Figure 3",
     why: """
-      This is what clients are promised: all state machines see the same commands in the same order. Two different entries \
+      Raft guarantees to clients that all state machines apply the same commands in the same order. Two different entries \
       at one index mean that an acknowledged write was lost or that replicas have diverged.
       """,
     needs: ["term or payload of a committed entry"])

@@ -9,13 +9,13 @@ import TraceFormat
 struct TermMonotonic: FactProperty {
   static let description = PropertyDescription(
     name: .termMonotonic,
-    sentence: "a server's term never goes back, over restarts too",
+    sentence: "a server's term never decreases, even across restarts",
     reference: "Raft §5.1, Figure 2",
     why: """
-      Terms are Raft's clock. A server that goes back to an older term votes in it a second time and takes entries from a \
-      leader that was deposed.
+      Terms are Raft's logical clock. A server that returns to an earlier term can vote in it a second time and accept \
+      entries from a deposed leader.
       """,
-    needs: ["a server's term at two moments"])
+    needs: ["a server's term at two events"])
 
   private struct Mark {
     var term: Term

@@ -9,13 +9,13 @@ import TraceFormat
 struct VoteDurable: FactProperty {
   static let description = PropertyDescription(
     name: .voteDurable,
-    sentence: "a server keeps its vote for the whole term, over restarts too",
+    sentence: "a server keeps its vote for the whole term, even across restarts",
     reference: "Raft Figure 2, persistent state; dissertation §3.8",
     why: """
       A voter that forgets its vote in a term can vote again in it, for another candidate, and then the term can have two \
-      leaders. The vote must be on disk before it is answered; stepping down within a term does not clear it.
+      leaders. The vote must be on disk before the server responds. Stepping down within a term does not clear it.
       """,
-    needs: ["a server's vote in one term at two moments"])
+    needs: ["a server's vote in one term at two events"])
 
   private var ledger = VoteLedger()
   /// The last term in which a server was shown to have forgotten its vote; each is reported once.

@@ -15,7 +15,8 @@ struct VoteUpToDate: FactProperty {
     reference: "Raft §5.4.1, Figure 2",
     why: """
       A committed entry is on a majority, and a candidate needs a majority, so some voter of every leader has the entry. \
-      Refusing candidates with an older last term, or the same term and a shorter log, keeps it in every later leader.
+      That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \
+      leader therefore has the entry.
       """,
     needs: ["both logs' last entries at a granted vote"])
 

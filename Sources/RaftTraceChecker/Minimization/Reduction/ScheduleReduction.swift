@@ -27,7 +27,7 @@ struct ScheduleReduction<Problem: ReductionProblem> where Problem.Element == Sch
       case .simplification: "simpler steps"
       case .kinds: "kinds of steps"
       case .servers: "servers"
-      case .search: "another way"
+      case .search: "alternative paths"
       case .pairs: "pairs of steps"
       case .order: "order"
       }

@@ -18,14 +18,14 @@ public enum UnreadableSchedule: Error, Hashable, Sendable {
 extension UnreadableSchedule {
   public func sentence(_ symbols: TraceSymbols) -> String {
     switch self {
-    case .noServer: "the trace has no event"
-    case .severalGroups(let count): "the trace is of \(count) groups"
-    case .tooManyServers(let count): "the trace is of \(count) servers; a model has at most 7"
+    case .noServer: "the trace has no events"
+    case .severalGroups(let count): "the trace has \(count) Raft groups"
+    case .tooManyServers(let count): "the trace has \(count) servers; the model supports at most 7"
     case .logTooLong(let server, let count):
-      "\(symbols.displayName(server)) begins with \(count) entries; a modelled log holds at most 16"
-    case .numberTooLarge(let number, line: _): "\(number) is too large for a term or an index of a model"
+      "\(symbols.displayName(server)) begins with \(count) entries; the model supports at most 16"
+    case .numberTooLarge(let number, line: _): "\(number) is too large for a term or an index in the model"
     case .neitherOrderedNorComplete:
-      "the lines show no messages, need not stand in the order of what happened, and any may be missing"
+      "the trace shows no messages and is declared neither ordered nor complete"
     }
   }
 }

@@ -41,7 +41,7 @@ public struct EtcdSnapshotReader: TraceReader {
     let end = try end(of: lines.readToEnd(lengthMaximum: Self.lengthMaximum))
     guard let log = owner else {
       throw malformed(
-        "a snapshot by itself", expected: "the write-ahead log that says whose it is, in ../wal")
+        "a snapshot without a write-ahead log", expected: "the log in ../wal, which identifies the server")
     }
     let snapshot = Snapshot(
       lastIncludedIndex: LogIndex(end.index), lastIncludedTerm: .known(Term(end.term)),
@@ -54,16 +54,17 @@ public struct EtcdSnapshotReader: TraceReader {
 
   private mutating func end(of bytes: [UInt8]) throws(ReadingError) -> WALSnapshotEnd {
     guard let file = WALSnapshotFile(protobuf: bytes.span) else {
-      throw malformed("\(bytes.count) bytes that are cut or changed", expected: "a snapshot in protobuf")
+      throw malformed(
+        "\(bytes.count) bytes of truncated or corrupt data", expected: "a protobuf-encoded snapshot")
     }
     let data = [UInt8](file.data)
     var sum = CRC32C()
     sum.update(data.span)
     guard sum.value == file.checkSum else {
-      throw malformed("a snapshot whose check sum does not fit", expected: "one as it was written")
+      throw malformed("a snapshot with a checksum mismatch", expected: "an intact snapshot")
     }
     guard let end = WALSnapshotContents(protobuf: data.span)?.end, end.index > 0 else {
-      throw malformed("a snapshot of no entry", expected: "the index and term of its last one")
+      throw malformed("a snapshot that covers no entry", expected: "the index and term of its last entry")
     }
     return end
   }

@@ -50,7 +50,8 @@ public struct EtcdWALDumpReader: TraceReader {
         tally.badLines += 1
         throw ReadingError(
           file: lines.name, line: line.number,
-          kind: .malformed(found: "no metadata", expected: "whose log it is, before all else"))
+          kind: .malformed(
+            found: "no metadata", expected: "an initial metadata record that identifies the server"))
       }
     }
     return true

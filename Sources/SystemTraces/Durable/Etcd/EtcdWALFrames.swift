@@ -38,7 +38,7 @@ struct EtcdWALFrames {
     // Every record is filled up to eight bytes, and says so.
     guard field >> 56 == (length % 8 == 0 ? 0 : 0x80 | (8 - length % 8)) else {
       throw .malformed(
-        offset: offset, found: "a length with other padding", expected: "padding to eight bytes")
+        offset: offset, found: "a record length with invalid padding", expected: "padding to eight bytes")
     }
     guard length <= UInt64(Self.frameLengthMaximum) else {
       throw .malformed(offset: offset, found: "a record of \(length) bytes", expected: "at most 1 GiB")
@@ -47,7 +47,7 @@ struct EtcdWALFrames {
     let body = start..<start + Int(length)
     guard let record = WALRecord(protobuf: bytes.extracting(body)) else {
       throw torn(body, bytes)
-        ?? .malformed(offset: start, found: "something else", expected: "a record in protobuf")
+        ?? .malformed(offset: start, found: "undecodable data", expected: "a protobuf-encoded record")
     }
     try verify(record, body, bytes)
     offset = body.upperBound + Int(padding)
@@ -66,8 +66,8 @@ struct EtcdWALFrames {
     guard sum.value == record.checkSum else {
       throw torn(body, bytes)
         ?? .malformed(
-          offset: body.lowerBound, found: "a record whose check sum does not fit",
-          expected: "one as it was written")
+          offset: body.lowerBound, found: "a record with a checksum mismatch",
+          expected: "an intact record")
     }
     self.sum = sum
   }

@@ -117,10 +117,12 @@ public struct EtcdWALReader: TraceReader {
         tally.linesWithoutEvents += 1
         return true
       case .malformed:
-        (offset, found, expected) = (start, "something else", "the contents of a record in protobuf")
+        (offset, found, expected) = (start, "undecodable data", "protobuf-encoded record contents")
       case .record(let record):
         if telling.tell(record, position, &events) { return true }
-        (offset, found, expected) = (frames.offset, "no metadata", "whose log it is, before all else")
+        (offset, found, expected) = (
+          frames.offset, "no metadata", "an initial metadata record that identifies the server"
+        )
       }
     } catch {
       guard case .malformed(let place, let what, let wanted) = error else { return false }

@@ -53,7 +53,8 @@ public struct OVSDBFileReader: TraceReader {
     // The length counts the newline.
     guard line.isTerminated, line.count + 1 == length else {
       if line.count + 1 < length || !line.isTerminated, try lines.next() == nil { return false }
-      throw fault(line, "a record of \(line.count + 1) bytes", "one of \(length), as the line before says")
+      throw fault(
+        line, "a record of \(line.count + 1) bytes", "\(length) bytes, as declared in the previous line")
     }
     try append(line, &events)
     return true
@@ -85,7 +86,9 @@ public struct OVSDBFileReader: TraceReader {
     }
     let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
     if log == nil {
-      guard let server = record.server else { throw fault(line, "no server_id", "one in the first record") }
+      guard let server = record.server else {
+        throw fault(line, "no server_id", "this field in the first record")
+      }
       if let cluster = record.cluster { names.clusters.put(server, into: cluster) }
       let group = names.clusters.group(of: server, symbols)
       begin(DurableLog(server: server, group: group), record, position, &events)

@@ -6,7 +6,9 @@ struct ShiVizExpressionParser {
 
   mutating func parse(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
     let tree = try alternatives(text)
-    guard position == text.count else { throw error(text, expected: "a group that this parenthesis ends") }
+    guard position == text.count else {
+      throw error(text, expected: "an opening parenthesis before this closing one")
+    }
     return tree
   }
 
@@ -33,7 +35,7 @@ struct ShiVizExpressionParser {
   ) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
     guard let (least, most) = quantifier(text) else { return atom }
     guard least <= 1000, (most ?? least) >= least, (most ?? 0) <= 1000 else {
-      throw error(text, expected: "at most 1000 repetitions, from few to many")
+      throw error(text, expected: "at most 1000 repetitions, and a minimum no greater than the maximum")
     }
     let isLazy = skip("?", text)
     return .repetition(atom, from: least, through: most, isLazy: isLazy)
@@ -81,7 +83,7 @@ struct ShiVizExpressionParser {
 
   private mutating func group(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
     let start = position
-    guard depth < 32 else { throw error(text, expected: "at most 32 groups within each other") }
+    guard depth < 32 else { throw error(text, expected: "at most 32 nested groups") }
     position += 1
     depth += 1
     let number = try groupNumber(text)
@@ -89,7 +91,7 @@ struct ShiVizExpressionParser {
     depth -= 1
     guard skip(")", text) else {
       position = start
-      throw error(text, expected: "a group that is closed")
+      throw error(text, expected: "a closing parenthesis")
     }
     return number.map { .group(tree, number: $0) } ?? tree
   }
@@ -102,7 +104,7 @@ struct ShiVizExpressionParser {
     guard skip("<", text), let name = word(text), skip(">", text) else {
       position = start
       throw error(
-        text, expected: "a name such as <host>, or a colon; what looks ahead or behind is not matched")
+        text, expected: "a name such as <host>, or a colon; lookahead and lookbehind are not supported")
     }
     names.append(name)
     return names.count - 1
@@ -129,7 +131,7 @@ struct ShiVizExpressionParser {
     }
     guard skip("]", text) else {
       position = start
-      throw error(text, expected: "a class that is closed")
+      throw error(text, expected: "] to close the character class")
     }
     return isInverted ? set.inverted : set
   }
@@ -148,7 +150,7 @@ struct ShiVizExpressionParser {
   }
 
   private mutating func escape(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ByteSet {
-    guard position + 1 < text.count else { throw error(text, expected: "a character behind the backslash") }
+    guard position + 1 < text.count else { throw error(text, expected: "a character after the backslash") }
     let letter = text[position + 1]
     if let set = ByteSet(classLetter: letter) {
       position += 2
@@ -160,7 +162,7 @@ struct ShiVizExpressionParser {
     case UInt8(ascii: "t"): position += 2; return ByteSet(0x09)
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
       UInt8(ascii: "0")...UInt8(ascii: "9"):
-      throw error(text, expected: #"one of \d \w \s \D \W \S \n \r \t, or an escaped mark"#)
+      throw error(text, expected: #"one of \d \w \s \D \W \S \n \r \t, or an escaped punctuation character"#)
     default:
       position += 2
       return ByteSet(letter)
