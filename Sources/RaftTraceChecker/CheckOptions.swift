@@ -6,6 +6,8 @@ public struct CheckOptions: Sendable {
   public var layers: Set<CheckLayer>
   /// The properties to report; nil reports all.
   public var properties: [PropertyName]?
+  /// How to analyze leaders, elections and progress in the same pass; nil checks only safety, which is faster.
+  public var statistics: StatisticsOptions? = StatisticsOptions()
 
   public init(
     reading: ReadingOptions = ReadingOptions(), layers: Set<CheckLayer> = Set(CheckLayer.allCases),

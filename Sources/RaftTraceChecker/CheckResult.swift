@@ -14,6 +14,8 @@ public struct CheckResult {
   }
 
   public let report: CheckReport
+  /// The leaders, the warnings and the story of the first violation.
+  public let diagnosis: Diagnosis
   /// Resolves the numbers of servers, groups and files in the report.
   public let symbols: TraceSymbols
   /// The format and the line counts of each file that was read.
@@ -78,10 +80,29 @@ extension TraceChecker {
   ) throws(ReadingError) -> CheckResult {
     var input = try TraceInput(sources: sources, options: options.reading, symbols: symbols)
     var checker = TraceChecker(symbols: symbols, layers: options.layers)
-    input.forEachBatch { checker.consider($0, in: $1) }
-    let report = checker.finish()
+    var collector = options.statistics.map { StatisticsCollector(symbols: symbols, options: $0) }
+    input.forEachBatch { events, batch in
+      checker.consider(events, in: batch)
+      for event in events { collector?.consider(event, dialect: batch.dialect) }
+    }
+    let whole = checker.finish()
+    let report = options.properties.map(whole.restricted(to:)) ?? whole
+    let assumedStarts = input.files.flatMap { file in
+      file.tally.assumedStarts.map { SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0)) }
+    }
+    let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
-      report: options.properties.map(report.restricted(to:)) ?? report, symbols: symbols, files: input.files,
+      report: report, diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts), symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
+  }
+}
+
+extension StatisticsCollector {
+  /// Ends the analysis of these files.
+  package mutating func finish(_ read: [TraceInput.File], _ symbols: TraceSymbols) -> StatisticsReport {
+    // The events of a converted trace name the files that they were first read from, not the trace.
+    let originals = read.filter { $0.tally.events == 0 || !$0.format.keepsOrigins }
+    let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
+    return finish(files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +))
   }
 }

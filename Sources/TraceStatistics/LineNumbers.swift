@@ -43,7 +43,7 @@ struct LineNumbers {
     return finding
   }
 
-  private func turned(_ row: Leadership) -> Leadership {
+  private func turned(_ row: ElectedLeader) -> ElectedLeader {
     var row = row
     (row.elected, row.gap) = (turned(row.elected), turned(row.gap))
     (row.change, row.precursor) = (row.change.map(turned), row.precursor.map(turned))

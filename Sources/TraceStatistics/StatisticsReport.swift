@@ -13,7 +13,7 @@ public struct StatisticsReport: Sendable {
     public var answers: [StatisticsAnswer]
     public var timeline: StatisticsTimeline
     /// The leaders whose terms are known, in order.
-    public var leaders: [Leadership] = []
+    public var leaders: [ElectedLeader] = []
     /// Most serious first.
     public var warnings: [ClusterWarning] = []
     /// The starts, votes and elections of the whole trace, whatever the time window.

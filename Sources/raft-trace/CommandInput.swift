@@ -36,11 +36,11 @@ struct CommandInput {
   /// Checks the trace and reports what could not be read.
   func check(
     _ rereadable: RereadableFiles? = nil, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
-    properties: [PropertyName]? = nil
+    properties: [PropertyName]? = nil, statistics: StatisticsOptions? = nil
   ) throws -> CheckResult {
-    let result = try TraceChecker.check(
-      sources: rereadable?.sources() ?? files.open(),
-      options: CheckOptions(reading: options, layers: layers, properties: properties))
+    var checking = CheckOptions(reading: options, layers: layers, properties: properties)
+    checking.statistics = statistics
+    let result = try TraceChecker.check(sources: rereadable?.sources() ?? files.open(), options: checking)
     Console.say(errorsOf: result.files, refusals: result.refusals, continued: options.skipsBadLines)
     return result
   }

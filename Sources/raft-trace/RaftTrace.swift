@@ -35,6 +35,10 @@ struct RaftTrace: ParsableCommand {
 
   /// Runs the subcommand, and gives the library's errors their messages and exit statuses.
   static func main() {
+    // Without /proc, a statically linked runtime finds no arguments, and a check would print the help and succeed.
+    guard !CommandLine.arguments.isEmpty else {
+      exit(withError: Console.fail("cannot read the command line; mount /proc and try again", .internalError))
+    }
     do {
       var command = try parseAsRoot()
       try command.run()

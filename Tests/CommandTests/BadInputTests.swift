@@ -82,12 +82,12 @@ struct BadInputTests {
       (
         "printf 'mapping: m\\ntitle: t\\nservers: {file: one}\\nlines: [{text: \"{message}\"}]\\nrules: [{line: never, event: start}]\\n' > m.yaml; "
           + "echo hello > x.log; raft-trace check --mapping m.yaml x.log", 65,
-        "a line that a rule of the mapping m takes"
+        "a line that matches the mapping m"
       ),
       ("raft-trace check missing.log", 66, "missing.log: no such file"),
-      ("raft-trace check samples", 66, "samples: cannot be read: no file in it is a trace"),
+      ("raft-trace check samples", 66, "samples: cannot be read: the directory contains no file in a known format"),
       ("raft-trace check \(log) missing.log", 66, "missing.log: no such file"),
-      ("gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65, "the gzip data end too early"),
+      ("gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65, "the gzip data ends unexpectedly"),
       ("raft-trace check", 64, "Missing expected argument"),
       ("raft-trace check --only Nothing \(log)", 64, "Unknown property 'Nothing'"),
       ("raft-trace check --format nothing \(log)", 64, "Unknown format 'nothing'"),

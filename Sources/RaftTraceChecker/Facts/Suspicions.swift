@@ -4,23 +4,23 @@ import TraceFormat
 ///
 /// A report lists it, and does not claim that the property held.
 struct Suspicions {
-  private var troubles = ReportedDiagnostics()
+  private var diagnostics = ReportedDiagnostics()
   private var missingEntries = MissingEntries()
-  private var setbacks = TermRegressions()
+  private var regressions = TermRegressions()
   private var claims = LeadershipClaims()
 
   /// Whether a reader assumed a restart that no line shows.
   var hasAssumedStarts = false
 
   /// Takes in any event as it was read, including diagnostics.
-  mutating func consider(asRead event: TraceEvent) { troubles.consider(event) }
+  mutating func consider(asRead event: TraceEvent) { diagnostics.consider(event) }
 
   /// Takes in an event of a server or a client, before any restart is inferred from it.
   mutating func consider(ofServerOrClient event: TraceEvent) { missingEntries.consider(event) }
 
   /// Takes in an event of a server as the properties see it.
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
-    setbacks.consider(event, context)
+    regressions.consider(event, context)
     claims.consider(event, context)
   }
 
@@ -29,7 +29,7 @@ struct Suspicions {
     let symbols = names.symbols
     report.properties = report.properties.map { claims.completing($0, symbols) }
     report.verdict = Verdict(report.properties, report.conformance)
-    report.troubles = troubles
+    report.troubles = diagnostics
     if report.layers.contains(.facts) {
       report.rivals = claims.rivals(untoldBy: report.violations, symbols)
       if report.verdict != .violates {
@@ -37,7 +37,7 @@ struct Suspicions {
           .filter(\.seemAcknowledged)
       }
     }
-    report.setbacks = setbacks.untold(by: report.violations, names.recreations).sorted { a, b in
+    report.setbacks = regressions.untold(by: report.violations, names.recreations).sorted { a, b in
       let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
       return first == second ? a.position < b.position : first < second
     }

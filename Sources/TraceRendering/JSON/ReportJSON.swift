@@ -39,6 +39,7 @@ public struct ReportJSON {
     writeProperties(to: &writer)
     writeConformance(to: &writer)
     writeViolations(to: &writer)
+    DiagnosisJSON(context).write(context.diagnosis(of: report), to: &writer)
     writeFiles(to: &writer)
     writer.endObject()
   }
@@ -157,6 +158,12 @@ public struct ReportJSON {
       writer.member("cutLines", input.tally.cutLines)
       if !input.tally.assumedStarts.isEmpty {
         writer.array("assumedStarts") { array in for line in input.tally.assumedStarts { array.value(line) } }
+      }
+      if let stated = input.tally.statedVerdict {
+        writer.object("statedVerdict") {
+          $0.member("line", stated.line)
+          $0.member("text", stated.text)
+        }
       }
       writer.key("readToEnd")
       writer.value(input.wasReadToEnd)

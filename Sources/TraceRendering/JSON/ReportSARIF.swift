@@ -3,13 +3,14 @@ import TraceFormat
 
 /// The report as SARIF 2.1.0 (OASIS), which code hosts and editors show beside the lines of a file.
 ///
-/// Each violation is a result at the first wrong line, with the lines of its proof as a code flow. What was not observable
-/// is a notification of the run, since a result without a line is none.
+/// Each violation is a result at the first wrong line, with the lines of its proof as a code flow. Each warning is a result
+/// too. A property that was not observable has no line, so it is a notification of the run.
 public struct ReportSARIF {
   private let report: CheckReport
   private let context: ReportContext
   private let version: String
   private let violations: [ReportedViolation]
+  private let warnings: [ClusterWarning]
   private let rules: [String]
   private let sentences: Sentences
 
@@ -19,9 +20,10 @@ public struct ReportSARIF {
     self.context = context
     self.version = version
     violations = ReportedViolation.all(in: report)
+    warnings = context.diagnosis(of: report).warnings
     rules =
       report.properties.map(\.name.rawValue)
-      + (report.conformance == nil ? [] : [ConformanceDescription.name])
+      + (report.conformance == nil ? [] : [ConformanceDescription.name]) + warnings.map(\.name.rawValue).uniqued
     sentences = Sentences(symbols: context.symbols)
   }
 
@@ -48,6 +50,7 @@ public struct ReportSARIF {
     run.array("invocations") { invocations in invocations.object { write(invocation: &$0) } }
     run.array("results") { results in
       for violation in violations { results.object { write(violation, to: &$0) } }
+      for warning in warnings { results.object { write(warning, to: &$0) } }
     }
   }
 
@@ -59,6 +62,10 @@ public struct ReportSARIF {
     if report.conformance != nil {
       let sentence = "\(ConformanceDescription.sentence) (\(ConformanceDescription.reference))"
       writeRule(ConformanceDescription.name, sentence, ConformanceDescription.why, to: &writer)
+    }
+    for name in warnings.map(\.name).uniqued {
+      let words = WarningWords(name)
+      writeRule(name.rawValue, words.summary, "\(words.meaning) \(words.causes) \(words.remedy)", to: &writer)
     }
   }
 
@@ -99,6 +106,20 @@ public struct ReportSARIF {
           threads.object { thread in thread.array("locations") { write(violation.witnesses, to: &$0) } }
         }
       }
+    }
+  }
+
+  private func write(_ warning: ClusterWarning, to result: inout JSONWriter) {
+    let words = StatisticsSentences(context)
+    result.member("ruleId", warning.name.rawValue)
+    if let index = rules.firstIndex(of: warning.name.rawValue) { result.member("ruleIndex", index) }
+    result.member("level", context.failsOnWarning ? "error" : "warning")
+    result.object("message") { $0.member("text", "\(words.title(warning)). \(words.sentence(warning.findings[0]))") }
+    let lines = warning.findings.compactMap(\.line).uniqued
+    guard let first = lines.first else { return }
+    result.array("locations") { locations in locations.object { write(first, to: &$0) } }
+    result.array("relatedLocations") { locations in
+      for line in warning.evidence where line != first { locations.object { write(line, to: &$0) } }
     }
   }
 

@@ -11,11 +11,13 @@ public struct StatisticsJSON {
   private let report: StatisticsReport
   private let context: ReportContext
   private let words: StatisticsSentences
+  private let names: Sentences
 
   public init(_ report: StatisticsReport, context: ReportContext) {
     self.report = report
     self.context = context
     words = StatisticsSentences(context)
+    names = Sentences(withTraceNames: context.symbols)
   }
 
   /// The document, ended by a newline.
@@ -36,7 +38,8 @@ public struct StatisticsJSON {
   private func write(_ group: StatisticsReport.Group, to writer: inout JSONWriter) {
     writer.beginObject()
     writer.member("group", context.symbols[group.group])
-    writer.member("servers", group.servers.map { words.name($0) })
+    writer.member("servers", group.servers.map { names.name($0) })
+    DiagnosisJSON(context).write(group.leaders, warnings: group.warnings, to: &writer)
     writer.key("answers")
     writer.beginArray()
     for answer in group.answers {
@@ -58,9 +61,9 @@ public struct StatisticsJSON {
     writer.beginObject()
     writer.member("kind", finding.kind.rawValue)
     writer.member("says", words.sentence(finding))
-    if let server = finding.server { writer.member("server", words.name(server)) }
-    if !finding.others.isEmpty { writer.member("others", finding.others.map { words.name($0) }) }
-    if let by = finding.by { writer.member("by", words.name(by)) }
+    if let server = finding.server { writer.member("server", names.name(server)) }
+    if !finding.others.isEmpty { writer.member("others", finding.others.map { names.name($0) }) }
+    if let by = finding.by { writer.member("by", names.name(by)) }
     if let reason = finding.reason { writer.member("reason", reason.rawValue) }
     if let trouble = finding.trouble { writer.member("trouble", "\(trouble)") }
     if let detail = finding.detail { writer.member("detail", context.symbols[detail]) }
@@ -70,6 +73,8 @@ public struct StatisticsJSON {
     if let day = finding.day { writer.member("day", words.date(day)) }
     number("term", finding.term?.rawValue, to: &writer)
     number("earlierTerm", finding.earlierTerm?.rawValue, to: &writer)
+    number("lowestTerm", finding.possibleTerms?.lowerBound.rawValue, to: &writer)
+    number("highestTerm", finding.possibleTerms?.upperBound.rawValue, to: &writer)
     if let turn = finding.turn { writer.member("turn", turn) }
     number("index", finding.index?.rawValue, to: &writer)
     number("earlierIndex", finding.earlierIndex?.rawValue, to: &writer)
@@ -98,7 +103,7 @@ public struct StatisticsJSON {
     writer.beginObject()
     if let lower = bounds.lower.value { writer.key("atLeast"); writer.value(lower) }
     if let upper = bounds.upper.value { writer.key("atMost"); writer.value(upper) }
-    writer.member("clock", words.name(bounds.clock))
+    writer.member("clock", names.name(bounds.clock))
     writer.endObject()
   }
 
@@ -110,6 +115,7 @@ public struct StatisticsJSON {
       writer.member("file", context.symbols[position.file])
       writer.member("line", Int(position.line))
       if position.state > 0 { writer.member("state", Int(position.state)) }
+      if let time = position.time { writer.member("time", time.iso8601) }
       writer.endObject()
     }
     writer.endArray()

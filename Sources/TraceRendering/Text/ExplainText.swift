@@ -63,6 +63,16 @@ public struct ExplainText {
     return page.text(options.colour)
   }
 
+  /// A table of the warnings, most serious first.
+  package var warningTable: String {
+    var page = TextPage(width: options.width)
+    let column = 4 + (WarningName.allCases.map(\.rawValue.count).max() ?? 0)
+    for name in WarningName.allCases {
+      page.entry(TextSpan(name.rawValue, .heading), column: column, [TextSpan(WarningWords(name).summary)])
+    }
+    return page.text(options.colour)
+  }
+
   func writeReason(_ why: String, to page: inout TextPage) {
     for paragraph in why.split(separator: "\n") {
       page.flow([TextSpan(String(paragraph))], indent: 2)
@@ -72,7 +82,7 @@ public struct ExplainText {
 
   func writeNeeds(_ needs: [String], to page: inout TextPage) {
     guard !needs.isEmpty else { return }
-    page.flow([TextSpan("Needs to see", .heading)])
+    page.flow([TextSpan("The trace must show", .heading)])
     for need in needs { page.flow([TextSpan("• \(need)")], indent: 2, hanging: 4) }
     page.blank()
   }

@@ -155,15 +155,17 @@ public struct MinimizationText {
     page.blank()
   }
 
-  /// Writes the violation as the short report of `check` does, of the target alone.
+  /// Writes the target's violation as the first screen of `check` does.
   private func writeViolation(to page: inout TextPage) {
-    let whole = ReportText(summary.targetReport, context: summary.context, options: options)
-    let places = LinePlaces(summary.context.symbols)
-    let report = ShortReport(whole: whole, places: places, room: ShortReportRoom())
-    let lead = ShortReport.Lead(whole.report)
-    report.writeHeading(of: lead, to: &page)
-    page.blank()
-    report.writeCauses(of: lead, to: &page)
+    var context = summary.context
+    context.diagnosis = nil
+    let screen = FirstScreen(ReportText(summary.targetReport, context: context, options: options), room: ScreenRoom())
+    if let story = screen.diagnosis.story.map({ StorySections(screen, $0) }) {
+      page.append(story.heading)
+      page.blank()
+      page.append(story.cause)
+      page.append(story.steps)
+    }
     let others = ViolationTarget.all(of: summary.report).map(\.name)
       .filter { $0 != minimization.target.name }
     if !others.isEmpty {

@@ -18,9 +18,9 @@ enum Numerals {
     "\(grouped(number)) \(number == 1 ? one : many ?? one + "s")"
   }
 
-  /// How often: `once`, `3 times`.
+  /// How often: `once`, `twice`, `3 times`.
   static func times(_ number: Int) -> String {
-    number == 1 ? "once" : "\(grouped(number)) times"
+    number == 1 ? "once" : number == 2 ? "twice" : "\(grouped(number)) times"
   }
 
   /// A list in running text: `a, b or c`.

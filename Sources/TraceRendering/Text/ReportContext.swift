@@ -30,6 +30,10 @@ public struct ReportContext {
   public var inputs: [Input]
   /// The options with which the input was read, as `--mapping`, `my.yaml`: another command needs them too.
   public var readingOptions: [String] = []
+  /// The leaders, warnings and story that were found with the report; nil if only the report is at hand.
+  public var diagnosis: Diagnosis?
+  /// Whether a warning counts as a failure in the JUnit and SARIF reports.
+  public var failsOnWarning = false
   /// Tells a property's words, which live beside the property.
   public var describe: (PropertyName) -> PropertyDescription
 
@@ -45,6 +49,16 @@ public struct ReportContext {
   /// The context of a check of files.
   public init(_ result: CheckResult) {
     self.init(symbols: result.symbols, inputs: result.files.map(Input.init))
+    diagnosis = result.diagnosis
+  }
+
+  /// The diagnosis, or as much of one as the report alone gives.
+  func diagnosis(of report: CheckReport) -> Diagnosis {
+    if let diagnosis { return diagnosis }
+    let assumedStarts = inputs.flatMap { input in
+      input.tally.assumedStarts.map { SourcePosition(file: symbols.file(input.file), line: UInt32(clamping: $0)) }
+    }
+    return Diagnosis(report, assumedStarts: assumedStarts)
   }
 
   /// The sum over all files.

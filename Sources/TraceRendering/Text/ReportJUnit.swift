@@ -1,7 +1,7 @@
 public import RaftTraceChecker
 import TraceFormat
 
-/// The report as JUnit's XML, which CI servers show: one test case a property, one for the replay and one for the reading.
+/// The report as JUnit's XML, which CI servers show: a test case for each property, the replay, the reading and the warnings.
 ///
 /// A violated property is a failure, one that was not observable is skipped with what is missing, and input that could not
 /// be read to its end is an error. The cases are the same in every run, so that a server can compare runs.
@@ -11,6 +11,8 @@ public struct ReportJUnit {
     var assertions: Int
     /// The element within the case, where it did not pass.
     var outcome: (element: String, message: String, lines: [String])?
+    /// What a passing case prints.
+    var output: [String] = []
   }
 
   private let report: CheckReport
@@ -25,7 +27,7 @@ public struct ReportJUnit {
 
   /// The document, ended by a newline.
   public var text: String {
-    let cases = [reading] + report.properties.map(property) + (report.conformance.map { [replay($0)] } ?? [])
+    let cases = [reading] + report.properties.map(property) + (report.conformance.map { [replay($0)] } ?? []) + [warnings]
     let counts = ["failure", "error", "skipped"].map { element in
       cases.count { $0.outcome?.element == element }
     }
@@ -42,7 +44,11 @@ public struct ReportJUnit {
     let name = XMLText.escaped(testCase.name)
     let opening =
       "    <testcase classname=\"raft-trace\" name=\"\(name)\" assertions=\"\(testCase.assertions)\""
-    guard let outcome = testCase.outcome else { return [opening + "/>"] }
+    guard let outcome = testCase.outcome else {
+      guard !testCase.output.isEmpty else { return [opening + "/>"] }
+      let text = testCase.output.map(XMLText.escaped).joined(separator: "\n")
+      return [opening + ">", "      <system-out>\(text)</system-out>", "    </testcase>"]
+    }
     let element = "<\(outcome.element) message=\"\(XMLText.escaped(outcome.message))\""
     guard !outcome.lines.isEmpty else { return [opening + ">", "      \(element)/>", "    </testcase>"] }
     let text = outcome.lines.map(XMLText.escaped).joined(separator: "\n")
@@ -54,10 +60,24 @@ public struct ReportJUnit {
     var testCase = TestCase(name: "Reading", assertions: context.inputs.count)
     if !bad.isEmpty {
       testCase.outcome = (
-        "error", "\(Numerals.count(bad.count, "file")) could not be read whole",
+        "error", "\(Numerals.count(bad.count, "file")) could not be read completely",
         bad.map { "\($0.file): \(Numerals.count($0.tally.badLines, "bad line"))" }
       )
     }
+    return testCase
+  }
+
+  /// One case for all warnings, which fails only if the context asks for that.
+  private var warnings: TestCase {
+    let (warnings, words) = (context.diagnosis(of: report).warnings, StatisticsSentences(context))
+    let lines = warnings.flatMap { warning in
+      ["warning: \(words.title(warning)) [\(warning.name.rawValue)]"]
+        + warning.findings.map { finding in
+          (finding.line.map { "\(sentences.location($0)): " } ?? "") + words.sentence(finding)
+        }
+    }
+    var testCase = TestCase(name: "Warnings", assertions: WarningName.allCases.count, output: lines)
+    if context.failsOnWarning, let first = warnings.first { testCase.outcome = ("failure", words.title(first), lines) }
     return testCase
   }
 
@@ -84,7 +104,7 @@ public struct ReportJUnit {
     case .conforms, .inconclusive:
       let limits = conformance.limits.map { sentences.sentence($0) }
       testCase.outcome = (
-        "skipped", limits.isEmpty ? "no step showed enough to compare it" : limits.joined(separator: "; "), []
+        "skipped", limits.isEmpty ? "no event had enough detail to check" : limits.joined(separator: "; "), []
       )
     case .violates:
       let rule = "\(ConformanceDescription.sentence) (\(ConformanceDescription.reference))"

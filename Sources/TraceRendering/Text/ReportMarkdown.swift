@@ -3,7 +3,7 @@ import TraceFormat
 
 /// The report as Markdown, to paste into an issue: the verdict, the lines that prove it, a sequence diagram, and all else folded away.
 ///
-/// Nothing is folded where nothing is violated: what was not observable and what is to look at qualify that verdict.
+/// Nothing is folded where nothing is violated: what was not observable and the warnings qualify that verdict.
 public struct ReportMarkdown {
   private let report: CheckReport
   private let context: ReportContext
@@ -25,6 +25,11 @@ public struct ReportMarkdown {
   public var text: String {
     let violations = ReportedViolation.all(in: report)
     var lines = violations.first.map(proof) ?? []
+    let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
+    if let cause = diagnosis.story.flatMap(words.cause) {
+      lines = ["**\(cause.label)** \(MarkdownText.escaped(cause.text))", ""] + lines
+    }
+    lines += words.markdown(diagnosis.warnings)
     if let diagram { lines += ["```mermaid", diagram.mermaid().trimmingNewline, "```", ""] }
     lines += report.verdict == .violates ? folded(whole) : whole
     return (heading(violations.first) + lines).joined(separator: "\n") + "\n"
@@ -44,10 +49,10 @@ public struct ReportMarkdown {
         "",
       ]
     case (.violates, nil): return ["**VIOLATES Raft**", ""]
-    case (.conforms, _): return ["**CONFORMS** – nothing that the trace shows contradicts Raft", ""]
+    case (.conforms, _): return ["**CONFORMS** – no safety violation", ""]
     case (.inconclusive, _):
       return [
-        "**INCONCLUSIVE** – \(MarkdownText.escaped(report.reasonForGivingUp ?? "the trace shows too little to decide anything"))",
+        "**INCONCLUSIVE** – \(MarkdownText.escaped(report.reasonForGivingUp ?? "the trace has too little information to check any property"))",
         "",
       ]
     }
@@ -57,7 +62,7 @@ public struct ReportMarkdown {
     let group = report.groups > 1 ? "group \(sentences.name(violation.group)): " : ""
     let shown = violation.witnesses.prefix(Self.witnessMaximum)
     var lines = [
-      MarkdownText.escaped(group + violation.sentence(by: sentences)), "", "| line | says |", "|---|---|",
+      MarkdownText.escaped(group + violation.sentence(by: sentences)), "", "| line | event |", "|---|---|",
     ]
     for witness in shown {
       let place = MarkdownText.code(sentences.location(witness.position).replacing("|", with: "\\|"))
@@ -76,7 +81,7 @@ public struct ReportMarkdown {
   }
 
   private func folded(_ lines: [String]) -> [String] {
-    ["<details><summary>Whole report</summary>", ""] + lines + ["", "</details>"]
+    ["<details><summary>Full report</summary>", ""] + lines + ["", "</details>"]
   }
 }
 

@@ -32,7 +32,7 @@ extension ReportText {
     }
   }
 
-  func writeHeading(of name: PropertyName, to page: inout TextPage) {
+  private func writeHeading(of name: PropertyName, to page: inout TextPage) {
     let description = context.describe(name)
     page.flow(
       [

@@ -21,22 +21,19 @@ public struct ReportText {
 
   /// The whole text; every line ends with a newline and fits into the options' width, unless a `file:line` does not.
   ///
-  /// What is violated is told on one screen, unless all was asked for; a report without a violation is whole, because
-  /// it says what was not judged.
+  /// It fits on one screen unless the options ask for details.
   public var text: String {
-    let isShort = report.verdict == .violates && !options.isDetailed
-    let page = isShort ? ShortReport.page(self) : wholePage
-    return page.text(options.colour)
+    let fitsScreen = !options.isDetailed && report.events > 0
+    return (fitsScreen ? FirstScreen.page(self) : wholePage).text(options.colour)
   }
 
   private var wholePage: TextPage {
     var page = TextPage(width: options.width)
     writeVerdict(to: &page)
-    writeRivals(to: &page)
-    writeSecondVotes(to: &page)
-    writePossibleLosses(to: &page)
-    writeAssumedStarts(to: &page)
-    writeTroubles(to: &page)
+    for section in FirstScreen(self, room: .unlimited).diagnosisSections {
+      page.append(section)
+      page.blank()
+    }
     writeIdentities(to: &page)
     writeInputs(to: &page)
     // Without an event every property lacks the same.
@@ -56,19 +53,6 @@ public struct ReportText {
     case .conforms: writeConformity(to: &page)
     case .inconclusive: writeIndecision(to: &page)
     }
-  }
-
-  /// A cluster may be safe and of no use.
-  private func writeTroubles(to page: inout TextPage) {
-    let troubles = report.troubles.lines.map {
-      "\(TroubleWords.name($0.trouble)) (\(Numerals.count($0.count, "line")))"
-    }
-    guard !troubles.isEmpty else { return }
-    page.flow([
-      TextSpan("The servers logged problems", .undecided), TextSpan("– raft-trace stats explains them"),
-    ])
-    page.flow([TextSpan(troubles.joined(separator: ", "))], indent: 2, hanging: 4)
-    page.blank()
   }
 
   /// Tells once which identity each name stands for, where a trace has both.

@@ -3,10 +3,10 @@ public struct TextOptions: Hashable, Sendable {
   /// Columns that no line exceeds; at least 40.
   public var width = 80
   public var colour = TextColour.none
-  /// Whether everything is told; otherwise a report of a violation is kept short.
+  /// Whether to print everything instead of one screen.
   public var isDetailed = false
   /// The most lines of a short report, as far as the width allows: with 80 columns always.
-  public var heightMaximum = 20
+  public var heightMaximum = 24
   /// Unless everything is told, the most input files listed one by one; the others are counted.
   public var fileMaximum = 8
   /// Unless everything is told, the most servers whose name is told together with the identity behind it.

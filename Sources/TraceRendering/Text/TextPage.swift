@@ -41,6 +41,26 @@ struct TextPage {
     lines += bodyLines.dropFirst()
   }
 
+  /// Adds a row of a table: fixed cells, then text that wraps from `column` on, then a last cell at `tailColumn`.
+  mutating func row(
+    _ cells: [TextSpan], column: Int, _ body: [TextSpan], tail: TextSpan? = nil, tailColumn: Int? = nil,
+    maximum: Int = .max
+  ) {
+    var filler = LineFiller(width: tailColumn.map { $0 - 2 } ?? width, indent: column, hanging: column)
+    for span in body + (tailColumn == nil ? [tail].compactMap { $0 } : []) { filler.add(span) }
+    var rows = filler.finished(maximum: maximum)
+    if let tail, let tailColumn, let first = rows.first {
+      rows[0] += [LineFiller.margin(max(tailColumn - first.reduce(0) { $0 + $1.text.count }, 1)), tail]
+    }
+    let used = cells.reduce(0) { $0 + $1.text.count }
+    if used + 2 <= column, let first = rows.first {
+      rows[0] = cells + [LineFiller.margin(column - used)] + first.dropFirst()
+    } else {
+      rows.insert(cells, at: 0)
+    }
+    lines += rows
+  }
+
   /// Puts spans side by side as they are, cut off at the width.
   mutating func line(_ spans: [TextSpan]) {
     var room = width

@@ -15,21 +15,9 @@ struct LostEntries {
 
   var answer: StatisticsAnswer {
     let cuts = group.servers.flatMap { history in history.cuts.map { finding($0, history) } }
-    let findings = cuts + abandoned.map(finding) + group.troubles([.entriesLost, .logDiscarded])
+    let findings = cuts + abandoned.map { Finding($0) } + group.troubles([.entriesLost, .logDiscarded])
     guard !findings.isEmpty else { return .notObservable(.lostEntries, [.cuts]) }
     return StatisticsAnswer(.lostEntries, findings, missing: group.missingLogs)
-  }
-
-  private func finding(_ entries: AbandonedEntries) -> Finding {
-    Finding(.entriesAbandoned) {
-      ($0.server, $0.term, $0.others) = (entries.leader, entries.term, [entries.holder])
-      ($0.earlierIndex, $0.index, $0.entryTerm) = (
-        entries.elected.end.index.next, entries.held.index, entries.elected.end.term
-      )
-      $0.count = Int(clamping: entries.held.index.rawValue - entries.elected.end.index.rawValue)
-      if entries.wereCommitted { $0.reason = .wasCommitted }
-      $0.evidence = [entries.held.at, entries.elected.at.position].uniqued
-    }
   }
 
   private func finding(_ cut: LogCut, _ history: ServerRecord) -> Finding {
@@ -44,5 +32,17 @@ struct LostEntries {
       if let commit = cut.commit, commit >= cut.first { $0.reason = .wasCommitted }
       $0.evidence = [cut.stamp.position]
     }
+  }
+}
+
+extension Finding {
+  /// The finding that a leader was elected without some entries.
+  package init(_ entries: AbandonedEntries) {
+    self.init(.entriesAbandoned)
+    (server, term, others) = (entries.leader, entries.term, [entries.holder])
+    (earlierIndex, index, entryTerm) = (entries.elected.end.index.next, entries.held.index, entries.elected.end.term)
+    count = Int(clamping: entries.held.index.rawValue - entries.elected.end.index.rawValue)
+    if entries.wereCommitted { reason = .wasCommitted }
+    evidence = [entries.held.at, entries.elected.at.position].uniqued
   }
 }

@@ -243,7 +243,7 @@ struct NoLeader {
 
 extension Array where Element: Hashable {
   /// The elements without repetition, in the order of their first appearance.
-  var uniqued: [Element] {
+  package var uniqued: [Element] {
     var seen: Set<Element> = []
     return filter { seen.insert($0).inserted }
   }

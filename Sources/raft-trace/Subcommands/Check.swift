@@ -6,11 +6,25 @@ import TraceRendering
 /// Checks traces and prints a report.
 struct Check: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Check traces against Raft and report what is violated, with witnesses.",
+    abstract: "Check logs or traces against Raft, and report what happened and why.",
     discussion: """
-      Two layers judge a trace. The facts: properties of the whole cluster that the lines alone refute. Conformance: each \
-      line is replayed against the rules of Raft's Figure 2, and the first that no step explains is reported.
+      Examples:
+        raft-trace check n1.log n2.log n3.log
+        raft-trace check --since 07:00 --until 07:05 logs/
+        raft-trace check --fail-on warning --output junit trace.ndjson
+
+      A violation is reported with its cause and the lines that prove it. Without one, the report shows the leaders and \
+      warnings such as a missing quorum. Safety is always checked on the whole input.
+
+      Exit status: 0 no violation, 1 violation (or warning, with --fail-on warning), 2 nothing could be checked, \
+      65 malformed input, 66 missing input.
       """)
+
+  /// The least serious result that makes the command fail.
+  enum Threshold: String, CaseIterable, ExpressibleByArgument {
+    case violation
+    case warning
+  }
 
   enum Output: String, CaseIterable, ExpressibleByArgument {
     case text
@@ -24,8 +38,7 @@ struct Check: ParsableCommand {
 
   @Option(
     help: """
-      text; one JSON document (Documentation/report.schema.json); Markdown with a sequence diagram, to paste into an \
-      issue; JUnit XML or SARIF for CI.
+      Report format: text, JSON (Documentation/report.schema.json), Markdown for an issue, or JUnit XML or SARIF for CI.
       """)
   var output: Output = .text
 
@@ -33,11 +46,16 @@ struct Check: ParsableCommand {
 
   @Flag(
     help:
-      "Print every violation with its lines, every property and every file, not only what fits on a screen.")
+      "Print every violation, warning, property and file instead of one screen.")
   var details = false
 
-  @Flag(help: "Exit with status 2 when any property was not observable, or the replay decided nothing.")
+  @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")
   var strict = false
+
+  @Option(help: ArgumentHelp("Exit with status 1 on a violation only, or on a warning too.", valueName: "level"))
+  var failOn: Threshold = .violation
+
+  @OptionGroup var window: WindowOptions
 
   @OptionGroup var colour: ColourOptions
 
@@ -45,11 +63,15 @@ struct Check: ParsableCommand {
     let files = try input.resolved()
     // A diagram needs the events once more, when the witnesses are known.
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
+    var statistics = StatisticsOptions()
+    statistics.window = window.window
     let result = try files.check(
-      rereadable, layers: judgement.layers(), properties: judgement.chosenProperties())
+      rereadable, layers: judgement.layers(), properties: judgement.chosenProperties(), statistics: statistics)
+    window.noteIfIgnored(by: result.diagnosis.statistics)
     let report = result.report
     var context = ReportContext(result)
     context.readingOptions = input.readingOptions
+    context.failsOnWarning = failOn == .warning
     switch output {
     case .text:
       var options = colour.textOptions
@@ -64,7 +86,9 @@ struct Check: ParsableCommand {
       let version = RaftTrace.configuration.version
       try Console.write(ReportSARIF(report, context: context, version: version).text)
     }
-    throw ExitStatus(report, hasBadInput: !result.wasReadToEnd, isStrict: strict).code
+    let status = ExitStatus(report, hasBadInput: !result.wasReadToEnd, isStrict: strict)
+    let failsByWarning = failOn == .warning && !result.diagnosis.warnings.isEmpty && status != .malformedInput
+    throw (failsByWarning ? .violates : status).code
   }
 
   /// What happened around the violation, small enough to be read beside the report; nil where nothing is violated.

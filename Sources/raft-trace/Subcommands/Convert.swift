@@ -26,8 +26,7 @@ struct Convert: ParsableCommand {
   @Option(
     name: [.customShort("o"), .long],
     help:
-      "Output file, or - for standard output. Without --keep-going, the file is written only if the whole input could be read."
-  )
+      "Output file, or - for standard output. Without --keep-going, the file is written only if the whole input could be read.", completion: .file())
   var output = "-"
 
   func run() throws {

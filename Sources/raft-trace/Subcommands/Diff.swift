@@ -38,12 +38,12 @@ struct Diff: ParsableCommand {
     case never
   }
 
-  @Argument(help: "Traces A and B, each a file or a directory. If --with is given, the files of A.")
+  @Argument(help: "Traces A and B, each a file or a directory. If --with is given, the files of A.", completion: .file())
   var files: [String]
 
   @Option(
     name: .customLong("with"), parsing: .upToNextOption,
-    help: ArgumentHelp("The files of B.", valueName: "file"))
+    help: ArgumentHelp("The files of B.", valueName: "file"), completion: .file())
   var withFiles: [String] = []
 
   @Option(help: "Input format of A. (default: detected from the content)")
@@ -54,8 +54,7 @@ struct Diff: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file")
-  )
+      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"), completion: .file())
   var mapping: [String] = []
 
   @Option(

@@ -33,7 +33,9 @@ struct Explain: ParsableCommand {
       return try Console.write(Set(ExplainTopic.all.map(\.name)).sorted().map { $0 + "\n" }.joined())
     }
     let text = ExplainText(options: colour.textOptions)
-    guard let property else { return try Console.write(text.table(TraceChecker.descriptions)) }
+    guard let property else {
+      return try Console.write("Properties\n\(text.table(TraceChecker.descriptions))\nWarnings\n\(text.warningTable)")
+    }
     let topics = ExplainTopic.named(property)
     guard !topics.isEmpty else { throw Self.unknown(property) }
     try Console.write(topics.map { text.text($0) }.joined(separator: "\n"))

@@ -59,13 +59,13 @@ struct Explore: ParsableCommand {
 
   @Option(
     name: [.customShort("o"), .long],
-    help: ArgumentHelp("Write the shortest counterexample as a trace to this file.", valueName: "file"))
+    help: ArgumentHelp("Write the shortest counterexample as a trace to this file.", valueName: "file"), completion: .file())
   var counterexample: String?
 
   @Option(
     help: ArgumentHelp(
       "Draw the states closest to the initial state. The extension selects the format: .svg, .png, .pdf or .dot.",
-      valueName: "file"))
+      valueName: "file"), completion: .file())
   var graph: String?
 
   @Option(help: "Maximum number of states to draw.")

@@ -20,14 +20,13 @@ struct Formats: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Test this mapping on a log. Give a YAML file or the name of a built-in mapping.", valueName: "mapping")
-  )
+      "Test this mapping on a log. Give a YAML file or the name of a built-in mapping.", valueName: "mapping"), completion: .file())
   var test: String?
 
   @Flag(help: "Draft a mapping for an unsupported log format. It works best with one log from each server.")
   var draft = false
 
-  @Argument(help: "One log for --test, or one or more logs for --draft.")
+  @Argument(help: "One log for --test, or one or more logs for --draft.", completion: .file())
   var log: [String] = []
 
   func validate() throws {

@@ -33,7 +33,7 @@ struct Minimize: ParsableCommand {
     name: [.customShort("o"), .long],
     help: ArgumentHelp(
       "Output file. With --to logs it may be a directory, written as dir/. With -, the result goes to standard output and the report to standard error.",
-      valueName: "file"))
+      valueName: "file"), completion: .file())
   var counterexample = "-"
 
   @Option(

@@ -3,17 +3,19 @@ import RaftTraceChecker
 import TraceFormat
 import TraceRendering
 
-/// Answers what operators ask of a trace: who led when, why not, who failed to be elected, and what is missing.
+/// Reports leaders, elections, restarts and the problems that servers logged, without checking safety.
 struct Stats: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract:
-      "Tell when there was no leader, who deposed whom, why campaigns failed, and what the logs lack.",
+    abstract: "Show leaders, outages, failed elections and restarts, with their causes.",
     discussion: """
-      Each answer names the lines that it is drawn from and what is missing; what the lines do not show is not observable. \
-      Times are only used for durations, by one server's clock (Documentation/Statistics.md).
+      Examples:
+        raft-trace stats n1.log n2.log n3.log
+        raft-trace stats --details --since 07:00 --until 07:05 logs/
+        raft-trace stats --timeline roles.svg logs/
 
-      Exit status: 0 answered, 2 nothing was observable, 64 usage, 65 malformed input, 66 input missing or unreadable, \
-      70 internal error.
+      Each finding names the lines that show it. Documentation/Statistics.md explains how durations are measured.
+
+      Exit status: 0 success, 2 no Raft events, 65 malformed input, 66 missing input.
       """)
 
   enum Output: String, CaseIterable, ExpressibleByArgument {
@@ -24,32 +26,34 @@ struct Stats: ParsableCommand {
 
   @OptionGroup var input: InputOptions
 
-  @Option(help: "text, Markdown, or one JSON document (Documentation/stats.schema.json).")
+  @Option(help: "Report format: text, Markdown or JSON (Documentation/stats.schema.json).")
   var output: Output = .text
 
-  @Option(help: ArgumentHelp("Tell only this group; may be repeated.", valueName: "name"))
+  @Option(help: ArgumentHelp("Show only this Raft group. May be repeated.", valueName: "name"))
   var group: [String] = []
 
   @Option(
-    help: ArgumentHelp("Three terms within this many seconds are a storm of elections.", valueName: "seconds")
+    help: ArgumentHelp("Three terms within this many seconds count as an election storm.", valueName: "seconds")
   )
   var stormWindow = 10
 
   @Option(
-    help: ArgumentHelp("Also draw roles and terms of each server over time, as SVG.", valueName: "file.svg"))
+    help: ArgumentHelp("Also draw each server's roles and terms over time.", valueName: "file.svg"), completion: .file())
   var timeline: String?
 
-  @Flag(help: "Print every answer with all its lines and what is missing, not only what fits on a screen.")
+  @Flag(help: "Print every finding with all its lines instead of one screen.")
   var details = false
+
+  @OptionGroup var window: WindowOptions
 
   @OptionGroup var colour: ColourOptions
 
   func validate() throws {
     guard (1...86_400).contains(stormWindow) else {
-      throw ValidationError("--storm-window is from 1 to 86400 seconds.")
+      throw ValidationError("--storm-window must be between 1 and 86400 seconds.")
     }
     if let timeline, !timeline.lowercased().hasSuffix(".svg") {
-      throw ValidationError("'\(timeline)' does not end in .svg; --timeline writes no other format.")
+      throw ValidationError("'\(timeline)' must end in .svg, the only format that --timeline writes.")
     }
   }
 
@@ -59,6 +63,7 @@ struct Stats: ParsableCommand {
     if let timeline { try input.protected.requireUnprotected(timeline) }
     var (report, trace) = try collect(input, symbols)
     try restrict(&report, symbols)
+    window.noteIfIgnored(by: report)
 
     let context = ReportContext(symbols: symbols, inputs: trace.files.map(ReportContext.Input.init))
     switch output {
@@ -82,24 +87,20 @@ struct Stats: ParsableCommand {
   ) {
     var options = StatisticsOptions()
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
+    options.window = window.window
     var collector = StatisticsCollector(symbols: symbols, options: options)
     let trace = try input.read(symbols: symbols) { events, batch in
       for event in events { collector.consider(event, dialect: batch.dialect) }
     }
-    // The events of a converted trace name the files that they were first read from, not the trace.
-    let originals = trace.files.filter { $0.tally.events == 0 || !$0.format.keepsOrigins }
-    let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
-    let report = collector.finish(
-      files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +))
-    return (report, trace)
+    return (collector.finish(trace.files, symbols), trace)
   }
 
-  /// Leaves the groups that were asked for.
+  /// Keeps the groups that were asked for.
   private func restrict(_ report: inout StatisticsReport, _ symbols: TraceSymbols) throws {
     guard !group.isEmpty else { return }
     let known = report.groups.map { symbols[$0.group] }
     for name in group where !known.contains(name) {
-      throw ValidationError("No group '\(name)' in the trace; there are: \(known.joined(separator: ", ")).")
+      throw ValidationError("The trace has no group '\(name)'. Its groups are: \(known.joined(separator: ", ")).")
     }
     report.groups.removeAll { !group.contains(symbols[$0.group]) }
   }

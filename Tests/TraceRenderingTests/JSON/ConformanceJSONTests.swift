@@ -71,7 +71,7 @@ struct ConformanceJSONTests {
     let violations = try Self.elements(document["violations"])
     #expect(violations.map { $0["property"] } == [.string("ElectionSafety"), .string("Conformance")])
     #expect(violations.map { $0["layer"] } == [.string("facts"), .string("conformance")])
-    #expect(violations[1]["sentence"] == .string("every step is a step of Raft"))
+    #expect(violations[1]["sentence"] == .string("every step is allowed by Raft"))
     #expect(
       violations[1]["because"]
         == .string(

@@ -31,7 +31,7 @@ struct ReplayWordsTests {
     #expect(
       sentences.sentence(
         NearMiss(.acknowledgesOnlyVerified, expected: .index(LogIndex(4)), found: .index(LogIndex(7))))
-        == "requires matchIndex ≤ last index that a request compared; expected at most index 4, found index 7"
+        == "requires matchIndex ≤ last index that a request verified; expected at most index 4, found index 7"
     )
     #expect(
       sentences.sentence(NearMiss(.leaderHasVotes, expected: .count(2), found: .servers([Cast.n1])))

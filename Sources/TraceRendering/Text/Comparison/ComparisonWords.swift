@@ -9,7 +9,7 @@ struct ComparisonWords {
 
   init(_ context: ComparisonContext) {
     self.context = context
-    let sentences = context.sides.map { Sentences(symbols: $0.symbols) }
+    let sentences = context.sides.map { Sentences(withTraceNames: $0.symbols) }
     self.sentences = sentences
     labels = Sides(
       a: EventLabels(context.sides.a.symbols, sentences: sentences.a),

@@ -126,6 +126,14 @@ enum StatisticsExplanations {
       "the server whose acknowledgement or write most often completed the quorum for a commit"
     case .snapshotsSent: "a server was sent snapshots"
     case .snapshotLoop: "a server was sent snapshots so often that it does not seem to catch up"
+    case .commitStalled: "a leader's commit index stayed the same although a majority acknowledged later entries"
+    case .followerStuck: "a follower kept rejecting AppendEntries, and the leader did not go back any further"
+    case .identicalTimeouts: "several servers started all their elections after the same interval"
+    case .timerNotReset: "a follower started elections while its leader's requests arrived on time"
+    case .noLeaderAtEnd: "a server is still trying to be elected when its log ends"
+    case .termRepeated: "a server started two elections for the same term"
+    case .possibleRivals: "several servers seem to have been leader in the same term"
+    case .restartAssumed: "a restart was assumed because a term or commit index was reset"
     }
   }
 

@@ -6,15 +6,23 @@ public import TraceFormat
 /// Names in a sentence are safe to print: control characters are spelled out. Terms and indices stand as in the trace.
 public struct Sentences {
   let symbols: TraceSymbols
-  private let serverNames: UniqueNames
+  private let serverNames: (ServerID) -> String
 
   public init(symbols: TraceSymbols) {
+    let names = FamiliarNames(symbols)
     self.symbols = symbols
-    self.serverNames = UniqueNames(symbols)
+    serverNames = { names[$0] }
   }
 
-  /// The server's name for people, or its identity where the name would not tell it from another server.
-  public func name(_ server: ServerID) -> String { VisibleText.name(serverNames[server]) }
+  /// Uses the names that the trace itself gives its servers, which do not depend on the names of its files.
+  init(withTraceNames symbols: TraceSymbols) {
+    let names = UniqueNames(symbols)
+    self.symbols = symbols
+    serverNames = { names[$0] }
+  }
+
+  /// The name by which an operator knows the server; no two servers have the same one.
+  public func name(_ server: ServerID) -> String { VisibleText.name(serverNames(server)) }
 
   public func name(_ group: GroupID) -> String { VisibleText.name(symbols[group]) }
 
@@ -26,8 +34,16 @@ public struct Sentences {
     let pairs = servers.filter { !symbols.isNamedByFile($0) }.map {
       (name: name($0), identity: VisibleText.name(symbols[$0]))
     }
-    return pairs.filter { $0.name != $0.identity && !$0.identity.hasPrefix("\($0.name).") }
+    return pairs.filter { $0.name != $0.identity && !$0.identity.hasPrefix("\($0.name).") && $0.name != "server \($0.identity)" }
       .sorted { ($0.name.utf8.count, $0.name) < ($1.name.utf8.count, $1.name) }
+  }
+
+  /// The same as a list: `n1 = 7939102d, n2 = f3d00e7a`.
+  func identities(of servers: [ServerID]) -> [TextSpan] {
+    let pairs = renamed(servers)
+    return pairs.enumerated().map { i, pair in
+      TextSpan("\(pair.name) = \(pair.identity)\(i + 1 < pairs.count ? "," : "")", isUnbroken: true)
+    }
   }
 
   /// The line as `file:line`, the file as it was named.

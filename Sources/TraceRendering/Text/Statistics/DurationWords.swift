@@ -18,18 +18,32 @@ enum DurationWords {
     }
   }
 
-  /// Both bounds: `0.06–1.05 s`; nil where neither is known.
+  /// A duration that is not shorter than this one, for an upper bound.
+  static func text(atMost nanoseconds: Int64) -> String {
+    let step: Int64 =
+      switch nanoseconds {
+      case ..<1_000: 1
+      case ..<1_000_000: 1_000
+      case ..<1_000_000_000: 100_000
+      case ..<120_000_000_000: 10_000_000
+      case ..<3_600_000_000_000: 1_000_000_000
+      default: 60_000_000_000
+      }
+    return text(nanoseconds > 0 && nanoseconds < .max - step ? nanoseconds + step - 1 : nanoseconds)
+  }
+
+  /// Both bounds: `60 ms to 1.05 s`; nil if neither is known.
   static func text(_ bounds: DurationBounds) -> String? {
     switch (bounds.lower, bounds.upper) {
     // The old leader's last line is as late as the new one's first.
     case (.known(0), .known(0)): nil
     case (.known(let lower), .known(let upper)) where lower >= upper || text(lower) == text(upper):
       text(lower)
-    case (.known(0), .known(let upper)): "at most \(text(upper))"
-    case (.known(let lower), .known(let upper)): "\(text(lower)) to \(text(upper))"
+    case (.known(0), .known(let upper)): "at most \(text(atMost: upper))"
+    case (.known(let lower), .known(let upper)): "\(text(lower)) to \(text(atMost: upper))"
     case (.known(0), .unknown): nil
     case (.known(let lower), .unknown): "at least \(text(lower))"
-    case (.unknown, .known(let upper)): "at most \(text(upper))"
+    case (.unknown, .known(let upper)): "at most \(text(atMost: upper))"
     case (.unknown, .unknown): nil
     }
   }

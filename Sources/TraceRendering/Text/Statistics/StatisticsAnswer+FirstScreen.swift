@@ -31,9 +31,9 @@ extension StatisticsAnswer {
     case .quorumMargin: confidence == .firm ? findings.filter(\.isWithoutMargin) : []
     case .applyLag:
       findings.filter { $0.kind == .applyStuck || [.catchUpFailed, .applyBehind].contains($0.trouble) }
-    case .commitLatency: findings.filter { $0.kind == .commitLatency }
+    case .commitLatency: findings.filter { $0.kind != .quorumMaker }
     case .replicationLag:
-      findings.filter { $0.kind == .snapshotLoop }
+      findings.filter { $0.kind == .snapshotLoop || $0.kind == .followerStuck }
         + findings.filter { $0.kind == .snapshotsSent && $0.index?.rawValue != 1 }
     case .disturbance: findings.filter { ($0.count ?? 0) - ($0.total ?? 0) >= 3 }
     case .missingEvidence:

@@ -1,7 +1,7 @@
 public import RaftTraceChecker
 import TraceFormat
 
-/// The answers as Markdown, to paste into an issue: one heading a group, one list a question.
+/// The answers as Markdown, to paste into an issue: a heading for each group, and a list for each question.
 public struct StatisticsMarkdown {
   private let report: StatisticsReport
   private let words: StatisticsSentences
@@ -17,9 +17,10 @@ public struct StatisticsMarkdown {
       if report.groups.count > 1 || group.group != TraceSymbols.defaultGroup {
         lines += ["## \(MarkdownText.escaped(words.heading(of: group)))", ""]
       }
+      if !group.warnings.isEmpty { lines += ["### Warnings", ""] + words.markdown(group.warnings) }
       for answer in group.answers { lines += section(answer) }
     }
-    if report.groups.isEmpty { lines.append("No line of Raft was understood: nothing is observable.") }
+    if report.groups.isEmpty { lines.append("No line was recognized as a Raft event.") }
     return lines.joined(separator: "\n") + "\n"
   }
 
@@ -27,11 +28,11 @@ public struct StatisticsMarkdown {
     let lacks = answer.missing.map { MarkdownText.escaped(words.lack($0)) }.joined(separator: "; ")
     var lines = ["### \(words.title(answer.question))", ""]
     switch answer.confidence {
-    case .notObservable: lines.append("*Not observable: \(lacks.isEmpty ? "nothing is shown of it" : lacks)*")
+    case .notObservable: lines.append("*Not observable: \(lacks.isEmpty ? "no line shows this" : lacks)*")
     case .firm, .partial:
       lines += answer.findings.map { item($0) }
       if answer.findings.isEmpty { lines.append("None.") }
-      if !lacks.isEmpty { lines += ["", "*Partly, as \(lacks).*"] }
+      if !lacks.isEmpty { lines += ["", "*Incomplete, because \(lacks).*"] }
     }
     return lines + [""]
   }

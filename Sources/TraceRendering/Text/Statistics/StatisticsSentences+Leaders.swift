@@ -1,158 +1,156 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Who led, how it ended and why another one followed.
+/// Sentences on who was leader, and why that ended.
 extension StatisticsSentences {
+  /// Why a leader was elected, for a row of the table.
+  func why(_ row: ElectedLeader) -> String {
+    if !row.rivals.isEmpty { return "\(names(row.rivals)) also led this term" }
+    guard let change = row.change else { return row.isFirstOfCluster ? "first election" : "first leader shown" }
+    let precursor = row.precursor.flatMap { $0.server == change.server ? $0.trouble : nil }
+    let after = precursor.flatMap { [.panic, .peerUnreachable].contains($0) ? nil : " (\(TroubleWords.name($0)))" }
+    return cause(of: change) + (after ?? "") + (row.gap.followsTermReset ? "; terms were reset" : "")
+  }
+
+  private func cause(of change: Finding) -> String {
+    let old = server(change)
+    switch change.reason {
+    case .timeoutAfterSilence?: return "probably no heartbeats from \(old)"
+    case .higherTerm?:
+      return "\(old) stepped down for a higher term" + (change.by.map { " from \(name($0))" } ?? "")
+    case .unknown?, nil: return "not shown"
+    default: return "\(old) \(ending(change.reason))"
+    }
+  }
+
+  /// How a leader's term ended, to follow its name.
+  func ending(_ reason: FindingReason?) -> String {
+    switch reason {
+    case .stopped?: "shut down"
+    case .died?: "crashed or was killed"
+    case .panicked?: "panicked"
+    case .steppedDownAlone?, .steppedDown?: "stepped down"
+    case .quorumLost?: "lost its quorum"
+    case .higherTerm?: "stepped down for a higher term"
+    case .transfer?: "transferred leadership"
+    case .removal?: "was removed from the cluster"
+    default: "lost leadership"
+    }
+  }
+
+  func leaderChange(_ finding: Finding) -> String {
+    if finding.kind == .leadershipEnded {
+      let next =
+        finding.others.isEmpty ? "The logs show no later leader." : "\(names(finding.others)) also led that term."
+      return "Leader \(server(finding)) (\(term(finding.term))) \(ending(finding.reason)). \(next)"
+    }
+    let old = "\(server(finding)) (\(term(finding.earlierTerm)))"
+    let next = "\(other(finding)) became leader in \(term(finding.term))."
+    switch finding.reason {
+    case .transfer?:
+      let heir = finding.by.flatMap { $0 == finding.others.first ? nil : " to \(name($0))" } ?? ""
+      return "Leader \(old) transferred leadership\(heir). \(next)"
+    case .timeoutAfterSilence?:
+      let candidate = finding.others.last.map { name($0) } ?? "A follower"
+      return "\(candidate) started an election, probably after missing heartbeats from \(old). \(next)"
+    case .higherTerm?:
+      return "Leader \(old) stepped down for a higher term\(finding.by.map { " from \(name($0))" } ?? ""). \(next)"
+    case .steppedDownAlone?:
+      return "Leader \(old) stepped down in its own term, because it lost its quorum or was asked to. \(next)"
+    case .unknown?, nil: return "The logs do not show why \(old) lost leadership. \(next)"
+    default: return "Leader \(old) \(ending(finding.reason)). \(next)"
+    }
+  }
+
   func noLeader(_ finding: Finding) -> String {
     let leader = server(finding)
     switch finding.kind {
     case .noLeaderSince:
-      let rest = duration(finding).map { "; none led for \($0) up to the last line" } ?? ""
-      let leaders =
-        finding.others.isEmpty ? leader : names([finding.server].compactMap { $0 } + finding.others)
-      return
-        "no later leader is shown than \(leaders) (\(term(finding.term))), which \(ending(finding.reason))\(rest)"
+      let leaders = finding.others.isEmpty ? leader : names([finding.server].compactMap { $0 } + finding.others)
+      let rest = length(finding).map { " The logs continue for \($0) without one." } ?? ""
+      return "\(leaders) (\(term(finding.term))) \(ending(finding.reason)), and no later leader is shown.\(rest)"
     case .noLeaderUntil:
-      let sign =
-        finding.reason == .firstCommit
-        ? "its first commit" : "its election (no commit of it is shown)"
-      let back = finding.isBehindFall ? ", as the terms went back" : ""
-      let new = "\(leader) (\(term(finding.term))\(back))"
-      let place =
-        finding.others.first.map { "from \(name($0)) (\(term(finding.earlierTerm))) to \(new)" }
-        ?? "before \(new), the first leader whose term is shown"
-      return "\(length(ofGap: finding) ?? span(finding)), \(place), up to \(sign)\(unaware(finding))"
+      let end = finding.reason == .firstCommit ? "first commit" : "election"
+      let new = "the \(end) of \(leader) (\(term(finding.term)))"
+      let place = finding.others.first.map { "between \(name($0)) (\(term(finding.earlierTerm))) and \(new)" }
+      let unaware = finding.unaware.flatMap { own in
+        DurationWords.text(own).map { " \(name(own.clock)) knew no leader for \($0)." }
+      }
+      let length = length(ofGap: finding, isBrief: false) ?? "unknown"
+      return "Time without a leader \(place ?? "before \(new)"): \(length)."
+        + (finding.followsTermReset ? " The terms were reset." : "") + (unaware ?? "")
     case .knewNoLeader:
-      let span = duration(finding).map { " over \($0)" } ?? ""
-      return "\(leader) said that it knew none (\(Numerals.times(finding.count ?? 0))\(span))"
-    default: return "nobody is shown to lead"
+      return "\(leader) reported \(Numerals.times(finding.count ?? 0))\(length(finding, after: "over")) that it had no leader."
+    case .noLeaderAtEnd:
+      let count = finding.count ?? 0
+      let duration = length(finding).map { "the last \($0.replacing("at least ", with: "")) of its log" }
+      return "\(leader) tried \(Numerals.times(count)) to be elected \(duration.map { "in \($0)" } ?? "at the end of its log"), without success."
+    default: return "The logs show no leader."
     }
   }
 
-  /// A leadership of a term that no line shows.
+  /// The time without a leader; nil if it is unknown.
+  ///
+  /// - Parameter isBrief: whether to give only the more useful bound, without the clock.
+  func length(ofGap finding: Finding, isBrief: Bool) -> String? {
+    let estimate = finding.estimate.map { "\(DurationWords.text(atMost: $0)) if the servers' clocks agree" }
+    guard var bounds = finding.duration, bounds.isKnown else { return estimate.map { "about \($0)" } }
+    if isBrief, let upper = bounds.upper.value, bounds.lower.value ?? 0 < upper / 2 { bounds.lower = .unknown }
+    guard let known = DurationWords.text(bounds) else { return estimate.map { "at most \($0)" } }
+    if isBrief { return estimate.map { "at most \($0)" } ?? known }
+    return "\(known) (\(name(bounds.clock))'s clock)" + (estimate.map { ", and at most \($0)" } ?? "")
+  }
+
+  /// A leader whose election no line shows.
   func ledBefore(_ finding: Finding) -> String {
-    if finding.reason == .followed {
-      return "\(server(finding)), as \(names(finding.others)) tells, in a term that is not certain"
+    let leader = server(finding)
+    if finding.reason == .followed { return "\(names(finding.others)) followed leader \(leader) in an unknown term." }
+    let rest = length(finding).map { " It then had no leader for \($0)." } ?? ""
+    guard finding.others.isEmpty else {
+      let term = finding.term.map { " in term \($0)" } ?? ""
+      return "\(names(finding.others)) lost contact with its leader, \(leader)\(term.isEmpty ? "" : ",")\(term).\(rest)"
     }
-    let term = finding.term.map { " in term \($0)" } ?? ""
-    let witness = finding.others.isEmpty ? "" : "; \(names(finding.others)) lost it\(term)"
-    let by = finding.by.map { " of \(name($0))" } ?? ""
-    let lease = finding.longest.map {
-      ", as a leader should whose lease runs out (\(DurationWords.text($0)) without contact)"
-    }
-    let end = finding.reason.map { "; it \(ending($0))\(by)\(lease ?? "")" } ?? ""
-    let rest = duration(finding).map { "; behind that no leader is shown for \($0)" } ?? ""
-    let led = finding.earlierTerm.map { "led term \($0)" } ?? "led, in a term that is not certain"
-    return "\(server(finding)) \(led)\(witness)\(end)\(rest)"
+    let range = finding.possibleTerms.map { "in a term between \($0.lowerBound) and \($0.upperBound)" }
+    let led = "\(leader) was leader \(range ?? "in \(term(finding.earlierTerm))")"
+    guard let reason = finding.reason else { return "\(led)." }
+    let by = finding.by.map { " from \(name($0))" } ?? ""
+    let lease = finding.longest.map { " after \(DurationWords.text($0)) without contact" } ?? ""
+    return "\(led). It \(ending(reason))\(by)\(lease).\(rest)"
   }
 
-  func ending(_ reason: FindingReason?) -> String {
-    switch reason {
-    case .stopped?: "stopped in good order"
-    case .died?: "ended without a line of it (killed, or crashed) and started again"
-    case .panicked?: "ended itself (panic)"
-    case .steppedDownAlone?: "stepped down in its own term"
-    case .steppedDown?: "stepped down"
-    case .quorumLost?: "lost its quorum and stepped down"
-    case .higherTerm?: "met a later term"
-    case .transfer?: "handed over"
-    case .removal?: "was removed"
-    default: "ended"
-    }
+  func unnamedLeader(_ finding: Finding) -> String {
+    let known =
+      "\(finding.term.map { "Term \($0)" } ?? "A term") had a leader that the logs do not name: "
+      + "\(server(finding)) ignored \(other(finding))'s vote request because it still had a leader."
+    guard finding.reason == .timeoutAfterSilence else { return known }
+    let since = length(finding).map { ", \($0) after its log last grew" } ?? ""
+    return "\(known) It then started an election itself\(since), so that leader probably failed."
   }
 
-  func deposition(_ finding: Finding) -> String {
-    let old = server(finding)
-    if finding.kind == .leadershipEnded {
-      let next =
-        finding.others.isEmpty
-        ? "nobody is shown to have followed" : "\(names(finding.others)) led the same term"
-      return "\(old) (\(term(finding.term))) \(ending(finding.reason)); \(next)"
-    }
-    let own = "\(old) (\(term(finding.earlierTerm)))"
-    let new = "\(other(finding)) (\(term(finding.term)))"
-    switch finding.reason {
-    case .transfer?:
-      guard let heir = finding.by, heir != finding.others.first else {
-        let isHeir = finding.by != nil || finding.isOfNextTerm
-        return "\(own) handed leadership over" + (isHeir ? " to \(new)" : "; \(new) followed")
-      }
-      return "\(own) handed leadership over to \(name(heir)); \(new) followed"
-    case .timeoutAfterSilence?:
-      let isAtOnce = finding.others.count < 2 && finding.isOfNextTerm
-      let campaigner = isAtOnce ? new : finding.others.last.map { name($0) } ?? new
-      let next = isAtOnce ? "" : "; \(new) followed"
-      return "\(campaigner) campaigned, as after silence of \(own) (no transfer is shown)\(next)"
-    case .higherTerm?:
-      let who = finding.by.map { name($0) } ?? "a server"
-      return
-        "a later term of \(who) reached \(own) while it led, so a living leader was disturbed; \(new) won"
-    case .steppedDownAlone?:
-      return "\(own) stepped down in its own term (lost its quorum, or was told to); \(new) followed"
-    case .steppedDown?:
-      return "\(own) stepped down (lost its quorum, was told to, or met a later term); \(new) followed"
-    case .quorumLost?: return "\(own) lost its quorum and stepped down; \(new) followed"
-    case .removal?: return "\(own) was removed from the membership; \(new) followed"
-    case .stopped?: return "\(own) was stopped in good order; \(new) followed"
-    case .died?:
-      return "\(own) ended without a line of it (killed, or crashed); \(new) followed"
-    case .panicked?: return "\(own) ended itself (panic); \(new) followed"
-    default: return "\(new) followed \(own); why is not observable"
-    }
-  }
-
-  /// How long nobody led, to stand in a row about the leader that followed.
-  func gap(_ finding: Finding) -> String {
-    let end = finding.reason == .firstCommit ? "to its first commit" : "to its election"
-    let gap =
-      length(ofGap: finding).map { "no leader shown for \($0), \(end)" }
-      ?? "how long nobody led is not observable"
-    return gap + unaware(finding)
-  }
-
-  private func length(ofGap finding: Finding) -> String? {
-    guard let estimate = finding.estimate.map({ DurationWords.text($0) }) else { return duration(finding) }
-    if finding.duration?.isKnown != true {
-      return "\(estimate) from the old one's end, if their clocks agree"
-    }
-    let most = "at most \(estimate) if the clocks agree"
-    return duration(finding).map { "\($0) (\(most))" } ?? most
-  }
-
-  /// How long one server knew no leader, where another may have led.
-  private func unaware(_ finding: Finding) -> String {
-    guard let own = finding.unaware, let text = DurationWords.text(own) else { return "" }
-    return "; \(name(own.clock)) knew none for \(text)"
-  }
-
-  /// Why the leader before did not lead on.
-  func cause(of finding: Finding) -> String {
-    let old = server(finding)
-    switch finding.reason {
-    case .transfer?: return "\(old) handed over"
-    case .timeoutAfterSilence?:
-      let campaigner = finding.others.count > 1 ? name(finding.others[1]) : "it"
-      return "\(campaigner) campaigned, as after silence of \(old) (no transfer is shown)"
-    case .higherTerm?:
-      if let by = finding.by, by == finding.others.first {
-        return "it campaigned while \(old) was still leading"
-      }
-      let who = finding.by.map { name($0) } ?? "a server"
-      return "\(old) was still leading when \(who) disturbed it with a later term"
-    case .steppedDownAlone?: return "\(old) stepped down in its own term (lost its quorum, or was told to)"
-    case .steppedDown?:
-      return "\(old) stepped down (lost its quorum, was told to, or met a later term)"
-    case .quorumLost?: return "\(old) lost its quorum and stepped down"
-    case .removal?: return "\(old) was removed"
-    case .stopped?: return "\(old) was stopped in good order"
-    case .panicked?: return "\(old) ended itself"
-    case .died?: return "\(old) was killed or crashed (it ends without a line and starts again)"
-    default: return "why \(old) did not lead on is not observable"
+  func churn(_ finding: Finding) -> String {
+    let (count, total) = (finding.count ?? 0, finding.total ?? 0)
+    switch finding.kind {
+    case .possibleRivals: return "\(names(finding.others)) may each have been leader in \(term(finding.term))."
+    case .leaderChanges:
+      let cause =
+        switch finding.reason {
+        case .timeoutAfterSilence?: "a follower started an election, probably after missing heartbeats"
+        case .unknown?, nil: "the logs do not show the cause"
+        default: "the leader \(ending(finding.reason))"
+        }
+      return "In \(Numerals.grouped(count)) of \(Numerals.count(total, "leader change")), \(cause)."
+    case .leaderChangesOfDay:
+      return "\(finding.day.map(date) ?? "One day") had \(Numerals.count(total, "leader change")), \(count) of them unplanned."
+    default:
+      return "\(count) of \(total) leaders were challenged by a follower only \(length(finding) ?? "moments") after it had "
+        + "accepted them. Their heartbeats probably did not arrive in time."
     }
   }
 }
 
 extension Finding {
-  /// Whether no term lies between the two leaderships.
-  fileprivate var isOfNextTerm: Bool { earlierTerm.map { $0.rawValue &+ 1 } == term?.rawValue }
+  /// Whether the new leader's term is not higher than the previous one's, as after disks were wiped or restored.
+  fileprivate var followsTermReset: Bool {
+    earlierTerm.map { earlier in term.map { $0 <= earlier } ?? false } ?? false
+  }
 }

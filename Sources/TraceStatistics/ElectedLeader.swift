@@ -1,7 +1,7 @@
 public import TraceCore
 
 /// One leader's term: when it began, and why the previous leader was replaced.
-public struct Leadership: Hashable, Sendable {
+public struct ElectedLeader: Hashable, Sendable {
   public var leader: ServerID
   public var term: Term
   /// The line that shows the election, or the first one that shows the leader.
@@ -20,11 +20,11 @@ public struct Leadership: Hashable, Sendable {
 
 extension GroupHistory {
   /// The leaders whose terms are known, in order; of a period, those elected in it and the one in office when it began.
-  func leaderships(gaps: [Finding], changes: [Finding]) -> [Leadership] {
+  func leaderships(gaps: [Finding], changes: [Finding]) -> [ElectedLeader] {
     let causes = Dictionary(grouping: changes, by: \.term)
-    var all: [Leadership] = []
+    var all: [ElectedLeader] = []
     for (leaderTerm, gap) in zip(leaderTerms, gaps.filter { $0.kind == .noLeaderUntil }) {
-      var row = Leadership(leader: leaderTerm.leader, term: leaderTerm.term, elected: leaderTerm.begin.position, gap: gap)
+      var row = ElectedLeader(leader: leaderTerm.leader, term: leaderTerm.term, elected: leaderTerm.begin.position, gap: gap)
       let own = causes[leaderTerm.term] ?? []
       row.change = own.first { $0.kind == .deposed && $0.turn == gap.turn && $0.server == gap.others.first }
       row.precursor = own.first { $0.kind == .troubleBefore && $0.earlierTerm == gap.earlierTerm }

@@ -1,0 +1,201 @@
+import TraceFormat
+
+/// Looks for the cause of a violation among the restarts, votes and operator actions of its group.
+///
+/// A later event is never a cause. Where only timestamps of different servers give the order, the cause is not certain.
+struct CauseSearch {
+  /// The properties that correct servers violate after one of them has lost persistent state.
+  private static let needsDurability: Set<PropertyName> = [
+    .electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic, .logMatching, .commitMonotonic, .commitLeLast,
+    .committedNeverOverwritten, .leaderCompleteness, .stateMachineSafety, .stateHashAgrees, .identityStable,
+    .ackedSurvives, .linearizability,
+  ]
+
+  private let proof: [Witness]
+  private let report: CheckReport
+  private let events: [Witness]
+  private let discontinuities: [Finding]
+
+  init(proof: [Witness], in group: GroupID, _ report: CheckReport, _ statistics: StatisticsReport?) {
+    self.proof = proof
+    self.report = report
+    let all = statistics?.groups.filter { $0.group == group } ?? []
+    let own = all.filter { all.count == 1 || $0.servers.contains { server in proof.contains { $0.server == server } } }
+    events = own.flatMap(\.keyEvents)
+    discontinuities = own.flatMap(\.discontinuities)
+  }
+
+  func cause(of violation: Violation) -> ViolationStory.Cause {
+    if Self.needsDurability.contains(violation.property) {
+      let losses = discontinuities.filter { explains($0, violation.clash) && precedes($0.linesThatDate[0]) }
+      if !losses.isEmpty { return .lostState(losses, isCertain: losses.contains(where: isProven)) }
+      let servers = suspectRestarts.map(\.server).uniqued
+      if !servers.isEmpty { return .restarts(servers) }
+    }
+    // A follower that truncates committed entries does what its leader asks.
+    if case .committedEntryLost = violation.clash, case .truncated? = proof.last?.statement { return .unknown }
+    return proof.last { $0.position == violation.firstUnexplained }.map { .wrongStep($0) } ?? .unknown
+  }
+
+  /// The proof, the lines of the cause and, if asked for, the elections and votes that connect them.
+  func steps(_ cause: ViolationStory.Cause, withContext: Bool) -> [ViolationStory.Step] {
+    var steps = proof.map { step($0, .proof) }
+    func add(_ new: ViolationStory.Step) {
+      guard let i = steps.lastIndex(where: { $0.position == new.position }) else { return steps.insert(new, at: 0) }
+      if new.part == .cause { steps[i].part = .cause }
+    }
+    switch cause {
+    case .lostState(let losses, _): for loss in losses.reversed() { step(loss).map(add) }
+    case .restarts: for restart in suspectRestarts.reversed() { add(step(restart, .cause)) }
+    case .wrongStep(let witness): add(step(witness, .cause))
+    case .unknown: break
+    }
+    // Without timestamps or a common file, a reader could not tell where the context belongs.
+    if withContext { for event in context where Self.canOrder(steps.map(\.position) + [event.position]) { add(step(event, .context)) } }
+    return Self.ordered(steps)
+  }
+
+  /// Whether a loss concerns the term or index that the violation is about.
+  private func explains(_ finding: Finding, _ clash: Clash) -> Bool {
+    switch finding.kind {
+    case .termWentBack:
+      guard let term = clash.term else { return finding.term == .zero || isInProof(finding) }
+      return finding.earlierTerm ?? term >= term && finding.term ?? term <= term
+    case .logWentBack:
+      guard let index = clash.index else { return isInProof(finding) }
+      return finding.index ?? index < index || isInProof(finding)
+    case .troubled: return true
+    default: return false
+    }
+  }
+
+  private func isInProof(_ finding: Finding) -> Bool { proof.contains { $0.position == finding.linesThatDate[0] } }
+
+  /// Whether a violation cites the loss, and a later line of the same server is part of the story.
+  private func isProven(_ loss: Finding) -> Bool {
+    let line = loss.linesThatDate[0]
+    return report.violations.contains { $0.witnesses.contains { $0.position == line } }
+      && (proof + context).contains { $0.position.file == line.file && $0.position >= line }
+  }
+
+  /// Whether a line comes before the end of the proof.
+  private func precedes(_ line: SourcePosition) -> Bool { proof.contains { line.isNotAfter($0.position) } }
+
+  /// The elections that the proof rests on; if it names none, the last one before its end.
+  private var elections: [Witness] {
+    let all = events.filter { $0.leadership != nil }
+    let named = all.filter { event in proof.contains { $0.leadership == event.leadership } }
+    guard named.isEmpty else { return named }
+    return Array(all.filter { precedes($0.position) && follows($0.position) }.suffix(1))
+  }
+
+  /// Whether a line comes after the beginning of the proof.
+  private func follows(_ line: SourcePosition) -> Bool { proof.contains { $0.position.isNotAfter(line) } }
+
+  /// Those elections, and the votes of other servers that decided them.
+  private var context: [Witness] {
+    let elections = elections
+    let votes = events.filter { event in
+      guard case .voted(let candidate, let term) = event.statement, candidate != event.server else { return false }
+      return elections.contains { $0.leadership == Election(leader: candidate, term: term) }
+    }
+    return elections + votes
+  }
+
+  /// Each server's last restart between the beginning of the proof and its decisive election.
+  ///
+  /// There are none in a trace that was replayed, because the replay would have found state that was lost.
+  private var suspectRestarts: [Witness] {
+    guard report.conformance?.replayedEvents ?? 0 == 0,
+      let election = elections.max(by: { !$1.position.isNotAfter($0.position) })
+    else { return [] }
+    let restarts = events.filter { event in
+      guard case .started = event.statement, isRestart(event.position) else { return false }
+      return event.position.isNotAfter(election.position) && follows(event.position)
+    }
+    return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
+  }
+
+  private func isRestart(_ line: SourcePosition) -> Bool {
+    discontinuities.contains { $0.kind == .restarted && $0.evidence.first == line }
+  }
+
+  private func step(_ witness: Witness, _ part: ViolationStory.Step.Part) -> ViolationStory.Step {
+    var content = ViolationStory.Step.Content.statement(witness.statement)
+    if case .started(let recovered) = witness.statement, isRestart(witness.position) { content = .restart(recovered) }
+    return ViolationStory.Step(position: witness.position, server: witness.server, content: content, part: part)
+  }
+
+  private func step(_ loss: Finding) -> ViolationStory.Step? {
+    let line = loss.linesThatDate[0]
+    if loss.kind != .troubled, let start = events.first(where: { $0.position == line }) { return step(start, .cause) }
+    return loss.server.map { ViolationStory.Step(position: line, server: $0, content: .finding(loss), part: .cause) }
+  }
+
+  private static func canOrder(_ lines: [SourcePosition]) -> Bool {
+    lines.allSatisfy { $0.time != nil } || lines.allSatisfy { $0.file == lines[0].file }
+  }
+
+  /// Merges the files by timestamp and keeps each file's lines in order; without timestamps, the proof keeps its own order.
+  private static func ordered(_ steps: [ViolationStory.Step]) -> [ViolationStory.Step] {
+    guard canOrder(steps.map(\.position)) else { return steps }
+    var latest: [FileID: WallTime] = [:]
+    let byLine = steps.sorted { $0.position < $1.position }
+    guard Set(steps.map(\.position.file)).count > 1 else { return byLine }
+    let keyed = byLine.map { step -> (time: WallTime, step: ViolationStory.Step) in
+      let own = step.position.time ?? WallTime(nanoseconds: 0)
+      let time = max(own, latest[step.position.file] ?? own)
+      latest[step.position.file] = time
+      return (time, step)
+    }
+    return keyed.sorted { $0.time < $1.time }.map(\.step)
+  }
+
+  /// A leader and its term.
+  fileprivate struct Election: Equatable {
+    var leader: ServerID
+    var term: Term
+  }
+}
+
+extension Witness {
+  fileprivate var leadership: CauseSearch.Election? {
+    switch statement {
+    case .becameLeader(let term), .leads(let term): CauseSearch.Election(leader: server, term: term)
+    case .followsLeader(let leader, let term): CauseSearch.Election(leader: leader, term: term)
+    default: nil
+    }
+  }
+}
+
+extension SourcePosition {
+  /// Compares lines of one file by their order, and lines of different files by their timestamps; false if there are none.
+  fileprivate func isNotAfter(_ other: SourcePosition) -> Bool {
+    if file == other.file { return self <= other }
+    guard let time, let otherTime = other.time else { return false }
+    return time <= otherTime
+  }
+}
+
+extension Clash {
+  /// The term in which a vote or an election was repeated.
+  fileprivate var term: Term? {
+    switch self {
+    case .twoLeaders(_, _, let term), .twoVotes(_, _, _, let term), .voteForgotten(_, _, _, let term),
+      .entriesDiffer(_, let term), .termFell(_, let term, _), .durableTermLost(_, let term, _):
+      term
+    default: nil
+    }
+  }
+
+  /// The highest index that must have been on a majority's disks.
+  fileprivate var index: LogIndex? {
+    switch self {
+    case .committedEntryLost(_, let index, _), .leaderLacksCommitted(_, _, _, let index, _, _),
+      .differentEntriesCommitted(let index, _, _), .commitBeyondLog(_, let index, _), .commitFell(_, let index, _),
+      .stateHashesDiffer(let index, _, _), .durableEntriesLost(_, let index, _), .acknowledgedWriteLost(let index, _, _):
+      index
+    default: nil
+    }
+  }
+}

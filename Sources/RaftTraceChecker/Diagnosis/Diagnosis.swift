@@ -1,0 +1,80 @@
+public import TraceFormat
+
+/// What happened in a trace and why: the leaders, the warnings, and the story of the first violation.
+///
+/// It is derived from the same pass as the verdict and never changes it.
+public struct Diagnosis: Sendable {
+  /// The leaders, elections and restarts of each group; nil if only the properties were checked.
+  public let statistics: StatisticsReport?
+  /// The warnings of all groups, most serious first.
+  public let warnings: [ClusterWarning]
+  /// Nil if nothing is violated.
+  public let story: ViolationStory?
+
+  /// Combines a check with the statistics of the same events.
+  ///
+  /// - Parameter assumedStarts: the lines at which a reader assumed a restart.
+  public init(_ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []) {
+    self.statistics = statistics
+    story = ViolationStory(report, statistics)
+    var warnings = statistics?.groups.flatMap(\.warnings) ?? []
+    // A loss that is proven is no longer a suspicion.
+    warnings.removeAll { warning in
+      warning.name == .suspectedLostWrites
+        && report.violations.contains { $0.group == warning.group && $0.property.isAboutCommittedEntries }
+    }
+    for suspicion in Self.suspicions(report, assumedStarts) {
+      let known = Set(warnings.filter { $0.name == suspicion.name }.flatMap(\.evidence))
+      guard !suspicion.evidence.contains(where: known.contains) else { continue }
+      if let i = warnings.firstIndex(where: { $0.name == suspicion.name && $0.group == suspicion.group }) {
+        warnings[i].findings += suspicion.findings
+      } else {
+        warnings.append(suspicion)
+      }
+    }
+    self.warnings = warnings.sorted { $0.name < $1.name }
+  }
+
+  /// What the checker could neither prove nor rule out, one warning for each instance.
+  private static func suspicions(_ report: CheckReport, _ assumedStarts: [SourcePosition]) -> [ClusterWarning] {
+    func warning(
+      _ name: WarningName, _ kind: FindingKind, in group: GroupID = TraceSymbols.defaultGroup,
+      _ fill: (inout Finding) -> Void
+    ) -> ClusterWarning {
+      ClusterWarning(name, group: group, findings: [Finding(kind, fill)])
+    }
+    let rivals = report.rivals.map { rivals in
+      warning(.suspectedTwoLeaders, .possibleRivals, in: rivals.group) {
+        ($0.others, $0.term, $0.evidence) = (rivals.claims.map(\.leader), rivals.term, rivals.claims.map(\.position))
+      }
+    }
+    let votes = report.troubles.secondVotes.sorted().map { line in
+      warning(.suspectedSecondVote, .troubled) { ($0.trouble, $0.evidence) = (.secondVote, [line]) }
+    }
+    let losses = report.possibleLosses.map { loss in
+      warning(.suspectedLostWrites, .entriesAbandoned, in: loss.group) {
+        $0 = Finding(loss)
+        $0.total = loss.acknowledged?.count
+        $0.evidence.insert(contentsOf: [loss.acknowledged?.at].compactMap { $0 }, at: 0)
+      }
+    }
+    let regressions = report.setbacks.map { regression in
+      warning(.stateLost, .termWentBack) {
+        ($0.server, $0.earlierTerm, $0.term) = (regression.server, regression.from, regression.to)
+        $0.evidence = [regression.position]
+      }
+    }
+    let restarts = assumedStarts.map { line in warning(.unloggedRestart, .restartAssumed) { $0.evidence = [line] } }
+    return rivals + votes + losses + regressions + restarts
+  }
+}
+
+extension PropertyName {
+  /// Whether a violation means that a committed entry was lost or replaced.
+  var isAboutCommittedEntries: Bool {
+    [
+      .committedNeverOverwritten, .leaderCompleteness, .stateMachineSafety, .stateHashAgrees, .commitLeLast,
+      .ackedSurvives,
+    ].contains(self)
+  }
+}

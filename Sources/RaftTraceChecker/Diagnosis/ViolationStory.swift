@@ -1,0 +1,91 @@
+public import TraceFormat
+
+/// The violation that a report leads with, its cause, and the events that led to it.
+public struct ViolationStory: Sendable {
+  /// What is violated first.
+  public enum Subject: Sendable {
+    case violation(Violation)
+    /// An event that no step of Raft explains; whatever else is violated usually follows from it.
+    case refutation(Refutation)
+  }
+
+  /// Why it happened.
+  public enum Cause: Sendable {
+    /// Servers lost persistent state in a restart, or an operator bypassed Raft.
+    ///
+    /// It is certain if the loss is itself a violation and the servers' own lines place it before the subject.
+    case lostState([Finding], isCertain: Bool)
+    /// These servers restarted at the decisive time, and their logs do not show what they recovered.
+    case restarts([ServerID])
+    /// A correct server would not have taken this step.
+    case wrongStep(Witness)
+    /// The trace proves the violation and does not show its cause.
+    case unknown
+  }
+
+  /// One event of the story.
+  public struct Step: Sendable {
+    /// Why the event is in the story.
+    public enum Part: String, Sendable {
+      case cause
+      case proof
+      case context
+    }
+
+    /// What the line shows.
+    public enum Content: Sendable {
+      case statement(Statement)
+      /// A start that is not the server's first.
+      case restart(Recovered)
+      /// An operator action, or a loss of state that no start shows.
+      case finding(Finding)
+    }
+
+    public var position: SourcePosition
+    public var server: ServerID
+    public var content: Content
+    public var part: Part
+  }
+
+  public let subject: Subject
+  public let cause: Cause
+  /// In the order of the lines of each file; timestamps interleave the files, for display only.
+  public let steps: [Step]
+  /// The first violation of each other property that the same cause explains.
+  public let consequences: [Violation]
+  /// The first violation of each remaining property.
+  public let others: [Violation]
+
+  public var group: GroupID {
+    switch subject {
+    case .violation(let violation): violation.group
+    case .refutation(let refutation): refutation.group
+    }
+  }
+
+  /// Nil if the report has no proof of a violation.
+  init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
+    var seen: Set<PropertyName> = []
+    var isConsequence: (Violation) -> Bool
+    if let refutation = report.conformance?.refutations.first {
+      let wrong = Witness(position: refutation.position, server: refutation.server, statement: refutation.shown)
+      let search = CauseSearch(proof: refutation.causes + [wrong], in: refutation.group, report, statistics)
+      (subject, cause) = (.refutation(refutation), .wrongStep(wrong))
+      steps = search.steps(cause, withContext: false)
+      let later = Set(report.consequences(of: refutation).map(\.violation))
+      isConsequence = { later.contains($0) || $0.witnesses.contains { $0.position == wrong.position } }
+    } else if let violation = report.violations.first {
+      let search = CauseSearch(proof: violation.witnesses, in: violation.group, report, statistics)
+      (subject, cause) = (.violation(violation), search.cause(of: violation))
+      steps = search.steps(cause, withContext: true)
+      seen = [violation.property]
+      let lines = Set(steps.map(\.position))
+      isConsequence = { $0.witnesses.contains { lines.contains($0.position) } }
+      if case .unknown = cause { isConsequence = { _ in false } }
+    } else {
+      return nil
+    }
+    consequences = report.violations.filter { isConsequence($0) && seen.insert($0.property).inserted }
+    others = report.violations.filter { seen.insert($0.property).inserted }
+  }
+}

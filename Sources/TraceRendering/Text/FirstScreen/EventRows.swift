@@ -1,0 +1,51 @@
+import TraceFormat
+
+/// Lays out events in columns: timestamp, `file:line`, sentence and an optional mark.
+struct EventRows {
+  struct Row {
+    var position: SourcePosition?
+    var text: [TextSpan]
+    var mark: TextSpan?
+  }
+
+  /// The fewest columns that are left for a sentence; a longer location gets a line of its own.
+  private static let sentenceWidthMinimum = 30
+
+  let places: LinePlaces
+  let clock: ClockWords
+
+  init(_ symbols: TraceSymbols) { (places, clock) = (LinePlaces(symbols), ClockWords(symbols)) }
+
+  func place(_ position: SourcePosition) -> TextSpan { .location(places.location(position, isNamed: true)) }
+
+  /// Writes the rows, and a line with the date wherever it changes.
+  ///
+  /// - Parameter date: the date that the reader saw last; it is updated.
+  func write(_ rows: [Row], maximum: Int, date: inout String?, to page: inout TextPage) {
+    let timeWidth = rows.contains { $0.position?.time != nil } ? ClockWords.timeWidth + 2 : 0
+    let widths = rows.compactMap(\.position).map { 2 + timeWidth + place($0).text.count + 2 }
+    let column = widths.filter { $0 + Self.sentenceWidthMinimum <= page.width }.max() ?? 4
+    let markWidth = rows.compactMap(\.mark?.text.count).max()
+    let longest = rows.map { $0.text.reduce(-1) { $0 + $1.text.count + 1 } }.max() ?? 0
+    let markColumn = markWidth.map { min(page.width - $0, column + longest + 2) }
+    for row in rows {
+      guard let position = row.position else {
+        page.flow(row.text, indent: 2, hanging: 4, maximum: maximum)
+        continue
+      }
+      if let day = position.time.flatMap(clock.date), day != date {
+        page.flow([TextSpan(day, .remark)], indent: 2)
+        date = day
+      }
+      let time = (position.time.map(clock.time) ?? "").padded(to: timeWidth)
+      page.row(
+        [TextSpan("  " + time), place(position)], column: column, row.text, tail: row.mark,
+        tailColumn: markColumn, maximum: maximum)
+    }
+  }
+}
+
+extension String {
+  /// The text followed by as many blanks as fill a width.
+  func padded(to width: Int) -> String { self + String(repeating: " ", count: Swift.max(width - count, 0)) }
+}

@@ -1,0 +1,179 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// What the first screen says about the input: what was skipped, what it claims itself, and how much could be checked.
+extension FirstScreen {
+  /// Writes what the verdict does not cover.
+  func writeUnread(to page: inout TextPage) {
+    let remarks = unreadFiles + skippedLines + uncheckedServers
+    let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
+    for remark in shown { page.flow([TextSpan(remark, .undecided)], indent: 2, hanging: 4, maximum: 2) }
+    guard shown.count < remarks.count else { return }
+    let rest = Numerals.count(remarks.count - shown.count, shown.isEmpty ? "part" : "more part")
+    page.flow([TextSpan("\(rest) of the input could not be checked (--details).", .undecided)], indent: 2)
+  }
+
+  private func shortName(_ input: ReportContext.Input) -> String {
+    VisibleText.keepingEnd(of: rows.places.name(input.file), width: whole.options.width / 2)
+  }
+
+  private var unreadFiles: [String] {
+    context.inputs.compactMap { input in
+      let bad = "\(Numerals.count(input.tally.badLines, "line")) could not be parsed"
+      switch (input.tally.badLines > 0, input.wasReadToEnd) {
+      case (true, true): return "\(shortName(input)): \(bad)."
+      case (true, false): return "\(shortName(input)): \(bad), and reading stopped early."
+      case (false, false): return "\(shortName(input)): reading stopped early."
+      case (false, true): return input.tally.events == 0 ? "\(shortName(input)) has no Raft events." : nil
+      }
+    }
+  }
+
+  private var skippedLines: [String] {
+    let tally = context.tally
+    return [
+      (tally.linesWithoutServer, "about Raft", "no server is named, and the file may hold several servers' logs"),
+      (tally.cutLines, "without a newline", "a value may be truncated"),
+    ].filter { $0.0 > 0 }.map { "Skipped \(Numerals.count($0, "line")) \($1): \($2)." }
+  }
+
+  private var uncheckedServers: [String] {
+    // The files of a data directory cannot be concatenated with a log.
+    let logCount = context.inputs.count { !InputFormat.ofDisks.map(\.name).contains($0.format) }
+    let areLogs = logCount == context.inputs.count || logCount > report.servers.count
+    return [
+      (areLogs ? report.serversInSeveralFiles : [], "lines are in several files, whose order is unknown"),
+      (report.doubtfulServers, "not checked, because several servers used the same name"),
+      (report.serversInParts, "lines are out of order; both timestamps and terms go backwards"),
+    ].filter { !$0.0.isEmpty }.map { "\(sentences.names($0)): \($1)." }
+  }
+
+  /// Repeats a failure that the input reports itself, and says how the check relates to it.
+  func writeStatedVerdict(to page: inout TextPage) {
+    guard let input = context.inputs.first(where: { $0.tally.statedVerdict != nil }),
+      let stated = input.tally.statedVerdict
+    else { return }
+    page.flow(
+      [.location("\(shortName(input)):\(stated.line)"), TextSpan("says “\(stated.text)”"), TextSpan(response(to: stated))],
+      indent: 2, hanging: 4, maximum: max(room.textLines, 2))
+  }
+
+  private func response(to stated: StatedVerdict) -> String {
+    switch stated.kind {
+    case .liveness: return "This check covers safety only."
+    case .other: return report.verdict == .violates ? "" : "This check found no safety violation that explains it."
+    case .invariant(let name):
+      guard let property = PropertyName(specificationName: name) else {
+        return "This check has no property of that name."
+      }
+      switch report.properties.first(where: { $0.name == property })?.status {
+      case .violated?: return "This check confirms it."
+      case .held?: return "This check does not confirm it: \(property.rawValue) holds for the events that it can see."
+      case .notObservable?: return "This check cannot see it: \(property.rawValue) is not observable."
+      case nil: return "\(property.rawValue) was not checked."
+      }
+    }
+  }
+
+  /// Writes what was read and how much could be checked.
+  func writeSummary(to page: inout TextPage) {
+    let names = sentences.identities(of: report.servers)
+    if room.showsIdentities, !names.isEmpty {
+      page.flow([TextSpan("Servers:", .heading)] + names, hanging: 2, maximum: 2)
+    }
+    page.flow([TextSpan(reading), TextSpan(replay), TextSpan(properties)], maximum: max(room.textLines, 3))
+    guard report.verdict == .inconclusive, let wish = LoggingWish.all(in: report.properties).first else { return }
+    page.flow([TextSpan("To check more, log \(wish.fact).")], maximum: 2)
+  }
+
+  private var reading: String {
+    let inputs = context.inputs
+    let groups = report.groups > 1 ? ", \(Numerals.count(report.groups, "group"))" : ""
+    let events = Numerals.count(report.events, "event") + groups
+    guard let first = inputs.first else { return "Read \(events)." }
+    let isOneKind = inputs.allSatisfy { $0.format == first.format } && LogMappings.isBuiltIn(first.format)
+    let files = Numerals.count(inputs.count, isOneKind ? "\(first.format) log" : "file")
+    let source = inputs.count == 1 ? shortName(first) : files
+    return "Read \(source) (\(Numerals.count(context.tally.lines, "line")), \(events))."
+  }
+
+  private var replay: String {
+    guard let conformance = report.conformance, conformance.replayedEvents > 0 || report.properties.isEmpty else {
+      return ""
+    }
+    let events = Numerals.count(conformance.replayedEvents, "event")
+    if conformance.refutationCount > 1 {
+      return "Replayed \(events), of which \(Numerals.grouped(conformance.refutationCount)) break a rule."
+    }
+    guard conformance.facts > 0 else { return "No event could be replayed against Raft's rules." }
+    return conformance.status == .inconclusive ? "The replay was inconclusive." : "Replayed \(events) against Raft's rules."
+  }
+
+  private var properties: String {
+    var parts: [String] = []
+    func add(_ count: Int, _ one: String, _ many: String) {
+      guard count > 0 else { return }
+      let subject = parts.isEmpty ? Numerals.count(count, "property", "properties") : Numerals.grouped(count)
+      parts.append("\(subject) \(count == 1 ? one : many)")
+    }
+    add(report.count(.violated), "is violated", "are violated")
+    add(report.count(.held), "holds", "hold")
+    add(report.count(.notObservable), "is not observable", "are not observable")
+    let undecided = report.verdict == .inconclusive ? nil : report.properties.first { $0.gaveUp != nil }
+    let limit = undecided.map { " \($0.name.rawValue) was not decided: \($0.whyUndecided)." } ?? ""
+    return parts.isEmpty ? "" : Numerals.list(parts, "and") + " (--details)." + limit
+  }
+
+  /// Writes the one command that helps most.
+  func writeNext(to page: inout TextPage) {
+    let label = "Next: "
+    let width = page.width - label.count
+    let command = nextCommand
+    let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
+    let fits = wrapped.count == 1 || room.wrapsCommand && wrapped.count == 2
+    let lines = fits ? wrapped : command.lines(width: width, fileMaximum: 0)
+    for (i, line) in lines.enumerated() {
+      page.line([TextSpan(i == 0 ? label : "".padded(to: label.count), .heading), TextSpan(line)])
+    }
+  }
+
+  /// More events than this are easier to understand after minimization.
+  private static let drawableEvents = 40
+
+  private var nextCommand: ShellCommand {
+    let files = context.inputs.map(\.file)
+    func explain(_ name: String) -> ShellCommand { ShellCommand(["raft-trace", "explain", name]) }
+    func run(_ words: [String]) -> ShellCommand? {
+      // Standard input cannot be read again.
+      guard !files.isEmpty, !files.contains(ByteSource.standardInputName) else { return nil }
+      return ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)
+    }
+    let areLogs = context.inputs.allSatisfy { LogMappings.isBuiltIn($0.format) }
+    guard report.verdict != .violates else {
+      let isSmall = areLogs || report.events <= Self.drawableEvents
+      return run(isSmall ? ["render", "-o", "trace.svg"] : ["minimize", "-o", "small.ndjson"])
+        ?? explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
+    }
+    if let warning = diagnosis.warnings.first { return explain(warning.name.rawValue) }
+    return run(areLogs ? ["stats"] : ["render", "-o", "trace.svg"]) ?? ShellCommand(["raft-trace", "explain"])
+  }
+}
+
+extension PropertyName {
+  /// The property that an invariant of a TLA+ or FizzBee specification is named after; nil if there is none.
+  fileprivate init?(specificationName name: String) {
+    let letters = name.lowercased().filter(\.isLetter)
+    let stem = letters.hasSuffix("inv") ? String(letters.dropLast(3)) : letters
+    guard let property = Self.allCases.first(where: { $0.rawValue.lowercased() == stem }) ?? Self.synonyms[stem] else {
+      return nil
+    }
+    self = property
+  }
+
+  private static let synonyms: [String: PropertyName] = [
+    "atmostoneleaderperterm": .electionSafety, "oneleaderperterm": .electionSafety,
+    "morethanoneleader": .electionSafety, "commitindexmonotonic": .commitMonotonic,
+    "monotoniccommitindex": .commitMonotonic, "monotonicterm": .termMonotonic,
+    "leaderhasallackedvalues": .leaderCompleteness, "nologdivergence": .stateMachineSafety,
+  ]
+}

@@ -1,0 +1,147 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The report on one screen: the verdict, what happened and why, how much was checked, and what to run next.
+struct FirstScreen {
+  let whole: ReportText
+  let diagnosis: Diagnosis
+  let words: StatisticsSentences
+  let rows: EventRows
+  private(set) var room: ScreenRoom
+
+  var report: CheckReport { whole.report }
+  var context: ReportContext { whole.context }
+  var sentences: Sentences { whole.sentences }
+
+  init(_ whole: ReportText, room: ScreenRoom) {
+    self.whole = whole
+    self.room = room
+    diagnosis = whole.context.diagnosis(of: whole.report)
+    words = StatisticsSentences(whole.context)
+    rows = EventRows(whole.context.symbols)
+  }
+
+  /// The page that shows most within the height.
+  static func page(_ whole: ReportText) -> TextPage {
+    var screen = FirstScreen(whole, room: ScreenRoom())
+    return ScreenRoom.page(height: whole.options.heightMaximum, width: whole.options.width) { room in
+      screen.room = room
+      return screen.sections
+    }
+  }
+
+  /// The cause and its story, the warnings and the leaders, as the detailed report shows them.
+  var diagnosisSections: [TextPage] {
+    let story = diagnosis.story.map { StorySections(self, $0) }
+    let sections = [section(writeStatedVerdict), story?.cause, story?.steps, section(writePeriod), warnings]
+    return (sections.compactMap { $0 } + leaders).filter { $0.height > 0 }
+  }
+
+  private var sections: [TextPage] {
+    let story = diagnosis.story.map { StorySections(self, $0) }
+    let verdict = section { page in
+      if let story { page.append(story.heading) } else { writeVerdict(to: &page) }
+      writeUnread(to: &page)
+      writeStatedVerdict(to: &page)
+      if story == nil { writePeriod(to: &page) }
+    }
+    let summary = section { page in
+      if let story {
+        page.append(story.otherViolations)
+        warningList.writeNames(of: diagnosis.warnings, "Warnings:", to: &page)
+      }
+      writeSummary(to: &page)
+    }
+    return [verdict] + (story.map { [$0.cause, $0.steps] } ?? [warnings] + leaders) + [summary, section(writeNext)]
+  }
+
+  func section(_ write: (inout TextPage) -> Void) -> TextPage {
+    var page = TextPage(width: whole.options.width)
+    write(&page)
+    return page
+  }
+
+  private func writeVerdict(to page: inout TextPage) {
+    let heading: [TextSpan]
+    switch report.verdict {
+    case .violates: return page.flow([TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading)])
+    case .conforms:
+      let extent = context.inputs.allSatisfy(\.wasReadToEnd) ? "" : " in the part that was read"
+      let count = report.properties.count
+      let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
+      let scope = report.isRestricted && count > 0 ? "no violation of \(chosen)" : "no safety violation"
+      let isSuspected = diagnosis.warnings.first?.name.category == .suspectedViolation
+      let claim = isSuspected ? scope.replacing("no ", with: "no proven ", maxReplacements: 1) : scope
+      heading = [TextSpan("CONFORMS", .held), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))")]
+    case .inconclusive:
+      let reason = report.reasonForGivingUp ?? "too little information to check safety"
+      heading = [TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason)\(outcome(but: ";"))")]
+    }
+    page.flow(heading, hanging: 4)
+  }
+
+  /// The clause after the verdict: the worst problem, or else how often the leader changed.
+  private func outcome(but: String) -> String {
+    let worst = diagnosis.warnings.first
+    let outage = diagnosis.warnings.first { $0.name == .leaderless }
+    if let warning = worst?.name.category == .noLeader ? outage ?? worst : worst {
+      return "\(but) \(warning.name == .leaderless ? words.title(warning) : WarningWords(warning.name).summary)"
+    }
+    let groups = diagnosis.statistics?.groups ?? []
+    guard groups.count == 1, let first = groups[0].leaders.first,
+      groups[0].answer(.noLeader)?.findings.contains(where: { $0.kind == .ledBefore }) != true
+    else { return "" }
+    let leaders = groups[0].leaders
+    if leaders.count == 1 { return "; the only leader shown is \(words.name(first.leader))" }
+    let changes = zip(leaders, leaders.dropFirst()).count { $0.leader != $1.leader }
+    guard changes > 0 else { return "; \(words.name(first.leader)) was elected \(Numerals.times(leaders.count))" }
+    return "; the leader changed \(Numerals.times(changes))"
+  }
+
+  private func writePeriod(to page: inout TextPage) {
+    guard let period = diagnosis.statistics?.period, let text = words.sentence(period, rows.clock) else { return }
+    page.flow([TextSpan("\(text) Safety was checked on the whole trace.")], indent: 2)
+  }
+
+  private var groups: [StatisticsReport.Group] { diagnosis.statistics?.groups ?? [] }
+
+  var warningList: WarningList {
+    WarningList(words: words, rows: rows, room: room, namesGroups: max(report.groups, groups.count) > 1)
+  }
+
+  private var warnings: TextPage { section { warningList.write(diagnosis.warnings, to: &$0) } }
+
+  /// The leaders of the groups that matter most, and a count of the others.
+  private var leaders: [TextPage] {
+    let shown = groups.mostEventful(room.groups)
+    let tables = shown.flatMap { group -> [TextPage] in
+      let table = LeaderTable(group: group, words: words, rows: rows, room: room)
+      var leaders = section(table.writeLeaders)
+      let notes = section { table.writeNotes(withRestarts: true, to: &$0) }
+      guard groups.count > 1 else { return [leaders, notes] }
+      leaders.append(notes)
+      guard leaders.height > 0 else { return [] }
+      return [
+        section { page in
+          page.flow([TextSpan(words.heading(of: group), .heading)], maximum: 1)
+          page.append(leaders)
+        }
+      ]
+    }
+    guard shown.count < groups.count else { return tables }
+    return tables + [section { $0.flow([TextSpan(words.summary(of: groups, besides: shown))], maximum: 2) }]
+  }
+}
+
+extension [StatisticsReport.Group] {
+  /// The groups with the most serious warnings, then with the most leaders, in their own order.
+  func mostEventful(_ count: Int) -> [StatisticsReport.Group] {
+    guard self.count > count else { return self }
+    let ranked = indices.sorted { a, b in
+      let (first, second) = (self[a].warnings.first?.name, self[b].warnings.first?.name)
+      guard first == second else { return first.map { name in second.map { name < $0 } ?? true } ?? false }
+      return (self[a].leaders.count, self[a].servers.count) > (self[b].leaders.count, self[b].servers.count)
+    }
+    return ranked.prefix(count).sorted().map { self[$0] }
+  }
+}

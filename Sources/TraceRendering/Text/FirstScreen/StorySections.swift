@@ -1,0 +1,136 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The parts of the first screen that describe a violation.
+struct StorySections {
+  private let screen: FirstScreen
+  private let story: ViolationStory
+
+  private var room: ScreenRoom { screen.room }
+  private var sentences: Sentences { screen.sentences }
+
+  init(_ screen: FirstScreen, _ story: ViolationStory) {
+    self.screen = screen
+    self.story = story
+  }
+
+  /// What is violated, and the rule.
+  var heading: TextPage {
+    screen.section { page in
+      let group = screen.report.groups > 1 ? "(group \(sentences.name(story.group)))" : ""
+      switch story.subject {
+      case .refutation(let refutation):
+        page.flow(
+          [
+            TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading), TextSpan("– no step of Raft explains"),
+            .location(sentences.location(refutation.position)), TextSpan(group),
+          ], hanging: 4)
+      case .violation(let violation):
+        let rule = screen.context.describe(violation.property)
+        page.flow(
+          [
+            TextSpan("VIOLATES", .violated), TextSpan(violation.property.rawValue, .heading),
+            TextSpan("– " + sentences.sentence(violation.clash)), TextSpan(group),
+          ], hanging: 4, maximum: max(room.textLines, 2))
+        let count = violationCount(violation.property)
+        page.flow(
+          [
+            TextSpan("Rule: \(rule.sentence)"), TextSpan("(\(rule.reference)).", isUnbroken: true),
+            TextSpan(count > 1 ? "It is violated \(Numerals.times(count))." : ""),
+          ], indent: 2, maximum: room.textLines)
+      }
+    }
+  }
+
+  /// The cause, and for a wrong step the precondition that it fails.
+  var cause: TextPage {
+    screen.section { page in
+      guard let cause = screen.words.cause(of: story) else {
+        page.flow([TextSpan("The trace proves the violation but does not show its cause.")])
+        if case .violation(let violation) = story.subject { screen.whole.writeEarlierCause(of: violation, to: &page) }
+        return
+      }
+      page.flow([TextSpan(cause.label, .heading), TextSpan(cause.text)], hanging: 2, maximum: room.textLines)
+      guard case .refutation(let refutation) = story.subject else { return }
+      for (i, nearMiss) in refutation.nearMisses.prefix(room.nearMisses).enumerated() {
+        let requirement = nearMiss.requirement
+        let server = i == 0 && requirement.formula.contains("(i") ? ", where i is \(sentences.name(refutation.server))" : ""
+        let contrast = sentences.contrast(nearMiss)
+        page.flow(
+          [
+            TextSpan("\(requirement.step.rawValue) requires \(requirement.formula)\(server)"),
+            TextSpan("(\(requirement.reference))" + (contrast.isEmpty ? "." : ":"), isUnbroken: true),
+            TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.rawValue)]", .remark),
+          ], indent: 2, hanging: 4, maximum: max(room.textLines, 3))
+      }
+    }
+  }
+
+  /// The events in order, with the cause and the proof marked.
+  var steps: TextPage {
+    screen.section { page in
+      let shown = chosenSteps
+      let rows = shown.map { step in
+        EventRows.Row(
+          position: step.position, text: [TextSpan(screen.words.sentence(step))],
+          mark: step.part == .context ? nil : TextSpan(step.part.rawValue, step.part == .cause ? .violated : .remark))
+      }
+      var date: String?
+      screen.rows.write(rows, maximum: room.stepLines, date: &date, to: &page)
+      let hidden = story.steps.count { $0.part != .context } - shown.count { $0.part != .context }
+      if hidden > 0 { page.flow([TextSpan("and \(Numerals.count(hidden, "more line")) (--details)")], indent: 2) }
+    }
+  }
+
+  /// The steps that fit: the first and last of the proof, then the cause, the rest of the proof, and the context.
+  private var chosenSteps: [ViolationStory.Step] {
+    let all = story.steps.filter { room.showsContext || $0.part != .context }
+    let proof = all.indices.filter { all[$0].part == .proof }
+    let ranked =
+      all.indices.filter { all[$0].part == .cause }.suffix(1) + proof.suffix(1) + proof.prefix(1)
+      + all.indices.filter { all[$0].part == .cause } + proof.reversed() + all.indices
+    return Array(ranked).uniqued.prefix(room.steps).sorted().map { all[$0] }
+  }
+
+  /// The other violated properties: first those with the same cause.
+  var otherViolations: TextPage {
+    screen.section { page in
+      var isOfStep = false
+      if case .refutation = story.subject { isOfStep = true }
+      write(story.consequences, isOfStep ? "Violated here or later:" : "Also violated, by the same cause:", rows: isOfStep, to: &page)
+      write(story.others, "Also violated:", rows: true, to: &page)
+    }
+  }
+
+  private func write(_ violations: [Violation], _ label: String, rows wantsRows: Bool, to page: inout TextPage) {
+    guard !violations.isEmpty else { return }
+    guard wantsRows, violations.count <= room.violations else {
+      let names = violations.map(\.property.rawValue).joined(separator: ", ")
+      return page.flow([TextSpan(label, .heading), TextSpan(names)], hanging: 2, maximum: 2)
+    }
+    page.flow([TextSpan(label, .heading)])
+    var rows = violations.map { violation in
+      let count = violationCount(violation.property)
+      let name = violation.property.rawValue + (count > 1 ? " (\(Numerals.times(count)))" : "")
+      let group = violation.group == story.group ? "" : "(group \(sentences.name(violation.group)))"
+      return EventRows.Row(
+        position: violation.lastLine,
+        text: [TextSpan(name + ":", .heading), TextSpan(sentences.sentence(violation.clash)), TextSpan(group)])
+    }
+    if screen.rows.places.isOneFile { rows.sort { $0.position?.line ?? .max < $1.position?.line ?? .max } }
+    var date = story.steps.last?.position.time.flatMap(screen.rows.clock.date)
+    screen.rows.write(rows, maximum: 2, date: &date, to: &page)
+  }
+
+  private func violationCount(_ property: PropertyName) -> Int {
+    screen.report.properties.first { $0.name == property }?.violationCount ?? 1
+  }
+}
+
+extension Violation {
+  /// The line that completes the proof.
+  fileprivate var lastLine: SourcePosition? {
+    let positions = witnesses.map(\.position)
+    return positions.allSatisfy { $0.file == positions[0].file } ? positions.max() : positions.last
+  }
+}

@@ -1,0 +1,43 @@
+import TraceFormat
+
+/// The names by which operators know their servers: a host or file name before an address, and an address before an ID.
+///
+/// A bare number becomes "server 4". JSON reports keep the trace's own names.
+struct FamiliarNames {
+  private static let logNameMaximum = 24
+
+  private let names: [String]
+
+  init(_ symbols: TraceSymbols) {
+    let own = UniqueNames(symbols)
+    let logs = symbols.logOwners.names(symbols)
+    let wanted = symbols.servers.map { server -> String in
+      let (name, known) = (own[server], symbols.canonical(server))
+      guard Self.isID(name) || Self.hasNumericAddress(name) else { return name }
+      if let log = logs[known], log.count <= max(name.count, Self.logNameMaximum), !Self.isID(log) { return log }
+      let aliases = ([known] + symbols.namesakes(of: known)).flatMap(symbols.allNames)
+      return Self.isID(name) && name.count > 8 ? aliases.first { !Self.isID($0) && $0.contains(":") } ?? name : name
+    }
+    var claims: [String: Set<ServerID>] = [:]
+    for (server, name) in zip(symbols.servers, wanted) {
+      for claimed in [name, own[server]] { claims[claimed, default: []].insert(symbols.canonical(server)) }
+    }
+    names = zip(symbols.servers, wanted).map { server, wanted in
+      let name = claims[wanted]?.count == 1 ? wanted : own[server]
+      let isNumber = !name.isEmpty && name.count < 4 && name.allSatisfy { $0.isASCII && $0.isNumber }
+      return isNumber && claims["server \(name)"] == nil ? "server \(name)" : name
+    }
+  }
+
+  subscript(server: ServerID) -> String { names[Int(server.rawValue)] }
+
+  /// Whether a name is a number, a hexadecimal ID or a UUID.
+  private static func isID(_ name: String) -> Bool {
+    name.allSatisfy(\.isNumber) || name.count >= 4 && name.allSatisfy { $0.isHexDigit || $0 == "-" }
+  }
+
+  /// Whether a name contains an IPv4 address, as `10.0.0.1:7000` and `rabbit@10.0.0.1` do.
+  private static func hasNumericAddress(_ name: String) -> Bool {
+    name.split { !$0.isNumber && $0 != "." }.contains { $0.split(separator: ".").count == 4 }
+  }
+}

@@ -1,0 +1,61 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Sentences on the cause of a violation and the events that led to it.
+extension StatisticsSentences {
+  /// The cause of a violation in words.
+  struct CauseWords {
+    var text: String
+    var isCertain: Bool
+
+    var label: String { isCertain ? "Cause:" : "Probable cause:" }
+  }
+
+  /// Nil if the trace does not show the cause.
+  func cause(of story: ViolationStory) -> CauseWords? {
+    switch story.cause {
+    case .unknown: return nil
+    case .wrongStep(let witness):
+      let step = sentences.sentence(witness.statement, of: witness.server)
+      return CauseWords(text: "\(step), which Raft does not allow here.", isCertain: true)
+    case .restarts(let servers):
+      let who = Numerals.list(servers.map { name($0) }.sorted(by: NaturalOrder.isBefore), "or")
+      return CauseWords(
+        text: "\(who) lost state in a restart, as after a wiped or restored disk. The logs do not show what was recovered.",
+        isCertain: false)
+    case .lostState(let losses, let isCertain):
+      let actions = losses.filter { $0.kind == .troubled }.map(sentence).uniqued
+      return CauseWords(text: (actions + [lostState(losses)].compactMap { $0 }).joined(separator: " "), isCertain: isCertain)
+    }
+  }
+
+  private func lostState(_ findings: [Finding]) -> String? {
+    let losses = findings.filter { $0.kind != .troubled }
+    let servers = losses.compactMap(\.server).uniqued
+    guard !servers.isEmpty else { return nil }
+    let their = servers.count == 1 ? "its" : "their"
+    let lost = [
+      losses.contains { $0.kind == .termWentBack } ? (servers.count == 1 ? "vote" : "votes") : nil,
+      losses.contains { $0.kind == .logWentBack } ? "entries" : nil,
+    ].compactMap { $0 }
+    let isEmpty = losses.allSatisfy { $0.kind == .termWentBack ? $0.term == .zero : $0.index == .zero }
+    guard isEmpty else {
+      return servers.count == 1 && losses.count == 1 ? sentence(losses[0]) : "\(names(servers)) restarted with older state."
+    }
+    return "\(names(servers)) restarted with empty state and lost \(their) \(Numerals.list(lost, "and"))."
+  }
+
+  /// What one event of the story shows, in the present tense.
+  func sentence(_ step: ViolationStory.Step) -> String {
+    switch step.content {
+    case .statement(let statement):
+      return sentences.sentence(Witness(position: step.position, server: step.server, statement: statement))
+    case .restart(var recovered):
+      if recovered.lastLog.index == .known(.zero) { recovered.commitIndex = .unknown }
+      return "\(name(step.server)) restarts" + sentences.phrase(recovered, of: step.server)
+    case .finding(let finding):
+      let text = sentence(finding)
+      return text.hasSuffix(".") ? String(text.dropLast()) : text
+    }
+  }
+}

@@ -1,0 +1,35 @@
+import ArgumentParser
+import RaftTraceChecker
+
+/// The period of an incident, shared by `check` and `stats`.
+struct WindowOptions: ParsableArguments {
+  @Option(
+    help: ArgumentHelp(
+      "Show leaders, restarts and warnings from this time on, as the report prints it: 07:00:43 or '2026-11-23 07:00'.",
+      valueName: "time"), transform: bound)
+  var since: TimeWindow.Bound?
+
+  @Option(help: ArgumentHelp("Show them only up to this time.", valueName: "time"), transform: bound)
+  var until: TimeWindow.Bound?
+
+  var window: TimeWindow { TimeWindow(since: since, until: until) }
+
+  func validate() throws {
+    if case .moment(let begin)? = since, case .moment(let end)? = until, end < begin {
+      throw ValidationError("--until is earlier than --since.")
+    }
+  }
+
+  /// Says so if the window could not be applied.
+  func noteIfIgnored(by statistics: StatisticsReport?) {
+    guard since != nil || until != nil, statistics?.period.isUnbounded == true else { return }
+    Console.say("raft-trace: --since and --until were ignored, because the trace has no timestamps")
+  }
+
+  private static func bound(_ text: String) throws -> TimeWindow.Bound {
+    guard let bound = TimeWindow.Bound(text) else {
+      throw ValidationError("expected a time such as 07:00, 07:00:43.2, '2026-11-23 07:00' or 2026-11-23T07:00:43Z")
+    }
+    return bound
+  }
+}
