@@ -88,11 +88,14 @@ extension TraceChecker {
     let whole = checker.finish()
     let report = options.properties.map(whole.restricted(to:)) ?? whole
     let assumedStarts = input.files.flatMap { file in
-      file.tally.assumedStarts.map { SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0)) }
+      file.tally.assumedStarts.map {
+        SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))
+      }
     }
     let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
-      report: report, diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts), symbols: symbols, files: input.files,
+      report: report, diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts),
+      symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
   }
 }

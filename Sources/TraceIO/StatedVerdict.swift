@@ -19,7 +19,9 @@ package struct StatedVerdict: Hashable, Sendable {
   /// Recognizes the verdict lines of TLC, FizzBee and `go test`; nil for any other line.
   package init?(_ bytes: Span<UInt8>, line: Int) {
     guard bytes.count > 8, Self.openings.contains(where: { Self.begins(bytes, with: $0) }) else { return nil }
-    let text = bytes.withUnsafeBufferPointer { String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self) }
+    let text = bytes.withUnsafeBufferPointer {
+      String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self)
+    }
     let words = text.split(whereSeparator: \.isWhitespace)
     let claim = words.first == "Error:" ? Array(words.dropFirst()) : words
     if claim.starts(with: ["Invariant"]), claim.count > 3, claim[3].hasPrefix("violated") {

@@ -24,7 +24,8 @@ extension GroupHistory {
     let causes = Dictionary(grouping: changes, by: \.term)
     var all: [ElectedLeader] = []
     for (leaderTerm, gap) in zip(leaderTerms, gaps.filter { $0.kind == .noLeaderUntil }) {
-      var row = ElectedLeader(leader: leaderTerm.leader, term: leaderTerm.term, elected: leaderTerm.begin.position, gap: gap)
+      var row = ElectedLeader(
+        leader: leaderTerm.leader, term: leaderTerm.term, elected: leaderTerm.begin.position, gap: gap)
       let own = causes[leaderTerm.term] ?? []
       row.change = own.first { $0.kind == .deposed && $0.turn == gap.turn && $0.server == gap.others.first }
       row.precursor = own.first { $0.kind == .troubleBefore && $0.earlierTerm == gap.earlierTerm }
@@ -44,7 +45,9 @@ extension GroupHistory {
       all[i].rivals = all[..<i].reversed().prefix { $0.term == all[i].term && $0.gap.turn == all[i].gap.turn }
         .map(\.leader)
     }
-    let incumbent = all.lastIndex { row in row.elected.time.flatMap { time in period.since.map { time < $0 } } ?? false }
+    let incumbent = all.lastIndex { row in
+      row.elected.time.flatMap { time in period.since.map { time < $0 } } ?? false
+    }
     return all.indices.filter { $0 == incumbent || period.overlaps([all[$0].elected]) }.map { all[$0] }
   }
 
@@ -59,7 +62,9 @@ extension GroupHistory {
     return elections
       + servers.flatMap { history in
         history.milestones.compactMap { milestone in
-          milestone.statement.map { Witness(position: milestone.stamp.position, server: history.server, statement: $0) }
+          milestone.statement.map {
+            Witness(position: milestone.stamp.position, server: history.server, statement: $0)
+          }
         }
       }
   }

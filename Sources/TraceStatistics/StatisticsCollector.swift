@@ -41,7 +41,9 @@ public struct StatisticsCollector {
     let configuration = tracks[place].configuration
     tracks[place].consider(event)
     if let id = tracks[place].configuration, id != configuration {
-      tracks[place].commits.voterSets = [symbols[id].voters, symbols[id].outgoingVoters].filter { !$0.isEmpty }
+      tracks[place].commits.voterSets = [symbols[id].voters, symbols[id].outgoingVoters].filter {
+        !$0.isEmpty
+      }
     }
     missingEntries[event.group, default: MissingEntries()].consider(event)
   }
@@ -66,8 +68,9 @@ public struct StatisticsCollector {
     let answered = groups.flatMap { group in
       let split = clusters.split(byGroup[group] ?? [])
       return split.map { own in
-        var answers = history(of: own, group, processes: byGroup[TraceSymbols.defaultGroup] ?? [], period).answered(
-          options, gaps, split.count == 1 ? missingEntries[group] : nil)
+        var answers = history(of: own, group, processes: byGroup[TraceSymbols.defaultGroup] ?? [], period)
+          .answered(
+            options, gaps, split.count == 1 ? missingEntries[group] : nil)
         answers.isOneOfSeveral = split.count > 1
         return LineNumbers(symbols: symbols).turned(answers)
       }
@@ -77,12 +80,16 @@ public struct StatisticsCollector {
   }
 
   private var timeRange: ClosedRange<WallTime>? {
-    let stamps = tracks.flatMap { [$0.first, $0.last, $0.troubles.spells.first?.first, $0.troubles.spells.last?.last] }
+    let stamps = tracks.flatMap {
+      [$0.first, $0.last, $0.troubles.spells.first?.first, $0.troubles.spells.last?.last]
+    }
     let times = stamps.compactMap { $0?.time.value }
     return times.min().flatMap { first in times.max().map { first...$0 } }
   }
 
-  private func history(of own: [ServerTrack], _ group: GroupID, processes: [ServerTrack], _ period: Period) -> GroupHistory {
+  private func history(of own: [ServerTrack], _ group: GroupID, processes: [ServerTrack], _ period: Period)
+    -> GroupHistory
+  {
     let all = own + processTracks(for: own, among: processes)
     let history = GroupHistory(group: group, symbols: symbols, tracks: all, period: period)
     guard history.identifyLeaders() else { return history }
@@ -175,7 +182,9 @@ extension GroupHistory {
   private var operatorActions: [Finding] {
     servers.flatMap { history in
       history.troubles.filter { TroubleReport.Trouble.operatorActions.contains($0.trouble) }.map { spell in
-        Finding(.troubled) { ($0.server, $0.trouble, $0.evidence) = (history.server, spell.trouble, [spell.first.position]) }
+        Finding(.troubled) {
+          ($0.server, $0.trouble, $0.evidence) = (history.server, spell.trouble, [spell.first.position])
+        }
       }
     }
   }

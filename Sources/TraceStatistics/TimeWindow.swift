@@ -74,7 +74,8 @@ public struct Period: Hashable, Sendable {
 
   /// Whether the time from the earliest to the latest of some lines overlaps the period; true if they have no timestamps.
   package func overlaps(_ lines: [SourcePosition]) -> Bool {
-    guard !isUnbounded, case let times = lines.compactMap(\.time), let first = times.min(), let last = times.max()
+    guard !isUnbounded, case let times = lines.compactMap(\.time), let first = times.min(),
+      let last = times.max()
     else { return true }
     return last >= since ?? last && first <= until ?? first
   }

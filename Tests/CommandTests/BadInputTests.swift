@@ -85,9 +85,15 @@ struct BadInputTests {
         "a line that matches the mapping m"
       ),
       ("raft-trace check missing.log", 66, "missing.log: no such file"),
-      ("raft-trace check samples", 66, "samples: cannot be read: the directory contains no file in a known format"),
+      (
+        "raft-trace check samples", 66,
+        "samples: cannot be read: the directory contains no file in a known format"
+      ),
       ("raft-trace check \(log) missing.log", 66, "missing.log: no such file"),
-      ("gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65, "the gzip data ends unexpectedly"),
+      (
+        "gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65,
+        "the gzip data ends unexpectedly"
+      ),
       ("raft-trace check", 64, "Missing expected argument"),
       ("raft-trace check --only Nothing \(log)", 64, "Unknown property 'Nothing'"),
       ("raft-trace check --format nothing \(log)", 64, "Unknown format 'nothing'"),

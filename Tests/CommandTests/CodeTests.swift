@@ -1,9 +1,14 @@
-import FoundationEssentials
 import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
 
 @testable import ServerLogs
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite("The code keeps its own rules")
 struct CodeTests {
@@ -24,7 +29,11 @@ struct CodeTests {
     #expect(text.contains("struct \(name.rawValue): FactProperty"))
     #expect(text.contains("\n/// Raft "), "names the section of the paper")
     #expect(try PackageFile.text("Documentation/Properties.md").contains("### \(name.rawValue)\n"))
-    #expect(try PackageFile.text("README.md").contains("`\(name.rawValue)`"))
+  }
+
+  @Test("Each warning is in the manual", arguments: WarningName.allCases)
+  func warningPage(_ name: WarningName) throws {
+    #expect(try PackageFile.text("Documentation/Warnings.md").contains("**`\(name.rawValue)`**"))
   }
 
   @Test(

@@ -13,15 +13,29 @@ struct ReadmeTests {
     }
   }
 
-  @Test("So do those of the guide to mappings, one after the other")
-  func guideToMappings() throws {
-    let blocks = try Self.blocks(in: PackageFile.text("Documentation/Mappings.md"))
-    #expect(blocks.count >= 4)
+  @Test(
+    "So do those of the pages on mappings, one after the other",
+    arguments: ["Mappings", "Guides/AddALogFormat"])
+  func guideToMappings(page: String) throws {
+    let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
+    #expect(!blocks.isEmpty)
     let sandbox = try Sandbox()
     for block in blocks {
       let outcome = try sandbox.run(block.command)
       #expect(Self.fits(outcome.output, block.output), "$ \(block.command)\n\(outcome.output)")
     }
+  }
+
+  @Test("The example trace for implementers is replayed, conforms and raises no warning")
+  func exampleTrace() throws {
+    let guide = try PackageFile.text("Documentation/Guides/CheckAnImplementation.md")
+    let fences = guide.components(separatedBy: "```json\n").dropFirst().map {
+      $0.components(separatedBy: "```")[0]
+    }
+    let sandbox = try Sandbox()
+    try sandbox.write(try #require(fences.max { $0.count < $1.count }), to: "trace.ndjson")
+    let outcome = try sandbox.run("raft-trace check --fail-on warning trace.ndjson")
+    #expect(outcome.status == 0 && outcome.output.contains("Replayed"), "\(outcome)")
   }
 
   private struct Block {

@@ -1,5 +1,10 @@
-import FoundationEssentials
 import RaftTraceTestSupport
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// The folders in samples: the logs of one run, or native traces, each a run of its own.
 enum Samples {

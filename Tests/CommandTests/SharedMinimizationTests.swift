@@ -1,6 +1,11 @@
-import FoundationEssentials
 import RaftTraceTestSupport
 import Testing
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite(
   "Every violation of the shared traces and logs is minimized",

@@ -1,8 +1,13 @@
-import FoundationEssentials
 import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
 import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// Small traces of correct runs that a hasty checker takes for violations; each was once a false alarm, or could have been.
 @Suite("Correct runs raise no alarm")

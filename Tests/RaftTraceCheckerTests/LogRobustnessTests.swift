@@ -1,8 +1,13 @@
-import FoundationEssentials
 import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
 import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// Correct runs, of whose logs something is missing.
 ///

@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("The library example of the README")
+@Suite("The library example of the manual")
 struct ReadmeExampleTests {
   private var printed: [String] = []
 
@@ -19,8 +19,8 @@ struct ReadmeExampleTests {
 
   @Test("It is the code of this test, and it finds the violation of the sample")
   mutating func runs() throws {
-    let readme = try PackageFile.text("README.md").split(separator: "\n")
-    let block = readme.drop { $0 != "import RaftTraceChecker" }.dropFirst().prefix { $0 != "```" }
+    let guide = try PackageFile.text("Documentation/Guides/UseTheLibrary.md").split(separator: "\n")
+    let block = guide.drop { $0 != "import RaftTraceChecker" }.dropFirst().prefix { $0 != "```" }
     let source = try PackageFile.text("Tests/RaftTraceCheckerTests/ReadmeExampleTests.swift")
     try #require(!block.isEmpty)
     #expect(source.contains(block.map { "    \($0)\n" }.joined()))

@@ -1,4 +1,8 @@
-import FoundationEssentials
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// A JSON value as Foundation reads it, independent of the reader under test.
 public enum JSONValue: Hashable, Sendable {

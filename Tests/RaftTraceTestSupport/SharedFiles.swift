@@ -1,4 +1,8 @@
-import FoundationEssentials
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// Real logs and traces that lie in a folder `shared` beside or above the package, on machines that have them.
 ///

@@ -578,7 +578,7 @@ rules:
     keys: {peer: "{{{_:word} {peer} {peer.alias:word}}"}
     where: {$leads: 0}
   - line: "peer has newer term, stopping replication"
-    keys: {peer: "{{{_:word} {peer} {peer.alias:word}}"}
+    keys: {peer: "{{{detail:word} {peer} {peer.alias:word}}"}
     event: troubleReported
     set: {trouble: laterTerm}
     keep: {leads: 0}
@@ -587,7 +587,7 @@ rules:
       - "peer {peer} has newer term, stopping replication"
     where: {$leads: 0}
   - line:
-      - "peer {{{_:word} {peer} {peer.alias:word}} has newer term, stopping replication"
+      - "peer {{{detail:word} {peer} {peer.alias:word}} has newer term, stopping replication"
       - "peer {peer} has newer term, stopping replication"
     event: troubleReported
     set: {trouble: laterTerm}

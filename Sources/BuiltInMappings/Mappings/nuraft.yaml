@@ -204,7 +204,7 @@ rules:
   - line: "will yield the leadership of this node"
     event: troubleReported
     set: {trouble: quorumLost}
-  - line: "{detail} nodes should respond{_}"
+  - line: ["{detail}. failure count {_:int}", "{detail} nodes should respond{_}"]
     event: troubleReported
     set: {trouble: quorumMissing}
   - line: "too many busy connections: {_}"

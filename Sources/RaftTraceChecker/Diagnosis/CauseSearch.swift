@@ -6,7 +6,8 @@ import TraceFormat
 struct CauseSearch {
   /// The properties that correct servers violate after one of them has lost persistent state.
   private static let needsDurability: Set<PropertyName> = [
-    .electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic, .logMatching, .commitMonotonic, .commitLeLast,
+    .electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic, .logMatching, .commitMonotonic,
+    .commitLeLast,
     .committedNeverOverwritten, .leaderCompleteness, .stateMachineSafety, .stateHashAgrees, .identityStable,
     .ackedSurvives, .linearizability,
   ]
@@ -20,7 +21,9 @@ struct CauseSearch {
     self.proof = proof
     self.report = report
     let all = statistics?.groups.filter { $0.group == group } ?? []
-    let own = all.filter { all.count == 1 || $0.servers.contains { server in proof.contains { $0.server == server } } }
+    let own = all.filter {
+      all.count == 1 || $0.servers.contains { server in proof.contains { $0.server == server } }
+    }
     events = own.flatMap(\.keyEvents)
     discontinuities = own.flatMap(\.discontinuities)
   }
@@ -33,7 +36,9 @@ struct CauseSearch {
       if !servers.isEmpty { return .restarts(servers) }
     }
     // A follower that truncates committed entries does what its leader asks.
-    if case .committedEntryLost = violation.clash, case .truncated? = proof.last?.statement { return .unknown }
+    if case .committedEntryLost = violation.clash, case .truncated? = proof.last?.statement {
+      return .unknown
+    }
     return proof.last { $0.position == violation.firstUnexplained }.map { .wrongStep($0) } ?? .unknown
   }
 
@@ -41,7 +46,9 @@ struct CauseSearch {
   func steps(_ cause: ViolationStory.Cause, withContext: Bool) -> [ViolationStory.Step] {
     var steps = proof.map { step($0, .proof) }
     func add(_ new: ViolationStory.Step) {
-      guard let i = steps.lastIndex(where: { $0.position == new.position }) else { return steps.insert(new, at: 0) }
+      guard let i = steps.lastIndex(where: { $0.position == new.position }) else {
+        return steps.insert(new, at: 0)
+      }
       if new.part == .cause { steps[i].part = .cause }
     }
     switch cause {
@@ -51,7 +58,11 @@ struct CauseSearch {
     case .unknown: break
     }
     // Without timestamps or a common file, a reader could not tell where the context belongs.
-    if withContext { for event in context where Self.canOrder(steps.map(\.position) + [event.position]) { add(step(event, .context)) } }
+    if withContext {
+      for event in context where Self.canOrder(steps.map(\.position) + [event.position]) {
+        add(step(event, .context))
+      }
+    }
     return Self.ordered(steps)
   }
 
@@ -69,7 +80,9 @@ struct CauseSearch {
     }
   }
 
-  private func isInProof(_ finding: Finding) -> Bool { proof.contains { $0.position == finding.linesThatDate[0] } }
+  private func isInProof(_ finding: Finding) -> Bool {
+    proof.contains { $0.position == finding.linesThatDate[0] }
+  }
 
   /// Whether a violation cites the loss, and a later line of the same server is part of the story.
   private func isProven(_ loss: Finding) -> Bool {
@@ -96,7 +109,9 @@ struct CauseSearch {
   private var context: [Witness] {
     let elections = elections
     let votes = events.filter { event in
-      guard case .voted(let candidate, let term) = event.statement, candidate != event.server else { return false }
+      guard case .voted(let candidate, let term) = event.statement, candidate != event.server else {
+        return false
+      }
       return elections.contains { $0.leadership == Election(leader: candidate, term: term) }
     }
     return elections + votes
@@ -122,14 +137,28 @@ struct CauseSearch {
 
   private func step(_ witness: Witness, _ part: ViolationStory.Step.Part) -> ViolationStory.Step {
     var content = ViolationStory.Step.Content.statement(witness.statement)
-    if case .started(let recovered) = witness.statement, isRestart(witness.position) { content = .restart(recovered) }
-    return ViolationStory.Step(position: witness.position, server: witness.server, content: content, part: part)
+    if case .started(let recovered) = witness.statement, isRestart(witness.position) {
+      content = .restart(recovered)
+    }
+    // A commit index that a restart recovers was committed before, not at that time.
+    if case .committed(let index, _) = witness.statement, isRestart(witness.position),
+      case .started(let recovered)? = events.first(where: { $0.position == witness.position })?.statement,
+      recovered.commitIndex == .known(index)
+    {
+      content = .restart(recovered)
+    }
+    return ViolationStory.Step(
+      position: witness.position, server: witness.server, content: content, part: part)
   }
 
   private func step(_ loss: Finding) -> ViolationStory.Step? {
     let line = loss.linesThatDate[0]
-    if loss.kind != .troubled, let start = events.first(where: { $0.position == line }) { return step(start, .cause) }
-    return loss.server.map { ViolationStory.Step(position: line, server: $0, content: .finding(loss), part: .cause) }
+    if loss.kind != .troubled, let start = events.first(where: { $0.position == line }) {
+      return step(start, .cause)
+    }
+    return loss.server.map {
+      ViolationStory.Step(position: line, server: $0, content: .finding(loss), part: .cause)
+    }
   }
 
   private static func canOrder(_ lines: [SourcePosition]) -> Bool {
@@ -192,8 +221,10 @@ extension Clash {
   fileprivate var index: LogIndex? {
     switch self {
     case .committedEntryLost(_, let index, _), .leaderLacksCommitted(_, _, _, let index, _, _),
-      .differentEntriesCommitted(let index, _, _), .commitBeyondLog(_, let index, _), .commitFell(_, let index, _),
-      .stateHashesDiffer(let index, _, _), .durableEntriesLost(_, let index, _), .acknowledgedWriteLost(let index, _, _):
+      .differentEntriesCommitted(let index, _, _), .commitBeyondLog(_, let index, _),
+      .commitFell(_, let index, _),
+      .stateHashesDiffer(let index, _, _), .durableEntriesLost(_, let index, _),
+      .acknowledgedWriteLost(let index, _, _):
       index
     default: nil
     }

@@ -14,7 +14,9 @@ public struct Diagnosis: Sendable {
   /// Combines a check with the statistics of the same events.
   ///
   /// - Parameter assumedStarts: the lines at which a reader assumed a restart.
-  public init(_ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []) {
+  public init(
+    _ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []
+  ) {
     self.statistics = statistics
     story = ViolationStory(report, statistics)
     var warnings = statistics?.groups.flatMap(\.warnings) ?? []
@@ -36,7 +38,8 @@ public struct Diagnosis: Sendable {
   }
 
   /// What the checker could neither prove nor rule out, one warning for each instance.
-  private static func suspicions(_ report: CheckReport, _ assumedStarts: [SourcePosition]) -> [ClusterWarning] {
+  private static func suspicions(_ report: CheckReport, _ assumedStarts: [SourcePosition]) -> [ClusterWarning]
+  {
     func warning(
       _ name: WarningName, _ kind: FindingKind, in group: GroupID = TraceSymbols.defaultGroup,
       _ fill: (inout Finding) -> Void
@@ -45,7 +48,9 @@ public struct Diagnosis: Sendable {
     }
     let rivals = report.rivals.map { rivals in
       warning(.suspectedTwoLeaders, .possibleRivals, in: rivals.group) {
-        ($0.others, $0.term, $0.evidence) = (rivals.claims.map(\.leader), rivals.term, rivals.claims.map(\.position))
+        ($0.others, $0.term, $0.evidence) = (
+          rivals.claims.map(\.leader), rivals.term, rivals.claims.map(\.position)
+        )
       }
     }
     let votes = report.troubles.secondVotes.sorted().map { line in
@@ -64,7 +69,9 @@ public struct Diagnosis: Sendable {
         $0.evidence = [regression.position]
       }
     }
-    let restarts = assumedStarts.map { line in warning(.unloggedRestart, .restartAssumed) { $0.evidence = [line] } }
+    let restarts = assumedStarts.map { line in
+      warning(.unloggedRestart, .restartAssumed) { $0.evidence = [line] }
+    }
     return rivals + votes + losses + regressions + restarts
   }
 }

@@ -5,7 +5,7 @@ struct TermRegressions {
   private var shown = SlotArray<Term?>(nil)
   /// The last start of a server whose term is not shown yet, and the term before it.
   private var starts = SlotArray<(position: SourcePosition, from: Term, isTold: Bool)?>(nil)
-  private var found: [Setback] = []
+  private var found: [TermRegression] = []
 
   /// More are not told one by one.
   private static let maximum = 100
@@ -29,13 +29,13 @@ struct TermRegressions {
     guard term < start.from, found.count < Self.maximum else { return }
     let isFar = term == .zero || start.from.rawValue - term.rawValue > 1
     found.append(
-      Setback(
+      TermRegression(
         server: event.server, position: start.position, from: start.from, to: term,
         suggestsLostDisk: start.isTold && isFar && !context.dialect.isComplete))
   }
 
   /// Those that no violation tells already.
-  func untold(by violations: [Violation], _ recreations: ClusterRecreations) -> [Setback] {
+  func untold(by violations: [Violation], _ recreations: ClusterRecreations) -> [TermRegression] {
     let told = Set(violations.flatMap { $0.witnesses.map(\.position) })
     return found.filter { !told.contains($0.position) }.map { setback in
       var setback = setback

@@ -13,7 +13,7 @@ public struct CheckReport: Sendable {
   /// Those of which a name was also another's, so that nothing is concluded from their lines.
   public var doubtfulServers: [ServerID] = []
   /// The starts in an earlier term that are no proof of a violation.
-  public var setbacks: [Setback] = []
+  public var setbacks: [TermRegression] = []
   /// Who seems to have led the same term, without a proof.
   public var rivals: [PossibleRivals] = []
   /// Acknowledged writes that seem to be lost, without a proof; none where something is proven.

@@ -98,7 +98,9 @@ struct LineMatcher {
     {
       return (inner, contents)
     }
-    if let quoted = matchQuotation(in: line), quoted.outcome.isRule, isTelling(quoted.outcome) { return quoted }
+    if let quoted = matchQuotation(in: line), quoted.outcome.isRule, isTelling(quoted.outcome) {
+      return quoted
+    }
     _ = try match(line)
     return nil
   }

@@ -10,6 +10,8 @@ package struct LogOwners {
     var file: FileID?
     var known: [ServerID] = []
     for i in events.indices {
+      // Any log may give the names of other servers.
+      if case .serverNamed = events[i].kind { continue }
       let (next, server) = (events[i].position.file, events[i].server)
       if next != file { (file, known) = (next, servers[next] ?? []) }
       guard known.count <= Self.identityMaximum, !known.contains(server) else { continue }

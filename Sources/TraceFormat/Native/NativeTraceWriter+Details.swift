@@ -40,6 +40,7 @@ extension NativeTraceWriter {
   }
 
   private mutating func write(_ report: TroubleReport) {
+    if report.trouble.rawValue > TroubleReport.Trouble.groupDeleted.rawValue { requireLatestVersion() }
     json.key("trouble")
     json.value(report.trouble.word)
     if let peer = report.peer.value { write("peer", peer) }

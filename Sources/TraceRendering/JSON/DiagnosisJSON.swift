@@ -58,7 +58,9 @@ struct DiagnosisJSON {
         list.object { element in
           element.member("kind", finding.kind.rawValue)
           element.member("says", words.sentence(finding))
-          element.array("evidence") { lines in for line in finding.evidence { lines.object { write(line, to: &$0) } } }
+          element.array("evidence") { lines in
+            for line in finding.evidence { lines.object { write(line, to: &$0) } }
+          }
         }
       }
     }

@@ -23,7 +23,8 @@ public struct ReportSARIF {
     warnings = context.diagnosis(of: report).warnings
     rules =
       report.properties.map(\.name.rawValue)
-      + (report.conformance == nil ? [] : [ConformanceDescription.name]) + warnings.map(\.name.rawValue).uniqued
+      + (report.conformance == nil ? [] : [ConformanceDescription.name])
+      + warnings.map(\.name.rawValue).uniqued
     sentences = Sentences(symbols: context.symbols)
   }
 
@@ -114,7 +115,9 @@ public struct ReportSARIF {
     result.member("ruleId", warning.name.rawValue)
     if let index = rules.firstIndex(of: warning.name.rawValue) { result.member("ruleIndex", index) }
     result.member("level", context.failsOnWarning ? "error" : "warning")
-    result.object("message") { $0.member("text", "\(words.title(warning)). \(words.sentence(warning.findings[0]))") }
+    result.object("message") {
+      $0.member("text", "\(words.title(warning)). \(words.sentence(warning.findings[0]))")
+    }
     let lines = warning.findings.compactMap(\.line).uniqued
     guard let first = lines.first else { return }
     result.array("locations") { locations in locations.object { write(first, to: &$0) } }

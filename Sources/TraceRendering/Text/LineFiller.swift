@@ -49,7 +49,9 @@ struct LineFiller {
     if !isAtStart, used + 1 + word.count > width { breakLine() }
     var rest = word
     while used + rest.count > width {
-      let room = max(width - used, 1)
+      var room = max(width - used, 1)
+      // A list without blanks breaks after a comma.
+      if let comma = rest.prefix(room).lastIndex(of: ",") { room = rest[...comma].count }
       append(rest.prefix(room), tone)
       rest = rest.dropFirst(room)
       breakLine()

@@ -159,7 +159,8 @@ public struct MinimizationText {
   private func writeViolation(to page: inout TextPage) {
     var context = summary.context
     context.diagnosis = nil
-    let screen = FirstScreen(ReportText(summary.targetReport, context: context, options: options), room: ScreenRoom())
+    let screen = FirstScreen(
+      ReportText(summary.targetReport, context: context, options: options), room: ScreenRoom())
     if let story = screen.diagnosis.story.map({ StorySections(screen, $0) }) {
       page.append(story.heading)
       page.blank()

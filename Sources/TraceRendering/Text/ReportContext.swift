@@ -56,7 +56,9 @@ public struct ReportContext {
   func diagnosis(of report: CheckReport) -> Diagnosis {
     if let diagnosis { return diagnosis }
     let assumedStarts = inputs.flatMap { input in
-      input.tally.assumedStarts.map { SourcePosition(file: symbols.file(input.file), line: UInt32(clamping: $0)) }
+      input.tally.assumedStarts.map {
+        SourcePosition(file: symbols.file(input.file), line: UInt32(clamping: $0))
+      }
     }
     return Diagnosis(report, assumedStarts: assumedStarts)
   }

@@ -27,7 +27,10 @@ public struct ReportJUnit {
 
   /// The document, ended by a newline.
   public var text: String {
-    let cases = [reading] + report.properties.map(property) + (report.conformance.map { [replay($0)] } ?? []) + [warnings]
+    let cases =
+      [reading] + report.properties.map(property) + (report.conformance.map { [replay($0)] } ?? []) + [
+        warnings
+      ]
     let counts = ["failure", "error", "skipped"].map { element in
       cases.count { $0.outcome?.element == element }
     }
@@ -77,7 +80,9 @@ public struct ReportJUnit {
         }
     }
     var testCase = TestCase(name: "Warnings", assertions: WarningName.allCases.count, output: lines)
-    if context.failsOnWarning, let first = warnings.first { testCase.outcome = ("failure", words.title(first), lines) }
+    if context.failsOnWarning, let first = warnings.first {
+      testCase.outcome = ("failure", words.title(first), lines)
+    }
     return testCase
   }
 

@@ -56,7 +56,9 @@ extension Campaigns {
         guard case .campaign(nil, let term?) = milestone.kind else { continue }
         if let last, last.term == term, isElection(at: last.stamp), isElection(at: milestone.stamp) {
           return Finding(.termRepeated) {
-            ($0.server, $0.term, $0.evidence) = (history.server, term, [last.stamp.position, milestone.stamp.position])
+            ($0.server, $0.term, $0.evidence) = (
+              history.server, term, [last.stamp.position, milestone.stamp.position]
+            )
           }
         }
         last = (term, milestone.stamp)
@@ -65,7 +67,9 @@ extension Campaigns {
     }
   }
 
-  private func isElection(at stamp: Stamp) -> Bool { group.campaigns.contains { $0.begin == stamp && !$0.isPreVote } }
+  private func isElection(at stamp: Stamp) -> Bool {
+    group.campaigns.contains { $0.begin == stamp && !$0.isPreVote }
+  }
 
   /// The candidates whose logs stood still from request to request while a voter's grew: no leader reaches them.
   var fallingBehind: [Finding] {

@@ -61,7 +61,9 @@ struct Campaigns {
     findings += untold
     findings.sort { ($0.term ?? .zero) < ($1.term ?? .zero) }
     findings += group.troubles([.notVoter, .requestIgnored, .quorumRefused]).filter { !$0.isOfNonvoter }
-    findings = group.troubles([.secondVote]) + [splitVotes].compactMap { $0 } + fallingBehind + repeatedTerms + findings
+    findings =
+      group.troubles([.secondVote]) + [splitVotes].compactMap { $0 } + fallingBehind + repeatedTerms
+      + findings
     var missing: [Lack] = []
     if findings.contains(where: { [.unknown, .noAnswer, .endNotShown].contains($0.reason) }) {
       missing += group.missingLogs
@@ -98,7 +100,8 @@ struct Campaigns {
     for (i, campaign) in campaigns.enumerated() {
       var own = finding(campaign)
       own.count = 1
-      if let last = result.last, !campaigns[i - 1].showsContact(before: campaign), last.server == own.server, last.kind == own.kind, last.reason == own.reason,
+      if let last = result.last, !campaigns[i - 1].showsContact(before: campaign), last.server == own.server,
+        last.kind == own.kind, last.reason == own.reason,
         last.term == own.term, last.others == own.others
       {
         result[result.count - 1].count = (last.count ?? 1) + 1

@@ -29,7 +29,7 @@ struct Churn {
       let own = changes.filter { $0.reason == reason }
       return Finding(.leaderChanges) {
         ($0.reason, $0.count, $0.total) = (reason, own.count, changes.count)
-        $0.evidence = [own.first, own.last].compactMap { $0?.evidence.first }.uniqued
+        $0.evidence = [own.first, own.last].compactMap { $0?.evidence.last }.uniqued
       }
     }.sorted { $0.count ?? 0 > $1.count ?? 0 }
   }

@@ -111,6 +111,7 @@ struct EarlierLeaders {
         $0.earlierTerm = led
         $0.reason = reason
         $0.by = peer
+        $0.detail = peer.flatMap { witness.suffrage(ofDisruptor: $0) }
         if reason == .quorumLost { $0.longest = witness.silence(before: end) }
         let rest = withoutLeader(behind: end, witness)
         $0.duration = DurationBounds(lower: rest, clock: witness.server)
@@ -154,6 +155,11 @@ extension ServerRecord {
         && spell.first.position <= end.position
         && (begin.position.file != end.position.file || spell.last.position > begin.position)
     }
+  }
+
+  /// What the server said about a peer that had a higher term, such as that it is a non-voter.
+  func suffrage(ofDisruptor peer: ServerID) -> NameID? {
+    troubles.last { $0.trouble == .laterTerm && $0.peer == peer }?.detail
   }
 
   /// The shortest time without contact that the server told of a peer just before a line: that peer was the last of a quorum.

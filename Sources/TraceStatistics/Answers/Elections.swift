@@ -18,7 +18,11 @@ struct Elections {
     let campaigns = own + group.heardCampaigns
     let preVotes = group.campaigns.count - own.count
     let rises = group.servers.compactMap { termRises(of: $0) }
-    let unnumbered = EarlierLeaders(group).findings
+    // Followers that lose the same leader twice do not show that it was elected twice.
+    var lost: Set<ServerID?> = []
+    let unnumbered = EarlierLeaders(group).findings.filter {
+      $0.others.isEmpty || lost.insert($0.server).inserted
+    }
     guard
       !campaigns.isEmpty || !unnumbered.isEmpty || !group.leaderTerms.isEmpty || !rises.isEmpty
         || preVotes > 0
@@ -189,7 +193,9 @@ struct Elections {
         count = Int(step) - excused.count { $0 > latest && $0 < term }
       }
       (latest, latestRise) = (term, segment.begin)
-      if !excused.contains(term), group.period.overlaps([segment.begin.position]) { rises.append((term, segment.begin, count)) }
+      if !excused.contains(term), group.period.overlaps([segment.begin.position]) {
+        rises.append((term, segment.begin, count))
+      }
     }
     return rises
   }

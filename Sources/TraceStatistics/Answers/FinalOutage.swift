@@ -56,7 +56,8 @@ struct FinalOutage {
   /// The lines of the server's last file in which it tries to be elected, in order.
   private func attempts(of history: ServerRecord) -> [Stamp] {
     let campaigns = group.campaigns.filter { $0.server == history.server }.map(\.begin)
-    let timeouts = history.milestones.filter { if case .campaign = $0.kind { true } else { false } }.map(\.stamp)
+    let timeouts = history.milestones.filter { if case .campaign = $0.kind { true } else { false } }.map(
+      \.stamp)
     let failures = history.troubles.filter { $0.trouble == .quorumMissing }.flatMap { [$0.first, $0.last] }
     return Set(campaigns + timeouts + failures).filter { $0.position.file == history.last?.position.file }
       .sorted { $0.position < $1.position }
@@ -81,7 +82,8 @@ extension ServerRecord {
     }
     if showsLeader { return false }
     if segment.leaderlessSince == segment.begin { return true }
-    guard let next = segments[(place + 1)...].first(where: { $0.role != .follower || $0.leader != nil }) else {
+    guard let next = segments[(place + 1)...].first(where: { $0.role != .follower || $0.leader != nil })
+    else {
       return false
     }
     return next.isCampaigning && segment.begin.duration(to: next.begin).value ?? 0 <= Self.pauseMaximum / 2

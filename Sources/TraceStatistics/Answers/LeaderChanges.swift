@@ -80,6 +80,9 @@ struct LeaderChanges {
     let other = finding.reason == .higherTerm ? disturber(of: leaderTerm) : nil
     if let other = other ?? (finding.reason == .transfer ? leaderTerm.transfer?.to : nil) {
       finding.by = other
+      if finding.reason == .higherTerm {
+        finding.detail = group.history(of: leaderTerm.leader)?.suffrage(ofDisruptor: other)
+      }
       if other != next.leader { finding.others.append(other) }
     }
     finding.evidence +=

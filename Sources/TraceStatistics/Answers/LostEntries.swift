@@ -40,7 +40,9 @@ extension Finding {
   package init(_ entries: AbandonedEntries) {
     self.init(.entriesAbandoned)
     (server, term, others) = (entries.leader, entries.term, [entries.holder])
-    (earlierIndex, index, entryTerm) = (entries.elected.end.index.next, entries.held.index, entries.elected.end.term)
+    (earlierIndex, index, entryTerm) = (
+      entries.elected.end.index.next, entries.held.index, entries.elected.end.term
+    )
     count = Int(clamping: entries.held.index.rawValue - entries.elected.end.index.rawValue)
     if entries.wereCommitted { reason = .wasCommitted }
     evidence = [entries.held.at, entries.elected.at.position].uniqued

@@ -58,7 +58,9 @@ struct Timers {
   }
 
   private func timerNotReset(of history: ServerRecord) -> Finding? {
-    guard let timer = history.electionTimers.first(where: \.isFaulty), let example = timer.example else { return nil }
+    guard let timer = history.electionTimers.first(where: \.isFaulty), let example = timer.example else {
+      return nil
+    }
     return Finding(.timerNotReset) {
       ($0.server, $0.count, $0.total) = (history.server, timer.early, timer.timeouts)
       let silence = example.heard.duration(to: example.campaign)

@@ -27,7 +27,9 @@ struct AppendRejections {
   /// The runs that lasted long enough to report, in the order of their first lines.
   var runs: [Run] {
     let unresolved = interrupted.merging(open.filter(\.value.rejections.isLasting)) { $1 }
-    return (resolved + unresolved.values).sorted { $0.rejections.first.position < $1.rejections.first.position }
+    return (resolved + unresolved.values).sorted {
+      $0.rejections.first.position < $1.rejections.first.position
+    }
   }
 
   /// Takes in the prevLogIndex of a request to a follower.
@@ -45,7 +47,9 @@ struct AppendRejections {
     }
   }
 
-  mutating func reject(by follower: ServerID, of leader: ServerID, in term: Term?, lastIndex: LogIndex?, _ stamp: Stamp) {
+  mutating func reject(
+    by follower: ServerID, of leader: ServerID, in term: Term?, lastIndex: LogIndex?, _ stamp: Stamp
+  ) {
     let previous = requested[follower]
     var run = Run(leader: leader, follower: follower, term: term, rejections: Repetition(stamp))
     if let known = open[follower] {

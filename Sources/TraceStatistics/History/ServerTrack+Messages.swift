@@ -36,8 +36,10 @@ extension ServerTrack {
       lead(message.term, stamp)
       add(.transferSent(to: message.destination.value), stamp)
     case .appendEntriesResponse(let response):
-      // It has just heard of the leader that it follows, whomever the line names.
-      if response.success == .known(true) { noteProgress(stamp) }
+      // The server has just heard from its leader, whichever server the line names, and it has what it acknowledges.
+      guard response.success == .known(true) else { return }
+      noteProgress(stamp)
+      if let match = response.matchIndex.value { segments[segments.count - 1].hold(match, stamp) }
     case .requestVoteResponse, .preVoteResponse, .installSnapshotResponse, .readIndexRequest,
       .readIndexResponse:
       break

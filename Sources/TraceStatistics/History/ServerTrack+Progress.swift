@@ -24,7 +24,9 @@ extension ServerTrack {
     switch message.body {
     case .appendEntriesRequest(let request) where leads:
       noteOwnEntries(request.entries)
-      if let previous = request.prevLog.value, previous.term == term { commits.noteOwnEntry(at: previous.index) }
+      if let previous = request.prevLog.value, previous.term == term {
+        commits.noteOwnEntry(at: previous.index)
+      }
       showCommit(request.leaderCommit, stamp)
       if let follower = message.destination.value {
         rejections.request(to: follower, previous: request.prevLogIndex.value)

@@ -83,7 +83,9 @@ struct ServerTrack {
     apply(event, stamp)
     if event.observation.moment == .after { take(event.observation, of: event.kind, stamp) }
     watchProgress(event, stamp)
-    if place < segments.count - 1, segments[place].role == .follower, role == .candidate || role == .preCandidate {
+    if place < segments.count - 1, segments[place].role == .follower,
+      role == .candidate || role == .preCandidate
+    {
       electionTimer.expire(at: stamp)
     }
     if firstTerm == nil { firstTerm = term }

@@ -6,7 +6,7 @@ import TraceCore
 struct WarningRules {
   /// A leader that crashes once and is replaced is what Raft is for.
   private static let crashMinimum = 2
-  /// So many unplanned leader changes within an hour, or `churnTotal` at any distance, are churn.
+  /// So many unexplained leader changes within an hour, or `churnTotal` at any distance, are churn.
   private static let churnMinimum = 3
   private static let churnTotal = 10
   private static let hour: Int64 = 3_600_000_000_000
@@ -44,14 +44,16 @@ struct WarningRules {
     case .forcedNewCluster: reports(.newClusterForced)
     case .forcedMembership: reports(.membershipForced)
     case .restoredFromBackup: reports(.backupRestored)
-    case .stateLost: all(.termWentBack) + all(.logWentBack).filter(isLargeLoss) + reports(.logDiscarded, .entriesLost)
+    case .stateLost:
+      all(.termWentBack) + all(.logWentBack).filter(isLargeLoss) + reports(.logDiscarded, .entriesLost)
     case .clusterMismatch: reports(.misdirected)
     case .notAMember: reports(.notVoter).filter { $0.isOfNonvoter ? endsWithoutLeader : $0.count ?? 0 > 1 }
     case .emptyVoterSet: endsWithoutLeader ? reports(.noVoters).filter(isLastWord) + emptyConfigurations : []
     case .wrongAddress: all(.refusesItself, .loopbackName)
     case .electableServerIdle: all(.noLeaderAtEnd).isEmpty ? [] : all(.electableNeverCampaigned)
     case .timeoutsNotRandomized: all(.identicalTimeouts)
-    case .noQuorum: (all(.isolated) + reports(.quorumMissing)).filter { !isOfStartup($0) && !isOfShutdown($0) }
+    case .noQuorum:
+      (all(.isolated) + reports(.quorumMissing)).filter { !isOfStartup($0) && !isOfShutdown($0) }
     case .splitVotes: all(.splitVotes).filter { $0.count ?? 0 > 2 || endsWithoutLeader }
     case .electionStorm: storms
     case .leaderless: leaderless
@@ -63,7 +65,8 @@ struct WarningRules {
     case .timerNotReset: all(.timerNotReset)
     case .slowServer: all(.slowerThanTimer, .silentToAll) + reports(.slowDisk, .stalled, .lateHeartbeat)
     case .timeoutTooShort:
-      isTimerFaulty ? [] : all(.heartbeatTimer, .roundTrip).filter { $0.timeout != nil } + all(.leadersFellSilent)
+      isTimerFaulty
+        ? [] : all(.heartbeatTimer, .roundTrip).filter { $0.timeout != nil } + all(.leadersFellSilent)
     case .quorumLost: endings(.quorumLost).filter { $0.kind == .deposed || !isOfShutdown($0) }
     case .disruptiveServer: isTimerFaulty ? [] : disruptions
     case .leaderCrashes: endings(.died).count >= Self.crashMinimum ? endings(.died) : []
@@ -95,13 +98,17 @@ struct WarningRules {
 
   /// Whether the server took no step of Raft after the finding.
   private func isLastWord(_ finding: Finding) -> Bool {
-    guard let line = finding.evidence.last, let last = record(of: finding)?.last?.position else { return true }
+    guard let line = finding.evidence.last, let last = record(of: finding)?.last?.position else {
+      return true
+    }
     return last.file == line.file && last <= line
   }
 
   private var emptyConfigurations: [Finding] {
     all(.configuration).filter { finding in
-      finding.configuration.map { group.symbols[$0].voters.isEmpty && record(of: finding)?.lastConfiguration == $0 }
+      finding.configuration.map {
+        group.symbols[$0].voters.isEmpty && record(of: finding)?.lastConfiguration == $0
+      }
         ?? false
     }
   }
@@ -117,14 +124,18 @@ struct WarningRules {
   /// The servers without a leader, and what explains their failed attempts.
   private var leaderless: [Finding] {
     let unaware = all(.knewNoLeader).filter { $0.duration?.lower.value ?? 0 >= Self.unawareMinimum }
-    let trying = all(.noLeaderAtEnd)
+    let trying = all(.noLeaderAtEnd).sorted { $0.duration?.lower.value ?? 0 > $1.duration?.lower.value ?? 0 }
     let failures = trying.compactMap { end in
       all(.campaignFailed, .campaignOpen, .preVoteFailed, .preVoteOpen).last {
         $0.server == end.server && [.staleLog, .leaderKnown, .noAnswer, .splitVote].contains($0.reason)
           && $0.evidence.contains { $0.file == end.evidence[0].file && $0 >= end.evidence[0] }
       }
     }
-    return trying.isEmpty ? unaware : trying + reports(.requestIgnored, .quorumRefused) + failures
+    let since = trying.compactMap(\.evidence.first?.time).min()
+    let rejections = reports(.requestIgnored, .quorumRefused).filter { report in
+      since.flatMap { since in report.evidence.last?.time.map { $0 >= since } } ?? true
+    }
+    return trying.isEmpty ? unaware : trying.prefix(1) + rejections + failures + trying.dropFirst()
   }
 
   /// The working leaders that had to step down because of another server's higher term.
@@ -137,8 +148,11 @@ struct WarningRules {
     return all.filter { all.count > 2 || $0.kind == .ledBefore || $0.evidence.contains(where: ends.contains) }
   }
 
+  /// Frequent leader changes that are not planned and that no other warning explains.
   private var churn: [Finding] {
-    let unplanned = all(.deposed).filter { ![.transfer, .stopped, .removal].contains($0.reason) }
+    let unplanned = all(.deposed).filter {
+      [.timeoutAfterSilence, .steppedDown, .steppedDownAlone, .unknown].contains($0.reason)
+    }
     let times = unplanned.compactMap(\.evidence.last?.time?.nanoseconds).sorted()
     let isDense = zip(times, times.dropFirst(Self.churnMinimum - 1)).contains { $1 &- $0 <= Self.hour }
     guard isDense || unplanned.count >= Self.churnTotal else { return [] }

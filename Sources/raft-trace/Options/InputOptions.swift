@@ -5,7 +5,8 @@ import TraceFormat
 struct InputOptions: ParsableArguments {
   @Argument(
     help:
-      "Trace files, log files (one per server) or directories. Together they form one trace. Use - for standard input. Files may be compressed with gzip or zstd.", completion: .file())
+      "Trace files, log files (one per server) or directories. Together they form one trace. Use - for standard input. Files may be compressed with gzip or zstd.",
+    completion: .file())
   var files: [String]
 
   @Option(help: "Input format, as listed by 'raft-trace formats'. (default: detected from the content)")
@@ -13,7 +14,8 @@ struct InputOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"), completion: .file())
+      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"),
+    completion: .file())
   var mapping: [String] = []
 
   @Option(

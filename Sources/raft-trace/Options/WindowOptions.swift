@@ -28,7 +28,8 @@ struct WindowOptions: ParsableArguments {
 
   private static func bound(_ text: String) throws -> TimeWindow.Bound {
     guard let bound = TimeWindow.Bound(text) else {
-      throw ValidationError("expected a time such as 07:00, 07:00:43.2, '2026-11-23 07:00' or 2026-11-23T07:00:43Z")
+      throw ValidationError(
+        "expected a time such as 07:00, 07:00:43.2, '2026-11-23 07:00' or 2026-11-23T07:00:43Z")
     }
     return bound
   }

@@ -52,7 +52,8 @@ struct Check: ParsableCommand {
   @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")
   var strict = false
 
-  @Option(help: ArgumentHelp("Exit with status 1 on a violation only, or on a warning too.", valueName: "level"))
+  @Option(
+    help: ArgumentHelp("Exit with status 1 on a violation only, or on a warning too.", valueName: "level"))
   var failOn: Threshold = .violation
 
   @OptionGroup var window: WindowOptions
@@ -66,7 +67,8 @@ struct Check: ParsableCommand {
     var statistics = StatisticsOptions()
     statistics.window = window.window
     let result = try files.check(
-      rereadable, layers: judgement.layers(), properties: judgement.chosenProperties(), statistics: statistics)
+      rereadable, layers: judgement.layers(), properties: judgement.chosenProperties(), statistics: statistics
+    )
     window.noteIfIgnored(by: result.diagnosis.statistics)
     let report = result.report
     var context = ReportContext(result)

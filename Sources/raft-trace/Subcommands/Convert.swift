@@ -26,7 +26,8 @@ struct Convert: ParsableCommand {
   @Option(
     name: [.customShort("o"), .long],
     help:
-      "Output file, or - for standard output. Without --keep-going, the file is written only if the whole input could be read.", completion: .file())
+      "Output file, or - for standard output. Without --keep-going, the file is written only if the whole input could be read.",
+    completion: .file())
   var output = "-"
 
   func run() throws {

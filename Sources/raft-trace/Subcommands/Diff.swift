@@ -38,7 +38,9 @@ struct Diff: ParsableCommand {
     case never
   }
 
-  @Argument(help: "Traces A and B, each a file or a directory. If --with is given, the files of A.", completion: .file())
+  @Argument(
+    help: "Traces A and B, each a file or a directory. If --with is given, the files of A.",
+    completion: .file())
   var files: [String]
 
   @Option(
@@ -54,7 +56,8 @@ struct Diff: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"), completion: .file())
+      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"),
+    completion: .file())
   var mapping: [String] = []
 
   @Option(

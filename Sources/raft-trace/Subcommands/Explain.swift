@@ -34,7 +34,8 @@ struct Explain: ParsableCommand {
     }
     let text = ExplainText(options: colour.textOptions)
     guard let property else {
-      return try Console.write("Properties\n\(text.table(TraceChecker.descriptions))\nWarnings\n\(text.warningTable)")
+      return try Console.write(
+        "Properties\n\(text.table(TraceChecker.descriptions))\nWarnings\n\(text.warningTable)")
     }
     let topics = ExplainTopic.named(property)
     guard !topics.isEmpty else { throw Self.unknown(property) }

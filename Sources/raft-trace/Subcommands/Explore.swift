@@ -59,7 +59,8 @@ struct Explore: ParsableCommand {
 
   @Option(
     name: [.customShort("o"), .long],
-    help: ArgumentHelp("Write the shortest counterexample as a trace to this file.", valueName: "file"), completion: .file())
+    help: ArgumentHelp("Write the shortest counterexample as a trace to this file.", valueName: "file"),
+    completion: .file())
   var counterexample: String?
 
   @Option(

@@ -20,7 +20,8 @@ struct Formats: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Test this mapping on a log. Give a YAML file or the name of a built-in mapping.", valueName: "mapping"), completion: .file())
+      "Test this mapping on a log. Give a YAML file or the name of a built-in mapping.", valueName: "mapping"),
+    completion: .file())
   var test: String?
 
   @Flag(help: "Draft a mapping for an unsupported log format. It works best with one log from each server.")

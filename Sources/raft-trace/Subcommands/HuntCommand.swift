@@ -34,7 +34,8 @@ struct HuntCommand: ParsableCommand {
 
   @Option(
     name: [.customShort("o"), .long],
-    help: ArgumentHelp("Write the counterexample as a trace to this file.", valueName: "file"), completion: .file())
+    help: ArgumentHelp("Write the counterexample as a trace to this file.", valueName: "file"),
+    completion: .file())
   var counterexample: String?
 
   @Option(help: "Number of worker threads. (default: one per processor)")

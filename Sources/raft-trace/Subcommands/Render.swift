@@ -21,7 +21,8 @@ struct Render: ParsableCommand {
   @Option(
     name: [.customShort("o"), .long],
     help:
-      "Output file. The extension selects the format: .svg, .png, .pdf or .dot for a state graph, .mmd for a Mermaid sequence diagram.", completion: .file())
+      "Output file. The extension selects the format: .svg, .png, .pdf or .dot for a state graph, .mmd for a Mermaid sequence diagram.",
+    completion: .file())
   var output: String
 
   @Option(

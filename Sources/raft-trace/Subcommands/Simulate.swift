@@ -37,7 +37,8 @@ struct Simulate: ParsableCommand {
   @Flag(help: "Continue after a step that violates an invariant.")
   var keepGoing = false
 
-  @Option(name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
+  @Option(
+    name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
   var output = "-"
 
   @OptionGroup(title: "Probabilities") var faults: FaultArguments

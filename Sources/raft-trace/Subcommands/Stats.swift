@@ -33,12 +33,14 @@ struct Stats: ParsableCommand {
   var group: [String] = []
 
   @Option(
-    help: ArgumentHelp("Three terms within this many seconds count as an election storm.", valueName: "seconds")
+    help: ArgumentHelp(
+      "Three terms within this many seconds count as an election storm.", valueName: "seconds")
   )
   var stormWindow = 10
 
   @Option(
-    help: ArgumentHelp("Also draw each server's roles and terms over time.", valueName: "file.svg"), completion: .file())
+    help: ArgumentHelp("Also draw each server's roles and terms over time.", valueName: "file.svg"),
+    completion: .file())
   var timeline: String?
 
   @Flag(help: "Print every finding with all its lines instead of one screen.")
@@ -100,7 +102,8 @@ struct Stats: ParsableCommand {
     guard !group.isEmpty else { return }
     let known = report.groups.map { symbols[$0.group] }
     for name in group where !known.contains(name) {
-      throw ValidationError("The trace has no group '\(name)'. Its groups are: \(known.joined(separator: ", ")).")
+      throw ValidationError(
+        "The trace has no group '\(name)'. Its groups are: \(known.joined(separator: ", ")).")
     }
     report.groups.removeAll { !group.contains(symbols[$0.group]) }
   }

@@ -1,8 +1,13 @@
-import FoundationEssentials
 import RaftModel
 import RaftTraceTestSupport
 import Testing
 import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite("The files of the model's rules keep their promises")
 struct ActionFileTests {

@@ -1,8 +1,13 @@
-import FoundationEssentials
 import RaftModel
 import RaftTraceTestSupport
 import Testing
 import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite("Rules change a state wholly or not at all")
 struct AtomicityTests {

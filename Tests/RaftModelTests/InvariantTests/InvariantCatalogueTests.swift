@@ -1,7 +1,12 @@
-import FoundationEssentials
 import RaftModel
 import RaftTraceTestSupport
 import Testing
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite("The catalogue of invariants")
 struct InvariantCatalogueTests {

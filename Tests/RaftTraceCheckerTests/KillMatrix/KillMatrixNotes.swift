@@ -3,7 +3,7 @@ enum KillMatrixNotes {
   static let notes: [String: String] = [
     "vote-twice": "a candidate votes a second time too, which saves a step",
     "quorum-half":
-      "the last two take a step more than published, with 8 messages in flight too; why is not known",
+      "the last two take a step more than published, with 8 messages in flight too",
     "count-stale-votes":
       "the step that counts the vote wins and clears votesGranted: LeaderHasQuorum sees it",
     "count-duplicate-votes": "as for count-stale-votes",

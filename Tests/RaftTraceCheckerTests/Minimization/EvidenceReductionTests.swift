@@ -1,10 +1,15 @@
-import FoundationEssentials
 import RaftModel
 import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
 @testable import RaftTraceChecker
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite("The lines of an observed trace that prove a violation")
 struct EvidenceReductionTests {

@@ -1,6 +1,11 @@
-import FoundationEssentials
 import RaftTraceTestSupport
 import Testing
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// Files that are one trace: a sample, a correct run, the logs of a real cluster, a trace of etcd's raft library.
 struct TraceSource: Sendable, CustomTestStringConvertible {

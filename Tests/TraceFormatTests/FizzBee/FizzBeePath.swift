@@ -1,5 +1,10 @@
-import FoundationEssentials
 import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 /// A hand-written path, in each of the forms in which FizzBee writes one.
 ///

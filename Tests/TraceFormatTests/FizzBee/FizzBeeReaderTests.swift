@@ -1,7 +1,12 @@
-import FoundationEssentials
 import Testing
 
 import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite("FizzBee: reading paths")
 struct FizzBeeReaderTests {

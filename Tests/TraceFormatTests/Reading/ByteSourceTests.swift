@@ -1,6 +1,11 @@
-import Glibc
 import Testing
 import TraceFormat
+
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
 
 @Suite struct ByteSourceTests {
   @Test("UTF-16 becomes UTF-8, whatever the order of its bytes", arguments: [true, false])

@@ -1,8 +1,13 @@
-import Glibc
 import RaftTraceTestSupport
 import Testing
 
 @testable import TraceFormat
+
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
 
 /// Reads the logs of real etcd clusters that lie beside the repository, where they do.
 @Suite struct EtcdMappingTests {

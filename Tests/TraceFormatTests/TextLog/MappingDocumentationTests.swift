@@ -1,8 +1,13 @@
-import FoundationEssentials
 import Testing
 
 @testable import ServerLogs
 @testable import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 
 @Suite struct MappingDocumentationTests {
   /// The blocks between fences but for commands, in order, and all of the text.

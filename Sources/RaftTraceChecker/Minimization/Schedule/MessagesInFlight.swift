@@ -3,7 +3,8 @@ import TraceFormat
 
 /// The messages that a trace shows to be on their way.
 ///
-/// A model has each message in flight once; a trace may show that the same was sent twice.
+/// A model has each message in flight once, but a trace may show that it was sent twice. This counts the copies of whole packets to
+/// rebuild the model's network; `MessageLedger` pairs single events, whose fields may be unknown.
 struct MessagesInFlight {
   struct Flight {
     var packet: Packet

@@ -11,7 +11,8 @@ package enum ExplainTopic: Hashable, Sendable {
   package static let all: [ExplainTopic] =
     PropertyName.allCases.map(property) + [.conformance] + ReplayRequirement.allCases.map(requirement)
     + [
-      ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all, WarningWords.explanations,
+      ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
+      WarningWords.explanations,
     ].joined().map(other)
 
   /// The name as commands print it.

@@ -126,7 +126,8 @@ enum StatisticsExplanations {
       "the server whose acknowledgement or write most often completed the quorum for a commit"
     case .snapshotsSent: "a server was sent snapshots"
     case .snapshotLoop: "a server was sent snapshots so often that it does not seem to catch up"
-    case .commitStalled: "a leader's commit index stayed the same although a majority acknowledged later entries"
+    case .commitStalled:
+      "a leader's commit index stayed the same although a majority acknowledged later entries"
     case .followerStuck: "a follower kept rejecting AppendEntries, and the leader did not go back any further"
     case .identicalTimeouts: "several servers started all their elections after the same interval"
     case .timerNotReset: "a follower started elections while its leader's requests arrived on time"

@@ -11,7 +11,8 @@ struct ClockWords {
 
   /// The time of day, cut to milliseconds as most logs print it.
   func time(_ time: WallTime) -> String {
-    let milliseconds = String(1000 + (time.nanoseconds % 1_000_000_000 + 1_000_000_000) % 1_000_000_000 / 1_000_000)
+    let milliseconds = String(
+      1000 + (time.nanoseconds % 1_000_000_000 + 1_000_000_000) % 1_000_000_000 / 1_000_000)
     return time.iso8601.dropFirst(11).prefix(8) + "." + milliseconds.dropFirst()
   }
 

@@ -32,7 +32,10 @@ extension FirstScreen {
   private var skippedLines: [String] {
     let tally = context.tally
     return [
-      (tally.linesWithoutServer, "about Raft", "no server is named, and the file may hold several servers' logs"),
+      (
+        tally.linesWithoutServer, "about Raft",
+        "no server is named, and the file may hold several servers' logs"
+      ),
       (tally.cutLines, "without a newline", "a value may be truncated"),
     ].filter { $0.0 > 0 }.map { "Skipped \(Numerals.count($0, "line")) \($1): \($2)." }
   }
@@ -54,21 +57,26 @@ extension FirstScreen {
       let stated = input.tally.statedVerdict
     else { return }
     page.flow(
-      [.location("\(shortName(input)):\(stated.line)"), TextSpan("says “\(stated.text)”"), TextSpan(response(to: stated))],
+      [
+        .location("\(shortName(input)):\(stated.line)"), TextSpan("says “\(stated.text)”"),
+        TextSpan(response(to: stated)),
+      ],
       indent: 2, hanging: 4, maximum: max(room.textLines, 2))
   }
 
   private func response(to stated: StatedVerdict) -> String {
     switch stated.kind {
     case .liveness: return "This check covers safety only."
-    case .other: return report.verdict == .violates ? "" : "This check found no safety violation that explains it."
+    case .other:
+      return report.verdict == .violates ? "" : "This check found no safety violation that explains it."
     case .invariant(let name):
       guard let property = PropertyName(specificationName: name) else {
         return "This check has no property of that name."
       }
       switch report.properties.first(where: { $0.name == property })?.status {
       case .violated?: return "This check confirms it."
-      case .held?: return "This check does not confirm it: \(property.rawValue) holds for the events that it can see."
+      case .held?:
+        return "This check does not confirm it: \(property.rawValue) holds for the events that it can see."
       case .notObservable?: return "This check cannot see it: \(property.rawValue) is not observable."
       case nil: return "\(property.rawValue) was not checked."
       }
@@ -82,7 +90,9 @@ extension FirstScreen {
       page.flow([TextSpan("Servers:", .heading)] + names, hanging: 2, maximum: 2)
     }
     page.flow([TextSpan(reading), TextSpan(replay), TextSpan(properties)], maximum: max(room.textLines, 3))
-    guard report.verdict == .inconclusive, let wish = LoggingWish.all(in: report.properties).first else { return }
+    guard report.verdict == .inconclusive, let wish = LoggingWish.all(in: report.properties).first else {
+      return
+    }
     page.flow([TextSpan("To check more, log \(wish.fact).")], maximum: 2)
   }
 
@@ -98,7 +108,8 @@ extension FirstScreen {
   }
 
   private var replay: String {
-    guard let conformance = report.conformance, conformance.replayedEvents > 0 || report.properties.isEmpty else {
+    guard let conformance = report.conformance, conformance.replayedEvents > 0 || report.properties.isEmpty
+    else {
       return ""
     }
     let events = Numerals.count(conformance.replayedEvents, "event")
@@ -106,7 +117,8 @@ extension FirstScreen {
       return "Replayed \(events), of which \(Numerals.grouped(conformance.refutationCount)) break a rule."
     }
     guard conformance.facts > 0 else { return "No event could be replayed against Raft's rules." }
-    return conformance.status == .inconclusive ? "The replay was inconclusive." : "Replayed \(events) against Raft's rules."
+    return conformance.status == .inconclusive
+      ? "The replay was inconclusive." : "Replayed \(events) against Raft's rules."
   }
 
   private var properties: String {
@@ -155,7 +167,8 @@ extension FirstScreen {
         ?? explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
     }
     if let warning = diagnosis.warnings.first { return explain(warning.name.rawValue) }
-    return run(areLogs ? ["stats"] : ["render", "-o", "trace.svg"]) ?? ShellCommand(["raft-trace", "explain"])
+    return run(areLogs ? ["stats"] : ["render", "-o", "trace.svg"])
+      ?? ShellCommand(["raft-trace", "explain"])
   }
 }
 
@@ -164,7 +177,9 @@ extension PropertyName {
   fileprivate init?(specificationName name: String) {
     let letters = name.lowercased().filter(\.isLetter)
     let stem = letters.hasSuffix("inv") ? String(letters.dropLast(3)) : letters
-    guard let property = Self.allCases.first(where: { $0.rawValue.lowercased() == stem }) ?? Self.synonyms[stem] else {
+    guard
+      let property = Self.allCases.first(where: { $0.rawValue.lowercased() == stem }) ?? Self.synonyms[stem]
+    else {
       return nil
     }
     self = property

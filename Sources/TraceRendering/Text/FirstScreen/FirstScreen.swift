@@ -45,14 +45,11 @@ struct FirstScreen {
       writeStatedVerdict(to: &page)
       if story == nil { writePeriod(to: &page) }
     }
-    let summary = section { page in
-      if let story {
-        page.append(story.otherViolations)
-        warningList.writeNames(of: diagnosis.warnings, "Warnings:", to: &page)
-      }
-      writeSummary(to: &page)
-    }
-    return [verdict] + (story.map { [$0.cause, $0.steps] } ?? [warnings] + leaders) + [summary, section(writeNext)]
+    let ending = [section(writeSummary), section(writeNext)]
+    guard let story else { return [verdict, warnings] + leaders + ending }
+    var others = story.otherViolations
+    warningList.writeNames(of: diagnosis.warnings, "Warnings:", to: &others)
+    return [verdict, story.cause, story.steps, others] + ending
   }
 
   func section(_ write: (inout TextPage) -> Void) -> TextPage {
@@ -85,7 +82,12 @@ struct FirstScreen {
     let worst = diagnosis.warnings.first
     let outage = diagnosis.warnings.first { $0.name == .leaderless }
     if let warning = worst?.name.category == .noLeader ? outage ?? worst : worst {
-      return "\(but) \(warning.name == .leaderless ? words.title(warning) : WarningWords(warning.name).summary)"
+      // A server reports that it cannot be elected when its election timer fires.
+      if [.notAMember, .emptyVoterSet].contains(warning.name), warning.findings[0].others.isEmpty {
+        return "\(but) \(words.server(warning.findings[0])) found no leader"
+      }
+      return
+        "\(but) \(warning.name == .leaderless ? words.title(warning) : WarningWords(warning.name).summary)"
     }
     let groups = diagnosis.statistics?.groups ?? []
     guard groups.count == 1, let first = groups[0].leaders.first,
@@ -94,12 +96,16 @@ struct FirstScreen {
     let leaders = groups[0].leaders
     if leaders.count == 1 { return "; the only leader shown is \(words.name(first.leader))" }
     let changes = zip(leaders, leaders.dropFirst()).count { $0.leader != $1.leader }
-    guard changes > 0 else { return "; \(words.name(first.leader)) was elected \(Numerals.times(leaders.count))" }
+    guard changes > 0 else {
+      return "; \(words.name(first.leader)) was elected \(Numerals.times(leaders.count))"
+    }
     return "; the leader changed \(Numerals.times(changes))"
   }
 
   private func writePeriod(to page: inout TextPage) {
-    guard let period = diagnosis.statistics?.period, let text = words.sentence(period, rows.clock) else { return }
+    guard let period = diagnosis.statistics?.period, let text = words.sentence(period, rows.clock) else {
+      return
+    }
     page.flow([TextSpan("\(text) Safety was checked on the whole trace.")], indent: 2)
   }
 
@@ -114,9 +120,10 @@ struct FirstScreen {
   /// The leaders of the groups that matter most, and a count of the others.
   private var leaders: [TextPage] {
     let shown = groups.mostEventful(room.groups)
+    let warned = warningList.shownFindings(of: diagnosis.warnings)
     let tables = shown.flatMap { group -> [TextPage] in
       let table = LeaderTable(group: group, words: words, rows: rows, room: room)
-      var leaders = section(table.writeLeaders)
+      var leaders = section { table.writeLeaders(besides: warned, to: &$0) }
       let notes = section { table.writeNotes(withRestarts: true, to: &$0) }
       guard groups.count > 1 else { return [leaders, notes] }
       leaders.append(notes)

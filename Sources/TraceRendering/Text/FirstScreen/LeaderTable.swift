@@ -13,9 +13,15 @@ struct LeaderTable {
   let rows: EventRows
   let room: ScreenRoom
 
-  func writeLeaders(to page: inout TextPage) {
+  /// Whether the logs show any leader.
+  var hasLeaders: Bool {
+    !group.leaders.isEmpty || !findings(.noLeader, [.ledBefore, .unnamedLeader]).isEmpty
+  }
+
+  /// Writes the leaders, except for those without a known term whose findings a warning has shown.
+  func writeLeaders(besides shownFindings: [Finding], to page: inout TextPage) {
     var date: String?
-    let unnumbered = findings(.noLeader, [.ledBefore, .unnamedLeader])
+    let unnumbered = findings(.noLeader, [.ledBefore, .unnamedLeader]).filter { !shownFindings.contains($0) }
     let shownUnnumbered = unnumbered.suffix(group.leaders.isEmpty ? room.leaders : room.leaders / 3)
     rows.write(
       shownUnnumbered.map { EventRows.Row(position: $0.line, text: [TextSpan(words.sentence($0))]) },
@@ -23,7 +29,9 @@ struct LeaderTable {
     let shown = chosen
     if !shown.isEmpty { writeTable(shown, to: &page) }
     let hidden = group.leaders.count - shown.count + unnumbered.count - shownUnnumbered.count
-    if hidden > 0 { page.flow([TextSpan("and \(Numerals.count(hidden, "more leader")) (--details)")], indent: 2) }
+    if hidden > 0 {
+      page.flow([TextSpan("and \(Numerals.count(hidden, "more leader")) (--details)")], indent: 2)
+    }
   }
 
   /// Writes the longest outage, how the last leader ended, and the restarts.
@@ -31,7 +39,9 @@ struct LeaderTable {
   /// - Parameter withRestarts: false if the caller lists the restarts itself.
   func writeNotes(withRestarts: Bool, to page: inout TextPage) {
     let notes = [outage] + (withRestarts ? restarts : []) + [ending, skew]
-    for note in notes.compactMap({ $0 }).prefix(room.notes) { page.flow(note, hanging: 2, maximum: room.textLines) }
+    for note in notes.compactMap({ $0 }).prefix(room.notes) {
+      page.flow(note, hanging: 2, maximum: room.textLines)
+    }
   }
 
   private func findings(_ question: StatisticsQuestion, _ kinds: [FindingKind]) -> [Finding] {
@@ -65,9 +75,11 @@ struct LeaderTable {
     let reasons = leaders.map(words.why)
     let placeWidth = leaders.map { rows.place($0.elected).text.count }.max() ?? 0
     let placeColumn = min(page.width - placeWidth, column + (reasons.map(\.count).max() ?? 0) + 2)
-    let hasPlaceColumn = placeColumn - 2 - column >= Self.reasonWidthMinimum
+    let hasPlaceColumn =
+      placeColumn - 2 - column >= Self.reasonWidthMinimum
       || reasons.allSatisfy { column + $0.count + 2 <= placeColumn }
-    page.row([TextSpan(label(header), .remark)], column: column, column == natural ? [TextSpan("why", .remark)] : [])
+    page.row(
+      [TextSpan(label(header), .remark)], column: column, column == natural ? [TextSpan("why", .remark)] : [])
     for (i, row) in leaders.enumerated() {
       if let day = row.elected.time.flatMap(clock.date), day != date {
         page.flow([TextSpan(day, .remark)], indent: 2)
@@ -81,7 +93,9 @@ struct LeaderTable {
 
   private var outage: [TextSpan]? {
     let gaps = group.leaders.filter { $0.change != nil && $0.rivals.isEmpty }.map(\.gap)
-    func length(_ gap: Finding) -> Int64? { gap.duration?.upper.value ?? gap.estimate ?? gap.duration?.lower.value }
+    func length(_ gap: Finding) -> Int64? {
+      gap.duration?.upper.value ?? gap.estimate ?? gap.duration?.lower.value
+    }
     guard let longest = gaps.max(by: { length($0) ?? 0 < length($1) ?? 0 }), let term = longest.term,
       length(longest) ?? 0 >= Self.outageMinimum, let text = words.length(ofGap: longest, isBrief: true)
     else { return nil }
@@ -98,22 +112,30 @@ struct LeaderTable {
     guard all.count > Self.restartMaximum, room.notes != .max else {
       return all.map { restart in
         guard let line = restart.line, let server = restart.server else { return nil }
-        return [TextSpan("\(words.name(server)) restarted\(at(line))\(words.recovered(restart)).")] + [rows.place(line)]
+        return [TextSpan("\(words.name(server)) restarted\(at(line))\(words.recovered(restart)).")] + [
+          rows.place(line)
+        ]
       }
     }
     let servers = all.compactMap(\.server).uniqued
     let last = all.compactMap(\.line).max { $0.time?.nanoseconds ?? 0 < $1.time?.nanoseconds ?? 0 }
     let when = last?.time.map { ", the last at \(rows.clock.time($0))" } ?? ""
-    return [[TextSpan("There were \(Numerals.grouped(all.count)) restarts of \(words.names(servers))\(when).")]]
+    return [
+      [TextSpan("There were \(Numerals.grouped(all.count)) restarts of \(words.names(servers))\(when).")]
+    ]
   }
 
   private var ending: [TextSpan]? {
-    guard let end = findings(.noLeader, [.noLeaderSince]).first, end.others.isEmpty, let line = end.line else {
+    guard let end = findings(.noLeader, [.noLeaderSince]).first, end.others.isEmpty, let line = end.line
+    else {
       return nil
     }
     // The line that shows a crash is that of the next start, so its time is not the time of the crash.
     let when = end.reason == .died || end.reason == .panicked ? "" : at(line)
-    return [TextSpan("The last leader, \(words.server(end)), \(words.ending(end.reason))\(when)."), rows.place(line)]
+    return [
+      TextSpan("The last leader, \(words.server(end)), \(words.ending(end.reason))\(when)."),
+      rows.place(line),
+    ]
   }
 
   private var skew: [TextSpan]? {

@@ -56,13 +56,14 @@ struct ScreenRoom: Sendable {
   /// What `--details` also shows goes first, and the proof goes last.
   private static let stages: [@Sendable (inout Self) -> Void] = [
     { $0.explainedWarnings = 1 }, { $0.findings = 2 }, { $0.wrapsCommand = false }, { $0.notes = 3 },
-    { $0.nearMisses = 1 }, { $0.leaders = 7 }, { $0.violations = 2 }, { $0.groups = 2 }, { $0.findings = 1 },
-    { $0.answers = 5 }, { $0.notes = 2 }, { $0.showsIdentities = false }, { $0.leaders = 5 }, { $0.violations = 0 },
-    { $0.answers = 3 }, { $0.warnings = 3 }, { $0.remarks = 2 }, { $0.notes = 1 }, { $0.findingLines = 3 }, { $0.groups = 1 },
-    { $0.steps = 8 }, { $0.leaders = 3 }, { $0.warnings = 2 }, { $0.explainedWarnings = 0 },
-    { $0.answers = 1 }, { $0.separatesSections = false }, { $0.showsContext = false }, { $0.stepLines = 2 }, { $0.steps = 6 },
+    { $0.nearMisses = 1 }, { $0.answers = 5 }, { $0.leaders = 7 }, { $0.violations = 3 },
+    { $0.showsIdentities = false }, { $0.groups = 2 }, { $0.answers = 3 }, { $0.findings = 1 },
+    { $0.notes = 2 }, { $0.leaders = 5 }, { $0.violations = 0 }, { $0.warnings = 3 }, { $0.remarks = 2 },
+    { $0.notes = 1 }, { $0.answers = 2 }, { $0.findingLines = 3 }, { $0.groups = 1 }, { $0.steps = 9 },
+    { $0.explainedWarnings = 0 }, { $0.separatesSections = false }, { $0.leaders = 3 }, { $0.warnings = 2 },
+    { $0.answers = 1 }, { $0.showsContext = false }, { $0.stepLines = 2 }, { $0.steps = 6 },
     { $0.textLines = 2 }, { $0.findingLines = 2 }, { $0.notes = 0 }, { $0.leaders = 2 }, { $0.warnings = 1 },
-    { $0.answers = 0 }, { $0.remarks = 1 }, { $0.steps = 4 }, { $0.stepLines = 1 }, { $0.leaders = 1 }, { $0.textLines = 1 },
-    { $0.steps = 2 },
+    { $0.answers = 0 }, { $0.remarks = 1 }, { $0.steps = 4 }, { $0.stepLines = 1 }, { $0.leaders = 1 },
+    { $0.textLines = 1 }, { $0.steps = 2 },
   ]
 }

@@ -22,7 +22,8 @@ struct StorySections {
       case .refutation(let refutation):
         page.flow(
           [
-            TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading), TextSpan("– no step of Raft explains"),
+            TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading),
+            TextSpan("– no step of Raft explains"),
             .location(sentences.location(refutation.position)), TextSpan(group),
           ], hanging: 4)
       case .violation(let violation):
@@ -47,14 +48,18 @@ struct StorySections {
     screen.section { page in
       guard let cause = screen.words.cause(of: story) else {
         page.flow([TextSpan("The trace proves the violation but does not show its cause.")])
-        if case .violation(let violation) = story.subject { screen.whole.writeEarlierCause(of: violation, to: &page) }
+        if case .violation(let violation) = story.subject {
+          screen.whole.writeEarlierCause(of: violation, to: &page)
+        }
         return
       }
       page.flow([TextSpan(cause.label, .heading), TextSpan(cause.text)], hanging: 2, maximum: room.textLines)
       guard case .refutation(let refutation) = story.subject else { return }
       for (i, nearMiss) in refutation.nearMisses.prefix(room.nearMisses).enumerated() {
         let requirement = nearMiss.requirement
-        let server = i == 0 && requirement.formula.contains("(i") ? ", where i is \(sentences.name(refutation.server))" : ""
+        let server =
+          i == 0 && requirement.formula.contains("(i")
+          ? ", where i is \(sentences.name(refutation.server))" : ""
         let contrast = sentences.contrast(nearMiss)
         page.flow(
           [
@@ -73,12 +78,15 @@ struct StorySections {
       let rows = shown.map { step in
         EventRows.Row(
           position: step.position, text: [TextSpan(screen.words.sentence(step))],
-          mark: step.part == .context ? nil : TextSpan(step.part.rawValue, step.part == .cause ? .violated : .remark))
+          mark: step.part == .context
+            ? nil : TextSpan(step.part.rawValue, step.part == .cause ? .violated : .remark))
       }
       var date: String?
       screen.rows.write(rows, maximum: room.stepLines, date: &date, to: &page)
       let hidden = story.steps.count { $0.part != .context } - shown.count { $0.part != .context }
-      if hidden > 0 { page.flow([TextSpan("and \(Numerals.count(hidden, "more line")) (--details)")], indent: 2) }
+      if hidden > 0 {
+        page.flow([TextSpan("and \(Numerals.count(hidden, "more line")) (--details)")], indent: 2)
+      }
     }
   }
 
@@ -97,12 +105,16 @@ struct StorySections {
     screen.section { page in
       var isOfStep = false
       if case .refutation = story.subject { isOfStep = true }
-      write(story.consequences, isOfStep ? "Violated here or later:" : "Also violated, by the same cause:", rows: isOfStep, to: &page)
+      write(
+        story.consequences, isOfStep ? "Violated here or later:" : "Also violated, by the same cause:",
+        rows: isOfStep, to: &page)
       write(story.others, "Also violated:", rows: true, to: &page)
     }
   }
 
-  private func write(_ violations: [Violation], _ label: String, rows wantsRows: Bool, to page: inout TextPage) {
+  private func write(
+    _ violations: [Violation], _ label: String, rows wantsRows: Bool, to page: inout TextPage
+  ) {
     guard !violations.isEmpty else { return }
     guard wantsRows, violations.count <= room.violations else {
       let names = violations.map(\.property.rawValue).joined(separator: ", ")
@@ -115,7 +127,9 @@ struct StorySections {
       let group = violation.group == story.group ? "" : "(group \(sentences.name(violation.group)))"
       return EventRows.Row(
         position: violation.lastLine,
-        text: [TextSpan(name + ":", .heading), TextSpan(sentences.sentence(violation.clash)), TextSpan(group)])
+        text: [
+          TextSpan(name + ":", .heading), TextSpan(sentences.sentence(violation.clash)), TextSpan(group),
+        ])
     }
     if screen.rows.places.isOneFile { rows.sort { $0.position?.line ?? .max < $1.position?.line ?? .max } }
     var date = story.steps.last?.position.time.flatMap(screen.rows.clock.date)

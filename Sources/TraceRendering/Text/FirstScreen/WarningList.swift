@@ -28,12 +28,15 @@ struct WarningList {
           TextSpan("[\(warning.name.rawValue)]", .remark),
         ], hanging: 4, maximum: max(room.textLines, 2))
       let findings = warning.findings.prefix(room.findings).map { finding in
-        EventRows.Row(position: finding.line, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
+        EventRows.Row(
+          position: finding.line, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
       rows.write(findings, maximum: room.findingLines, date: &date, to: &page)
       if i < room.explainedWarnings { page.flow([TextSpan(WarningWords(warning.name).causes)], indent: 2) }
     }
-    writeNames(of: warnings.filter { warning in !shown.contains { $0.name == warning.name } }, "More warnings:", to: &page)
+    writeNames(
+      of: warnings.filter { warning in !shown.contains { $0.name == warning.name } }, "More warnings:",
+      to: &page)
   }
 
   /// Lists warnings by name only.
@@ -52,7 +55,8 @@ struct WarningList {
 
   /// The other lines of a finding, where all are wanted or they are as important as the first.
   private func furtherLines(_ finding: Finding) -> [TextSpan] {
-    let isNeeded = room.findings == .max || finding.kind == .possibleRivals || finding.kind == .entriesAbandoned
+    let isNeeded =
+      room.findings == .max || finding.kind == .possibleRivals || finding.kind == .entriesAbandoned
     let lines = finding.evidence.filter { $0 != finding.line }
     return isNeeded && !lines.isEmpty ? [TextSpan("See also")] + lines.map(rows.place) : []
   }
@@ -60,5 +64,9 @@ struct WarningList {
 
 extension Finding {
   /// The line that a report shows with the finding.
-  var line: SourcePosition? { kind == .deposed ? evidence.first : linesThatDate.first }
+  ///
+  /// Only the next start shows a crash, and that may be much later, so the successor's election stands for it.
+  var line: SourcePosition? {
+    kind == .deposed && reason != .died && reason != .panicked ? evidence.first : linesThatDate.first
+  }
 }

@@ -14,9 +14,12 @@ struct FamiliarNames {
     let wanted = symbols.servers.map { server -> String in
       let (name, known) = (own[server], symbols.canonical(server))
       guard Self.isID(name) || Self.hasNumericAddress(name) else { return name }
-      if let log = logs[known], log.count <= max(name.count, Self.logNameMaximum), !Self.isID(log) { return log }
+      if let log = logs[known], log.count <= max(name.count, Self.logNameMaximum), !Self.isID(log) {
+        return log
+      }
       let aliases = ([known] + symbols.namesakes(of: known)).flatMap(symbols.allNames)
-      return Self.isID(name) && name.count > 8 ? aliases.first { !Self.isID($0) && $0.contains(":") } ?? name : name
+      return Self.isID(name) && name.count > 8
+        ? aliases.first { !Self.isID($0) && $0.contains(":") } ?? name : name
     }
     var claims: [String: Set<ServerID>] = [:]
     for (server, name) in zip(symbols.servers, wanted) {

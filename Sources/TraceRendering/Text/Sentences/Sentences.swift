@@ -34,8 +34,10 @@ public struct Sentences {
     let pairs = servers.filter { !symbols.isNamedByFile($0) }.map {
       (name: name($0), identity: VisibleText.name(symbols[$0]))
     }
-    return pairs.filter { $0.name != $0.identity && !$0.identity.hasPrefix("\($0.name).") && $0.name != "server \($0.identity)" }
-      .sorted { ($0.name.utf8.count, $0.name) < ($1.name.utf8.count, $1.name) }
+    return pairs.filter {
+      $0.name != $0.identity && !$0.identity.hasPrefix("\($0.name).") && $0.name != "server \($0.identity)"
+    }
+    .sorted { ($0.name.utf8.count, $0.name) < ($1.name.utf8.count, $1.name) }
   }
 
   /// The same as a list: `n1 = 7939102d, n2 = f3d00e7a`.

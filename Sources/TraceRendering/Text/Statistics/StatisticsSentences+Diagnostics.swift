@@ -14,21 +14,27 @@ extension StatisticsSentences {
     case .troubleBefore where finding.trouble == .panic: return "\(name) had panicked\(detail(finding))"
     case .troubleBefore:
       let distance = finding.duration?.upper.value ?? 0
-      let when = distance == 0 ? "Until that leader change" : "\(DurationWords.text(distance)) before that leader change"
-      return "\(when), \(name) \(complaint(finding))\(longest(finding).map { " (\($0))" } ?? "")\(detail(finding))"
+      let when =
+        distance == 0
+        ? "Until that leader change" : "\(DurationWords.text(distance)) before that leader change"
+      return
+        "\(when), \(name) \(complaint(finding))\(longest(finding).map { " (\($0))" } ?? "")\(detail(finding))"
     case .applyLag:
       return "\(name)'s apply lag peaked at \(entries(finding.count ?? 0)) (commit \(index(finding.index))) "
         + "and was \(Numerals.grouped(finding.total ?? 0)) at the end of its log."
     case .applyStuck:
-      return "\(name) stopped applying at \(index(finding.earlierIndex))\(length(finding, after: "for")), while the "
+      return
+        "\(name) stopped applying at \(index(finding.earlierIndex))\(length(finding, after: "for")), while the "
         + "commit index reached \(finding.index ?? .zero). Its state machine is stale."
     case .troubled where finding.trouble == .linesDropped:
-      return "\(name)'s logger reports that it dropped \(finding.total.map { Numerals.count($0, "line") } ?? "lines")."
+      return
+        "\(name)'s logger reports that it dropped \(finding.total.map { Numerals.count($0, "line") } ?? "lines")."
     default:
       let isAction = finding.trouble.map(TroubleReport.Trouble.operatorActions.contains) ?? false
       let often = finding.count.flatMap { $0 > 1 && !isAction ? Numerals.times($0) : nil }
       let parts = [often, longest(finding)].compactMap { $0 }
-      return "\(name) \(complaint(finding))\(parts.isEmpty ? "" : " (\(parts.joined(separator: ", ")))")\(detail(finding))"
+      return
+        "\(name) \(complaint(finding))\(parts.isEmpty ? "" : " (\(parts.joined(separator: ", ")))")\(detail(finding))"
     }
   }
 
@@ -63,7 +69,8 @@ extension StatisticsSentences {
     case .panic: return "panicked"
     case .leaderLost: return "lost its leader, \(peers)"
     case .quorumLost: return "stepped down because no quorum responded"
-    case .requestIgnored: return "ignored a vote request from \(peers) because its leader's lease had not expired"
+    case .requestIgnored:
+      return "ignored a vote request from \(peers) because its leader's lease had not expired"
     case .laterTerm: return "saw a higher term at \(peers)"
     case .notVoter where finding.others.isEmpty: return "reported that it is not a voter"
     case .notVoter: return "rejected \(peers), which is not a voter in its configuration"
@@ -87,13 +94,15 @@ extension StatisticsSentences {
     case .quorumRefused: return "was rejected by a quorum of voters"
     case .logDiscarded: return "discarded its whole log"
     case .groupDeleted: return "deleted its replica of the group"
-    case .secondVote: return "voted for \(peers) in a term in which it had already voted, unless lines are missing"
+    case .secondVote:
+      return "voted for \(peers) in a term in which it had already voted, unless lines are missing"
     case .leaderAssumed: return "treated \(peers) as the leader"
     case .transferFailed:
       // The entries of several reports are summed, so only a single report gives the lag.
       let lag = finding.total.flatMap { finding.count == 1 ? ", which was \(entries($0)) behind" : nil }
       return "could not transfer leadership to \(peers)\(lag ?? "")"
-    case .proposalAborted: return "reported writes with an unknown outcome, in flight when leadership was lost"
+    case .proposalAborted:
+      return "reported writes with an unknown outcome, in flight when leadership was lost"
     case .snapshotNeeded: return "reported a snapshot for \(peers)"
     case .stopRequested: return "was asked to stop"
     case .electionTimeout: return "logged its election timeout"
@@ -105,7 +114,9 @@ extension StatisticsSentences {
   }
 
   private func panic(_ finding: Finding) -> String {
-    guard finding.index != nil, let end = finding.earlierIndex else { return "\(server(finding)) panicked\(detail(finding))" }
+    guard finding.index != nil, let end = finding.earlierIndex else {
+      return "\(server(finding)) panicked\(detail(finding))"
+    }
     let why =
       finding.reason == .lostBeforeStart
       ? "They were already missing when it started, so its disk was probably wiped or restored."

@@ -9,25 +9,32 @@ extension StatisticsSentences {
     case .electionsWon:
       let rounds = Int(finding.index?.rawValue ?? 0)
       let parts = [
-        finding.total.map { Numerals.count($0, "election") }, rounds > 0 ? Numerals.count(rounds, "pre-vote round") : nil,
+        finding.total.flatMap { $0 > 0 ? Numerals.count($0, "election") : nil },
+        rounds > 0 ? Numerals.count(rounds, "pre-vote round") : nil,
         count == 0 ? "no leader" : Numerals.count(count, "leader"),
       ]
       return "The logs show \(Numerals.list(parts.compactMap { $0 }, "and"))."
     case .termsBurnt:
-      let rate = finding.rate.flatMap { $0 > 0 ? ", \(pace($0))\(length(finding, after: "over"))" : nil } ?? ""
-      return "Terms with no known leader: \(Numerals.grouped(count)) of \(Numerals.grouped(finding.total ?? 0)) "
+      let rate =
+        finding.rate.flatMap { $0 > 0 ? ", \(pace($0))\(length(finding, after: "over"))" : nil } ?? ""
+      return
+        "Terms with no known leader: \(Numerals.grouped(count)) of \(Numerals.grouped(finding.total ?? 0)) "
         + "(the term rose from \(range(finding))\(rate))."
     case .storm:
-      return "\(server(finding)) went through \(Numerals.count(count, "term")) (\(range(finding)))\(length(finding, after: "in"))."
+      return
+        "\(server(finding)) went through \(Numerals.count(count, "term")) (\(range(finding)))\(length(finding, after: "in"))."
         + (finding.by.map { " The only candidate shown is \(name($0))." } ?? "")
     case .attempts: return "\(server(finding)) tried to be elected \(Numerals.times(count))."
     case .termRepeated:
-      return "\(server(finding)) started two elections for \(term(finding.term)), although each election should have a new term."
+      return
+        "\(server(finding)) started two elections for \(term(finding.term)), although each election should have a new term."
     default: return "\(server(finding)) was leader \(Numerals.times(count))."
     }
   }
 
-  private func range(_ finding: Finding) -> String { "\(finding.earlierTerm ?? .zero) to \(finding.term ?? .zero)" }
+  private func range(_ finding: Finding) -> String {
+    "\(finding.earlierTerm ?? .zero) to \(finding.term ?? .zero)"
+  }
 
   /// Terms per minute, or per hour or day if that is less than one.
   private func pace(_ rate: Double) -> String {
@@ -51,7 +58,8 @@ extension StatisticsSentences {
       default: "\(name) lost the election in \(term)"
       }
     guard let votes = finding.votes, let asked = finding.asked else { return "\(what): \(failure(finding))." }
-    return "\(what): \(failure(finding)). It had \(votes) of \(asked) votes and needed \(Quorum.majority(of: asked))."
+    return
+      "\(what): \(failure(finding)). It had \(votes) of \(asked) votes and needed \(Quorum.majority(of: asked))."
   }
 
   private func failure(_ finding: Finding) -> String {
@@ -62,28 +70,34 @@ extension StatisticsSentences {
     case .staleLog?:
       let isPreVote = finding.kind == .preVoteFailed || finding.kind == .preVoteOpen
       let deficit = (isPreVote ? nil : finding.count).map { "\(entries($0)) " } ?? ""
-      return "its log (\(logEnd(finding.earlierIndex, finding.earlierEntryTerm))) was \(deficit)behind that of \(others) "
-        + "(\(logEnd(finding.index, finding.entryTerm)))" + (finding.total.map { ", and \($0) servers rejected it" } ?? "")
+      return
+        "its log (\(logEnd(finding.earlierIndex, finding.earlierEntryTerm))) was \(deficit)behind that of \(others) "
+        + "(\(logEnd(finding.index, finding.entryTerm)))"
+        + (finding.total.map { ", and \($0) servers rejected it" } ?? "")
     case .noAnswer? where finding.others.isEmpty: return "no vote request or reply is logged"
     case .noAnswer?: return "no reply from \(others) is logged"
     case .timedOut?: return "it timed out without a majority"
     case .gaveWay?: return "it became a follower again, probably after hearing from a leader or a higher term"
-    case .leaderKnown?: return "\(others) rejected it, still having a leader"
+    case .leaderKnown?: return "it was rejected by \(others), which still had a leader"
     case .notInConfiguration?: return "it is not a voter in its own configuration"
     case .superseded?:
-      return finding.others.isEmpty ? "a higher term began" : "it heard from \(others) in the same or a higher term"
+      return finding.others.isEmpty
+        ? "a higher term began" : "it heard from \(others) in the same or a higher term"
     case .lostToAnother?: return "\(others) won"
     case .endNotShown?:
-      return finding.others.isEmpty ? "the result is not logged" : "no result and no reply from \(others) is logged"
+      return finding.others.isEmpty
+        ? "the result is not logged" : "no result and no reply from \(others) is logged"
     case .restarted?: return "it stopped or restarted"
     default:
-      return finding.others.isEmpty ? "the logs do not show why" : "\(others) rejected it, for a reason that is not logged"
+      return finding.others.isEmpty
+        ? "the logs do not show why" : "\(others) rejected it, for a reason that is not logged"
     }
   }
 
   private func logEnd(_ index: LogIndex?, _ term: Term?) -> String {
     let parts = [index.map { "last index \($0)" }, term.map { "\(index == nil ? "last " : "")term \($0)" }]
-    return index == nil && term == nil ? "last entry unknown" : parts.compactMap { $0 }.joined(separator: ", ")
+    return index == nil && term == nil
+      ? "last entry unknown" : parts.compactMap { $0 }.joined(separator: ", ")
   }
 
   func candidate(_ finding: Finding) -> String {
@@ -91,7 +105,8 @@ extension StatisticsSentences {
     switch finding.kind {
     case .electable: return "\(server(finding)) can be elected (\(log))."
     case .notElectable:
-      return "\(server(finding)) cannot be elected: its log (\(log)) is behind that of \(names(finding.others))."
+      return
+        "\(server(finding)) cannot be elected: its log (\(log)) is behind that of \(names(finding.others))."
     case .electableNeverCampaigned:
       return "Only \(server(finding)) has a log that can win an election, and it never starts one."
     default:
@@ -115,9 +130,11 @@ extension StatisticsSentences {
     case .splitVotes where finding.reason == .rival:
       return "Terms \(range(finding)) each had several candidates and no leader."
     case .splitVotes:
-      return "The vote was split in \(count) terms from \(range(finding)): candidates with equal logs had each voted for themselves."
+      return
+        "The vote was split in \(count) terms from \(range(finding)): candidates with equal logs had each voted for themselves."
     default:
-      return "\(server(finding))'s log stayed at index \(first) over \(count) vote requests, while that of \(other(finding)) "
+      return
+        "\(server(finding))'s log stayed at index \(first) over \(count) vote requests, while that of \(other(finding)) "
         + "grew to \(last). It receives no entries, so it is probably partitioned or stalled."
     }
   }
@@ -127,12 +144,15 @@ extension StatisticsSentences {
     let length = length(finding) ?? "less than the timestamps can show"
     let timeout = finding.timeout.map { "the election timeout of \(DurationWords.text($0))" }
     switch finding.kind {
-    case .timerSetting: return "\(name)'s election timeout is set to \(DurationWords.text(finding.timeout ?? 0))."
+    case .timerSetting:
+      return "\(name)'s election timeout is set to \(DurationWords.text(finding.timeout ?? 0))."
     case .electionTimer: return "\(name)'s election timer fired after \(length) (\(Numerals.times(count)))."
     case .identicalTimeouts:
-      return "The election timers of \(names(finding.others)) fired \(Numerals.times(count)), always after \(length)."
+      return
+        "The election timers of \(names(finding.others)) fired \(Numerals.times(count)), always after \(length)."
     case .timerNotReset:
-      return "\(name) started an election only \(self.length(finding) ?? "moments") after an AppendEntries from its leader. "
+      return
+        "\(name) started an election only \(self.length(finding) ?? "moments") after an AppendEntries from its leader. "
         + "\(count) of its \(finding.total ?? count) timeouts came while requests were arriving on time."
     case .heartbeatTimer:
       return "\(name) sent a heartbeat every \(length) (median of \(Numerals.grouped(count)))."
@@ -148,7 +168,8 @@ extension StatisticsSentences {
         case .lateHeartbeat?: "was \(duration) late with a heartbeat"
         default: "stalled for \(duration)"
         }
-      return "\(name) \(what), longer than \(timeout ?? "the election timeout"), which is enough to trigger an election."
+      return
+        "\(name) \(what), longer than \(timeout ?? "the election timeout"), which is enough to trigger an election."
     }
   }
 }

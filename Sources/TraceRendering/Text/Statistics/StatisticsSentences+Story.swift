@@ -21,11 +21,12 @@ extension StatisticsSentences {
     case .restarts(let servers):
       let who = Numerals.list(servers.map { name($0) }.sorted(by: NaturalOrder.isBefore), "or")
       return CauseWords(
-        text: "\(who) lost state in a restart, as after a wiped or restored disk. The logs do not show what was recovered.",
+        text: "\(who) restarted with less state than it had before, as after a wiped or restored disk.",
         isCertain: false)
     case .lostState(let losses, let isCertain):
       let actions = losses.filter { $0.kind == .troubled }.map(sentence).uniqued
-      return CauseWords(text: (actions + [lostState(losses)].compactMap { $0 }).joined(separator: " "), isCertain: isCertain)
+      return CauseWords(
+        text: (actions + [lostState(losses)].compactMap { $0 }).joined(separator: " "), isCertain: isCertain)
     }
   }
 
@@ -33,16 +34,13 @@ extension StatisticsSentences {
     let losses = findings.filter { $0.kind != .troubled }
     let servers = losses.compactMap(\.server).uniqued
     guard !servers.isEmpty else { return nil }
-    let their = servers.count == 1 ? "its" : "their"
-    let lost = [
-      losses.contains { $0.kind == .termWentBack } ? (servers.count == 1 ? "vote" : "votes") : nil,
-      losses.contains { $0.kind == .logWentBack } ? "entries" : nil,
-    ].compactMap { $0 }
+    let lost = servers.count == 1 ? "its vote and log" : "their votes and logs"
     let isEmpty = losses.allSatisfy { $0.kind == .termWentBack ? $0.term == .zero : $0.index == .zero }
     guard isEmpty else {
-      return servers.count == 1 && losses.count == 1 ? sentence(losses[0]) : "\(names(servers)) restarted with older state."
+      return servers.count == 1 && losses.count == 1
+        ? sentence(losses[0]) : "\(names(servers)) restarted with older state."
     }
-    return "\(names(servers)) restarted with empty state and lost \(their) \(Numerals.list(lost, "and"))."
+    return "\(names(servers)) restarted with empty state and forgot \(lost)."
   }
 
   /// What one event of the story shows, in the present tense.

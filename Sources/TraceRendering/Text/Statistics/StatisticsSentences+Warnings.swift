@@ -8,16 +8,21 @@ extension StatisticsSentences {
     let (servers, first) = (warning.servers, warning.findings[0])
     switch warning.name {
     case .leaderless:
-      if first.kind == .noLeaderAtEnd, first.reason != nil { return "the cluster has no leader when the logs end" }
+      if first.kind == .noLeaderAtEnd, first.reason != nil {
+        return "the cluster has no leader when the logs end"
+      }
       let own = warning.findings.filter { $0.kind == first.kind }.compactMap(\.server)
       guard first.kind == .noLeaderAtEnd else { return "\(few(own)) had no leader" }
-      return "\(few(own)) \(own.count == 1 ? "has no leader when its log ends" : "have no leader when their logs end")"
+      return
+        "\(few(own)) \(own.count == 1 ? "has no leader when its log ends" : "have no leader when their logs end")"
     case .notAMember:
-      return "\(first.others.isEmpty ? server(first) : other(first)) cannot be elected: it is not a voting member"
+      return
+        "\(first.others.isEmpty ? server(first) : other(first)) cannot be elected: it is not a voting member"
     case .followerStuck:
       let stuck = first.kind == .troubled && !first.others.isEmpty ? other(first) : server(first)
       return "\(stuck) \(first.kind == .troubled ? "failed to" : "does not") catch up"
-    case .disruptiveServer: return "\(few(warning.findings.compactMap(\.by).uniqued)) forced a leader to step down"
+    case .disruptiveServer:
+      return "\(few(warning.findings.compactMap(\.by).uniqued)) forced a leader to step down"
     case .commitStalled: return "the commit index of leader \(server(first)) stopped advancing"
     default:
       let summary = WarningWords(warning.name).summary

@@ -51,20 +51,26 @@ public struct StatisticsText {
   private func sections(of group: StatisticsReport.Group, _ room: ScreenRoom) -> [TextPage] {
     let warnings = WarningList(words: words, rows: rows, room: room, namesGroups: false)
     let table = LeaderTable(group: group, words: words, rows: rows, room: room)
+    let warned = warnings.shownFindings(of: group.warnings)
+    let heading = section { page in
+      guard report.groups.count > 1 || group.group != TraceSymbols.defaultGroup else { return }
+      page.flow([TextSpan(words.heading(of: group), .heading)])
+    }
     let leaders = section { page in
-      if report.groups.count > 1 || group.group != TraceSymbols.defaultGroup {
-        page.flow([TextSpan(words.heading(of: group), .heading)])
-      }
-      let height = page.height
-      table.writeLeaders(to: &page)
-      if page.height == height { page.flow([TextSpan("The logs show no leader.", .undecided)]) }
+      table.writeLeaders(besides: warned, to: &page)
+      if !table.hasLeaders { page.flow([TextSpan("The logs show no leader.", .undecided)]) }
       if !options.isDetailed { table.writeNotes(withRestarts: false, to: &page) }
     }
     let answers = section { page in
       guard !options.isDetailed else { return writeAll(group.answers, to: &page) }
-      writeNotable(of: group, besides: warnings.shownFindings(of: group.warnings), room, to: &page)
+      writeNotable(of: group, besides: warned, room, to: &page)
     }
-    return [leaders, section { warnings.write(group.warnings, to: &$0) }, answers]
+    var sections = [section { warnings.write(group.warnings, to: &$0) }, leaders, answers].filter {
+      $0.height > 0
+    }
+    var first = heading
+    if !sections.isEmpty { first.append(sections.removeFirst()) }
+    return [first] + sections
   }
 
   /// Writes the unusual findings that no warning has shown, and names the answers that only the details have.
@@ -73,7 +79,9 @@ public struct StatisticsText {
   ) {
     let notable = group.answers.filter {
       $0.confidence != .notObservable && $0.isOnFirstScreen(besideLeaders: !group.leaders.isEmpty)
-    }.map { answer in (answer.question, answer.notable.filter { !shown.contains($0) }) }.filter { !$1.isEmpty }
+    }.map { answer in (answer.question, answer.notable.filter { !shown.contains($0) }) }.filter {
+      !$1.isEmpty
+    }
     var rest = group.answers.filter { !$0.findings.isEmpty }.map(\.question)
     // A count of elections is the first to make way.
     let ranked = notable.filter { $0.0 != .elections } + notable.filter { $0.0 == .elections }
@@ -81,7 +89,9 @@ public struct StatisticsText {
     for (question, findings) in notable where chosen.contains(question) {
       for (i, finding) in findings.prefix(room.findings).enumerated() {
         let place = finding.line.map { [rows.place($0)] } ?? []
-        write(i == 0 ? words.title(question) : "", [TextSpan(words.sentence(finding))] + place, room.findingLines, to: &page)
+        write(
+          i == 0 ? words.title(question) : "", [TextSpan(words.sentence(finding))] + place, room.findingLines,
+          to: &page)
       }
       if findings.count <= room.findings { rest.removeAll { $0 == question } }
     }
@@ -95,17 +105,22 @@ public struct StatisticsText {
       if answer.findings.isEmpty { write(words.title(answer.question), [TextSpan("None.")], to: &page) }
       for (i, finding) in answer.findings.enumerated() {
         let places = finding.evidence.prefix(8).map { TextSpan.location(words.sentences.location($0)) }
-        write(i == 0 ? words.title(answer.question) : "", [TextSpan(words.sentence(finding))] + places, to: &page)
+        write(
+          i == 0 ? words.title(answer.question) : "", [TextSpan(words.sentence(finding))] + places, to: &page)
       }
-      if !answer.missing.isEmpty { write("", [TextSpan("Incomplete: \(lacks(answer)).", .undecided)], to: &page) }
+      if !answer.missing.isEmpty {
+        write("", [TextSpan("Incomplete: \(lacks(answer)).", .undecided)], to: &page)
+      }
     }
     for answer in answers where answer.confidence == .notObservable {
-      write(words.title(answer.question), [TextSpan("Not observable: \(lacks(answer)).", .undecided)], to: &page)
+      write(
+        words.title(answer.question), [TextSpan("Not observable: \(lacks(answer)).", .undecided)], to: &page)
     }
   }
 
   private func lacks(_ answer: StatisticsAnswer) -> String {
-    answer.missing.isEmpty ? "no line shows this" : answer.missing.map { words.lack($0) }.joined(separator: "; ")
+    answer.missing.isEmpty
+      ? "no line shows this" : answer.missing.map { words.lack($0) }.joined(separator: "; ")
   }
 
   private func write(_ title: String, _ body: [TextSpan], _ maximum: Int = .max, to page: inout TextPage) {
@@ -120,14 +135,21 @@ public struct StatisticsText {
       }
       let servers = words.sentences.identities(of: shown.flatMap(\.servers).uniqued)
       if !servers.isEmpty {
-        page.flow([TextSpan("Servers:", .heading)] + servers, hanging: 2, maximum: options.isDetailed ? .max : 2)
+        page.flow(
+          [TextSpan("Servers:", .heading)] + servers, hanging: 2, maximum: options.isDetailed ? .max : 2)
       }
       let formats = context.inputs.map(\.format).uniqued.joined(separator: ", ")
       let groups = report.groups.count > 1 ? ", \(Numerals.count(report.groups.count, "group"))" : ""
-      let period = words.sentence(report.period, rows.clock).map { " \($0) Totals cover the whole trace." } ?? ""
+      let period =
+        words.sentence(report.period, rows.clock).map { " \($0) Totals cover the whole trace." } ?? ""
       let events = Numerals.count(report.eventCount, "event")
-      page.flow([TextSpan("Read \(Numerals.count(context.inputs.count, "file")) (\(formats); \(events)\(groups)).\(period)")])
-      let unread = context.inputs.filter { $0.tally.badLines > 0 || !$0.wasReadToEnd }.map { VisibleText.name($0.file) }
+      page.flow([
+        TextSpan(
+          "Read \(Numerals.count(context.inputs.count, "file")) (\(formats); \(events)\(groups)).\(period)")
+      ])
+      let unread = context.inputs.filter { $0.tally.badLines > 0 || !$0.wasReadToEnd }.map {
+        VisibleText.name($0.file)
+      }
       guard !unread.isEmpty else { return }
       page.flow([TextSpan("Not read completely: \(unread.joined(separator: ", "))", .undecided)], hanging: 2)
     }

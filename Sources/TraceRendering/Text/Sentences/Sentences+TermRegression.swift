@@ -2,13 +2,13 @@ import RaftTraceChecker
 
 extension Sentences {
   /// A start in an earlier term, with what it proves and what it does not.
-  func sentence(_ setback: Setback) -> String { "\(shortSentence(setback)); \(consequence(setback))" }
+  func sentence(_ setback: TermRegression) -> String { "\(shortSentence(setback)); \(consequence(setback))" }
 
-  func shortSentence(_ setback: Setback) -> String {
+  func shortSentence(_ setback: TermRegression) -> String {
     "\(name(setback.server)) was in term \(setback.from) but restarted in term \(setback.to)"
   }
 
-  func consequence(_ setback: Setback) -> String {
+  func consequence(_ setback: TermRegression) -> String {
     setback.mayBeNewCluster
       ? "no server is known to have kept its state, so the cluster may have been re-created; events before and after the restart are not compared"
       : "the trace does not prove that the higher term was on disk; if it was, the server may have forgotten a vote"

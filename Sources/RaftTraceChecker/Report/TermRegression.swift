@@ -3,7 +3,7 @@ public import TraceFormat
 /// A server came back in an earlier term than it had shown, and no line proves that this breaks Raft.
 ///
 /// Whoever makes a term or a vote known has it on disk first (Raft Figure 2); but a line may tell of it before that.
-public struct Setback: Hashable, Sendable {
+public struct TermRegression: Hashable, Sendable {
   public var server: ServerID
   /// The line of the start.
   public var position: SourcePosition
@@ -15,3 +15,6 @@ public struct Setback: Hashable, Sendable {
   /// Whether the start tells what it recovered, and that is less than a crash before one write would leave.
   var suggestsLostDisk = false
 }
+
+@available(*, deprecated, renamed: "TermRegression")
+public typealias Setback = TermRegression

@@ -1,0 +1,109 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("The first screen says what happened, when and why", .serialized)
+struct DiagnosisTests {
+  private static let stuck = "Tests/Fixtures/Reports/check-silent-on-outage/ts.log"
+
+  private func words(_ text: String) -> String {
+    text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  @Test(arguments: [
+    (
+      "check-silent-on-outage", "check", "found no leader warning: 192.0.2.44:8107:8108 cannot be elected",
+      "VIOLATES"
+    ),
+    ("disruptor-named-by-uuid", "stats", "higher term from cat.example:8201", "33333333"),
+    (
+      "forced-new-cluster-unmentioned", "check", "n1.log.gz:77 n1 was started with --force-new-cluster",
+      "VIOLATES"
+    ),
+    ("killed-leader-called-removed", "stats", "4 n3 n1 crashed or was killed", "n1 was removed"),
+    (
+      "leader-given-stale-term", "stats", "leader in a term between 53 and 64", "no leader for at least 3 min"
+    ),
+    ("outage-overstated", "stats --details", "Leader n1 (term 6) stepped down", "at least 5.6 s"),
+    ("pre-vote-invented", "stats", "two elections for term 71", "pre-vote"),
+    ("quote-shows-prefix-not-message", "stats", "“total 1 nodes", "keeper-pod-0"),
+    ("two-rounds-told-as-one-outage", "stats", "lease had not expired", "9 min"),
+  ])
+  func report(folder: String, command: String, said: String, unsaid: String) throws {
+    let text = words(
+      try Sandbox().run("cd Tests/Fixtures/Reports/\(folder) && raft-trace \(command) *").output)
+    #expect(text.contains(said), "\(text)")
+    #expect(!text.contains(unsaid), "\(text)")
+  }
+
+  @Test(arguments: [
+    ("json", #""name": "NotAMember""#, #""name": "NotAMember""#),
+    ("markdown", "(`NotAMember`)", "(`NotAMember`)"),
+    ("sarif", #""level": "warning""#, #""level": "error""#),
+    ("junit", "<system-out>warning:", #"failures="1""#),
+  ])
+  func aWarningIsInEveryFormatAndFailsOnlyOnRequest(format: String, passing: String, failing: String) throws {
+    let sandbox = try Sandbox()
+    let plain = try sandbox.run("raft-trace check --output \(format) \(Self.stuck)")
+    #expect(plain.status == 0 && plain.output.contains(passing), "\(plain)")
+    let strict = try sandbox.run("raft-trace check --fail-on warning --output \(format) \(Self.stuck)")
+    #expect(strict.status == 1 && strict.output.contains(failing), "\(strict)")
+  }
+
+  @Test func aWindowNarrowsTheStoryAndNotTheCheck() throws {
+    let sandbox = try Sandbox()
+    let late = try sandbox.run(
+      "raft-trace check --fail-on warning --since 06:52:24 samples/etcd-leader-killed/n?.log")
+    #expect(late.status == 0)
+    #expect(
+      late.output.contains("transferred leadership") && !late.output.contains("first election"), "\(late)")
+    #expect(try sandbox.run("raft-trace check --until 06:00 samples/etcd-two-leaders/n?.log").status == 1)
+    let bad = try sandbox.run("raft-trace check --since noon \(Self.stuck)")
+    #expect(bad.status == 64 && bad.errors.contains("07:00"), "\(bad)")
+    let untimed = try sandbox.run("raft-trace check --since 07:00 samples/vote-forgotten/trace.ndjson")
+    #expect(untimed.errors.contains("no timestamps"))
+  }
+
+  @Test(arguments: [
+    ("[INFO]  agent.server: found peers.json file, recovering Raft configuration...", "ForcedMembership"),
+    ("[INFO]  storage.raft: raft recovery initiated: recovery_file=peers.json", "ForcedMembership"),
+    ("[INFO]  storage.raft: restored user snapshot: index=51", "RestoredFromBackup"),
+    ("[WARN]  agent.server.raft: no known peers, aborting election", "EmptyVoterSet"),
+  ])
+  func aLineOfHashicorpRaisesItsWarning(line: String, warning: String) throws {
+    let sandbox = try Sandbox()
+    let follower = #"[INFO]  raft: entering follower state: follower="Node at ant:8300 [Follower]" leader="#
+    try sandbox.write(
+      "2031-03-02T10:00:00.100Z \(follower)\n2031-03-02T10:00:07.200Z \(line)\n", to: "ant.log")
+    let outcome = try sandbox.run("raft-trace check ant.log")
+    #expect(
+      outcome.output.contains("[\(warning)]") && outcome.output.contains("10:00:07.200  ant.log:2"),
+      "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("Error: Invariant ElectionSafety is violated.", "This check confirms it."),
+    ("Error: Invariant LogMatchingInv is violated.", "This check cannot see it"),
+    ("Error: Invariant OneVotePerTerm is violated.", "This check does not confirm it"),
+    ("Error: Invariant TypeOK is violated.", "This check has no property of that name."),
+    ("Error: Deadlock reached.", "This check covers safety only."),
+  ])
+  func theVerdictOfAModelCheckerIsRepeated(verdict: String, response: String) throws {
+    func state(_ number: Int, _ action: String, _ second: String) -> String {
+      """
+      State \(number): <\(action)>
+      /\\ currentTerm = (n1 :> 2 @@ n2 :> 2)
+      /\\ state = (n1 :> Leader @@ n2 :> \(second))
+      /\\ votedFor = (n1 :> n1 @@ n2 :> n2)
+
+
+      """
+    }
+    let sandbox = try Sandbox()
+    let behavior =
+      state(1, "Initial predicate", "Candidate")
+      + state(2, "Next line 1, col 1 to line 2, col 2 of module M", "Leader")
+    try sandbox.write("\(verdict)\nError: The behavior up to this point is:\n\(behavior)", to: "MC.out")
+    let text = words(try sandbox.run("raft-trace check MC.out").output)
+    #expect(text.contains("MC.out:1 says “\(verdict)” \(response)"), "\(text)")
+  }
+}
