@@ -55,7 +55,7 @@ struct BadInputTests {
     #expect(outcome.status == whole.status)
     let sandbox = try Sandbox()
     let text = try sandbox.run("{ \(make); } > bad.log; raft-trace check --keep-going bad.log")
-    #expect(text.output.contains("2 bad lines"))
+    #expect(text.output.contains("bad.log: 2 lines could not be parsed"))
   }
 
   @Test("An empty file, or one of no known format, keeps no other from being judged")
@@ -115,6 +115,6 @@ struct BadInputTests {
       ulimit -v 4000000; raft-trace check --keep-going bad.log
       """)
     #expect(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.output.contains("1 bad line"))
+    #expect(outcome.output.contains("bad.log: 1 line could not be parsed"))
   }
 }

@@ -26,7 +26,7 @@ struct ConvertTests {
     let outcome = try Sandbox().run(
       "raft-trace convert Tests/Fixtures/Gaps/n2.log --to \(format) -o t && raft-trace check t")
     #expect(outcome.status == 0)
-    #expect(outcome.output.contains("1 bad line"))
+    #expect(outcome.output.contains("1 line could not be parsed"))
   }
 
   @Test("stats does not take a converted trace for a file without events")

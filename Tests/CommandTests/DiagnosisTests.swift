@@ -26,7 +26,10 @@ struct DiagnosisTests {
     ("outage-overstated", "stats --details", "Leader n1 (term 6) stepped down", "at least 5.6 s"),
     ("pre-vote-invented", "stats", "two elections for term 71", "pre-vote"),
     ("quote-shows-prefix-not-message", "stats", "“total 1 nodes", "keeper-pod-0"),
-    ("two-rounds-told-as-one-outage", "stats", "lease had not expired", "9 min"),
+    (
+      "two-rounds-told-as-one-outage", "stats", "ignored m1's vote request because it still had a leader",
+      "9 min"
+    ),
   ])
   func report(folder: String, command: String, said: String, unsaid: String) throws {
     let text = words(

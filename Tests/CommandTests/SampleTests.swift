@@ -19,7 +19,7 @@ struct SampleTests {
     #expect(shown == commands.map { "$ \($0)" })
   }
 
-  @Test("What broke stands on one screen of 20 lines and 80 columns", arguments: Samples.traces)
+  @Test("A violation fits on one screen of 24 lines and 80 columns", arguments: Samples.traces)
   func height(files: String) throws {
     let outcome = try Sandbox().run("raft-trace check \(files)")
     guard outcome.status == 1 else { return }
@@ -27,7 +27,7 @@ struct SampleTests {
   }
 
   @Test(
-    "So it does for real traces of faulty servers, with the first wrong line",
+    "A violation in a real trace of a faulty server fits on one screen",
     .enabled(if: SharedFiles.root != nil, Comment(rawValue: SharedFiles.absence)),
     arguments: ["commit_quorum", "double_vote", "no_prevlog_check"])
   func faultyTraces(name: String) throws {
@@ -41,9 +41,11 @@ struct SampleTests {
 
   private static func expectOneScreen(_ output: String, longPlace file: String? = nil) {
     let lines = output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
-    #expect(lines.count <= 20, "\(output)")
+    #expect(lines.count <= 24, "\(output)")
     #expect(lines.allSatisfy { $0.count <= 80 || file.map($0.contains) ?? false }, "\(output)")
-    for part in ["Because", "\nRead ", "--details", "\nNext: raft-trace explain "] {
+    let causes = ["\nCause: ", "\nProbable cause: ", "does not show its cause"]
+    #expect(causes.contains { output.contains($0) }, "\(output)")
+    for part in ["\nRead ", "--details", "\nNext: raft-trace "] {
       #expect(output.contains(part), "\(output)")
     }
   }

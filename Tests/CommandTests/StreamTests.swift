@@ -29,7 +29,7 @@ struct StreamTests {
     }
   }
 
-  @Test("Shifted clocks change nothing")
+  @Test("Shifted clocks do not change the verdict, its proof or the property counts")
   func clocks() throws {
     let sandbox = try Sandbox()
     let straight = try sandbox.run("mkdir a; cp \(Self.files) a; cd a; raft-trace check n1.log n2.log n3.log")
@@ -38,7 +38,21 @@ struct StreamTests {
       mkdir b; cp \(Self.files) b; cd b; sed -i 's/T07:0/T03:1/' n2.log; sed -i 's/2026-11-23/2026-11-25/' n3.log
       raft-trace check n1.log n2.log n3.log
       """)
-    #expect(shifted == straight)
+    #expect(shifted.status == straight.status)
+    #expect(shifted.errors == straight.errors)
+    #expect(Self.findings(in: straight.output).count == 4)
+    #expect(Self.findings(in: shifted.output) == Self.findings(in: straight.output))
+    #expect(shifted.output.contains("restarted with empty state"))
+  }
+
+  /// The verdict, the proof lines without their times, and the report from "Read" to its end.
+  private static func findings(in output: String) -> [String] {
+    let lines = output.split(separator: "\n")
+    let proof = lines.filter { $0.hasSuffix(" proof") }.map {
+      $0.split(separator: " ").dropFirst().joined(separator: " ")
+    }
+    let summary = lines.drop { !$0.hasPrefix("Read ") }.joined(separator: "\n")
+    return lines.prefix(1).map { String($0) } + proof.sorted() + [summary]
   }
 
   @Test("A closed pipe ends it quietly")

@@ -294,13 +294,13 @@ rules:
     event: troubleReported
     set: {trouble: leaderLost}
     keep: {timeouts: 1}
-    forget: [term, vote, tally, needed]
+    forget: [term, vote, tally, needed, lacksPreVote]
   - line: "heartbeat timeout reached, starting election"
     keys: {last-leader-addr: "{peer:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
     keep: {timeouts: 1}
-    forget: [term, vote, tally, needed]
+    forget: [term, vote, tally, needed, lacksPreVote]
   - line: "heartbeat timeout reached, starting election"
     keys: {last-leader: "{peer:word}"}
     event: troubleReported

@@ -30,7 +30,14 @@ struct CauseSearch {
 
   func cause(of violation: Violation) -> ViolationStory.Cause {
     if Self.needsDurability.contains(violation.property) {
-      let losses = discontinuities.filter { explains($0, violation.clash) && precedes($0.linesThatDate[0]) }
+      let story = proof + context
+      let losses = discontinuities.filter { loss in
+        let line = loss.linesThatDate[0]
+        // A later line of the same log gives the order even if the clocks disagree.
+        let isEarlier =
+          precedes(line) || story.contains { $0.position.file == line.file && $0.position >= line }
+        return isEarlier && explains(loss, violation.clash)
+      }
       if !losses.isEmpty { return .lostState(losses, isCertain: losses.contains(where: isProven)) }
       let servers = suspectRestarts.map(\.server).uniqued
       if !servers.isEmpty { return .restarts(servers) }

@@ -74,7 +74,10 @@ public struct ViolationStory: Sendable {
       (subject, cause) = (.refutation(refutation), .wrongStep(wrong))
       steps = search.steps(cause, withContext: false)
       let later = Set(report.consequences(of: refutation).map(\.violation))
-      isConsequence = { later.contains($0) || $0.witnesses.contains { $0.position == wrong.position } }
+      isConsequence = {
+        later.contains($0) || $0.firstUnexplained == wrong.position
+          || $0.witnesses.contains { $0.position == wrong.position }
+      }
     } else if let violation = report.violations.first {
       let search = CauseSearch(proof: violation.witnesses, in: violation.group, report, statistics)
       (subject, cause) = (.violation(violation), search.cause(of: violation))

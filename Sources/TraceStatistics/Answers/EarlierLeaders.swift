@@ -212,7 +212,9 @@ extension ServerRecord {
       $0.stamp.position.file == stamp.position.file && $0.stamp.position > stamp.position
     }
     guard let next, case .role(.follower) = next.kind,
-      segmentPlaces[next.stamp.position].map({ segments[$0].termIsShown }) ?? false
+      segments.last(where: {
+        $0.begin.position.file == stamp.position.file && $0.begin.position <= next.stamp.position
+      })?.termIsShown == true
     else { return nil }
     return next.term
   }

@@ -206,9 +206,14 @@ struct Elections {
   /// The stretch of one server's lines in which most terms began, any three in a row within the window.
   private func longestStorm(of history: ServerRecord, _ excused: Set<Term>) -> Finding? {
     let rises = rises(of: history, excused)
+    let lasting = group.leaderTerms.filter {
+      $0.begin.duration(to: $0.last ?? $0.begin).value ?? 0 > options.stormWindow / 3
+    }.map(\.term)
+    // A leader that lasted ends a storm.
     func isDense(_ i: Int) -> Bool {
-      (rises[i - 1].stamp.duration(to: rises[i].stamp).value ?? 0) / Int64(rises[i].count)
-        <= options.stormWindow
+      !lasting.contains { $0 > rises[i - 1].term && $0 < rises[i].term }
+        && (rises[i - 1].stamp.duration(to: rises[i].stamp).value ?? 0) / Int64(rises[i].count)
+          <= options.stormWindow
     }
     var best: (from: Int, to: Int, count: Int)?
     var run: (from: Int, count: Int)?

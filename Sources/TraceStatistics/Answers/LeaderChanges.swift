@@ -6,6 +6,9 @@ import TraceCore
 /// Decided by what the old leader's own lines show of the end, and else by how the new leader's campaign began; times of
 /// two servers are compared only as far as messages bound their clocks.
 struct LeaderChanges {
+  /// A vote request may reach the old leader this long after the other votes have decided the election, in nanoseconds.
+  private static let deliveryMaximum: Int64 = 150_000_000
+
   private let group: GroupHistory
   private let candidates: [Term: Set<ServerID>]
   /// Where servers tell of one that has no vote, of whom where it is another one.
@@ -145,12 +148,12 @@ struct LeaderChanges {
     return later.lower.value ?? 0 > 0
   }
 
-  /// Whether the next leader had been elected for a second when the old one heard of a later term: what it heard had been held up.
+  /// Whether the successor was elected well before the old leader heard of a higher term, so that the news is not the cause.
   private func wasReplaced(_ leaderTerm: LeaderTerm, by next: LeaderTerm) -> Bool {
     guard let end = leaderTerm.end, !leaderTerm.endIsLate else { return false }
     return group.offsets.duration(from: next.begin, of: next.witness, to: end, of: leaderTerm.leader).lower
       .value
-      ?? 0 >= 1_000_000_000
+      ?? 0 >= Self.deliveryMaximum
   }
 
   /// Whose message brought the later term, or else who alone campaigned for it.

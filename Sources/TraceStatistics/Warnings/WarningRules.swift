@@ -58,7 +58,8 @@ struct WarningRules {
     case .electionStorm: storms
     case .leaderless: leaderless
     case .commitStalled: all(.commitStalled)
-    case .followerStuck: all(.followerStuck, .candidateFallsBehind) + reports(.catchUpFailed)
+    case .followerStuck:
+      all(.followerStuck) + all(.candidateFallsBehind).filter(isStillBehind) + reports(.catchUpFailed)
     case .snapshotLoop: all(.snapshotLoop)
     case .applyStalled: all(.applyStuck) + reports(.applyBehind)
     case .diskFailure: reports(.diskFailed)
@@ -94,6 +95,12 @@ struct WarningRules {
   private func isLargeLoss(_ finding: Finding) -> Bool {
     guard let had = finding.earlierIndex, let has = finding.index else { return false }
     return had.rawValue - has.rawValue > Self.unwrittenMaximum
+  }
+
+  /// Whether no later line of a candidate shows that its log grew.
+  private func isStillBehind(_ finding: Finding) -> Bool {
+    guard let last = record(of: finding)?.lastLog.index.value else { return true }
+    return last == finding.earlierIndex
   }
 
   /// Whether the server took no step of Raft after the finding.

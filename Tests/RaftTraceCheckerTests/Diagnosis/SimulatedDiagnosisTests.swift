@@ -46,11 +46,15 @@ struct SimulatedDiagnosisTests {
     // A follower misses entries, and the next leader starts at the end of its own log.
     let faults: [Int: TimedCluster.Fault] =
       bug.0 == .nextIndexNeverLowered ? [500: .killFollower, 1000: .stopLeader] : [:]
-    #expect(try warnings(TimedCluster(duration: 4000, bug: bug.0, faults: faults, seed: seed)).first == bug.1)
+    #expect(
+      try warnings(
+        TimedCluster(servers: faults.isEmpty ? 3 : 5, duration: 4000, bug: bug.0, faults: faults, seed: seed)
+      ).first == bug.1)
   }
 
   @Test func theSameFaultsWithoutTheBugLeaveNoFollowerStuck() throws {
-    let run = TimedCluster(duration: 4000, faults: [500: .killFollower, 1000: .stopLeader], seed: 1)
+    let run = TimedCluster(
+      servers: 5, duration: 4000, faults: [500: .killFollower, 1000: .stopLeader], seed: 1)
     #expect(try !warnings(run).contains(.followerStuck))
   }
 

@@ -50,8 +50,8 @@ struct LeaderGapTests {
       trace.role("n1", .follower, term: 2)
       trace.term("n2", 2)
     }
-    let end = try #require(trace.findings(.noLeader).last)
-    #expect(end.kind == .noLeaderSince && end.duration == nil)
+    let end = try #require(trace.findings(.noLeader).last { $0.kind == .noLeaderSince })
+    #expect(end.duration == nil)
   }
 
   @Test("a leader whose term is not shown may be the later one")

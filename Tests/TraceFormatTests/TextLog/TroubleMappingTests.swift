@@ -106,10 +106,13 @@ import Testing
     arguments: [
       (
         #"peer has newer term, stopping replication: peer="{Voter n3 10.1.0.3:7}""#,
-        "peer=n3 trouble=laterTerm"
+        #"detail="Voter" peer=n3 trouble=laterTerm"#
       ),
       ("peer 10.1.0.3:7 has newer term, stopping replication", "peer=10.1.0.3:7 trouble=laterTerm"),
-      ("peer {Voter n3 10.1.0.3:7} has newer term, stopping replication", "peer=n3 trouble=laterTerm"),
+      (
+        "peer {Voter n3 10.1.0.3:7} has newer term, stopping replication",
+        #"detail="Voter" peer=n3 trouble=laterTerm"#
+      ),
       (
         "rejecting vote request since node is not in configuration: from=10.1.0.3:7",
         "peer=10.1.0.3:7 trouble=notVoter"

@@ -80,6 +80,36 @@ struct ReportJSONTests {
               }
             }
           ],
+          "warnings": [],
+          "story": {
+            "group": "default",
+            "cause": "n2 starts in term 4 with no vote, which Raft does not allow here.",
+            "causeIsCertain": true,
+            "steps": [
+              {
+                "file": "n2.log",
+                "line": 118,
+                "server": "n2",
+                "part": "proof",
+                "says": "n2 votes for n1 in term 4"
+              },
+              {
+                "file": "n2.log",
+                "line": 131,
+                "server": "n2",
+                "part": "cause",
+                "says": "n2 starts in term 4 with no vote"
+              },
+              {
+                "file": "n2.log",
+                "line": 1140,
+                "server": "n2",
+                "part": "proof",
+                "says": "n2 votes for n3 in term 4"
+              }
+            ],
+            "consequences": []
+          },
           "files": [
             {
               "file": "n1.log",

@@ -49,7 +49,7 @@ struct StatisticsRenderingTests {
   }
 
   @Test(
-    "of many groups the one that has more servers than any other comes first, and those left out are named")
+    "of many groups, the one with the most servers is shown, and those that are left out are named")
   func groups() throws {
     var trace = TraceBuilder()
     for group in ["a", "b", "c", "d"] {
@@ -57,8 +57,9 @@ struct StatisticsRenderingTests {
     }
     for server in ["n1", "n2"] { trace.role(server, .follower, term: 1, group: "meta") }
     let text = Self.text(of: trace)
-    #expect(text.hasPrefix("Group meta\n"))
-    #expect(text.contains("2 groups more (see --details or --group): c, d"))
+    let headings = text.split(separator: "\n").filter { $0.hasPrefix("Group ") }
+    #expect(headings == ["Group a", "Group b", "Group meta"])
+    #expect(text.contains("\n2 more groups (--details), none with a leader change: c, d\n"))
   }
 
   @Test("a leader of a term that went back is told as one")
@@ -68,7 +69,7 @@ struct StatisticsRenderingTests {
     trace.start("n1", term: 0)
     trace.role("n1", .candidate, term: 2)
     trace.role("n1", .leader, term: 2)
-    #expect(Self.text(of: trace).contains("the terms went back"))
+    #expect(Self.text(of: trace).contains("; terms were reset"))
   }
 
   private static func text(of trace: TraceBuilder) -> String {

@@ -35,7 +35,9 @@ struct DraftCheckTests {
   func leaders() throws {
     let (properties, draft) = try violated(start + election(1, 0) + election(2, 1) + election(2, 2))
     #expect(properties.contains(.electionSafety))
-    #expect(draft.text.contains("ElectionSafety: 1 and 2 were both elected leader in term 2 (lab.log:"))
+    #expect(
+      draft.text.contains(
+        "ElectionSafety: server 1 and server 2 were both elected leader in term 2 (lab.log:"))
   }
 
   @Test("Leaders that may be of two groups are a question")

@@ -14,7 +14,7 @@ struct ExplainTextTests {
           won the term and stepped down before its rival won it too would otherwise be
           missed.
 
-        Needs to see
+        The trace must show
           • which server wins an election
           • the term of the election
 

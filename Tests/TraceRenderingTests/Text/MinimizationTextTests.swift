@@ -17,14 +17,13 @@ struct MinimizationTextTests {
             depend on it) removes the violation
           1,224 candidates checked
 
-        VIOLATES ElectionSafety – at most one leader is elected in a given term
-            (Raft §5.2)
-          n1 and n3 were both elected leader in term 4
+        VIOLATES ElectionSafety – n1 and n3 were both elected leader in term 4
+          Rule: at most one leader is elected in a given term (Raft §5.2).
 
-        Because
-          n2.log:118   n2 votes for n1 in term 4
-          n2.log:131   n2 starts in term 4 with no vote ← first wrong line
-          n2.log:1140  n2 votes for n3 in term 4
+        Cause: n2 starts in term 4 with no vote, which Raft does not allow here.
+          n2.log:118   n2 votes for n1 in term 4         proof
+          n2.log:131   n2 starts in term 4 with no vote  cause
+          n2.log:1140  n2 votes for n3 in term 4         proof
 
         Next: raft-trace check 'a b/small.ndjson'
               raft-trace render -o small.svg 'a b/small.ndjson'

@@ -74,7 +74,8 @@ struct ReportFilesTests {
     fixture.inputs[0].wasReadToEnd = false
     fixture.notObservable(.logMatching, missing: "the terms of log entries")
     let junit = ReportJUnit(fixture.report, context: fixture.context).text
-    #expect(junit.contains("tests=\"2\" failures=\"0\" errors=\"1\" skipped=\"1\""))
+    #expect(junit.contains("tests=\"3\" failures=\"0\" errors=\"1\" skipped=\"1\""))
+    #expect(junit.contains("<testcase classname=\"raft-trace\" name=\"Warnings\" "))
     let sarif = ReportSARIF(fixture.report, context: fixture.context, version: "1").text
     #expect(sarif.contains("\"executionSuccessful\": false"))
     #expect(sarif.contains("LogMatching is not observable: no event shows the terms of log entries"))

@@ -34,6 +34,18 @@ struct ReportReplayTests {
           all.ndjson:21   n1 becomes leader in term 1
           all.ndjson:34   n3 becomes leader in term 1
 
+        Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
+          HandleRequestVoteRequest requires votedFor(i)′ = votedFor(i) unless that is
+            none, where i is n2 (Raft §5.2, Figure 2): expected n1, found n3.
+            [voteIsKept]
+          Restart requires votedFor(i)′ = votedFor(i) (Raft Figure 2, persistent state):
+            expected n1, found n3. [restartKeepsVote]
+
+          all.ndjson:17  n2 votes for n1 in term 1                                 proof
+          all.ndjson:25  n2 receives n3's RequestVote for term 1: its log is       proof
+                         empty
+          all.ndjson:26  n2's vote in term 1 is for n3                             cause
+
         Read 40 lines from 1 file
           all.ndjson  raft-trace  40 lines  40 events
 
@@ -50,7 +62,7 @@ struct ReportReplayTests {
         """)
   }
 
-  @Test("a line that a violated property leads back to is told once")
+  @Test("a line that a violated property leads back to gets no heading of its own")
   func sameLine() {
     var fixture = ReportFixture.refuted
     fixture.violations[0].firstUnexplained = fixture.at("all.ndjson", 26)
@@ -77,12 +89,12 @@ struct ReportReplayTests {
           all.ndjson:17   n2 votes for n1 in term 1
           all.ndjson:25   n2 receives n3's RequestVote for term 1: its log is empty
 
-        Read 40 lines from 1 file
+        Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
         """))
     #expect(!fixture.wholeText.contains("VIOLATES Raft"))
   }
 
-  @Test("what a witness on the line says already is not said again")
+  @Test("what a witness on the line says already is not repeated in the proof")
   func sameWitness() {
     var fixture = ReportFixture.refuted
     fixture.violations[0].firstUnexplained = fixture.at("all.ndjson", 26)
@@ -92,7 +104,8 @@ struct ReportReplayTests {
     #expect(
       fixture.wholeText.contains(
         "\nNo step of Raft explains all.ndjson:26 (i is n2)\n  HandleRequestVoteRequest  requires"))
-    #expect(!fixture.wholeText.contains("n2's vote in term 1"))
+    let proofs = fixture.wholeText.split(separator: "\nCause: ")[0]
+    #expect(!proofs.contains("n2's vote in term 1"))
   }
 
   @Test(

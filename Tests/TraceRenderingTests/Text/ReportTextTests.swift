@@ -19,6 +19,12 @@ struct ReportTextTests {
           n2.log:131    n2 starts in term 4 with no vote ← first wrong line
           n2.log:1140   n2 votes for n3 in term 4
 
+        Cause: n2 starts in term 4 with no vote, which Raft does not allow here.
+
+          n2.log:118   n2 votes for n1 in term 4         proof
+          n2.log:131   n2 starts in term 4 with no vote  cause
+          n2.log:1140  n2 votes for n3 in term 4         proof
+
         Read 18,312 lines from 3 files
           n1.log  etcd-raft  6,104 lines  6,068 events
           n2.log  etcd-raft  6,104 lines  6,068 events
@@ -47,6 +53,17 @@ struct ReportTextTests {
     fixture.notObservable(.committedNeverOverwritten, missing: "commit indices", "removed entries")
     #expect(
       fixture.text() == """
+        CONFORMS – no safety violation
+          all.ndjson: 2 lines could not be parsed.
+
+        Read all.ndjson (4 lines, 1 event). 1 property holds and 1 is not observable
+        (--details).
+
+        Next: raft-trace render -o trace.svg all.ndjson
+
+        """)
+    #expect(
+      fixture.wholeText == """
         CONFORMS – nothing in the trace contradicts Raft
           Some properties could not be checked. They are listed below as not observable.
           The check omits 2 lines that could not be parsed.
@@ -72,7 +89,9 @@ struct ReportTextTests {
     fixture.read("a.log", lines: 9, events: 4, badLines: 1)
     fixture.inputs[0].wasReadToEnd = false
     fixture.held(.electionSafety, on: 1)
-    let text = fixture.text()
+    #expect(fixture.text().hasPrefix("CONFORMS – no safety violation in the part that was read\n"))
+    #expect(fixture.text().contains("\n  a.log: 1 line could not be parsed, and reading stopped early.\n"))
+    let text = fixture.wholeText
     #expect(text.contains("\n  Reading stopped early in 1 file. The rest was not checked.\n"))
     #expect(text.contains("\n  a.log  etcd-raft  9 lines  4 events  1 bad line  stopped early\n"))
   }
@@ -86,8 +105,9 @@ struct ReportTextTests {
     fixture.notObservable(.electionSafety, missing: "who wins an election")
     fixture.notObservable(.oneVotePerTerm, missing: "votes")
     fixture.notObservable(.voteDurable, missing: "restarts", "votes")
+    #expect(fixture.text().contains("\nTo check more, log votes.\n"))
     #expect(
-      fixture.text() == """
+      fixture.wholeText == """
         INCONCLUSIVE – the trace has too little information to check any property
 
         To check more properties, log
@@ -148,7 +168,8 @@ struct ReportTextTests {
     fixture.read(ByteSource.standardInputName)
     fixture.held(.electionSafety, on: 1)
     fixture.notObservable(.oneVotePerTerm, missing: "votes")
-    #expect(fixture.text().hasSuffix("\nNext: raft-trace explain OneVotePerTerm\n"))
+    #expect(fixture.text().hasSuffix("\nNext: raft-trace explain\n"))
+    #expect(fixture.wholeText.hasSuffix("\nNext: raft-trace explain OneVotePerTerm\n"))
   }
 
   @Test("the checker's own properties fit into the page, and no more than six facts are asked for")
@@ -157,7 +178,9 @@ struct ReportTextTests {
     var checker = TraceChecker(symbols: symbols)
     var report = checker.finish()
     report.events = 1
-    let text = ReportText(report, context: ReportContext(symbols: symbols, inputs: [])).text
+    var options = TextOptions()
+    options.isDetailed = true
+    let text = ReportText(report, context: ReportContext(symbols: symbols, inputs: []), options: options).text
     let lines = text.split(separator: "\n")
     #expect(lines.allSatisfy { $0.count <= 80 })
     #expect(lines.count { $0.contains(" – for ") } == 6)
@@ -190,8 +213,9 @@ struct ReportTextTests {
     let text = fixture.wholeText
     #expect(
       text.contains(
-        "\n  n1 and n3 were both elected leader in term 4\n\nBecause of the same lines as above\n\nRead "))
-    #expect(text.ranges(of: "n2 votes for n1 in term 4").count == 1)
+        "\n  n1 and n3 were both elected leader in term 4\n\nBecause of the same lines as above\n\nCause: "))
+    let proofs = text.split(separator: "\nCause: ")[0]
+    #expect(proofs.ranges(of: "n2 votes for n1 in term 4").count == 1)
   }
 
   @Test("a line to blame that is no witness is shown with its mark alone")
@@ -210,7 +234,8 @@ struct ReportTextTests {
     for (identity, name) in [("8e9e05c52164694d", "n2"), ("7939102d064b6e0", "n1")] {
       fixture.symbols.setDisplayName(fixture.symbols.name(name), of: fixture.symbols.server(identity))
     }
-    #expect(fixture.text().contains("\n\nServers\n  n1 = 7939102d064b6e0\n  n2 = 8e9e05c52164694d\n\n"))
+    #expect(fixture.text().contains("\nServers: n1 = 7939102d064b6e0, n2 = 8e9e05c52164694d\n"))
+    #expect(fixture.wholeText.contains("\n\nServers\n  n1 = 7939102d064b6e0\n  n2 = 8e9e05c52164694d\n\n"))
   }
 
   @Test("several hundred files with long names stay within the page, but for a place, which is never cut")
@@ -235,7 +260,7 @@ struct ReportTextTests {
     var fixture = ReportFixture()
     for i in 1...312 { fixture.read("node-\(i).log") }
     fixture.held(.electionSafety, on: 1)
-    #expect(fixture.text().contains("\n  and 304 more files\n"))
+    #expect(fixture.text().contains("\nRead 312 files (1,904,448 lines, "))
     #expect(fixture.wholeText.contains("\n  node-312.log  etcd-raft"))
   }
 

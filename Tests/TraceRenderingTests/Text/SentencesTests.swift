@@ -42,7 +42,7 @@ struct SentencesTests {
     let servers = ["1", "2"].map { symbols.server($0) }
     symbols.setDisplayName(symbols.name("2"), of: servers[0])
     let sentences = Sentences(symbols: symbols)
-    #expect(servers.map(sentences.name) == ["1", "2"])
+    #expect(servers.map(sentences.name) == ["server 1", "server 2"])
     #expect(sentences.renamed(servers).isEmpty)
   }
 }

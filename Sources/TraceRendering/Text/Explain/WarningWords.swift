@@ -185,7 +185,7 @@ extension WarningWords {
         summary: "a follower does not catch up",
         meaning: "A follower keeps rejecting entries, or receives none, and its log does not catch up.",
         causes:
-          "Usually the leader does not lower nextIndex after a rejection, or the follower has lost entries or cannot install a snapshot.",
+          "Either the follower or its leader has lost entries, a snapshot cannot be installed, or the leader never lowers nextIndex.",
         remedy:
           "Check how the leader handles a failed AppendEntries (Raft §5.3). Re-add a follower that has lost data."
       )
@@ -224,9 +224,10 @@ extension WarningWords {
         remedy: "Give the log its own fast disk and the process enough CPU, or raise the election timeout.")
     case .timeoutTooShort:
       self.init(
-        summary: "the election timeout is too short",
+        summary: "heartbeats or replies came too late for the election timeout",
         meaning: "Heartbeats or replies take so long that election timers fire although the leader is alive.",
-        causes: "Usually the timeout was chosen for a faster network or disk.",
+        causes:
+          "The usual causes are a stalled leader, packet loss, and a timeout that was chosen for a faster network or disk.",
         remedy:
           "Make the election timeout at least ten times a round trip and several times the heartbeat interval (Raft §5.6)."
       )

@@ -65,8 +65,10 @@ struct StorySections {
           [
             TextSpan("\(requirement.step.rawValue) requires \(requirement.formula)\(server)"),
             TextSpan("(\(requirement.reference))" + (contrast.isEmpty ? "." : ":"), isUnbroken: true),
-            TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.rawValue)]", .remark),
-          ], indent: 2, hanging: 4, maximum: max(room.textLines, 3))
+          ], indent: 2, hanging: 4, maximum: max(room.textLines, 2))
+        page.flow(
+          [TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.rawValue)]", .remark)],
+          indent: 4, maximum: max(room.textLines, 3))
       }
     }
   }
@@ -79,7 +81,7 @@ struct StorySections {
         EventRows.Row(
           position: step.position, text: [TextSpan(screen.words.sentence(step))],
           mark: step.part == .context
-            ? nil : TextSpan(step.part.rawValue, step.part == .cause ? .violated : .remark))
+            ? nil : TextSpan(mark(step.part), step.part == .cause ? .violated : .remark))
       }
       var date: String?
       screen.rows.write(rows, maximum: room.stepLines, date: &date, to: &page)
@@ -88,6 +90,12 @@ struct StorySections {
         page.flow([TextSpan("and \(Numerals.count(hidden, "more line")) (--details)")], indent: 2)
       }
     }
+  }
+
+  /// Restarts are only suspects if the logs do not show which of them lost state.
+  private func mark(_ part: ViolationStory.Step.Part) -> String {
+    if case .restarts = story.cause, part == .cause { return "suspect" }
+    return part.rawValue
   }
 
   /// The steps that fit: the first and last of the proof, then the cause, the rest of the proof, and the context.
@@ -105,6 +113,11 @@ struct StorySections {
     screen.section { page in
       var isOfStep = false
       if case .refutation = story.subject { isOfStep = true }
+      // Two lists would suggest two causes, which the trace does not show.
+      if !isOfStep, !story.others.isEmpty {
+        return write(
+          story.consequences + story.others, "Also violated:", rows: story.consequences.isEmpty, to: &page)
+      }
       write(
         story.consequences, isOfStep ? "Violated here or later:" : "Also violated, by the same cause:",
         rows: isOfStep, to: &page)

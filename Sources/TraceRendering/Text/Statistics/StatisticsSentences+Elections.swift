@@ -13,6 +13,7 @@ extension StatisticsSentences {
         rounds > 0 ? Numerals.count(rounds, "pre-vote round") : nil,
         count == 0 ? "no leader" : Numerals.count(count, "leader"),
       ]
+      guard parts.contains(where: { $0 != nil && $0 != "no leader" }) else { return "No election is logged." }
       return "The logs show \(Numerals.list(parts.compactMap { $0 }, "and"))."
     case .termsBurnt:
       let rate =
@@ -22,7 +23,7 @@ extension StatisticsSentences {
         + "(the term rose from \(range(finding))\(rate))."
     case .storm:
       return
-        "\(server(finding)) went through \(Numerals.count(count, "term")) (\(range(finding)))\(length(finding, after: "in"))."
+        "\(server(finding)) saw the term rise from \(range(finding))\(length(finding, after: "in"))."
         + (finding.by.map { " The only candidate shown is \(name($0))." } ?? "")
     case .attempts: return "\(server(finding)) tried to be elected \(Numerals.times(count))."
     case .termRepeated:

@@ -22,6 +22,8 @@ extension StatisticsSentences {
     case .timeoutAfterSilence?: return "probably no heartbeats from \(old)"
     case .higherTerm?:
       return "\(old) stepped down for a higher term" + from(change)
+    case .transfer? where change.by != nil && change.by != change.others.first:
+      return "\(old) transferred leadership to \(change.by.map { name($0) } ?? "")"
     case .unknown?, nil: return "not shown"
     default: return "\(old) \(ending(change.reason))"
     }

@@ -115,9 +115,11 @@ extension StatisticsSentences {
     case .outsideConfiguration: return "\(server(finding)) takes part but is in no known configuration."
     case .loopbackName:
       let address = finding.detail.map { " \(VisibleText.name(sentences.symbols[$0]))" } ?? ""
+      let identity = finding.server.map { VisibleText.name(sentences.symbols[$0]) } ?? ""
+      let subject = address == " \(server(finding))" ? "Server \(identity)" : server(finding)
       let voters = finding.total.map { " One of \($0) voters is therefore unreachable." } ?? ""
       return
-        "\(server(finding)) has the loopback address\(address), so its peers connect to themselves.\(voters)"
+        "\(subject) has the loopback address\(address), so its peers connect to themselves.\(voters)"
     default:
       let when = [finding.term.map { "term \($0)" }, finding.index.map { "index \($0)" }].compactMap { $0 }
       let members = finding.configuration.map { sentences.phrase($0) } ?? "unknown"

@@ -145,7 +145,8 @@ public struct StatisticsText {
       let events = Numerals.count(report.eventCount, "event")
       page.flow([
         TextSpan(
-          "Read \(Numerals.count(context.inputs.count, "file")) (\(formats); \(events)\(groups)).\(period)")
+          "Read \(Numerals.count(context.inputs.count, "file")) (\(formats.isEmpty ? "" : formats + "; ")\(events)\(groups)).\(period)"
+        )
       ])
       let unread = context.inputs.filter { $0.tally.badLines > 0 || !$0.wasReadToEnd }.map {
         VisibleText.name($0.file)
