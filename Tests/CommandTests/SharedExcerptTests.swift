@@ -11,7 +11,7 @@ struct SharedExcerptTests {
     (
       "01",
       [
-        "[ElectionStorm]", "27 terms (29 to 56)", "split in 2 terms from 55 to 58", "equal logs",
+        "[ElectionStorm]", "rise from 29 to 56", "split in 2 terms from 55 to 58", "equal logs",
         "2.71 s to 3.29 s",
       ], ["VIOLATES", "clock is at least"]
     ),

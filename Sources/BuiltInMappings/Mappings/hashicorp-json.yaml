@@ -240,14 +240,14 @@ rules:
     keys: {last-leader-id: "{peer:word}", last-leader-addr: "{peer.alias:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
-    keep: {timeouts: 1}
-    forget: [term, vote, tally, needed, lacksPreVote]
+    keep: {timeouts: 1, lacksPreVote: 0}
+    forget: [term, vote, tally, needed]
   - line: "heartbeat timeout reached, starting election"
     keys: {last-leader-addr: "{peer:word}"}
     event: troubleReported
     set: {trouble: leaderLost}
-    keep: {timeouts: 1}
-    forget: [term, vote, tally, needed, lacksPreVote]
+    keep: {timeouts: 1, lacksPreVote: 0}
+    forget: [term, vote, tally, needed]
   - line: "heartbeat timeout reached, starting election"
     keys: {last-leader: "{peer:word}"}
     event: troubleReported

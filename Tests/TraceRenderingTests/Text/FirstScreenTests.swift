@@ -25,8 +25,8 @@ struct FirstScreenTests {
 
         Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
           HandleRequestVoteRequest requires votedFor(i)′ = votedFor(i) unless that is
-            none, where i is n2 (Raft §5.2, Figure 2): expected n1, found n3.
-            [voteIsKept]
+            none, where i is n2 (Raft §5.2, Figure 2):
+            expected n1, found n3. [voteIsKept]
           Restart requires votedFor(i)′ = votedFor(i) (Raft Figure 2, persistent state):
             expected n1, found n3. [restartKeepsVote]
 
@@ -37,7 +37,6 @@ struct FirstScreenTests {
 
         Violated here or later:
           all.ndjson:34  ElectionSafety: n1 and n3 were both elected leader in term 1
-        Also violated:
           all.ndjson:34  OneVotePerTerm: n1 and n3 were both elected leader in term 1
 
         Read all.ndjson (40 lines, 18,204 events). Replayed 26 events against Raft's

@@ -36,8 +36,8 @@ struct ReportReplayTests {
 
         Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
           HandleRequestVoteRequest requires votedFor(i)′ = votedFor(i) unless that is
-            none, where i is n2 (Raft §5.2, Figure 2): expected n1, found n3.
-            [voteIsKept]
+            none, where i is n2 (Raft §5.2, Figure 2):
+            expected n1, found n3. [voteIsKept]
           Restart requires votedFor(i)′ = votedFor(i) (Raft Figure 2, persistent state):
             expected n1, found n3. [restartKeepsVote]
 

@@ -22,7 +22,8 @@ struct FamiliarNames {
         ? aliases.first { !Self.isID($0) && $0.contains(":") } ?? name : name
     }
     var claims: [String: Set<ServerID>] = [:]
-    for (server, name) in zip(symbols.servers, wanted) {
+    // A file that has lines of an identified server leaves its name to that server.
+    for (server, name) in zip(symbols.servers, wanted) where !symbols.isNamedByFile(server) {
       for claimed in [name, own[server]] { claims[claimed, default: []].insert(symbols.canonical(server)) }
     }
     names = zip(symbols.servers, wanted).map { server, wanted in
