@@ -52,6 +52,12 @@ struct DiagnosisTests {
     #expect(strict.status == 1 && strict.output.contains(failing), "\(strict)")
   }
 
+  @Test func aServerCanBeSelectedByTheNameThatTheReportUses() throws {
+    let logs = "Tests/Fixtures/Reports/two-rounds-told-as-one-outage/*.log"
+    let outcome = try Sandbox().run("raft-trace render --server m1 --as mmd -o - \(logs)")
+    #expect(outcome.status == 0 && outcome.output.contains(" as m1"), "\(outcome)")
+  }
+
   @Test func aWindowNarrowsTheStoryAndNotTheCheck() throws {
     let sandbox = try Sandbox()
     let late = try sandbox.run(

@@ -89,6 +89,10 @@ struct Render: ParsableCommand {
     if let server = servers.first(where: { symbols[$0] == name || symbols.displayName($0) == name }) {
       return server
     }
+    // Reports may name a server after its log file.
+    let sentences = Sentences(symbols: symbols)
+    let namesakes = servers.filter { sentences.name($0) == name }
+    if let server = namesakes.first(where: { !symbols.isNamedByFile($0) }) { return server }
     let names = Set(servers.map { symbols.displayName($0) }).sorted(by: NaturalOrder.isBefore)
       .joined(separator: ", ")
     throw ValidationError("Unknown server '\(name)'. The trace has \(names).")

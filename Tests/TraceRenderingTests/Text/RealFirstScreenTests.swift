@@ -86,8 +86,9 @@ struct RealFirstScreenTests {
     case .died?: return action.name == "kill -9" && isAboutLeader
     case .stopped?: return action.name == "SIGTERM" && isAboutLeader
     case .transfer?:
-      return isAboutLeader
-        && (action.name == "SIGTERM" || isCommand && action.line.contains(/transfer|move-leader/))
+      let isRequest =
+        isCommand && action.line.contains("\"\(leader)\"") && action.line.contains(/transfer|move-leader/)
+      return isRequest || isAboutLeader && action.name == "SIGTERM"
     case .removal?: return isCommand && action.line.contains(/remove|kick|leave/)
     case .quorumLost?, .steppedDownAlone?: return isPartition
     default: return isPartition || isAboutLeader && ["kill -9", "SIGSTOP", "SIGTERM"].contains(action.name)
