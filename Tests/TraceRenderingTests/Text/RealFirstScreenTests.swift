@@ -86,9 +86,8 @@ struct RealFirstScreenTests {
     case .died?: return action.name == "kill -9" && isAboutLeader
     case .stopped?: return action.name == "SIGTERM" && isAboutLeader
     case .transfer?:
-      let isRequest =
-        isCommand && action.line.contains("\"\(leader)\"") && action.line.contains(/transfer|move-leader/)
-      return isRequest || isAboutLeader && action.name == "SIGTERM"
+      return isAboutLeader
+        && (action.name == "SIGTERM" || isCommand && action.line.contains(/transfer|move-leader/))
     case .removal?: return isCommand && action.line.contains(/remove|kick|leave/)
     case .quorumLost?, .steppedDownAlone?: return isPartition
     default: return isPartition || isAboutLeader && ["kill -9", "SIGSTOP", "SIGTERM"].contains(action.name)
@@ -100,7 +99,9 @@ struct RealFirstScreenTests {
     return try String(decoding: bytes, as: UTF8.self).split(separator: "\n").map { line in
       let fields = try #require(line.firstMatch(of: /"t": "([^"]+)", "event": "([^"]+)"/))
       let time = try #require(WallTime(iso8601: String(fields.1)))
-      return Action(time: time.nanoseconds, name: String(fields.2), line: String(line))
+      // A run of etcdctl is recorded when it returns, which is after it took effect.
+      let delay = fields.2 == "etcdctl" ? Self.second / 2 : 0
+      return Action(time: time.nanoseconds - delay, name: String(fields.2), line: String(line))
     }
   }
 }
