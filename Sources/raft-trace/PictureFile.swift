@@ -1,50 +1,10 @@
 import ArgumentParser
-import TraceFormat
-import TraceRendering
 
-#if Graphviz
-  import GraphvizLayout
-#endif
-
-/// The kinds of picture files, by the ending of their names.
+/// The formats of diagrams, by the extension of their files.
 enum PictureFile: String, CaseIterable, ExpressibleByArgument {
   case svg
   case png
   case pdf
   case dot
   case mmd
-
-  var picture: PictureKind { self == .mmd ? .sequenceDiagram : .stateGraph }
-
-  /// Draws a graph that is given in the DOT language.
-  func bytes(dot: String) throws -> [UInt8] { self == .dot ? Array(dot.utf8) : try layOut(dot) }
-
-  /// Draws the events.
-  func bytes(_ selection: EventSelection, _ symbols: TraceSymbols) throws -> [UInt8] {
-    switch self {
-    case .mmd: Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
-    case .dot: Array(StateGraph(selection, symbols: symbols).dot().utf8)
-    case .svg, .png, .pdf: try layOut(StateGraph(selection, symbols: symbols).dot())
-    }
-  }
-
-  #if Graphviz
-    /// More states than this take `dot` too long, and no reader follows them.
-    private static let nodeMaximum = 500
-
-    private func layOut(_ dot: String) throws -> [UInt8] {
-      guard let format = PictureFormat(rawValue: rawValue) else { return [] }
-      do throws(GraphvizError) {
-        return try GraphvizLayout.render(dot: dot, as: format, limit: GraphLimit(nodes: Self.nodeMaximum))
-          .bytes
-      } catch {
-        throw Console.fail("\(error)", .internalError)
-      }
-    }
-  #else
-    private func layOut(_ dot: String) throws -> [UInt8] {
-      throw Console.fail(
-        "this build of raft-trace has no Graphviz; write a .dot or .mmd file instead", .usage)
-    }
-  #endif
 }

@@ -1,6 +1,9 @@
-/// The colours of all pictures: those of Okabe and Ito, which people with any colour vision can tell apart.
+import TraceFormat
+
+/// The colours of all diagrams and of the viewer, based on the palette of Okabe and Ito for colour-blind readers.
 ///
-/// Never the only sign: what a colour says, a word, a mark or a thickness says too.
+/// Colour is never the only cue: a word, a mark or a line width says the same. A diagram paints its own background, so that it stays
+/// readable on a dark page.
 enum Palette {
   static let orange = "#E69F00"
   static let skyBlue = "#56B4E9"
@@ -15,4 +18,29 @@ enum Palette {
   static let darkGrey = "#555555"
   static let paleGrey = "#E6E6E6"
   static let white = "#FFFFFF"
+
+  static let background = white
+  static let text = "#1A1A1A"
+  /// The events that prove a violation, and lost messages.
+  static let proof = "#B84A00"
+  /// The events that caused a violation.
+  static let cause = "#8E3B72"
+  /// The background of a value that has just changed.
+  static let changed = "#FBF6B8"
+
+  /// The colour of a role; grey if it is unknown.
+  static func colour(of role: Role?) -> String {
+    switch role {
+    case .leader?: green
+    case .candidate?, .preCandidate?: orange
+    case .follower?: skyBlue
+    case .learner?: purple
+    case nil: grey
+    }
+  }
+
+  /// The backgrounds of log entries, which repeat after seven terms; all are light enough for dark text.
+  static let termColours = ["#D9D9D9", "#BBE1F6", "#F8DFA8", "#A9E0D0", "#EBC9DC", "#F8F2A6", "#F2BF99"]
+
+  static func colour(of term: Term) -> String { termColours[Int(term.rawValue % UInt64(termColours.count))] }
 }

@@ -62,11 +62,16 @@ struct Render: ParsableCommand {
     let (report, symbols) = (result.report, result.symbols)
     guard report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
 
-    let selection = try input.select(selector(format.picture, report, symbols), files, symbols)
+    let selection = try input.select(
+      selector(format == .mmd ? .sequenceDiagram : .stateGraph, report, symbols), files, symbols)
     guard !selection.traceEvents.isEmpty else {
       throw Console.fail("no event matches --from, --to, --server and --group", .undecided)
     }
-    try OutputFile.write([(output, try format.bytes(selection, symbols))], protecting: input.protected)
+    let bytes =
+      format == .mmd
+      ? Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
+      : try format.stateGraph(selection, symbols)
+    try OutputFile.write([(output, bytes)], protecting: input.protected)
     Console.say("\(ReadingError.escape(output)): \(selection.omission.sentence)")
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
   }
