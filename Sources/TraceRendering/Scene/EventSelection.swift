@@ -50,6 +50,8 @@ struct SelectedEvent: Sendable {
   let ordinal: Int
   let before: ServerView
   let after: ServerView
+  var logBefore = KnownLog()
+  var logAfter = KnownLog()
 
   /// The term that the event is about, or else the server's own as far as it is known.
   var term: Observed<Term> { event.ownTerm.or(after.term) }

@@ -15,6 +15,7 @@ public struct EventSelector {
   private var buffers: [EndsBuffer<SelectedEvent>]
   /// What is known of each server, by its number.
   private var views: [ServerView] = []
+  private var logs: [KnownLog] = []
   private var counts = Array(repeating: 0, count: EventCategory.allCases.count)
   private var ordinal = 0
   private var filtered = 0
@@ -47,7 +48,8 @@ public struct EventSelector {
       ofOtherGroups += 1
       return
     }
-    let (before, after) = advance(event)
+    let selected = advance(event)
+    let (before, after) = (selected.before, selected.after)
     let term = event.ownTerm.or(after.term)
     var located = event
     if let symbols { located.position = symbols.located(event.position) }
@@ -58,8 +60,7 @@ public struct EventSelector {
     counts[event.kind.category.rawValue] += 1
     let significance = Significance(of: event, term: term, in: context, for: picture)
     if significance != .witness, event.kind == .observed, after == before { return }
-    buffers[significance.rawValue].append(
-      SelectedEvent(event: event, ordinal: ordinal, before: before, after: after))
+    buffers[significance.rawValue].append(selected)
   }
 
   /// How many events are in memory.
@@ -73,12 +74,16 @@ public struct EventSelector {
     return EventSelection(events: kept, omission: omission(keeping: kept), context: context)
   }
 
-  private mutating func advance(_ event: TraceEvent) -> (before: ServerView, after: ServerView) {
+  private mutating func advance(_ event: TraceEvent) -> SelectedEvent {
     let server = Int(event.server.rawValue)
     while views.count <= server { views.append(ServerView()) }
-    let before = views[server]
+    while logs.count <= server { logs.append(KnownLog()) }
+    let (before, logBefore) = (views[server], logs[server])
     views[server] = before.after(event)
-    return (before, views[server])
+    logs[server].follow(event)
+    return SelectedEvent(
+      event: event, ordinal: ordinal, before: before, after: views[server], logBefore: logBefore,
+      logAfter: logs[server])
   }
 
   private func omission(keeping kept: [SelectedEvent]) -> Omission {
