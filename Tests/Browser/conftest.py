@@ -1,0 +1,81 @@
+"""Fixtures for the tests that drive raft-trace's pages and diagrams in headless Chromium."""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import sync_playwright
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+@pytest.fixture(scope="session")
+def root():
+    """The package's folder."""
+    return ROOT
+
+
+@pytest.fixture(scope="session")
+def binary():
+    """The executable under test: $RAFT_TRACE, or else the debug build."""
+    return Path(os.environ.get("RAFT_TRACE", ROOT / ".build/debug/raft-trace")).resolve()
+
+
+@pytest.fixture(scope="session")
+def raft_trace(binary):
+    """Runs the executable in the package's folder and requires one of the given exit statuses."""
+
+    def run(*arguments, statuses=(0,)):
+        command = [binary, *map(str, arguments)]
+        result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=300, check=False)
+        assert result.returncode in statuses, result.stdout + result.stderr
+        return result
+
+    return run
+
+
+@pytest.fixture(scope="session")
+def browser():
+    chromium = os.environ.get("CHROMIUM") or shutil.which("chromium")
+    assert chromium, "Chromium is missing. Run `make test`, or set CHROMIUM to its path."
+    with sync_playwright() as playwright:
+        instance = playwright.chromium.launch(executable_path=chromium)
+        yield instance
+        instance.close()
+
+
+@pytest.fixture
+def page(browser):
+    """A page of 1,280 x 800 pixels. An exception or console error fails the test, unless the test removes it from `page.errors`.
+
+    `page.requested` lists the URL of every request.
+    """
+    context = browser.new_context(viewport={"width": 1280, "height": 800})
+    page = context.new_page()
+    page.errors, page.requested = [], []
+    page.on("pageerror", lambda error: page.errors.append(str(error)))
+    page.on("console", lambda message: message.type == "error" and page.errors.append(message.text))
+    page.on("request", lambda request: page.requested.append(request.url))
+    yield page
+    context.close()
+    assert page.errors == []
+
+
+@pytest.fixture(scope="session")
+def accessibility_faults():
+    """Scans a page with axe-core and returns each violated rule with the first elements that violate it."""
+
+    def scan(page):
+        violations = Axe().run(page).response["violations"]
+        return [(rule["id"], [node["html"][:120] for node in rule["nodes"][:3]]) for rule in violations]
+
+    return scan
+
+
+@pytest.fixture(scope="session")
+def mermaid_script():
+    """The real Mermaid, which Tests/Browser/install downloads."""
+    return Path(os.environ.get("BROWSER_TOOLS", ROOT / ".build-browser")) / "mermaid.js"
