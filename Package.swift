@@ -14,6 +14,7 @@ let strict: [SwiftSetting] = [
 let inlinable: [SwiftSetting] = [.unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))]
 
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
+let whiteboard = TargetDependencyCondition.when(traits: ["Whiteboard"])
 
 func library(
   _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
@@ -38,12 +39,14 @@ let package = Package(
   ],
   traits: [
     .trait(name: "Graphviz", description: "Diagrams laid out by libgraphviz (SVG, PNG, PDF)."),
-    .default(enabledTraits: ["Graphviz"]),
+    .trait(name: "Whiteboard", description: "The local web server of `explore --serve`."),
+    .default(enabledTraits: ["Graphviz", "Whiteboard"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0"),
     .package(url: "https://github.com/jpsim/Yams", from: "6.2.0"),
+    .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.0"),
   ],
   // In the order of Documentation/Architecture.md: a target depends only on those before it.
   targets: [
@@ -51,6 +54,8 @@ let package = Package(
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     .systemLibrary(name: "CZstd", providers: [.apt(["libzstd-dev"])]),
     .target(name: "BuiltInMappings", exclude: ["Mappings"]),
+    .target(name: "ViewerAssets", exclude: ["Page"]),
+    .target(name: "WhiteboardAssets", exclude: ["Page"]),
     library("TraceCore", settings: inlinable),
     library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
@@ -76,13 +81,21 @@ let package = Package(
         "TraceFormat", "RaftModel", "RaftExploration", "TraceComparison", "TraceEvidence", "TraceReplay",
         "TraceStatistics",
       ]),
-    library("TraceRendering", ["TraceFormat", "RaftModel", "RaftTraceChecker"]),
+    library("TraceRendering", ["TraceFormat", "RaftModel", "RaftTraceChecker", "ViewerAssets"]),
+    library(
+      "ExplorerServer",
+      [
+        "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "WhiteboardAssets",
+        .product(name: "FlyingFox", package: "FlyingFox", condition: whiteboard),
+        .product(name: "FlyingSocks", package: "FlyingFox", condition: whiteboard),
+      ]),
     library("GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
     .executableTarget(
       name: "raft-trace",
       dependencies: [
         "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering",
         .target(name: "GraphvizLayout", condition: graphviz),
+        .target(name: "ExplorerServer", condition: whiteboard),
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: strict),
@@ -97,6 +110,7 @@ let package = Package(
       "TraceRenderingTests",
       ["TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "RaftTraceTestSupport"]),
     tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
+    tests("ExplorerServerTests", ["ExplorerServer", "RaftTraceTestSupport"]),
     tests("CommandTests", ["RaftTraceTestSupport", "raft-trace"]),
   ],
   swiftLanguageModes: [.v6]

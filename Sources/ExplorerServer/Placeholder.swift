@@ -1,0 +1,3 @@
+#if Whiteboard
+  import FlyingFox
+#endif
