@@ -1,0 +1,135 @@
+// The data that Swift writes for the page (Sources/TraceRendering/Viewer). It is not a stable format.
+//
+// A step is an event's place in the order of display, counted from 0. -1 means "none", and null means that the trace does not show a value.
+// Terms and indices are strings if they exceed 2^53. Components read this data through `Run` (run.js).
+
+/**
+ * One checked trace.
+ * @typedef {object} TraceData
+ * @property {string} title The names of the input files.
+ * @property {'conforms'|'violates'|'inconclusive'} verdict
+ * @property {string} headline The first sentence of the report.
+ * @property {string} summary How much was checked.
+ * @property {string[]} notices What the page leaves out, and what could not be read.
+ * @property {string[]} kinds The names of the kinds of events.
+ * @property {PropertyData[]} properties
+ * @property {FindingData[]} findings The violations, then the warnings; the first one leads the report.
+ * @property {RunData[]} runs One for each Raft group; there is at least one.
+ * @property {FileData[]} files
+ * @property {string[]} texts Sentences and labels, which other tables refer to by number.
+ */
+
+/**
+ * @typedef {object} PropertyData
+ * @property {string} name
+ * @property {'held'|'violated'|'notObservable'} status The result for the whole trace.
+ * @property {string} rule
+ */
+
+/**
+ * A violation or a warning.
+ * @typedef {object} FindingData
+ * @property {'violation'|'warning'} severity
+ * @property {string} name The property or the warning.
+ * @property {string} headline
+ * @property {{label: string, text: string}[]} details The rule and the cause.
+ * @property {number} run
+ * @property {number} step The step that completes the proof.
+ * @property {MarkData[]} marks
+ * @property {number[]} story The steps that explain the finding, in order.
+ */
+
+/**
+ * A line that a finding cites.
+ * @typedef {object} MarkData
+ * @property {number} step
+ * @property {number} number Its number in the diagrams; 0 for context.
+ * @property {'proof'|'cause'|'suspect'|'context'|'evidence'|'difference'} part
+ * @property {string} text The report's sentence.
+ */
+
+/**
+ * The events of one Raft group.
+ * @typedef {object} RunData
+ * @property {string} group
+ * @property {LaneData[]} lanes
+ * @property {StepColumns} steps
+ * @property {string|null} date The date of the first timestamp.
+ * @property {number} dayOffset Milliseconds from midnight to the time that `steps.time` counts from.
+ * @property {StateData[]} states
+ * @property {LogData[]} logs
+ * @property {[previous: number, first: Numeral, last: Numeral, term: Numeral][]} segments Consecutive entries of one term.
+ * @property {[previous: number, index: Numeral, text: number][]} payloads
+ * @property {MessageData[]} messages
+ * @property {OperationData[]} operations
+ * @property {[step: number, earlier: number][]} dependencies What a step needs besides the earlier steps of its own lane.
+ * @property {number[]} elections The steps at which a server became leader.
+ * @property {number[]} outline The elections and faults, which summarize a run without a finding.
+ * @property {{property: string, step: number, finding: number}[]} violations The first step at which each property is violated.
+ * @property {{step: number, count: number}[]} cuts Events were omitted before these steps.
+ * @property {[lane: number, step: number, state: number, log: number][]} resumptions The states after omitted events.
+ */
+
+/**
+ * @typedef {object} LaneData
+ * @property {string} name
+ * @property {boolean} isServer False for the lane of a client history.
+ */
+
+/**
+ * Each array has one element per step.
+ * @typedef {object} StepColumns
+ * @property {number[]} lane
+ * @property {number[]} kind An index into `kinds`.
+ * @property {number[]} symbol An index into `SYMBOLS`.
+ * @property {number[]} text What happened, to follow the lane's name.
+ * @property {number[]} state The lane's state after the step.
+ * @property {number[]} changed Bit i is set if the step changed field i of the state.
+ * @property {number[]} log The lane's log after the step.
+ * @property {(number|null)[]} time Microseconds.
+ * @property {number[]} file
+ * @property {number[]} line
+ */
+
+/** @typedef {number|string} Numeral */
+/** @typedef {'follower'|'pre-candidate'|'candidate'|'leader'|'learner'|'down'} Role */
+/** @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null]} StateData */
+
+/**
+ * A log is the last `count` elements of two linked lists, so that consecutive logs share most of their data.
+ * @typedef {[segment: number, segmentCount: number, payload: number, payloadCount: number, end: Numeral|null, snapshot: Numeral|null]} LogData
+ */
+
+/** @typedef {[from: number, to: number, sent: number, ended: number, fate: number, isReply: number, text: number]} MessageData */
+
+/**
+ * A client's operation from its call to its return.
+ * @typedef {[called: number, returned: number, client: number, text: number, outcome: 'ok'|'failed'|'unknown', isRead: number]} OperationData
+ */
+
+/**
+ * The lines of an input file that the steps came from, and their neighbours.
+ * @typedef {object} FileData
+ * @property {string} name
+ * @property {[first: number, lines: string[]][]} excerpts
+ */
+
+/**
+ * Where two traces differ.
+ * @typedef {object} ComparisonData
+ * @property {string} headline
+ * @property {boolean} isSame
+ * @property {{title: string, text: string, sides: {run: number, step: number, isOwn: boolean}[]}[]} differences
+ */
+
+/**
+ * @typedef {object} PageData
+ * @property {TraceData[]} traces One trace, or the two sides of a comparison.
+ * @property {ComparisonData|null} comparison
+ */
+
+/** How the diagram draws an event. */
+export const SYMBOLS = ['plain', 'role', 'start', 'stop', 'crash', 'loss', 'trouble', 'message'];
+
+/** What became of a message: `pending` is still in the network when a complete trace ends, and `unknown` has no logged arrival. */
+export const FATES = ['delivered', 'lost', 'pending', 'unknown'];
