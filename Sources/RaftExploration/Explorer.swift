@@ -37,8 +37,10 @@ public struct Explorer<System: TransitionSystem>: Sendable {
     fatalError("a step found once is not found again: the model is not deterministic")
   }
 
-  /// Explores; nil where a counterexample was found that cannot be found again.
-  func runIfRepeatable(progress: (ExplorationProgress) -> Bool = { _ in true }) -> Exploration<System>? {
+  /// Explores, and returns nil if the path to a violation cannot be reconstructed.
+  package func runIfRepeatable(
+    progress: (ExplorationProgress) -> Bool = { _ in true }
+  ) -> Exploration<System>? {
     var run = ExplorationRun(self)
     run.explore(progress)
     return run.result()

@@ -25,7 +25,7 @@ public struct TutorialIterations: Hashable, Sendable {
 
   init() {}
 
-  var servers: [Int] {
+  package var servers: [Int] {
     stride(from: 0, to: 7 - bits.leadingZeroBitCount, by: 2).map { Int(bits >> UInt8($0)) & 3 }
   }
 

@@ -49,8 +49,12 @@ struct TutorialMachine {
   }
 
   /// Runs until the thread can be interrupted, has to choose, or cannot go on.
-  mutating func run() -> Outcome {
+  ///
+  /// - Parameter visit: called with each frame before its statement runs.
+  @inline(__always)
+  mutating func run(visiting visit: (TutorialThread.Frame) -> Void = { _ in }) -> Outcome {
     while true {
+      visit(frame)
       let wasEnd = program.isEnd(frame.place)
       switch execute() {
       case .goesOn: continue
