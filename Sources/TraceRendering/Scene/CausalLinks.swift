@@ -35,7 +35,11 @@ struct CausalLinks {
       guard case .voteDecided(let vote) = event.event.kind, vote.isGranted, !vote.isPreVote,
         vote.candidate != event.event.server, let term = event.term.value
       else { continue }
-      votes[LeaderTerm(server: vote.candidate, term: term), default: []].append(i)
+      let election = LeaderTerm(server: vote.candidate, term: term)
+      // A voter's first vote is enough, and keeps the list short if a trace repeats votes.
+      if votes[election]?.contains(where: { events[$0].event.server == event.event.server }) != true {
+        votes[election, default: []].append(i)
+      }
     }
     return events.map { event in
       guard event.event.kind == .roleChanged(.leader), let term = event.term.value else { return [] }

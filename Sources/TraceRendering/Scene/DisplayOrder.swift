@@ -10,8 +10,11 @@ struct DisplayOrder {
   /// The places of the events, in the order of display.
   let places: [Int]
 
-  init(_ events: [SelectedEvent], pairing: MessagePairing) {
-    var merge = Merge(events, links: CausalLinks(events, pairing: pairing))
+  /// Orders the events in time that is linear in their number, for a given number of servers.
+  ///
+  /// - Parameter byTime: whether timestamps come before terms in deciding what is open, as they do in a report.
+  init(_ events: [SelectedEvent], pairing: MessagePairing, byTime: Bool = false) {
+    var merge = Merge(events, links: CausalLinks(events, pairing: pairing), byTime: byTime)
     places = merge.run()
   }
 
@@ -29,7 +32,8 @@ struct DisplayOrder {
       time = isOneFile ? nil : selected.event.time.value
     }
 
-    func isBefore(_ other: Precedence) -> Bool {
+    func isBefore(_ other: Precedence, byTime: Bool) -> Bool {
+      if byTime, let time, let otherTime = other.time, time != otherTime { return time < otherTime }
       if term != other.term { return term < other.term }
       if phase != other.phase { return phase < other.phase }
       if let time, let otherTime = other.time, time != otherTime { return time < otherTime }
@@ -47,13 +51,17 @@ private struct Merge {
   private var queues: [[Int]] = []
   private var queueOfServer: [ServerID: Int] = [:]
   private let isOneFile: Bool
+  private let byTime: Bool
   private var heads: [Int]
   private var isDone: [Bool]
 
-  init(_ events: [SelectedEvent], links: CausalLinks) {
+  init(_ events: [SelectedEvent], links: CausalLinks, byTime: Bool) {
+    self.byTime = byTime
     self.events = events
     self.links = links
-    let isOneFile = events.allSatisfy { $0.event.position.file == events.first?.event.position.file }
+    let isOneFile =
+      events.allSatisfy { $0.event.position.file == events.first?.event.position.file }
+      && !(byTime && Self.areConcatenatedLogs(events))
     self.isOneFile = isOneFile
     precedences = events.map { DisplayOrder.Precedence($0, isOneFile: isOneFile) }
     isDone = Array(repeating: false, count: events.count)
@@ -66,6 +74,12 @@ private struct Merge {
       }
     }
     heads = Array(repeating: 0, count: queues.count)
+  }
+
+  /// Whether the events have timestamps, and each server's events follow all those of the server before.
+  private static func areConcatenatedLogs(_ events: [SelectedEvent]) -> Bool {
+    let changes = zip(events, events.dropFirst()).count { $0.event.server != $1.event.server }
+    return events.allSatisfy { $0.event.time.isKnown } && changes < Set(events.map(\.event.server)).count
   }
 
   mutating func run() -> [Int] {
@@ -84,7 +98,7 @@ private struct Merge {
     let open = queues.indices.filter { heads[$0] < queues[$0].count }
     let ready = open.filter { isReady(queues[$0][heads[$0]], among: open) }
     let best = (ready.isEmpty ? open : ready).min {
-      precedences[queues[$0][heads[$0]]].isBefore(precedences[queues[$1][heads[$1]]])
+      precedences[queues[$0][heads[$0]]].isBefore(precedences[queues[$1][heads[$1]]], byTime: byTime)
     }
     return best.flatMap { queue in isOneFile ? nil : votingQueue(before: queue, among: ready) } ?? best
   }

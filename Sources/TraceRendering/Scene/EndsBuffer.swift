@@ -25,9 +25,12 @@ struct EndsBuffer<Element> {
     }
   }
 
+  /// The elements in memory, in their order.
+  var all: [Element] { head + tail[oldest...] + tail[..<oldest] }
+
   /// At most `maximum` elements in their order: all, or as many of the first as of the last.
   func ends(_ maximum: Int) -> [Element] {
-    let kept = head + tail[oldest...] + tail[..<oldest]
+    let kept = all
     guard count > maximum else { return kept }
     return Array(kept.prefix(maximum - maximum / 2) + kept.suffix(maximum / 2))
   }

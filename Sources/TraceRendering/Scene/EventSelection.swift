@@ -6,6 +6,10 @@ public struct EventSelection: Sendable {
   let events: [SelectedEvent]
   public let omission: Omission
   let context: WitnessContext
+  /// The report's story; nil if the events were chosen without the result of a check.
+  var marks: StoryMarks?
+  /// The changes of role and the ends of logs that are not among `events`, in the order of reading.
+  var background: [SelectedEvent] = []
 
   /// The chosen events in the order in which they were read.
   public var traceEvents: [TraceEvent] { events.map(\.event) }
@@ -40,27 +44,5 @@ extension EventSelection {
       let places = order.filter { positions.contains(events[$0].event.position) }.map(drawn)
       return (violation, order.last { places.contains($0) })
     }
-  }
-}
-
-/// An event that is drawn, and what the trace had shown of its server before and after it.
-struct SelectedEvent: Sendable {
-  let event: TraceEvent
-  /// Counted from 1 in the order of reading.
-  let ordinal: Int
-  let before: ServerView
-  let after: ServerView
-  var logBefore = KnownLog()
-  var logAfter = KnownLog()
-
-  /// The term that the event is about, or else the server's own as far as it is known.
-  var term: Observed<Term> { event.ownTerm.or(after.term) }
-}
-
-extension TraceEvent {
-  /// The term that the event itself tells: of its vote, of its message, or of the server's state.
-  var ownTerm: Observed<Term> {
-    if case .voteDecided(let vote) = kind { return vote.term.or(observation.currentTerm) }
-    return (kind.message?.term ?? .unknown).or(observation.currentTerm)
   }
 }

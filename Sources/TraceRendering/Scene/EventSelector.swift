@@ -13,13 +13,10 @@ public struct EventSelector {
   private let context: WitnessContext
   private var group: GroupID?
   private var buffers: [EndsBuffer<SelectedEvent>]
-  /// What is known of each server, by its number.
-  private var views: [ServerView] = []
-  private var logs: [KnownLog] = []
-  private var counts = Array(repeating: 0, count: EventCategory.allCases.count)
+  /// The latest event of each server, by its number.
+  private var latest: [SelectedEvent?] = []
+  private var tally = EventTally()
   private var ordinal = 0
-  private var filtered = 0
-  private var ofOtherGroups = 0
 
   /// - Parameters:
   ///   - maximum: how many events to keep, at least one; the picture's own default where nil.
@@ -45,7 +42,7 @@ public struct EventSelector {
     ordinal += 1
     if group == nil { group = event.group }
     guard event.group == group else {
-      ofOtherGroups += 1
+      tally.ofOtherGroups += 1
       return
     }
     let selected = advance(event)
@@ -53,11 +50,9 @@ public struct EventSelector {
     let term = event.ownTerm.or(after.term)
     var located = event
     if let symbols { located.position = symbols.located(event.position) }
-    guard filter.admits(located, term: term) else {
-      filtered += 1
-      return
-    }
-    counts[event.kind.category.rawValue] += 1
+    let isAdmitted = filter.admits(located, term: term)
+    tally.count(event, isAdmitted: isAdmitted)
+    guard isAdmitted else { return }
     let significance = Significance(of: event, term: term, in: context, for: picture)
     if significance != .witness, event.kind == .observed, after == before { return }
     buffers[significance.rawValue].append(selected)
@@ -71,28 +66,14 @@ public struct EventSelector {
     var kept: [SelectedEvent] = []
     for buffer in buffers where kept.count < maximum { kept += buffer.ends(maximum - kept.count) }
     kept.sort { $0.ordinal < $1.ordinal }
-    return EventSelection(events: kept, omission: omission(keeping: kept), context: context)
+    return EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
   }
 
   private mutating func advance(_ event: TraceEvent) -> SelectedEvent {
     let server = Int(event.server.rawValue)
-    while views.count <= server { views.append(ServerView()) }
-    while logs.count <= server { logs.append(KnownLog()) }
-    let (before, logBefore) = (views[server], logs[server])
-    views[server] = before.after(event)
-    logs[server].follow(event)
-    return SelectedEvent(
-      event: event, ordinal: ordinal, before: before, after: views[server], logBefore: logBefore,
-      logAfter: logs[server])
-  }
-
-  private func omission(keeping kept: [SelectedEvent]) -> Omission {
-    var left = counts
-    for selected in kept { left[selected.event.kind.category.rawValue] -= 1 }
-    let leftOut = zip(EventCategory.allCases, left).filter { $0.1 > 0 }
-    return Omission(
-      shown: kept.count, total: counts.reduce(0, +),
-      leftOut: leftOut.map { Omission.Count(category: $0.0, events: $0.1) }, filtered: filtered,
-      ofOtherGroups: ofOtherGroups)
+    while latest.count <= server { latest.append(nil) }
+    let selected = SelectedEvent(event, ordinal: ordinal, following: latest[server])
+    latest[server] = selected
+    return selected
   }
 }

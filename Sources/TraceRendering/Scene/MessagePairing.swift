@@ -9,42 +9,56 @@ struct MessagePairing {
   private(set) var departures: [Int?]
   /// Where the message that an event sends arrives, by the event's place.
   private(set) var arrivals: [Int?]
-  private var matcher = MessageLedger<Int>()
+  /// Where the message that the network duplicates with an event was sent, by the event's place.
+  private(set) var originals: [Int: Int] = [:]
 
+  /// Pairs the messages in time that is linear in the number of events.
   init(_ events: [TraceEvent]) {
     departures = Array(repeating: nil, count: events.count)
     arrivals = Array(repeating: nil, count: events.count)
+    var index = MessageIndex()
+    var latest: [Message: Int] = [:]
     for (i, event) in events.enumerated() {
-      if let message = event.departingMessage { matcher.send(message, i) }
+      guard let message = event.departingMessage else { continue }
+      index.send(message, at: i)
+      if case .messageSent = event.kind { latest[message] = i } else { originals[i] = latest[message] }
     }
     for (i, event) in events.enumerated() {
-      if let message = event.arrivingMessage { arrive(message, at: i) }
+      if let message = event.arrivingMessage { join(index.receive(message), i) }
     }
-    joinDecisions(events)
+    joinDecisions(events, &index)
   }
 
   /// Joins decisions with requests that arrive nowhere else, and answers that depart nowhere else with decisions.
-  private mutating func joinDecisions(_ events: [TraceEvent]) {
-    let received = events.compactMap { event in event.arrivingMessage.map { (event.server, $0) } }
+  private mutating func joinDecisions(_ events: [TraceEvent], _ index: inout MessageIndex) {
+    var received: Set<MessageIndex.Route> = []
+    var decisions: [(place: Int, vote: VoteDecision)] = []
     for (i, event) in events.enumerated() {
-      guard case .voteDecided(let vote) = event.kind, vote.candidate != event.server else { continue }
-      let request = vote.request(to: event.server)
-      let isReceived = received.contains { $0.0 == event.server && $0.1.agrees(with: request) }
-      if !isReceived { arrive(request, at: i) }
+      if case .voteDecided(let vote) = event.kind, vote.candidate != event.server {
+        decisions.append((i, vote))
+      }
+      if case .messageReceived = event.kind, let message = event.arrivingMessage,
+        message.body.replyType != nil
+      {
+        received.formUnion(MessageIndex.Route.filing(message))
+      }
     }
-    for (i, event) in events.enumerated() {
-      guard case .voteDecided(let vote) = event.kind, vote.candidate != event.server else { continue }
-      matcher.send(vote.response(from: event.server), i)
+    for (i, vote) in decisions {
+      let request = vote.request(to: events[i].server)
+      if !MessageIndex.Route.matching(request).contains(where: received.contains) {
+        join(index.receive(request), i)
+      }
     }
+    for (i, vote) in decisions { index.send(vote.response(from: events[i].server), at: i) }
     for (i, event) in events.enumerated() where departures[i] == nil {
-      if let message = event.arrivingMessage, message.body.isVoteAnswer { arrive(message, at: i) }
+      if let message = event.arrivingMessage, message.body.isVoteAnswer { join(index.receive(message), i) }
     }
   }
 
-  private mutating func arrive(_ message: Message, at place: Int) {
-    guard let departure = matcher.receive(agreeingWith: message) else { return }
-    departures[place] = departure
-    arrivals[departure] = place
+  private mutating func join(_ departure: Int?, _ arrival: Int) {
+    guard let departure else { return }
+    departures[arrival] = departure
+    arrivals[departure] = arrival
   }
 }
 
@@ -60,8 +74,11 @@ extension TraceEvent {
   /// The message whose way ends with the event, at its receiver or on the way.
   var arrivingMessage: Message? {
     switch kind {
-    case .messageReceived(let message), .messageDropped(let message): message
-    default: nil
+    case .messageReceived(var message):
+      message.destination = message.destination.or(.known(server))
+      return message
+    case .messageDropped(let message): return message
+    default: return nil
     }
   }
 }

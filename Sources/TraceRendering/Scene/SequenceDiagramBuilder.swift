@@ -189,17 +189,3 @@ extension TraceEvent {
     return false
   }
 }
-
-extension MessageBody {
-  /// Whether the message answers another.
-  fileprivate var isResponse: Bool {
-    switch self {
-    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
-      .readIndexResponse:
-      true
-    case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest, .timeoutNow,
-      .readIndexRequest:
-      false
-    }
-  }
-}

@@ -46,7 +46,7 @@ struct WitnessContext: Sendable {
 
 extension Statement {
   /// The term that the statement is about, where it is about one.
-  fileprivate var term: Term? {
+  var term: Term? {
     switch self {
     case .started(let recovered): recovered.term.value
     case .inTerm(let term), .becameCandidate(let term), .becameLeader(let term), .leads(let term),
@@ -69,7 +69,8 @@ extension Statement {
 }
 
 extension EventKind {
-  fileprivate var isElectionStep: Bool {
+  /// Whether the event is part of an election, or starts or ends a server.
+  var isElectionStep: Bool {
     switch self {
     case .start, .stop, .crash, .roleChanged, .campaignStarted, .voteDecided, .leaderObserved: true
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),

@@ -93,19 +93,12 @@ struct Check: ParsableCommand {
     throw (failsByWarning ? .violates : status).code
   }
 
-  /// What happened around the violation, small enough to be read beside the report; nil where nothing is violated.
+  /// The events that explain the violation; nil if nothing is violated.
   private func diagram(
     of result: CheckResult, _ input: CommandInput, _ files: RereadableFiles
   ) throws -> SequenceDiagram? {
-    let (report, symbols) = (result.report, result.symbols)
-    guard report.verdict == .violates else { return nil }
-    let selection = try input.select(
-      EventSelector(
-        for: .sequenceDiagram, maximum: Self.diagramMaximum, refutations: report.ownRefutations,
-        violations: report.violations), files, symbols)
-    return SequenceDiagram(selection, symbols: symbols)
+    guard result.verdict == .violates else { return nil }
+    let selection = try input.select(StorySelector(for: .sequenceDiagram, of: result), files, result.symbols)
+    return SequenceDiagram(selection, symbols: result.symbols)
   }
-
-  /// More events than this are drawn by `render`.
-  private static let diagramMaximum = 30
 }

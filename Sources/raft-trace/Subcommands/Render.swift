@@ -6,14 +6,15 @@ import TraceRendering
 /// Draws a trace, with its violation marked.
 struct Render: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Draw a trace as a state graph or a sequence diagram.",
+    abstract: "Draw a trace as a state graph, a space-time diagram or a timeline.",
     discussion: """
       Examples:
-        raft-trace render -o trace.svg n1.log n2.log n3.log
+        raft-trace render --view sequence -o trace.svg n1.log n2.log n3.log
+        raft-trace render -o states.svg trace.ndjson
         raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
 
-      The trace is checked first, so that the diagram marks a violation and the events that prove it. If there are too \
-      many events, the diagram shows the most relevant ones and states how many were omitted.
+      The trace is checked first. A diagram shows the events that explain the violation, or else the elections and faults, \
+      and states what it omits. --all, --max and the filters show more.
       """)
 
   @OptionGroup var input: InputOptions
@@ -21,7 +22,7 @@ struct Render: ParsableCommand {
   @Option(
     name: [.customShort("o"), .long],
     help:
-      "Output file. The extension selects the format: .svg, .png, .pdf or .dot for a state graph, .mmd for a Mermaid sequence diagram.",
+      "Output file. The extension selects the format: .svg for any view, .png, .pdf or .dot for a state graph, .mmd (Mermaid) for a sequence diagram.",
     completion: .file())
   var output: String
 
@@ -30,27 +31,29 @@ struct Render: ParsableCommand {
     help: "Output format, overriding the extension. Required with -o - (standard output).")
   var pictureFile: PictureFile?
 
-  @Option(help: "First line or term to draw, such as 120 or t4.")
-  var from: String?
+  @Option(help: "The diagram to draw. (default: sequence for .mmd, otherwise state)")
+  var view: DiagramView?
 
-  @Option(help: "Last line or term to draw, such as 180 or t6.")
-  var to: String?
+  @OptionGroup var filter: FilterOptions
 
-  @Option(help: ArgumentHelp("Draw only this server's events. May be repeated.", valueName: "name"))
-  var server: [String] = []
+  @Flag(help: "Draw all events (up to 20,000), not only those that explain the result.")
+  var all = false
 
-  @Option(help: "Draw only this Raft group's events.")
-  var group: String?
-
-  @Option(help: "Maximum number of events to draw. (default: 50 in a state graph, 200 in a sequence diagram)")
+  @Option(help: "Draw up to this many events, the most relevant first.")
   var max: Int?
 
   func validate() throws {
-    _ = try format
-    for bound in [from, to].compactMap({ $0 }) where EventFilter.Bound(bound) == nil {
-      throw ValidationError("'\(bound)' must be a line number, such as 120, or a term, such as t4.")
-    }
+    let format = try format
     if let max, max < 1 { throw ValidationError("--max must be at least 1.") }
+    if all, max != nil { throw ValidationError("Use either --all or --max, not both.") }
+    if let view, !view.formats.contains(format) {
+      let endings = view.formats.map { "." + $0.rawValue }.joined(separator: ", ")
+      throw ValidationError(
+        "--view \(view.rawValue) cannot be written as .\(format.rawValue). Use \(endings).")
+    }
+    if view == .timeline, max != nil || filter.from != nil || filter.to != nil {
+      throw ValidationError("A timeline shows the whole run, so --from, --to and --max do not apply to it.")
+    }
   }
 
   func run() throws {
@@ -58,56 +61,47 @@ struct Render: ParsableCommand {
     let input = try input.resolved()
     try input.protected.requireUnprotected(output)
     let files = try RereadableFiles(input.files.paths)
-    let result = try input.check(files)
-    let (report, symbols) = (result.report, result.symbols)
-    guard report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
+    let result = try input.check(files, statistics: StatisticsOptions())
+    guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
 
-    let selection = try input.select(
-      selector(format == .mmd ? .sequenceDiagram : .stateGraph, report, symbols), files, symbols)
-    guard !selection.traceEvents.isEmpty else {
-      throw Console.fail("no event matches --from, --to, --server and --group", .undecided)
+    let drawing: (bytes: [UInt8], summary: String)
+    switch view ?? (format == .mmd ? .sequence : .state) {
+    case .state:
+      let selection = try select(.stateGraph, result, input, files)
+      drawing = (try format.stateGraph(selection, result.symbols), selection.omission.sentence)
+    case .sequence:
+      let selection = try select(.sequenceDiagram, result, input, files)
+      let text = SequenceDiagram(selection, symbols: result.symbols).mermaid()
+      drawing = (Array(text.utf8), selection.omission.sentence)
+    case .timeline: drawing = try timeline(result)
     }
-    let bytes =
-      format == .mmd
-      ? Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
-      : try format.stateGraph(selection, symbols)
-    try OutputFile.write([(output, bytes)], protecting: input.protected)
-    Console.say("\(ReadingError.escape(output)): \(selection.omission.sentence)")
+    try OutputFile.write([(output, drawing.bytes)], protecting: input.protected)
+    Console.say("\(ReadingError.escape(output)): \(drawing.summary)")
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
   }
 
-  /// Chooses the events to draw, now that the witnesses are known.
-  private func selector(_ picture: PictureKind, _ report: CheckReport, _ symbols: TraceSymbols) throws
-    -> EventSelector
-  {
-    let filter = EventFilter(
-      from: from.flatMap { EventFilter.Bound($0) }, to: to.flatMap { EventFilter.Bound($0) },
-      servers: try server.map { try Self.server($0, symbols) },
-      group: try group.map { try Self.group($0, symbols) })
-    return EventSelector(
-      for: picture, filter: filter, maximum: max, refutations: report.ownRefutations,
-      violations: report.violations)
+  /// Chooses the events to draw, now that the story is known.
+  private func select(
+    _ picture: PictureKind, _ result: CheckResult, _ input: CommandInput, _ files: RereadableFiles
+  ) throws -> EventSelection {
+    let limit = max ?? (filter.isNarrowing ? picture.defaultMaximum : nil)
+    let extent: StorySelector.Extent = all ? .all : limit.map { .upTo($0) } ?? .story
+    let selector = StorySelector(
+      for: picture, of: result, filter: try filter.resolved(result.symbols), extent: extent)
+    let selection = try input.select(selector, files, result.symbols)
+    guard selection.omission.total > 0 else { throw Self.nothingMatches() }
+    return selection
   }
 
-  private static func server(_ name: String, _ symbols: TraceSymbols) throws -> ServerID {
-    let servers = symbols.servers
-    if let server = servers.first(where: { symbols[$0] == name || symbols.displayName($0) == name }) {
-      return server
-    }
-    // Reports may name a server after its log file.
-    let sentences = Sentences(symbols: symbols)
-    let namesakes = servers.filter { sentences.name($0) == name }
-    if let server = namesakes.first(where: { !symbols.isNamedByFile($0) }) { return server }
-    let names = Set(servers.map { symbols.displayName($0) }).sorted(by: NaturalOrder.isBefore)
-      .joined(separator: ", ")
-    throw ValidationError("Unknown server '\(name)'. The trace has \(names).")
+  private func timeline(_ result: CheckResult) throws -> (bytes: [UInt8], summary: String) {
+    guard let statistics = result.diagnosis.statistics else { throw Self.nothingMatches() }
+    return (
+      Array(TimelineSVG.document(statistics, context: ReportContext(result)).utf8), "showing the whole run"
+    )
   }
 
-  private static func group(_ name: String, _ symbols: TraceSymbols) throws -> GroupID {
-    let groups = symbols.groups
-    if let group = groups.first(where: { symbols[$0] == name }) { return group }
-    throw ValidationError(
-      "Unknown group '\(name)'. The trace has \(groups.map { symbols[$0] }.joined(separator: ", ")).")
+  private static func nothingMatches() -> any Error {
+    Console.fail("no event matches --from, --to, --server and --group", .undecided)
   }
 
   private var format: PictureFile {
@@ -125,11 +119,11 @@ struct Render: ParsableCommand {
 extension CommandInput {
   /// Reads the trace once more and chooses what to draw.
   func select(
-    _ selector: EventSelector, _ files: RereadableFiles, _ symbols: TraceSymbols
+    _ selector: StorySelector, _ files: RereadableFiles, _ symbols: TraceSymbols
   ) throws -> EventSelection {
     var selector = selector
     _ = try read(files, symbols: symbols, reportsErrors: false) { events, _ in
-      for event in events { selector.add(event, symbols: symbols) }
+      for event in events { selector.add(event) }
     }
     return selector.finish()
   }

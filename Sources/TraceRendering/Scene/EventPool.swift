@@ -1,0 +1,108 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Keeps, in bounded memory, the events among which a diagram chooses.
+///
+/// A short trace is kept whole. Of a long one it keeps both ends, the surroundings of the marked lines, the events of the story's terms
+/// and indices, and the first and last elections and changes of role.
+struct EventPool {
+  /// The number of events that are kept before a marked line, and after it.
+  private static let windowSize = 300
+  /// The number of events that each buffer keeps at least, at either end.
+  private static let endSize = 1_500
+
+  private let marks: StoryMarks
+  private let terms: Set<Term>
+  private let indices: [LogIndex]
+  private var ends: EndsBuffer<SelectedEvent>
+  private var related = EndsBuffer<SelectedEvent>(capacity: endSize)
+  private var elections = EndsBuffer<SelectedEvent>(capacity: endSize)
+  private var turns = EndsBuffer<SelectedEvent>(capacity: endSize)
+  private var windows: [SelectedEvent] = []
+  private var recent: [SelectedEvent] = []
+  private var remainingInWindow = 0
+  /// The latest event of each server, by its number.
+  private var latest: [SelectedEvent?] = []
+
+  /// - Parameter capacity: the number of events up to which all that the filter admits are kept.
+  init(marks: StoryMarks, capacity: Int) {
+    self.marks = marks
+    terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
+    indices = marks.logIndices
+    ends = EndsBuffer(capacity: max(capacity, Self.endSize))
+  }
+
+  /// The number of events in memory.
+  var held: Int { ends.held + related.held + elections.held + turns.held + windows.count + recent.count }
+
+  /// Follows the event's server through the event.
+  func advance(_ event: TraceEvent, ordinal: Int) -> SelectedEvent {
+    let server = Int(event.server.rawValue)
+    return SelectedEvent(event, ordinal: ordinal, following: server < latest.count ? latest[server] : nil)
+  }
+
+  mutating func add(_ selected: SelectedEvent) {
+    let server = Int(selected.event.server.rawValue)
+    while latest.count <= server { latest.append(nil) }
+    if selected.event.kind == .start, var last = latest[server] {
+      last.sequel = .restart
+      turns.append(last)
+    }
+    latest[server] = selected
+    if selected.isTurn { turns.append(selected) }
+    guard selected.isAdmitted else { return }
+    ends.append(selected)
+    if selected.event.kind.isElectionStep { elections.append(selected) }
+    if isRelated(selected) { related.append(selected) }
+    addToWindow(selected)
+  }
+
+  /// All kept events in the order of reading.
+  var events: [SelectedEvent] {
+    let finals = latest.compactMap { selected -> SelectedEvent? in
+      var selected = selected
+      selected?.sequel = .nothing
+      return selected
+    }
+    var byOrdinal: [Int: SelectedEvent] = [:]
+    // The copies that know their sequel replace those that do not.
+    for selected in [ends.all, related.all, elections.all, windows, turns.all, finals].joined()
+    where selected.sequel != .more || byOrdinal[selected.ordinal] == nil {
+      byOrdinal[selected.ordinal] = selected
+    }
+    return byOrdinal.keys.sorted().compactMap { byOrdinal[$0] }
+  }
+
+  private func isRelated(_ selected: SelectedEvent) -> Bool {
+    if selected.event.kind.isElectionStep { return selected.term.value.map(terms.contains) ?? false }
+    return indices.contains { selected.event.kind.changesEntry(at: $0) }
+  }
+
+  private mutating func addToWindow(_ selected: SelectedEvent) {
+    if marks.mark(at: selected.event.position) != nil {
+      windows += recent.suffix(Self.windowSize)
+      recent = []
+      remainingInWindow = Self.windowSize
+    }
+    if remainingInWindow > 0 {
+      remainingInWindow -= 1
+      return windows.append(selected)
+    }
+    recent.append(selected)
+    if recent.count == 2 * Self.windowSize { recent.removeFirst(Self.windowSize) }
+  }
+}
+
+extension EventKind {
+  /// Whether the event appends, removes or carries the entry at an index, or commits exactly up to it.
+  func changesEntry(at index: LogIndex) -> Bool {
+    switch self {
+    case .entriesAppended(let batch): return batch.entries.contains { $0.index == index }
+    case .logTruncated(let first): return first <= index
+    case .committed(let advance): return advance.index == index
+    default:
+      guard case .appendEntriesRequest(let request)? = message?.body else { return false }
+      return request.entries.entries.contains { $0.index == index }
+    }
+  }
+}

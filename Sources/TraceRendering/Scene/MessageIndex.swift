@@ -1,0 +1,83 @@
+import TraceFormat
+
+/// Finds the sending of a message among those that have not arrived, in constant time.
+///
+/// An equal message is preferred. Two lines can show different fields of one message, so the search then tries the sendings of the same
+/// route and term that are near the last one found there.
+struct MessageIndex {
+  /// The number of sendings that are tried on either side of the last one found.
+  private static let reach = 100
+
+  /// The fields that both ends of a message nearly always show.
+  struct Route: Hashable {
+    var source: ServerID
+    var destination: Observed<ServerID>
+    var type: MessageType
+    /// Nil stands for any term.
+    var term: Observed<Term>?
+
+    /// The routes under which a message is filed.
+    static func filing(_ message: Message) -> [Route] {
+      [Route(message, message.destination, message.term), Route(message, message.destination, nil)]
+    }
+
+    /// The routes under which a message that agrees with this one may be filed.
+    static func matching(_ message: Message) -> [Route] {
+      let terms: [Observed<Term>?] = message.term.isKnown ? [message.term, .some(.unknown)] : [nil]
+      return terms.flatMap { [Route(message, message.destination, $0), Route(message, .unknown, $0)] }
+    }
+
+    private init(_ message: Message, _ destination: Observed<ServerID>, _ term: Observed<Term>?) {
+      source = message.source
+      type = message.body.type
+      self.destination = destination
+      self.term = term
+    }
+  }
+
+  private struct Queue {
+    var numbers: [Int] = []
+    /// Where the next search begins.
+    var cursor = 0
+  }
+
+  private var sendings: [(message: Message, place: Int, hasArrived: Bool)] = []
+  private var byContent: [Message: Queue] = [:]
+  private var byRoute: [Route: Queue] = [:]
+
+  mutating func send(_ message: Message, at place: Int) {
+    let number = sendings.count
+    byContent[message, default: Queue()].numbers.append(number)
+    for route in Route.filing(message) { byRoute[route, default: Queue()].numbers.append(number) }
+    sendings.append((message, place, false))
+  }
+
+  /// Returns the place of the earliest sending that may be of this message, and marks it as arrived.
+  mutating func receive(_ message: Message) -> Int? {
+    guard let number = takeEqual(message) ?? takeAgreeing(message) else { return nil }
+    sendings[number].hasArrived = true
+    return sendings[number].place
+  }
+
+  private mutating func takeEqual(_ message: Message) -> Int? {
+    guard let queue = byContent[message] else { return nil }
+    let found = queue.numbers[queue.cursor...].firstIndex { !sendings[$0].hasArrived }
+    byContent[message]?.cursor = found ?? queue.numbers.count
+    return found.map { queue.numbers[$0] }
+  }
+
+  private mutating func takeAgreeing(_ message: Message) -> Int? {
+    let found = Route.matching(message).compactMap { route -> (route: Route, offset: Int, number: Int)? in
+      guard let queue = byRoute[route] else { return nil }
+      let near = max(0, queue.cursor - Self.reach)..<min(queue.numbers.count, queue.cursor + Self.reach)
+      let offset = near.first {
+        let number = queue.numbers[$0]
+        return !sendings[number].hasArrived && sendings[number].message.agrees(with: message)
+      }
+      return offset.map { (route, $0, queue.numbers[$0]) }
+    }
+    guard let earliest = found.min(by: { $0.number < $1.number }) else { return nil }
+    byRoute[earliest.route]?.cursor = earliest.offset
+    return earliest.number
+  }
+}

@@ -1,0 +1,168 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The report's story for a diagram: its opening sentences, and the lines that it cites.
+///
+/// Without a violation, the evidence of the warnings is marked instead.
+struct StoryMarks: Sendable {
+  /// The number of further violations, of warnings, and of findings per warning that are marked.
+  private static let listMaximum = 3
+
+  /// The violated property, or "Raft" for an event that no step explains; nil if nothing is violated.
+  private(set) var property: String?
+  /// What happened, without a full stop: "n2 and n3 were both elected leader in term 2".
+  private(set) var headline: String
+  /// The violated rule with its reference, as a sentence that begins with "Rule:".
+  private(set) var rule: String?
+  /// A sentence that begins with "Cause:" or "Probable cause:", or says that the trace does not show the cause.
+  private(set) var cause: String?
+  /// The names of the other violated properties.
+  private(set) var otherProperties: [String] = []
+  /// The titles of the marked warnings.
+  private(set) var warnings: [String] = []
+  /// The group of the violation, or else of the first warning.
+  private(set) var group: GroupID?
+  /// In the order of the report, one per line.
+  private(set) var all: [StoryMark] = []
+  private var places: [SourcePosition: Int] = [:]
+
+  init(_ result: CheckResult) {
+    let words = StatisticsSentences(ReportContext(result))
+    let lines = LinePlaces(result.symbols)
+    headline = Self.verdict(of: result)
+    if let story = result.diagnosis.story {
+      describe(story, words, lines)
+      markSteps(of: story, words, lines)
+      markConsequences(of: story, words, lines)
+    } else {
+      mark(result.diagnosis.warnings, words, lines)
+    }
+  }
+
+  /// The mark of a line, if the report cites it.
+  func mark(at position: SourcePosition) -> StoryMark? { places[position].map { all[$0] } }
+
+  /// The marks that have a number, in the order of their numbers.
+  var numbered: [StoryMark] { all.filter { $0.number != nil } }
+
+  var isViolation: Bool { property != nil }
+
+  /// The first line of a diagram: "Violates ElectionSafety: n2 and n3 were both elected leader in term 2".
+  var title: String { property.map { "Violates \($0): \(headline)" } ?? headline }
+
+  /// The sentences that follow the title.
+  var explanation: [String] {
+    let others = otherProperties.isEmpty ? nil : "Also violated: \(otherProperties.joined(separator: ", "))."
+    return [cause, rule, others].compactMap { $0 } + warnings.map { "Warning: \($0)." }
+  }
+
+  /// The log indices that the marked lines are about.
+  var logIndices: [LogIndex] { all.flatMap(\.statements).compactMap(\.logIndex).uniqued }
+
+  private static func verdict(of result: CheckResult) -> String {
+    switch result.verdict {
+    case .violates: return "Violates Raft"
+    case .inconclusive:
+      return "Inconclusive: " + (result.report.reasonForGivingUp ?? "too little information to check safety")
+    case .conforms:
+      let isSuspected = result.diagnosis.warnings.first?.name.category == .suspectedViolation
+      return "No \(isSuspected ? "proven " : "")safety violation"
+        + (result.wasReadToEnd ? "" : " in the part that was read")
+    }
+  }
+
+  private mutating func describe(_ story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces) {
+    group = story.group
+    otherProperties = (story.consequences + story.others).map(\.property.rawValue)
+    cause =
+      words.cause(of: story).map { "\($0.label) \($0.text)" }
+      ?? "The trace proves the violation but does not show its cause."
+    switch story.subject {
+    case .violation(let violation):
+      let description = TraceChecker.description(of: violation.property)
+      property = violation.property.rawValue
+      headline = words.sentences.sentence(violation.clash)
+      rule = "Rule: \(description.sentence) (\(description.reference))."
+    case .refutation(let refutation):
+      property = "Raft"
+      headline = "no step of Raft explains \(lines.location(refutation.position, isNamed: true))"
+      rule = refutation.nearMisses.first.map { nearMiss in
+        let (requirement, contrast) = (nearMiss.requirement, words.sentences.contrast(nearMiss))
+        let server = requirement.formula.contains("(i") ? ", where i is \(words.name(refutation.server))" : ""
+        return "Rule: \(requirement.step.rawValue) requires \(requirement.formula)\(server) "
+          + "(\(requirement.reference))\(contrast.isEmpty ? "" : ": " + contrast)."
+      }
+    }
+  }
+
+  private mutating func markSteps(of story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces)
+  {
+    for step in story.steps {
+      let part = StoryMark.Part(rawValue: step.part.rawValue) ?? .context
+      var mark = StoryMark(
+        position: step.position, server: step.server, part: part, word: part.rawValue,
+        sentences: [words.sentence(step)], location: lines.location(step.position, isNamed: true))
+      if case .restarts = story.cause, part == .cause { mark.word = "suspect" }
+      switch step.content {
+      case .statement(let statement): mark.statements = [statement]
+      case .restart(let recovered): mark.statements = [.started(recovered)]
+      case .finding: break
+      }
+      add(mark)
+    }
+    assignNumbers()
+  }
+
+  /// Marks the further violations that the report lists with their lines.
+  private mutating func markConsequences(
+    of story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces
+  ) {
+    if case .violation = story.subject, !story.consequences.isEmpty { return }
+    for violation in (story.consequences + story.others).prefix(Self.listMaximum) {
+      let isOneFile = Set(violation.witnesses.map(\.position.file)).count == 1
+      let last = isOneFile ? violation.witnesses.max { $0.position < $1.position } : violation.witnesses.last
+      guard violation.group == story.group, let last, places[last.position] == nil else { continue }
+      add(
+        StoryMark(
+          position: last.position, server: last.server, part: .consequence,
+          word: "violates \(violation.property.rawValue)", sentences: [words.sentences.sentence(last)],
+          location: lines.location(last.position, isNamed: true), statements: [last.statement]))
+    }
+  }
+
+  private mutating func mark(_ found: [ClusterWarning], _ words: StatisticsSentences, _ lines: LinePlaces) {
+    group = found.first?.group
+    for warning in found.filter({ $0.group == found.first?.group }).prefix(Self.listMaximum) {
+      warnings.append("\(words.title(warning)) [\(warning.name.rawValue)]")
+      for finding in warning.findings.prefix(Self.listMaximum) {
+        guard let line = finding.line else { continue }
+        let text = words.sentence(finding)
+        add(
+          StoryMark(
+            position: line, server: finding.server, part: .warning, word: "warning",
+            sentences: [text.hasSuffix(".") ? String(text.dropLast()) : text],
+            location: lines.location(line, isNamed: true)))
+      }
+    }
+    assignNumbers()
+  }
+
+  /// Adds a mark, or joins it with the mark that its line already has.
+  private mutating func add(_ mark: StoryMark) {
+    guard let place = places[mark.position] else {
+      places[mark.position] = all.count
+      return all.append(mark)
+    }
+    all[place].sentences = (all[place].sentences + mark.sentences).uniqued
+    all[place].statements += mark.statements
+    if mark.part == .cause || all[place].part == .context {
+      all[place].part = mark.part
+      all[place].word = mark.word
+    }
+  }
+
+  private mutating func assignNumbers() {
+    let cited = all.indices.filter { all[$0].part != .context }
+    for (number, place) in zip(1..., cited) { all[place].number = number }
+  }
+}

@@ -1,0 +1,118 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// Chooses, in one pass and bounded memory, the events that explain the result of a check.
+package struct StorySelector {
+  /// How much of a trace is drawn.
+  package enum Extent: Equatable {
+    /// The story and what makes it understandable, as far as it fits on a page.
+    case story
+    /// Up to this many events, the most relevant first.
+    case upTo(Int)
+
+    /// Every event, up to a number that viewers of diagrams can still open.
+    package static var all: Extent { .upTo(20_000) }
+  }
+
+  private let picture: PictureKind
+  private let extent: Extent
+  private let filter: EventFilter
+  private let symbols: TraceSymbols
+  private let marks: StoryMarks
+  private let context: WitnessContext
+  private var group: GroupID?
+  private var pool: EventPool
+  private var tally = EventTally()
+  private var ordinal = 0
+
+  /// - Parameter result: a check of the same events; it needs statistics to find the cause and the warnings.
+  package init(
+    for picture: PictureKind, of result: CheckResult, filter: EventFilter = EventFilter(),
+    extent: Extent = .story
+  ) {
+    self.picture = picture
+    self.extent = extent
+    self.filter = filter
+    symbols = result.symbols
+    marks = StoryMarks(result)
+    context = WitnessContext(ReportedViolation.all(in: result.report))
+    group = filter.group ?? marks.group
+    var capacity = 0
+    if case .upTo(let maximum) = extent { capacity = maximum }
+    pool = EventPool(marks: marks, capacity: capacity)
+  }
+
+  /// The number of events in memory.
+  var held: Int { pool.held }
+
+  /// Takes the next event in the order of reading.
+  package mutating func add(_ event: TraceEvent) {
+    ordinal += 1
+    if group == nil { group = event.group }
+    guard event.group == group else {
+      tally.ofOtherGroups += 1
+      return
+    }
+    var selected = pool.advance(event.withCanonicalServers(symbols), ordinal: ordinal)
+    var located = selected.event
+    located.position = symbols.located(event.position)
+    selected.isAdmitted = filter.admits(located, term: selected.term)
+    tally.count(event, isAdmitted: selected.isAdmitted)
+    pool.add(selected)
+  }
+
+  /// The chosen events, and what was left out.
+  package func finish() -> EventSelection {
+    let ranking = EventRanking(pool.events, marks: marks)
+    switch extent {
+    case .upTo(let maximum): return selection(ranking, ranking.places(upTo: maximum))
+    case .story:
+      return selection(ranking, ranking.storyPlaces(upTo: picture.defaultMaximum, eventCount: tally.total))
+    }
+  }
+
+  private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {
+    let kept = places.sorted().map { ranking.events[$0] }
+    var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
+    selection.marks = marks
+    selection.background = ranking.background(besides: kept)
+    return selection
+  }
+}
+
+extension EventSelection {
+  /// Chooses from events that are all in memory, and marks the story of their check.
+  package init(
+    of events: [TraceEvent], checkedAs result: CheckResult, for picture: PictureKind = .sequenceDiagram,
+    filter: EventFilter = EventFilter(), extent: StorySelector.Extent = .all
+  ) {
+    var selector = StorySelector(for: picture, of: result, filter: filter, extent: extent)
+    for event in events { selector.add(event) }
+    self = selector.finish()
+  }
+}
+
+extension TraceEvent {
+  /// The event with one number for each server, even if the trace uses several names for it.
+  fileprivate func withCanonicalServers(_ symbols: TraceSymbols) -> TraceEvent {
+    func canonical(_ message: Message) -> Message {
+      Message(
+        source: symbols.canonical(message.source), destination: message.destination.map(symbols.canonical),
+        term: message.term, body: message.body)
+    }
+    var event = self
+    event.server = symbols.canonical(server)
+    switch kind {
+    case .messageSent(let message): event.kind = .messageSent(canonical(message))
+    case .messageReceived(let message): event.kind = .messageReceived(canonical(message))
+    case .messageDropped(let message): event.kind = .messageDropped(canonical(message))
+    case .messageDuplicated(let message): event.kind = .messageDuplicated(canonical(message))
+    case .leaderObserved(let leader): event.kind = .leaderObserved(symbols.canonical(leader))
+    case .voteDecided(var vote):
+      vote.candidate = symbols.canonical(vote.candidate)
+      event.kind = .voteDecided(vote)
+    default: break
+    }
+    return event
+  }
+}
