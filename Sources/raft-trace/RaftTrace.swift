@@ -10,6 +10,7 @@ struct RaftTrace: ParsableCommand {
     discussion: """
       Examples:
         raft-trace check n1.log n2.log n3.log
+        raft-trace view logs/
         raft-trace stats logs/
         raft-trace render -o trace.svg logs/
         raft-trace minimize -o small.ndjson trace.ndjson
@@ -29,7 +30,7 @@ struct RaftTrace: ParsableCommand {
       """,
     version: "0.1.0",
     subcommands: [
-      Check.self, Stats.self, Minimize.self, Diff.self, Render.self, Convert.self,
+      Check.self, View.self, Stats.self, Minimize.self, Diff.self, Render.self, Convert.self,
       Simulate.self, Explore.self, HuntCommand.self, Formats.self, Explain.self, Dialect.self,
     ])
 

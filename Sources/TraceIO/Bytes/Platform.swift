@@ -173,6 +173,39 @@ package enum Platform {
     getenv(name).map { String(cString: $0) }.flatMap { $0.isEmpty ? nil : $0 }
   }
 
+  /// The path from the root, without links; nil if there is no such file.
+  package static func absolutePath(of path: String) -> String? {
+    guard let resolved = realpath(path, nil) else { return nil }
+    defer { free(resolved) }
+    return String(cString: resolved)
+  }
+
+  /// Starts a program from `PATH` with its standard streams on /dev/null, and does not wait for it.
+  ///
+  /// It gets a process group of its own, so that Ctrl-C in the terminal does not end it.
+  package static func launch(_ words: [String]) throws(Failure) {
+    #if canImport(Darwin)
+      var (actions, attributes): (posix_spawn_file_actions_t?, posix_spawnattr_t?) = (nil, nil)
+    #else
+      var (actions, attributes) = (posix_spawn_file_actions_t(), posix_spawnattr_t())
+    #endif
+    posix_spawn_file_actions_init(&actions)
+    posix_spawnattr_init(&attributes)
+    let arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
+    defer {
+      for argument in arguments { free(argument) }
+      posix_spawnattr_destroy(&attributes)
+      posix_spawn_file_actions_destroy(&actions)
+    }
+    for stream in [standardInput, standardOutput, standardError] {
+      posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0)
+    }
+    posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP))
+    var process = pid_t()
+    let code = posix_spawnp(&process, words[0], &actions, &attributes, arguments, environ)
+    if code != 0 { throw Failure(code: code) }
+  }
+
   package static func isTerminal(_ descriptor: CInt) -> Bool { isatty(descriptor) == 1 }
 
   /// The width of a terminal in columns; nil if the descriptor is not a terminal.

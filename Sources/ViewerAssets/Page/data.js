@@ -33,8 +33,9 @@
  * @property {string} name The property or the warning.
  * @property {string} headline
  * @property {{label: string, text: string}[]} details The rule and the cause.
- * @property {number} run
+ * @property {number} run -1 if the page holds none of the cited lines.
  * @property {number} step The step that completes the proof.
+ * @property {Numeral[]} indices The log indices that it is about.
  * @property {MarkData[]} marks
  * @property {number[]} story The steps that explain the finding, in order.
  */
@@ -54,8 +55,7 @@
  * @property {string} group
  * @property {LaneData[]} lanes
  * @property {StepColumns} steps
- * @property {string|null} date The date of the first timestamp.
- * @property {number} dayOffset Milliseconds from midnight to the time that `steps.time` counts from.
+ * @property {Record<number, string>} dates The date of each day that `steps.time` reaches.
  * @property {StateData[]} states
  * @property {LogData[]} logs
  * @property {[previous: number, first: Numeral, last: Numeral, term: Numeral][]} segments Consecutive entries of one term.
@@ -67,13 +67,14 @@
  * @property {number[]} outline The elections and faults, which summarize a run without a finding.
  * @property {{property: string, step: number, finding: number}[]} violations The first step at which each property is violated.
  * @property {{step: number, count: number}[]} cuts Events were omitted before these steps.
- * @property {[lane: number, step: number, state: number, log: number][]} resumptions The states after omitted events.
+ * @property {[lane: number, step: number, state: number, log: number][]} resumptions States that begin without an event of their lane.
  */
 
 /**
  * @typedef {object} LaneData
  * @property {string} name
  * @property {boolean} isServer False for the lane of a client history.
+ * @property {boolean} isComplete Whether the server's state is still known after its last event.
  */
 
 /**
@@ -82,17 +83,22 @@
  * @property {number[]} lane
  * @property {number[]} kind An index into `kinds`.
  * @property {number[]} symbol An index into `SYMBOLS`.
- * @property {number[]} text What happened, to follow the lane's name.
+ * @property {number[]} text What happened, as a sentence.
  * @property {number[]} state The lane's state after the step.
  * @property {number[]} changed Bit i is set if the step changed field i of the state.
  * @property {number[]} log The lane's log after the step.
- * @property {(number|null)[]} time Microseconds.
+ * @property {(number|null)[]} time Microseconds from the midnight before the first event.
  * @property {number[]} file
  * @property {number[]} line
+ * @property {number[]} part Which of a line's states, counted from 1; empty if no line has several.
  */
 
 /** @typedef {number|string} Numeral */
-/** @typedef {'follower'|'pre-candidate'|'candidate'|'leader'|'learner'|'down'} Role */
+/**
+ * A server is `silent` from its last event to a restart, if the trace does not show when it stopped.
+ * @typedef {'follower'|'pre-candidate'|'candidate'|'leader'|'learner'|'down'|'silent'} Role
+ */
+
 /** @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null]} StateData */
 
 /**
@@ -100,11 +106,11 @@
  * @typedef {[segment: number, segmentCount: number, payload: number, payloadCount: number, end: Numeral|null, snapshot: Numeral|null]} LogData
  */
 
-/** @typedef {[from: number, to: number, sent: number, ended: number, fate: number, isReply: number, text: number]} MessageData */
+/** @typedef {[from: number, to: number, sent: number, ended: number, fate: number, isReply: number, text: number, route: number]} MessageData */
 
 /**
  * A client's operation from its call to its return.
- * @typedef {[called: number, returned: number, client: number, text: number, outcome: 'ok'|'failed'|'unknown', isRead: number]} OperationData
+ * @typedef {[called: number, returned: number, client: number, text: number, outcome: 'ok'|'failed'|'unknown', isRead: number, label: number]} OperationData
  */
 
 /**
@@ -118,8 +124,16 @@
  * Where two traces differ.
  * @typedef {object} ComparisonData
  * @property {string} headline
- * @property {boolean} isSame
- * @property {{title: string, text: string, sides: {run: number, step: number, isOwn: boolean}[]}[]} differences
+ * @property {'same'|'differ'|'notComparable'} verdict
+ * @property {string} summary What was compared, and what was not.
+ * @property {DifferenceData[]} differences The first of all comes first.
+ */
+
+/**
+ * @typedef {object} DifferenceData
+ * @property {string} title
+ * @property {string} text
+ * @property {{run: number, step: number, own: number[]}[]} sides Where it is in each trace, and the steps that only this trace has.
  */
 
 /**

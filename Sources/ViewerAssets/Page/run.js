@@ -1,3 +1,20 @@
+import { DAY, clock } from './format.js';
+import { partition } from './sorted.js';
+
+/**
+ * A stretch of a lane with one role and term, up to the next band.
+ * @typedef {object} Band
+ * @property {number} start A step, or halfway between two steps if the band does not begin with an event.
+ * @property {number} after The lane's latest step when the band begins.
+ * @property {import('./data.js').Role|null} role
+ * @property {import('./data.js').Numeral|null} term
+ */
+
+/**
+ * A lane's states and logs from each of a list of steps on.
+ * @typedef {{from: number[], states: number[], logs: number[], bands: Band[], lastStep: number}} Track
+ */
+
 /** One Raft group of a trace, indexed for drawing. */
 export class Run {
   /**
@@ -6,8 +23,139 @@ export class Run {
    */
   constructor(trace, index = 0) {
     this.trace = trace;
+    this.index = index;
     this.data = trace.runs[index];
+    this.steps = this.data.steps;
+    this.lanes = this.data.lanes;
     /** The number of steps. Components take a step from 0 to `count - 1`, or -1 for the time before the first event. */
-    this.count = this.data.steps.lane.length;
+    this.count = this.steps.lane.length;
+    this.hasTimes = this.steps.time.some((time) => time !== null);
+    /** @type {Track[]} */
+    this.tracks = this.lanes.map(() => ({ from: [], states: [], logs: [], bands: [], lastStep: -1 }));
+    this.indexTracks();
+  }
+
+  /** @private */
+  indexTracks() {
+    const resumptions = [...this.data.resumptions].sort((a, b) => a[1] - b[1]);
+    let next = 0;
+    for (let step = 0; step <= this.count; step++) {
+      for (; next < resumptions.length && resumptions[next][1] <= step; next++) {
+        const [lane, , state, log] = resumptions[next];
+        this.extend(this.tracks[lane], step - 0.5, state, log);
+      }
+      if (step === this.count) break;
+      const track = this.tracks[this.steps.lane[step]];
+      track.lastStep = step;
+      this.extend(track, step, this.steps.state[step], this.steps.log[step]);
+    }
+  }
+
+  /**
+   * @private
+   * @param {Track} track
+   * @param {number} start
+   * @param {number} state
+   * @param {number} log
+   */
+  extend(track, start, state, log) {
+    track.from.push(start);
+    track.states.push(state);
+    track.logs.push(log);
+    const [role, term] = this.data.states[state];
+    const last = track.bands[track.bands.length - 1];
+    if (!last || last.role !== role || last.term !== term) track.bands.push({ start, after: track.lastStep, role, term });
+  }
+
+  /** The numbers of the lanes that are servers. */
+  get servers() {
+    return this.lanes.flatMap((lane, number) => (lane.isServer ? [number] : []));
+  }
+
+  /**
+   * What the trace has shown of a lane once a step has happened.
+   * @param {number} lane
+   * @param {number} step
+   */
+  at(lane, step) {
+    const { from, states, logs } = this.tracks[lane];
+    const place = partition(from.length, (i) => from[i] <= step) - 1;
+    return { state: this.data.states[place < 0 ? 0 : states[place]], log: this.data.logs[place < 0 ? 0 : logs[place]] };
+  }
+
+  /** @param {number} step */
+  sentence(step) {
+    return this.trace.texts[this.steps.text[step]];
+  }
+
+  /** @param {number} step */
+  time(step) {
+    const time = this.steps.time[step];
+    return time === null ? '' : clock(time);
+  }
+
+  /** @param {number} step */
+  date(step) {
+    const time = this.steps.time[step];
+    return (time !== null && this.data.dates[Math.floor(time / DAY)]) || '';
+  }
+
+  /**
+   * A step's `file:line`.
+   * @param {number} step
+   */
+  location(step) {
+    const part = this.steps.part[step];
+    return `${this.trace.files[this.steps.file[step]].name}:${this.steps.line[step]}${part ? `#${part}` : ''}`;
+  }
+
+  /**
+   * A line of a step's file; undefined if the page does not hold it.
+   * @param {number} step
+   * @param {number} [offset] The distance from the step's own line.
+   * @returns {string|undefined}
+   */
+  line(step, offset = 0) {
+    const { excerpts } = this.trace.files[this.steps.file[step]];
+    const line = this.steps.line[step] + offset;
+    const excerpt = excerpts[partition(excerpts.length, (i) => excerpts[i][0] <= line) - 1];
+    return excerpt && excerpt[1][line - excerpt[0]];
+  }
+
+  /**
+   * The steps of other lanes that a step directly depends on.
+   * @param {number} step
+   */
+  causes(step) {
+    const links = this.data.dependencies;
+    return links.slice(partition(links.length, (i) => links[i][0] < step), partition(links.length, (i) => links[i][0] <= step))
+      .map((link) => link[1]);
+  }
+
+  /**
+   * A step and all steps that it depends on, directly or not, in order.
+   * @param {number} step
+   */
+  past(step) {
+    const { lane } = this.steps;
+    const links = this.data.dependencies;
+    const frontier = this.lanes.map((_, number) => (number === lane[step] ? step : -1));
+    const past = [];
+    let link = links.length - 1;
+    for (let earlier = step; earlier >= 0; earlier--) {
+      if (earlier > frontier[lane[earlier]]) continue;
+      past.push(earlier);
+      for (; link >= 0 && links[link][0] >= earlier; link--) {
+        const [later, cause] = links[link];
+        if (later === earlier) frontier[lane[cause]] = Math.max(frontier[lane[cause]], cause);
+      }
+    }
+    return past.reverse();
+  }
+
+  /** The marks of the first finding in this group. */
+  get leadingMarks() {
+    const finding = this.trace.findings.find((one) => one.run === this.index);
+    return finding ? finding.marks : [];
   }
 }

@@ -1,12 +1,22 @@
+import { fill, html } from './dom.js';
+import { clipped } from './format.js';
+
+/** @typedef {import('./data.js').StateData} State */
+
+/** Each column's heading, the bits of `changed` that belong to it, and its text. */
+const COLUMNS = /** @type {[string, number, (state: State) => string|number|null][]} */ ([
+  ['role', 1, (state) => (state[0] === 'silent' ? 'down?' : state[0])],
+  ['term', 2, (state) => state[1]],
+  ['vote', 4, (state) => state[2]],
+  ['last entry', 24, ([, , , index, term]) => (index === 0 ? 'none' : index !== null && term !== null ? `${index}@${term}` : index)],
+  ['commit', 32, (state) => state[5]],
+]);
+
 /** Each server's role, term, vote, last entry and commit index, with the step's changes marked. */
 export class ServerTable {
-  /**
-   * @param {HTMLElement} container The component fills it. The page must load palette.css and components.css.
-   * @param {{onSelect?: (step: number) => void}} [options]
-   */
-  constructor(container, options = {}) {
+  /** @param {HTMLElement} container The component fills it. The page must load palette.css and components.css. */
+  constructor(container) {
     this.container = container;
-    this.options = options;
   }
 
   /**
@@ -14,6 +24,27 @@ export class ServerTable {
    * @param {number} step
    */
   show(run, step) {
-    this.container.textContent = `${step + 1} of ${run.count}`;
+    const rows = run.servers.map((lane) => {
+      const { name } = run.lanes[lane];
+      const isActing = run.steps.lane[step] === lane;
+      const { state } = run.at(lane, step);
+      const before = run.at(lane, step - 0.5).state;
+      const cells = COLUMNS.map(([heading, bits, text]) => {
+        const [value, old] = [text(state), text(before)];
+        if (value === null) return html('td', { class: 'unknown', title: 'The trace does not show it.' }, '?');
+        const isChanged = isActing && (run.steps.changed[step] & bits) !== 0;
+        const isRole = heading === 'role';
+        const hint = isRole && state[0] === 'silent' ? 'Its next event is a restart; the trace does not show when it stopped.' : String(value);
+        return html('td', { title: isChanged && old !== null ? `${value}, was ${old}` : hint },
+          isRole && html('span', { class: `swatch ${state[0]}` }),
+          html(isChanged ? 'mark' : 'span', {}, clipped(String(value), 14)),
+          isChanged && !isRole && old !== null && old !== value && html('del', {}, clipped(String(old), 8)));
+      });
+      return html('tr', { class: isActing && 'acting' }, html('th', { scope: 'row', title: name }, clipped(name, 14)), ...cells);
+    });
+    const headings = ['server', ...COLUMNS.map((column) => column[0])].map((text) => html('th', { scope: 'col' }, text));
+    fill(this.container, rows.length === 0
+      ? html('p', { class: 'nothing' }, 'The trace shows no server.')
+      : html('table', { class: 'servers' }, html('thead', {}, html('tr', {}, ...headings)), html('tbody', {}, ...rows)));
   }
 }

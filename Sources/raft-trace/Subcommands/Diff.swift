@@ -12,6 +12,7 @@ struct Diff: ParsableCommand {
         raft-trace diff good.ndjson bad.ndjson
         raft-trace diff run1/ run2/
         raft-trace diff a1.log a2.log --with b1.log b2.log
+        raft-trace diff good.ndjson bad.ndjson -o diff.html
 
       The first trace is called A and the second B. A directory is one trace, with one log per server. Servers are \
       compared by their events, not by timestamps. A field that only one trace records is not a difference. See \
@@ -86,6 +87,14 @@ struct Diff: ParsableCommand {
   @Option(help: "Report format: text, or one JSON document (Documentation/comparison.schema.json).")
   var output: Output = .text
 
+  @Option(
+    name: [.customShort("o"), .customLong("html")],
+    help: ArgumentHelp(
+      "Also write an HTML file that shows both traces side by side from their first difference.",
+      valueName: "file"),
+    completion: .file())
+  var page: String?
+
   @Flag(help: "List every server and its differences, instead of a one-screen summary.")
   var details = false
 
@@ -94,14 +103,34 @@ struct Diff: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  func validate() throws {
+    guard let page, page == "-" || Output(rawValue: page) != nil else { return }
+    throw ValidationError("-o needs the name of an HTML file. --output selects the format of the report.")
+  }
+
   func run() throws {
     let paths = try sides()
     let table = try InputOptions.formatTable(mappings: mapping)
-    let a = try ComparedInput(input(paths.a, format: formatA, table))
-    let b = try ComparedInput(input(paths.b, format: formatB, table))
+    let inputs = Sides(
+      a: try input(paths.a, format: formatA, table), b: try input(paths.b, format: formatB, table))
+    let protected = ProtectedFiles(
+      inputs: paths.a + paths.b + inputs.a.files.paths + inputs.b.files.paths + mapping)
+    if let page { try protected.requireUnprotected(page) }
+    let a = try ComparedInput(inputs.a, isShown: page != nil)
+    let b = try ComparedInput(inputs.b, isShown: page != nil)
     let options = try comparisonOptions(a, b)
     let report = TraceComparison(a: a.trace, b: b.trace, options: options).report()
     let context = ComparisonContext(a: a.context, b: b.context)
+    if let page {
+      let comparison = ViewerComparison(report, context: context)
+      if let first = try a.viewerTrace(around: comparison.anchors(.a)),
+        let second = try b.viewerTrace(around: comparison.anchors(.b))
+      {
+        let bytes = ViewerPage(Sides(a: first, b: second), comparison: comparison).bytes
+        try OutputFile.write([(page, bytes)], protecting: protected)
+        Console.say("\(ReadingError.escape(page)): \(first.extent) of A and \(second.extent) of B")
+      }
+    }
     switch output {
     case .text:
       var options = colour.textOptions
@@ -173,16 +202,31 @@ private struct ComparedInput {
   let trace: ComparedTrace
   let context: ReportContext
   let wasReadToEnd: Bool
+  private let files: CommandInput
+  /// What the viewer needs besides the comparison.
+  private var checked: (files: RereadableFiles, result: CheckResult)?
 
-  init(_ files: CommandInput) throws {
+  /// - Parameter isShown: whether a page will show the trace.
+  init(_ files: CommandInput, isShown: Bool) throws {
+    self.files = files
+    let rereadable = isShown ? try RereadableFiles(files.files.paths) : nil
     let symbols = TraceSymbols()
     var trace = ComparedTrace(symbols: symbols)
-    let input = try files.read(symbols: symbols) { events, _ in
+    let input = try files.read(rereadable, symbols: symbols) { events, _ in
       for event in events { trace.append(event) }
     }
     self.trace = trace
     context = ReportContext(symbols: symbols, inputs: input.files.map(ReportContext.Input.init))
     wasReadToEnd = input.wasReadToEnd
+    guard let rereadable else { return }
+    let result = try TraceChecker.check(
+      sources: rereadable.sources(), options: CheckOptions(reading: files.options))
+    checked = (rereadable, result)
+  }
+
+  /// The trace as the viewer shows it; nil unless it was read for a page.
+  func viewerTrace(around lines: [SourcePosition]) throws -> ViewerTrace? {
+    try checked.map { try files.viewerTrace(of: $0.result, $0.files, anchors: lines) }
   }
 
   var formats: Set<String> { Set(context.inputs.map(\.format)) }

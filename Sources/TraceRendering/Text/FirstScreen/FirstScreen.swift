@@ -58,7 +58,7 @@ struct FirstScreen {
     return page
   }
 
-  private func writeVerdict(to page: inout TextPage) {
+  func writeVerdict(to page: inout TextPage) {
     let heading: [TextSpan]
     switch report.verdict {
     case .violates: return page.flow([TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading)])

@@ -1,0 +1,48 @@
+import TraceFormat
+
+/// The shapes of the viewer's data.
+extension JSONWriter {
+  mutating func member(_ key: StaticString, _ flag: Bool) {
+    self.key(key)
+    value(flag)
+  }
+
+  mutating func member(_ key: StaticString, _ numbers: [Int]) {
+    self.key(key)
+    row(numbers)
+  }
+
+  mutating func row(_ numbers: [Int]) {
+    beginArray()
+    for number in numbers { value(number) }
+    endArray()
+  }
+
+  /// Writes an array of arrays as a member.
+  mutating func rows<Row>(_ key: StaticString, _ rows: [Row], _ cells: (inout JSONWriter, Row) -> Void) {
+    array(key) { json in
+      for row in rows {
+        json.beginArray()
+        cells(&json, row)
+        json.endArray()
+      }
+    }
+  }
+
+  /// Writes an array of objects as a member.
+  mutating func objects<Item>(
+    _ key: StaticString, _ items: [Item], _ members: (inout JSONWriter, Item) -> Void
+  ) {
+    array(key) { json in
+      for item in items { json.object { members(&$0, item) } }
+    }
+  }
+
+  mutating func optional(_ text: String?) { if let text { value(text) } else { null() } }
+
+  /// Writes a term or an index; as a string if JavaScript would round the number.
+  mutating func numeral(_ number: UInt64?) {
+    guard let number else { return null() }
+    if number < 1 << 53 { value(number) } else { value(String(number)) }
+  }
+}

@@ -1,0 +1,105 @@
+import TraceFormat
+
+/// The input's own lines that the viewer shows: those of the kept events, and their neighbours.
+struct SourceLines {
+  private struct File {
+    var name: String
+    var path: String
+    var wanted: Set<Int> = []
+    /// Consecutive lines, and the number of the first.
+    var excerpts: [(first: Int, lines: [String])] = []
+  }
+
+  /// The lines are shortened to fit about this many bytes.
+  private static let byteBudget = 32 << 20
+  private static let lineLengths = 100...2000
+  /// The number of neighbours on each side, in a trace of up to `manyEvents` events and around findings.
+  private static let radius = 4
+  private static let manyEvents = 20_000
+
+  private var files: [File] = []
+  private var numbers: [FileID: Int] = [:]
+
+  /// - Parameter cited: the lines of the findings.
+  init(of positions: [SourcePosition], cited: Set<SourcePosition>, symbols: TraceSymbols) {
+    let places = LinePlaces(symbols)
+    var paths = NumberedValues<String>()
+    for position in positions {
+      let place = symbols.located(position)
+      let number = numbers[place.file] ?? paths.number(symbols[place.file])
+      numbers[place.file] = number
+      if number == files.count {
+        files.append(File(name: places.name(place.file), path: symbols[place.file]))
+      }
+      let radius = positions.count <= Self.manyEvents || cited.contains(position) ? Self.radius : 1
+      files[number].wanted.formUnion(Int(place.line) - radius...Int(place.line) + radius)
+    }
+  }
+
+  func number(of file: FileID) -> Int { numbers[file] ?? -1 }
+
+  /// Reads the wanted lines of each text file that `open` can provide.
+  mutating func read(_ open: (String) throws -> ByteSource?) rethrows {
+    let share = Self.byteBudget / max(files.reduce(0) { $0 + $1.wanted.count }, 1)
+    let length = min(max(share, Self.lineLengths.lowerBound), Self.lineLengths.upperBound)
+    for i in files.indices {
+      guard let source = try open(files[i].path) else { continue }
+      files[i].excerpts = Self.excerpts(of: LineReader(source), wanted: files[i].wanted, length: length)
+    }
+  }
+
+  func write(to json: inout JSONWriter) {
+    json.objects("files", files) { json, file in
+      json.member("name", file.name)
+      json.rows("excerpts", file.excerpts) { json, excerpt in
+        json.value(excerpt.first)
+        json.beginArray()
+        for line in excerpt.lines { json.value(line) }
+        json.endArray()
+      }
+    }
+  }
+
+  private static func excerpts(of reader: LineReader, wanted: Set<Int>, length: Int)
+    -> [(first: Int, lines: [String])]
+  {
+    reader.skipHole()
+    // Positions in a binary file count records, not lines.
+    let start = reader.prefix(1024)
+    guard start.count(where: { $0 < 9 || (14..<27).contains($0) }) * 50 <= start.count else { return [] }
+    var excerpts: [(first: Int, lines: [String])] = []
+    let end = wanted.max() ?? 0
+    while true {
+      let line: LineReader.Line
+      do throws(ReadingError) {
+        guard let next = try reader.next(), next.number <= end else { return excerpts }
+        line = next
+      } catch {
+        // The check has already reported it.
+        if error.linesBehindAreReadable { continue }
+        return excerpts
+      }
+      guard wanted.contains(line.number) else { continue }
+      if excerpts.last.map({ $0.first + $0.lines.count }) != line.number {
+        excerpts.append((line.number, []))
+      }
+      let text = reader.withBytes(of: line) { bytes in
+        bytes.withUnsafeBufferPointer { Self.text(of: $0, length: length) }
+      }
+      excerpts[excerpts.count - 1].lines.append(text)
+    }
+  }
+
+  private static func text(of bytes: UnsafeBufferPointer<UInt8>, length: Int) -> String {
+    var end = min(bytes.count, length)
+    while end > 0, end < bytes.count, bytes[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
+    let kept = UnsafeBufferPointer(rebasing: bytes[..<end])
+    var text = String(decoding: kept, as: UTF8.self)
+    if kept.contains(where: { $0 < 32 || $0 > 126 }) {
+      if kept.last == UInt8(ascii: "\r") { text.unicodeScalars.removeLast() }
+      text = text.split(separator: "\t", omittingEmptySubsequences: false)
+        .map { VisibleText.escaped(String($0)) }.joined(separator: "\t")
+    }
+    return end < bytes.count ? text + "…" : text
+  }
+}

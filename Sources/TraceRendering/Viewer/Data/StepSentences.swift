@@ -1,0 +1,75 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The viewer's sentence for each event, in the words of the report.
+struct StepSentences {
+  let sentences: Sentences
+  let labels: EventLabels
+
+  init(_ symbols: TraceSymbols) {
+    sentences = Sentences(symbols: symbols)
+    labels = EventLabels(symbols, sentences: sentences)
+  }
+
+  func sentence(_ record: ViewerRecording.Record) -> String {
+    let server = record.event.server
+    let name = sentences.name(server)
+    var inTerm: String { sentences.phrase(record.term, after: "in") }
+    switch record.event.kind {
+    case .start:
+      return "\(name) \(record.isRestart ? "restarts" : "starts")"
+        + sentences.phrase(Recovered(record.event.observation), of: server)
+    case .roleChanged(let role): return "\(name) becomes \(sentences.phrase(role))\(inTerm)"
+    case .campaignStarted: return "\(name) starts an election"
+    case .voteDecided(let vote):
+      let noun = vote.isPreVote ? "pre-vote" : "vote"
+      let verb = vote.isGranted ? "\(noun)s for" : "denies its \(noun) to"
+      return "\(name) \(verb) \(sentences.name(vote.candidate, from: server))\(inTerm)"
+    case .leaderObserved(let leader):
+      let verb = leader == server ? "sees itself" : "follows \(sentences.name(leader))"
+      return "\(name) \(verb) as leader\(inTerm)"
+    case .messageSent(let message): return sentences.sends(message, server)
+    case .messageReceived(let message): return sentences.receives(message, server)
+    case .messageDropped(let message): return "\(route(message)) is lost: \(labels.label(message))"
+    case .messageDuplicated(let message): return "\(route(message)) is duplicated: \(labels.label(message))"
+    case .clientCalled(let operation): return sentences.asks(operation)
+    case .clientReturned(let operation): return answer(operation)
+    case .serverNamed, .stop, .crash, .entriesAppended, .logTruncated, .persisted, .committed, .applied,
+      .snapshotTaken, .snapshotInstalled, .configurationProposed, .configurationInUse, .leaseHeld,
+      .troubleReported, .observed:
+      return record.event.kind.statement.map { sentences.sentence($0, of: server) }
+        ?? "\(name) \(labels.label(record.selected()))"
+    }
+  }
+
+  /// The sender and the receiver, as in `n1 → n2`.
+  func route(_ message: Message) -> String {
+    "\(labels.name(message.source)) → \(message.destination.value.map { labels.name($0) } ?? "?")"
+  }
+
+  private func answer(_ operation: ClientOperation) -> String {
+    let client = "client \(sentences.phrase(operation.client))"
+    if operation.outcome == .known(.indefinite) { return "\(client)'s request has an unknown outcome" }
+    if operation.outcome == .known(.failed), operation.action.value ?? .read == .read, !operation.isAppend {
+      return "\(client)'s request fails"
+    }
+    return sentences.isAnswered(operation)
+  }
+}
+
+extension EventKind {
+  /// The statement that says all about an event of the log; nil if there is none.
+  fileprivate var statement: Statement? {
+    switch self {
+    case .entriesAppended(let batch) where batch.count == .known(1): batch.entries.first.map { .appended($0) }
+    case .logTruncated(let index): .truncated(from: index)
+    case .persisted(let persistence): .persisted(persistence)
+    case .committed(let advance): .committed(advance.index, entryTerm: advance.entryTerm)
+    case .applied(let entry): .applied(entry)
+    case .snapshotTaken(let snapshot): .tookSnapshot(snapshot)
+    case .snapshotInstalled(let snapshot): .installedSnapshot(snapshot)
+    case .configurationInUse(let change): .configurationIs(change.configuration)
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package import TraceFormat
+
+/// Keeps, in one pass, the events that the viewer shows.
+///
+/// It keeps all events up to a limit. Of a longer trace it keeps windows around given lines, the beginning and the end: it divides the
+/// trace into blocks, and evicts the block that is furthest from all of these. Memory depends on the limit and the number of servers.
+package struct ViewerRecording {
+  /// One server in one group.
+  struct Lane: Hashable {
+    var group: GroupID
+    var server: ServerID
+  }
+
+  /// What the trace has shown of a lane after a number of its events.
+  struct LaneState {
+    var eventCount = 0
+    var view = ServerView()
+    var log = KnownLog()
+  }
+
+  /// An event that is kept.
+  struct Record {
+    var event: TraceEvent
+    /// The number of earlier events of the group that passed the filter.
+    var groupOrdinal: Int
+    /// The number of earlier events of the lane.
+    var laneOrdinal: Int
+    var before: ServerView
+    var after: ServerView
+    /// The log before the event, if the lane's previous event may not be kept.
+    var logBefore: KnownLog?
+    /// Whether the source shows every arrival of a message.
+    var showsArrivals: Bool
+  }
+
+  private struct Block {
+    var number: Int
+    var records: [Record] = []
+    /// The rank of the most important line in the block.
+    var anchor: Int?
+  }
+
+  package static let defaultLimit = 100_000
+  private static let blockCount = 200
+
+  let limit: Int
+  private let filter: EventFilter
+  private let symbols: TraceSymbols
+  private let anchors: [SourcePosition: Int]
+  private var blocks = [Block(number: 0)]
+  private var states: [Lane: LaneState] = [:]
+  /// The lanes whose latest event is in the last block.
+  private var continuedLanes: Set<Lane> = []
+  /// Each lane's state after its last event that passed the filter.
+  private(set) var finalStates: [Lane: LaneState] = [:]
+  /// The number of events of each group that passed the filter.
+  private(set) var groupCounts: [GroupID: Int] = [:]
+  package private(set) var keptCount = 0
+  private(set) var filteredCount = 0
+
+  /// - Parameter anchors: the lines to keep windows around, the most important first.
+  package init(
+    symbols: TraceSymbols, anchors: [SourcePosition] = [], filter: EventFilter = EventFilter(),
+    limit: Int = defaultLimit
+  ) {
+    self.symbols = symbols
+    self.filter = filter
+    self.limit = max(limit, 1)
+    self.anchors = Dictionary(zip(anchors, 0...)) { first, _ in first }
+  }
+
+  /// The number of events that passed the filter.
+  package var totalCount: Int { groupCounts.values.reduce(0, +) }
+
+  /// The kept events in the order in which they were read.
+  var records: some Sequence<Record> { blocks.lazy.flatMap(\.records) }
+
+  /// Takes the next events of the trace.
+  package mutating func add(_ events: [TraceEvent], dialect: SourceDialect) {
+    for var event in events {
+      event.server = symbols.canonical(event.server)
+      add(event, showsArrivals: dialect.isComplete && dialect.showsMessages)
+    }
+  }
+
+  private mutating func add(_ event: TraceEvent, showsArrivals: Bool) {
+    let lane = Lane(group: event.group, server: event.server)
+    let before = states[lane] ?? LaneState()
+    var after = before
+    after.eventCount += 1
+    after.view = before.view.after(event)
+    after.log.follow(event)
+    states[lane] = after
+    guard isWanted(event, term: event.ownTerm.or(after.view.term)) else {
+      filteredCount += 1
+      continuedLanes.remove(lane)
+      return
+    }
+    finalStates[lane] = after
+    if blocks[blocks.count - 1].records.count >= max(limit / Self.blockCount, 1) {
+      blocks.append(Block(number: blocks[blocks.count - 1].number + 1))
+      continuedLanes.removeAll(keepingCapacity: true)
+    }
+    let last = blocks.count - 1
+    blocks[last].records.append(
+      Record(
+        event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
+        before: before.view, after: after.view,
+        logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, showsArrivals: showsArrivals))
+    if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
+    groupCounts[event.group, default: 0] += 1
+    keptCount += 1
+    if keptCount > limit { evict() }
+  }
+
+  private func isWanted(_ event: TraceEvent, term: Observed<Term>) -> Bool {
+    guard filter.group == nil || filter.group == event.group else { return false }
+    var located = event
+    located.position = symbols.located(event.position)
+    return filter.admits(located, term: term)
+  }
+
+  /// Removes the block that is furthest from an anchor and from both ends; if all are anchors, the least important one.
+  private mutating func evict() {
+    var distances = blocks.map { min($0.number, blocks[blocks.count - 1].number - $0.number) + 1 }
+    for order in [Array(blocks.indices), blocks.indices.reversed()] {
+      var nearest: Int?
+      for i in order {
+        if blocks[i].anchor != nil { nearest = blocks[i].number }
+        if let nearest { distances[i] = min(distances[i], abs(blocks[i].number - nearest)) }
+      }
+    }
+    let worst = blocks.indices.dropLast().max {
+      (distances[$0], blocks[$0].anchor ?? 0) < (distances[$1], blocks[$1].anchor ?? 0)
+    }
+    if let worst { keptCount -= blocks.remove(at: worst).records.count }
+  }
+}

@@ -1,0 +1,145 @@
+import TraceFormat
+
+/// The kept events of one Raft group in the order of display, and how they are linked.
+///
+/// A step is an event's place in that order. Each window is ordered and paired on its own, so that no message is joined across omitted events.
+struct ViewerRun {
+  typealias Record = ViewerRecording.Record
+
+  /// A client's operation; a step is nil if the trace does not show it.
+  struct Operation {
+    var called: Int?
+    var returned: Int?
+  }
+
+  private struct Request: Hashable {
+    var file: FileID?
+    var client: NameID
+    var number: UInt64
+  }
+
+  let group: GroupID
+  private(set) var steps: [Record] = []
+  /// The step that sent the message that arrives, by step.
+  private(set) var departures: [Int?] = []
+  /// The steps of other lanes that a step needs in its past, by step.
+  private(set) var dependencies: [[Int]] = []
+  /// The steps before which events were omitted, and how many.
+  private(set) var cuts: [(step: Int, count: Int)] = []
+  private(set) var operations: [Operation] = []
+  private var stepsOfLines: [SourcePosition: [Int]] = [:]
+
+  /// - Parameter total: the number of the group's events, including those that were not kept.
+  init(group: GroupID, records: [Record], total: Int, symbols: TraceSymbols) {
+    self.group = group
+    var (start, expected) = (0, 0)
+    for end in records.indices
+    where end == records.count - 1 || records[end + 1].groupOrdinal != records[end].groupOrdinal + 1 {
+      if records[start].groupOrdinal > expected {
+        cuts.append((steps.count, records[start].groupOrdinal - expected))
+      }
+      append(window: Array(records[start...end]), symbols)
+      (start, expected) = (end + 1, records[end].groupOrdinal + 1)
+    }
+    if total > expected { cuts.append((steps.count, total - expected)) }
+    for step in steps.indices { stepsOfLines[steps[step].event.position, default: []].append(step) }
+    pairOperations(symbols)
+  }
+
+  /// The steps that were read from a line.
+  func steps(at position: SourcePosition) -> [Int] { stepsOfLines[position] ?? [] }
+
+  /// The steps at which a server became leader.
+  var elections: [Int] { steps.indices.filter { steps[$0].isElection } }
+
+  /// The elections and faults.
+  var outline: [Int] { steps.indices.filter { steps[$0].isElection || steps[$0].isFault } }
+
+  private mutating func append(window: [Record], _ symbols: TraceSymbols) {
+    let events = window.enumerated().map { $1.selected(ordinal: $0) }
+    let pairing = MessagePairing(events.map(\.event))
+    let links = CausalLinks(events, pairing: pairing)
+    let order = Self.interleavingClients(DisplayOrder(events, pairing: pairing).places, window, symbols)
+    var stepOfPlace = Array(repeating: 0, count: window.count)
+    for (offset, place) in order.enumerated() { stepOfPlace[place] = steps.count + offset }
+    for place in order {
+      steps.append(window[place])
+      departures.append(pairing.departures[place].map { stepOfPlace[$0] })
+      dependencies.append(links.predecessors[place].map { stepOfPlace[$0] })
+    }
+  }
+
+  /// Places a separate client history among the servers' events by its timestamps, because it has no terms.
+  private static func interleavingClients(_ order: [Int], _ window: [Record], _ symbols: TraceSymbols)
+    -> [Int]
+  {
+    guard let lane = Set(window.map(\.event.server)).first(where: symbols.areClients),
+      window.contains(where: { $0.event.position.file != window[0].event.position.file })
+    else { return order }
+    var clients = order.filter { window[$0].event.server == lane }[...]
+    var result: [Int] = []
+    for place in order where window[place].event.server != lane {
+      while let time = window[place].event.time.value, let next = clients.first,
+        let own = window[next].event.time.value, own <= time
+      {
+        result.append(clients.removeFirst())
+      }
+      result.append(place)
+    }
+    return result + clients
+  }
+
+  private mutating func pairOperations(_ symbols: TraceSymbols) {
+    var open: [Request: Int] = [:]
+    for step in steps.indices {
+      let event = steps[step].event
+      guard let operation = event.kind.clientOperation else { continue }
+      // Each history numbers its own requests.
+      let request = Request(
+        file: symbols.areClients(event.server) ? event.position.file : nil, client: operation.client,
+        number: operation.request)
+      if case .clientCalled = event.kind {
+        open[request] = operations.count
+        operations.append(Operation(called: step))
+      } else if let number = open.removeValue(forKey: request) {
+        operations[number].returned = step
+      } else {
+        operations.append(Operation(returned: step))
+      }
+    }
+  }
+}
+
+extension ViewerRecording.Record {
+  func selected(ordinal: Int = 0) -> SelectedEvent {
+    SelectedEvent(event: event, ordinal: ordinal, before: before, after: after)
+  }
+
+  /// The term that the event is about.
+  var term: Observed<Term> { event.ownTerm.or(after.term) }
+
+  /// Whether the server is first shown as leader of its term.
+  var isElection: Bool {
+    after.role == .known(.leader) && (before.role != after.role || before.term != after.term)
+  }
+
+  var isRestart: Bool { event.kind == .start && (before.isUp.isKnown || before.term.isKnown) }
+
+  var isFault: Bool {
+    switch event.kind {
+    case .stop, .crash, .logTruncated: true
+    case .troubleReported(let report): report.trouble == .panic
+    default: isRestart
+    }
+  }
+}
+
+extension EventKind {
+  /// The operation of a client's call or return.
+  var clientOperation: ClientOperation? {
+    switch self {
+    case .clientCalled(let operation), .clientReturned(let operation): operation
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// The viewer as one HTML file that needs no network.
+///
+/// Its content security policy forbids all requests, and allows only the page's own script and style, by their hashes. The data is JSON
+/// without `<`, so no text from a trace can end its element.
+package struct ViewerPage {
+  package let bytes: [UInt8]
+
+  package init(_ trace: ViewerTrace) {
+    self.init(title: trace.title, traces: [trace]) { $0.null() }
+  }
+
+  /// Shows two traces side by side.
+  package init(_ traces: Sides<ViewerTrace>, comparison: ViewerComparison) {
+    self.init(title: "\(traces.a.title) and \(traces.b.title)", traces: [traces.a, traces.b]) { json in
+      json.object { comparison.write(traces, to: &$0) }
+    }
+  }
+
+  private init(title: String, traces: [ViewerTrace], comparison: (inout JSONWriter) -> Void) {
+    var json = JSONWriter(options: .init(escapesHTML: true))
+    json.object { json in
+      json.array("traces") { json in for trace in traces { trace.write(to: &json) } }
+      json.key("comparison")
+      comparison(&json)
+    }
+    let script = ModuleBundle(entry: "main.js", source: ViewerFiles.text).text
+    let style = ["palette.css", "components.css", "page.css"].map(ViewerFiles.text).joined()
+    let policy =
+      "default-src 'none'; script-src \(Self.hash(script)); style-src \(Self.hash(style)); "
+      + "img-src data:; base-uri 'none'; form-action 'none'"
+    bytes = Self.fill(
+      ViewerFiles.text("page.html"),
+      with: [
+        "policy": Array(policy.utf8), "title": Array(XMLText.escaped(title).utf8), "style": Array(style.utf8),
+        "script": Array(script.utf8), "data": json.bytes,
+      ])
+  }
+
+  private static func hash(_ text: String) -> String { "'sha256-\(SHA256(Array(text.utf8)).base64)'" }
+
+  /// Replaces each `@name@` of the template in one pass, so that no value is taken for a placeholder.
+  private static func fill(_ template: String, with values: [String: [UInt8]]) -> [UInt8] {
+    var bytes: [UInt8] = []
+    for (i, part) in template.split(separator: "@", omittingEmptySubsequences: false).enumerated() {
+      guard let value = i.isMultiple(of: 2) ? Array(part.utf8) : values[String(part)] else {
+        preconditionFailure("page.html has an unknown placeholder: \(part)")
+      }
+      bytes += value
+    }
+    return bytes
+  }
+}

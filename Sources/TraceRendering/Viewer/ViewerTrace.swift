@@ -1,0 +1,180 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// Everything that the viewer shows of one checked trace.
+///
+/// It holds every fact about Raft, so that the page only draws. Sources/ViewerAssets/Page/data.js describes the JSON.
+package struct ViewerTrace {
+  let title: String
+  let runs: [ViewerRun]
+  private let report: CheckReport
+  private let context: ReportContext
+  private let recording: ViewerRecording
+  private let findings: [PlacedFinding]
+  private var lines: SourceLines
+
+  /// The lines that a recording should keep windows around, the most important first.
+  package static func anchors(of result: CheckResult) -> [SourcePosition] {
+    ViewerFinding.all(in: result.report, context: ReportContext(result)).flatMap { $0.marks.map(\.position) }
+  }
+
+  /// Shows the events that a recording kept.
+  package init(_ recording: ViewerRecording, report: CheckReport, context: ReportContext, title: String) {
+    let symbols = context.symbols
+    var records: [GroupID: [ViewerRecording.Record]] = [:]
+    for record in recording.records { records[record.event.group, default: []].append(record) }
+    let groups = records.keys.sorted().sorted { NaturalOrder.isBefore(symbols[$0], symbols[$1]) }
+    let runs = (groups.isEmpty ? [TraceSymbols.defaultGroup] : groups).map { group in
+      ViewerRun(
+        group: group, records: records[group] ?? [], total: recording.groupCounts[group] ?? 0,
+        symbols: symbols)
+    }
+    let findings = ViewerFinding.all(in: report, context: context)
+    self.title = VisibleText.name(title)
+    self.report = report
+    self.context = context
+    self.recording = recording
+    self.runs = runs
+    self.findings = findings.map { PlacedFinding($0, in: runs, symbols: symbols) }
+    lines = SourceLines(
+      of: runs.flatMap { $0.steps.map(\.event.position) },
+      cited: Set(findings.flatMap { $0.marks.map(\.position) }), symbols: symbols)
+  }
+
+  /// Shows events that are in memory, with the result of checking them.
+  ///
+  /// The events must use the result's symbols and positions. In a dialect that is complete and shows messages, a message without an
+  /// arrival is still in flight.
+  package init(
+    events: [TraceEvent], result: CheckResult, title: String, dialect: SourceDialect = SourceDialect()
+  ) {
+    var recording = ViewerRecording(symbols: result.symbols, anchors: Self.anchors(of: result))
+    recording.add(events, dialect: dialect)
+    self.init(recording, report: result.report, context: ReportContext(result), title: title)
+  }
+
+  /// Adds the original lines of the events.
+  ///
+  /// - Parameter open: opens the file of a name at its start, or returns nil if it is not an input.
+  package mutating func readLines(_ open: (String) throws -> ByteSource?) rethrows { try lines.read(open) }
+
+  /// How many events the page holds, as in `106 events`.
+  package var extent: String {
+    let total = Numerals.count(recording.totalCount + recording.filteredCount, "event")
+    let isWhole = recording.filteredCount == 0 && recording.keptCount == recording.totalCount
+    return isWhole ? total : "\(Numerals.grouped(recording.keptCount)) of \(total)"
+  }
+
+  /// The `TraceData` as UTF-8; it is safe inside a `script` element.
+  package var json: [UInt8] {
+    var json = JSONWriter(options: .init(escapesHTML: true))
+    write(to: &json)
+    return json.bytes
+  }
+
+  func write(to json: inout JSONWriter) {
+    var texts = NumberedValues<String>()
+    let words = StepSentences(context.symbols)
+    let finalStates = Dictionary(grouping: recording.finalStates) { $0.key.group }
+    json.object { json in
+      json.member("title", title)
+      json.member("verdict", report.verdict.rawValue)
+      writeReport(to: &json)
+      json.member("kinds", EventCategory.allCases.map(\.plural))
+      writeProperties(to: &json)
+      json.objects("findings", findings) { json, finding in write(finding, to: &json) }
+      json.objects("runs", Array(runs.indices)) { json, number in
+        let lanes = (finalStates[runs[number].group] ?? []).map { (server: $0.key.server, state: $0.value) }
+        RunJSON(runs[number], finalStates: lanes, words: words).write(to: &json, texts: &texts, lines: lines)
+        writeViolations(of: number, to: &json)
+      }
+      lines.write(to: &json)
+      json.member("texts", texts.values)
+    }
+  }
+
+  /// Writes the sentences of the report's first screen, unwrapped.
+  private func writeReport(to json: inout JSONWriter) {
+    var options = TextOptions()
+    options.width = 10_000
+    let screen = FirstScreen(ReportText(report, context: context, options: options), room: ScreenRoom())
+    func lines(_ write: (inout TextPage) -> Void) -> [String] {
+      screen.section(write).text(.none).split(separator: "\n").map {
+        String($0.drop { $0 == " " }).replacing(" (--details)", with: "")
+      }
+    }
+    let verdict = lines(screen.writeVerdict).joined().split(separator: " – ", maxSplits: 1)
+    json.member(
+      "headline", findings.first { $0.finding.isViolation }?.finding.headline ?? String(verdict.last ?? ""))
+    json.member("summary", lines(screen.writeSummary).joined(separator: "\n"))
+    json.member("notices", omissions + lines(screen.writeUnread) + lines(screen.writeStatedVerdict))
+  }
+
+  private var omissions: [String] {
+    var notices: [String] = []
+    if recording.keptCount < recording.totalCount {
+      notices.append(
+        "This page holds \(extent): windows around the findings, the beginning and the end. "
+          + "The limit is \(Numerals.grouped(recording.limit)) events (--max). The check covered all of them."
+      )
+    }
+    if recording.filteredCount > 0 {
+      notices.append(
+        "--from, --to, --server and --group excluded \(Numerals.count(recording.filteredCount, "event")). "
+          + "The check covered all of them.")
+    }
+    return notices
+  }
+
+  private func writeProperties(to json: inout JSONWriter) {
+    var properties = report.properties.map {
+      ($0.name.rawValue, $0.status, context.describe($0.name).sentence)
+    }
+    if let replay = report.conformance {
+      let status: PropertyStatus =
+        replay.status == .violates ? .violated : replay.decidesConformity ? .held : .notObservable
+      properties.append((ConformanceDescription.name, status, ConformanceDescription.sentence))
+    }
+    json.objects("properties", properties) { json, property in
+      json.member("name", property.0)
+      json.member("status", property.1.rawValue)
+      json.member("rule", property.2)
+    }
+  }
+
+  private func write(_ placed: PlacedFinding, to json: inout JSONWriter) {
+    json.member("severity", placed.finding.isViolation ? "violation" : "warning")
+    json.member("name", placed.finding.name)
+    json.member("headline", placed.finding.headline)
+    json.objects("details", placed.finding.details) { json, detail in
+      json.member("label", detail.label)
+      json.member("text", detail.text)
+    }
+    json.member("run", placed.run ?? -1)
+    json.member("step", placed.step ?? -1)
+    json.objects("marks", placed.marks) { json, one in
+      json.member("step", one.step)
+      json.member("number", one.mark.number)
+      json.member("part", one.mark.part)
+      json.member("text", one.mark.text)
+    }
+    json.member("story", placed.story)
+  }
+
+  /// Writes the earliest step of a run at which each property is proven to be violated.
+  private func writeViolations(of run: Int, to json: inout JSONWriter) {
+    let own = findings.enumerated().compactMap { number, placed -> (name: String, step: Int, finding: Int)? in
+      guard placed.finding.isViolation, placed.run == run, let step = placed.step else { return nil }
+      return (placed.finding.name, step, number)
+    }
+    var seen: Set<String> = []
+    let firsts = own.sorted { ($0.step, $0.finding) < ($1.step, $1.finding) }.filter {
+      seen.insert($0.name).inserted
+    }
+    json.objects("violations", firsts) { json, first in
+      json.member("property", first.name)
+      json.member("step", first.step)
+      json.member("finding", first.finding)
+    }
+  }
+}

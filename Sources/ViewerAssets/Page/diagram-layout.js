@@ -1,0 +1,103 @@
+import { clamp, range, rank } from './sorted.js';
+
+export const ROW = 24;
+/** The space above the first row and below the last. */
+export const MARGIN = 10;
+const TIME_WIDTH = 98;
+
+/**
+ * What the diagram shows besides the current step.
+ * @typedef {object} DiagramOptions
+ * @property {number[]} [rows] The steps that get a row, in order; by default all. Pass the same array while they do not change.
+ * @property {import('./data.js').MarkData[]} [marks] By default those of the run's first finding.
+ * @property {number[]} [lanes] The lanes to draw; by default all.
+ * @property {boolean} [hidesMessages]
+ * @property {boolean} [isCentred] Whether the current step stays in the middle, so that two diagrams line up.
+ * @property {Set<number>} [matches] The steps that a search found.
+ */
+
+/** Where the diagram's rows, lanes and client bars are. A step without a row lies between the rows around it. */
+export class DiagramLayout {
+  /**
+   * @param {import('./run.js').Run} run
+   * @param {DiagramOptions} options
+   * @param {number} width
+   */
+  constructor(run, options, width) {
+    this.run = run;
+    this.rows = options.rows || range(run.count);
+    this.height = this.rows.length * ROW + 2 * MARGIN;
+    this.isShown = new Uint8Array(run.count);
+    for (const step of this.rows) this.isShown[step] = 1;
+    this.messages = options.hidesMessages ? [] : run.data.messages.filter((one) => this.isShown[one[2]] || this.isShown[one[3]]);
+    this.bars = this.packOperations();
+    this.barOfStep = new Map(this.bars.flatMap((bar) => [[bar.operation[0], bar], [bar.operation[1], bar]]));
+
+    this.showsTimes = run.hasTimes && width >= 700;
+    this.left = this.showsTimes ? TIME_WIDTH : 8;
+    this.servers = run.servers.filter((lane) => !options.lanes || options.lanes.includes(lane));
+    const slots = this.bars.reduce((most, bar) => Math.max(most, bar.slot + 1), 0);
+    const room = (width - this.left) * (slots > 0 && this.servers.length > 0 ? 0.44 : 0.38);
+    const slotRoom = this.servers.length > 0 ? room * 0.3 : room;
+    this.slotWidth = slots > 0 ? clamp(slotRoom / slots, 4, this.servers.length > 0 ? 16 : 76) : 0;
+    this.clientsWidth = slots > 0 ? Math.max(slots * this.slotWidth, 46) : 0;
+    this.laneWidth = clamp((room - this.clientsWidth) / Math.max(this.servers.length, 1), 26, 92);
+    this.clientsLeft = this.left + this.servers.length * this.laneWidth;
+    /** Where the sentences begin. */
+    this.right = this.clientsLeft + this.clientsWidth + 8;
+  }
+
+  /**
+   * Gives each shown operation a column that is free from its call to its return, if possible its client's previous one.
+   * @private
+   */
+  packOperations() {
+    /** @type {{end: number, client: number}[]} */
+    const slots = [];
+    return this.run.data.operations.filter((one) => this.isShown[one[0]] || this.isShown[one[1]]).map((operation) => {
+      const [called, returned, client] = operation;
+      const top = called < 0 ? this.y(returned) - ROW : this.y(called);
+      const bottom = returned < 0 ? top + ROW : this.y(returned);
+      let slot = slots.findIndex((one) => one.end < top && one.client === client);
+      if (slot < 0) slot = slots.findIndex((one) => one.end < top);
+      if (slot < 0) slot = slots.length;
+      slots[slot] = { end: bottom + ROW / 2, client };
+      return { operation, slot, top, bottom };
+    });
+  }
+
+  /**
+   * The vertical centre of a step.
+   * @param {number} step
+   */
+  y(step) {
+    const row = rank(this.rows, step);
+    if (this.rows[row] === step) return MARGIN + (row + 0.5) * ROW;
+    const before = row > 0 ? this.rows[row - 1] : -1;
+    const after = row < this.rows.length ? this.rows[row] : this.run.count;
+    return MARGIN + (row - 0.2 + (0.4 * (step - before)) / (after - before)) * ROW;
+  }
+
+  /**
+   * The centre of a server's lane; null if it is not drawn.
+   * @param {number} lane
+   */
+  x(lane) {
+    const column = this.servers.indexOf(lane);
+    return column < 0 ? null : Math.round(this.left + (column + 0.5) * this.laneWidth);
+  }
+
+  /** @param {number} slot */
+  slotX(slot) {
+    return this.clientsLeft + (slot + 0.5) * this.slotWidth;
+  }
+
+  /**
+   * The horizontal centre of a step: on its server's lane, or else on its operation's bar.
+   * @param {number} step
+   */
+  stepX(step) {
+    const bar = this.barOfStep.get(step);
+    return this.x(this.run.steps.lane[step]) || (bar ? this.slotX(bar.slot) : this.right - 12);
+  }
+}

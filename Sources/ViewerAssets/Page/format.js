@@ -1,0 +1,34 @@
+export const DAY = 86400e6;
+
+/** @param {number} number */
+export function grouped(number) {
+  return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+/**
+ * @param {number} number
+ * @param {string} noun
+ */
+export function counted(number, noun) {
+  return `${grouped(number)} ${noun}${number === 1 ? '' : 's'}`;
+}
+
+/**
+ * The time of day as reports print it.
+ * @param {number} microseconds
+ */
+export function clock(microseconds) {
+  return new Date(Math.floor(microseconds / 1000)).toISOString().slice(11, 23);
+}
+
+/**
+ * The two ends of a text that is too long; names in one cluster usually differ at an end.
+ * @param {string} text
+ * @param {number} length
+ */
+export function clipped(text, length) {
+  const characters = [...text];
+  if (characters.length <= length) return text;
+  const kept = Math.max(length - 1, 2);
+  return `${characters.slice(0, Math.ceil(kept / 2)).join('')}…${characters.slice(-Math.floor(kept / 2)).join('')}`;
+}

@@ -1,0 +1,77 @@
+// The URL's fragment, which lets a reader link to a step: #step=93&finding=2&show=all. Numbers count from 1.
+
+import { clamp } from './sorted.js';
+
+/** @typedef {import('./view-state.js').ViewState} ViewState */
+
+/** Keeps the fragment and a page in agreement. */
+export class Fragment {
+  /** @param {(parameters: URLSearchParams) => void} restore Called by `read`, and whenever the reader edits the fragment or follows a link. */
+  constructor(restore) {
+    this.timer = 0;
+    this.read = () => {
+      restore(new URLSearchParams(location.hash.slice(1)));
+      clearTimeout(this.timer);
+    };
+    addEventListener('hashchange', this.read);
+  }
+
+  /**
+   * Writes after a pause, because browsers limit how often a page may change its URL.
+   * @param {URLSearchParams} parameters
+   */
+  write(parameters) {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => history.replaceState(null, '', `#${parameters}`), 120);
+  }
+}
+
+/**
+ * A parameter that counts from 1, as a number that counts from 0; null if it is missing or malformed.
+ * @param {URLSearchParams} parameters
+ * @param {string} name
+ * @param {number} count
+ */
+export function ordinal(parameters, name, count) {
+  const text = parameters.get(name) || '';
+  return /^\d+$/.test(text) && count > 0 ? clamp(Number(text) - 1, 0, count - 1) : null;
+}
+
+/** @param {ViewState} state */
+export function describe(state) {
+  const { run, trace } = state;
+  const parameters = new URLSearchParams({ step: String(state.step + 1) });
+  if (trace.runs.length > 1) parameters.set('group', run.data.group);
+  if (state.findingNumber > 0) parameters.set('finding', String(state.findingNumber + 1));
+  if (state.scope === 'all') parameters.set('show', 'all');
+  if (state.scope === 'past') parameters.set('past', String(state.anchor + 1));
+  for (const lane of state.hiddenLanes) parameters.append('hide-server', run.lanes[lane].name);
+  for (const kind of state.hiddenKinds) parameters.append('hide-kind', trace.kinds[kind]);
+  if (state.query) parameters.set('search', state.query);
+  return parameters;
+}
+
+/**
+ * Restores a state; what is missing or malformed keeps its opening value.
+ * @param {ViewState} state
+ * @param {URLSearchParams} parameters
+ */
+export function restore(state, parameters) {
+  const { trace } = state;
+  const finding = ordinal(parameters, 'finding', trace.findings.length) || 0;
+  const groups = [trace.runs.findIndex((run) => run.group === parameters.get('group')), trace.findings.length > 0 ? trace.findings[finding].run : -1];
+  const [group] = [...groups.filter((one) => one >= 0), state.openingGroup];
+  state.open(group, trace.findings.length > 0 ? finding : -1);
+
+  const { run } = state;
+  /** @type {(name: string, names: string[]) => Set<number>} */
+  const members = (name, names) => new Set(parameters.getAll(name).map((one) => names.indexOf(one)).filter((number) => number >= 0));
+  state.hiddenLanes = members('hide-server', run.lanes.map((lane) => lane.name));
+  state.hiddenKinds = members('hide-kind', trace.kinds);
+  state.query = parameters.get('search') || '';
+  const [step, anchor] = [ordinal(parameters, 'step', run.count), ordinal(parameters, 'past', run.count)];
+  if (parameters.get('show') === 'all') state.scope = 'all';
+  if (anchor !== null) Object.assign(state, { scope: 'past', anchor });
+  state.refresh();
+  if (step !== null) state.select(step);
+}

@@ -1,0 +1,58 @@
+import { button, html } from './dom.js';
+
+/**
+ * One line of the help, with an action for each of its keys.
+ * @typedef {{text: string, keys: Record<string, () => void>}} Shortcut
+ */
+
+const KEY_NAMES = new Map([['ArrowUp', '↑'], ['ArrowDown', '↓'], ['ArrowLeft', '←'], ['ArrowRight', '→'], ['PageUp', 'PgUp'], ['PageDown', 'PgDn']]);
+
+/**
+ * The shortcuts that move through the rows of a diagram.
+ * @param {(distance: number) => void} move
+ * @param {() => number} pageLength
+ * @returns {Shortcut[]}
+ */
+export function steppingShortcuts(move, pageLength) {
+  const [back, forward] = [() => move(-1), () => move(1)];
+  return [
+    { text: 'Next event', keys: { ArrowDown: forward, ArrowRight: forward, j: forward } },
+    { text: 'Previous event', keys: { ArrowUp: back, ArrowLeft: back, k: back } },
+    { text: 'Next or previous screen', keys: { PageDown: () => move(pageLength()), PageUp: () => move(-pageLength()) } },
+    { text: 'First or last event', keys: { Home: () => move(-Infinity), End: () => move(Infinity) } },
+  ];
+}
+
+/**
+ * Whether the focused element needs the key itself.
+ * @param {KeyboardEvent} event
+ */
+function isTaken({ target, key }) {
+  if (!(target instanceof Element)) return false;
+  return target.matches('select, input[type=search]') || (key.length > 1 && target.matches('input[type=range], [tabindex]:not([role=listbox])'));
+}
+
+/**
+ * Binds the shortcuts, and adds a dialog that lists them.
+ * @param {Shortcut[]} shortcuts
+ * @param {string} summary What was read and checked.
+ * @returns {() => void} Opens the dialog.
+ */
+export function bindKeys(shortcuts, summary) {
+  const rows = shortcuts.map(({ text, keys }) => html('tr', {},
+    html('td', {}, ...Object.keys(keys).map((key) => html('kbd', {}, KEY_NAMES.get(key) || key))), html('td', {}, text)));
+  const dialog = html('dialog', { 'aria-label': 'Help' }, html('h2', {}, 'Keys'), html('table', {}, ...rows),
+    html('h2', {}, 'About this page'), html('p', { class: 'summary' }, summary),
+    html('p', {}, 'The address links to the current step. The page was written by raft-trace and makes no network requests.'));
+  dialog.append(button({}, () => dialog.close(), 'Close'));
+  document.body.append(dialog);
+  const open = () => dialog.showModal();
+  const actions = new Map([['?', open], ...shortcuts.flatMap((shortcut) => Object.entries(shortcut.keys))]);
+  addEventListener('keydown', (event) => {
+    const action = actions.get(event.key);
+    if (!action || event.ctrlKey || event.metaKey || event.altKey || dialog.open || isTaken(event)) return;
+    event.preventDefault();
+    action();
+  });
+  return open;
+}

@@ -1,0 +1,32 @@
+import { symbol } from './diagram-shapes.js';
+import { html, svg } from './dom.js';
+
+/**
+ * @param {string} text
+ * @param {Element} shape Centred on the origin.
+ */
+function entry(text, shape) {
+  return html('span', {}, svg('svg', { viewBox: '-9 -7 18 14', width: 18, height: 14, 'aria-hidden': 'true' }, shape), text);
+}
+
+/**
+ * What the shapes of a run's diagram mean.
+ * @param {import('./run.js').Run} run
+ */
+export function legend(run) {
+  const line = { x1: -8, x2: 8 };
+  /** @type {(text: string, name: string) => HTMLElement} */
+  const band = (text, name) => entry(text, svg('line', { class: `band ${name}`, ...line }));
+  /** @type {(text: string, name: string) => HTMLElement} */
+  const message = (text, name) => entry(text, svg('g', { class: `message ${name}` }, svg('line', line), svg('path', { class: 'head', d: 'M9 0 3-3v6z' })));
+  /** @type {(text: string, name: string) => HTMLElement} */
+  const bar = (text, name) => entry(text, svg('g', { class: `operation ${name}` }, svg('rect', { x: -5, y: -6, width: 10, height: 12, rx: 2 })));
+  const entries = [];
+  if (run.servers.length > 0) {
+    entries.push(band('leader', 'leader'), band('candidate', 'candidate'), band('follower', 'follower'), band('down', 'down'), entry('start', symbol('start')));
+  }
+  if (run.data.messages.length > 0) entries.push(message('request', ''), message('reply', 'reply'));
+  if (run.data.operations.length > 0) entries.push(bar('read', 'read'), bar('write', 'write'));
+  if (run.servers.length === 0) entries.push(bar('failed or unknown outcome', 'failed'));
+  return entries;
+}

@@ -1,0 +1,50 @@
+import { button, fill, html } from './dom.js';
+import { grouped } from './format.js';
+
+const RADIUS = 4;
+
+/** The current event: its sentence, the events that it directly depends on, and its original line among its neighbours. */
+export class SourcePane {
+  /**
+   * @param {HTMLElement} container
+   * @param {{onSelect: (step: number) => void, label?: string}} options
+   */
+  constructor(container, { onSelect, label = 'Original lines' }) {
+    this.onSelect = onSelect;
+    this.sentence = html('span', { class: 'sentence', 'aria-live': 'polite' });
+    this.facts = html('span', { class: 'facts' });
+    this.lines = html('div', { class: 'lines', role: 'group', tabindex: 0, 'aria-label': label });
+    container.classList.add('source');
+    fill(container, html('div', { class: 'source-header' }, this.sentence, this.facts), this.lines);
+  }
+
+  /**
+   * @param {import('./run.js').Run} run
+   * @param {number} step
+   */
+  show(run, step) {
+    if (step < 0 || step >= run.count) {
+      for (const part of [this.sentence, this.facts, this.lines]) fill(part);
+      return;
+    }
+    this.sentence.textContent = this.sentence.title = run.sentence(step);
+    const causes = [...new Set(run.causes(step))].map((cause) => (
+      button({ class: 'link', title: run.sentence(cause) }, () => this.onSelect(cause), `step ${grouped(cause + 1)}`)));
+    fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes), html('code', {}, run.location(step)));
+    if (run.line(step) === undefined) {
+      const { name } = run.trace.files[run.steps.file[step]];
+      fill(this.lines, html('p', { class: 'nothing' }, `This line is not in the page, because ${name} was not read as a text file.`));
+      return;
+    }
+    fill(this.lines);
+    let own = this.lines;
+    for (let offset = -RADIUS; offset <= RADIUS; offset++) {
+      const text = run.line(step, offset);
+      if (text === undefined) continue;
+      const line = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, String(run.steps.line[step] + offset)), html('code', {}, text));
+      this.lines.append(line);
+      if (offset === 0) own = line;
+    }
+    this.lines.scrollTop = own.offsetTop - Math.max(this.lines.clientHeight - own.offsetHeight, 0) / 2;
+  }
+}

@@ -1,0 +1,77 @@
+import { DAY, clock, grouped } from './format.js';
+import { clamp } from './sorted.js';
+
+const SECOND = 1e6;
+const TIME_INTERVALS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10800, 21600, 43200]
+  .map((seconds) => Math.round(seconds * SECOND));
+
+/** The timeline's axis, in timestamps or in events, and the part of it that is in view. */
+export class TimelineScale {
+  /**
+   * @param {import('./run.js').Run} run
+   * @param {boolean} wantsTime Timestamps are used only if the run has them.
+   */
+  constructor(run, wantsTime) {
+    const times = run.steps.time;
+    const firstTime = times.find((time) => time !== null) || 0;
+    this.run = run;
+    this.hasTime = times.some((time) => time !== null && time !== firstTime);
+    this.isTime = wantsTime && this.hasTime;
+    /** The place of each step on the axis. Omitted events take room too. */
+    this.values = new Float64Array(run.count);
+    const cuts = new Map(run.data.cuts.map((cut) => [cut.step, cut.count]));
+    let value = this.isTime ? firstTime : 0;
+    this.minimum = this.maximum = this.isTime ? firstTime : 1;
+    for (let step = 0; step < run.count; step++) {
+      const time = times[step];
+      if (!this.isTime) value += 1 + (cuts.get(step) || 0);
+      else if (time !== null) value = time;
+      this.values[step] = value;
+      this.minimum = Math.min(this.minimum, value);
+      this.maximum = Math.max(this.maximum, value);
+    }
+    const padding = Math.max((this.maximum - this.minimum) * 0.015, 0.5);
+    this.minimum -= padding;
+    this.maximum += padding;
+    this.start = this.minimum;
+    this.span = this.maximum - this.minimum;
+  }
+
+  /**
+   * @param {number} factor
+   * @param {number} fixed The value that stays in its place.
+   */
+  zoom(factor, fixed) {
+    const whole = this.maximum - this.minimum;
+    const span = clamp(this.span / factor, Math.min(this.isTime ? 2000 : 8, whole), whole);
+    const start = fixed - ((fixed - this.start) * span) / this.span;
+    this.span = span;
+    this.moveTo(start);
+  }
+
+  /** @param {number} start */
+  moveTo(start) {
+    this.start = clamp(start, this.minimum, this.maximum - this.span);
+  }
+
+  /**
+   * Round values in view, with their labels.
+   * @param {number} count The most that fit.
+   */
+  ticks(count) {
+    const least = this.span / Math.max(count, 1);
+    /** @type {(unit: number) => number} */
+    const round = (unit) => {
+      const power = unit * 10 ** Math.max(Math.floor(Math.log10(least / unit)), 0);
+      return power * ([1, 2, 5].find((factor) => factor * power >= least) || 10);
+    };
+    const interval = this.isTime ? TIME_INTERVALS.find((one) => one >= least) || round(DAY) : round(1);
+    const ticks = [];
+    for (let value = Math.ceil(this.start / interval) * interval; value <= this.start + this.span; value += interval) {
+      const date = value % DAY === 0 && this.run.data.dates[value / DAY];
+      const time = date || (interval >= DAY ? `day ${value / DAY + 1}` : clock(value).slice(0, interval < SECOND ? 12 : 8));
+      ticks.push({ value, label: this.isTime ? time : grouped(value) });
+    }
+    return ticks;
+  }
+}

@@ -1,0 +1,122 @@
+import { button, fill, html, iconButton } from './dom.js';
+import { LEFT, TimelinePainter, timelineHeight } from './timeline-painter.js';
+import { TimelineScale } from './timeline-scale.js';
+
+/** The roles of all servers over the whole run. The wheel zooms, dragging pans, and a click selects the nearest event. */
+export class Timeline {
+  /**
+   * @param {HTMLElement} container
+   * @param {{onSelect: (step: number) => void}} options
+   */
+  constructor(container, { onSelect }) {
+    this.canvas = html('canvas', { role: 'img' });
+    this.axisButton = button({ class: 'axis', title: 'Switch the axis between timestamps and events' }, () => this.switchAxis());
+    /** @type {TimelineScale|null} */
+    this.scale = null;
+    this.step = -1;
+    this.wantsTime = true;
+    /** @type {import('./data.js').MarkData[]} */
+    this.marks = [];
+    container.classList.add('timeline');
+    fill(container, html('div', { class: 'plot' }, this.canvas), html('div', { class: 'zoom' },
+      html('div', { class: 'joined' },
+        iconButton('minus', 'Zoom out', '-', () => this.zoom(0.5)), iconButton('fit', 'Show the whole run', '0', () => this.zoom(0)),
+        iconButton('plus', 'Zoom in', '+', () => this.zoom(2))),
+      this.axisButton));
+    this.listen(onSelect);
+    new ResizeObserver(() => this.draw()).observe(this.canvas);
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
+  }
+
+  /**
+   * @param {import('./run.js').Run} run
+   * @param {number} step
+   * @param {import('./data.js').MarkData[]} marks
+   */
+  show(run, step, marks) {
+    if (!this.scale || this.scale.run !== run) this.scale = new TimelineScale(run, this.wantsTime);
+    const { scale } = this;
+    const value = scale.values[step];
+    if (step !== this.step && (value < scale.start || value > scale.start + scale.span)) scale.moveTo(value - scale.span / 2);
+    this.step = step;
+    this.marks = marks;
+    this.canvas.style.height = `${timelineHeight(run)}px`;
+    this.draw();
+  }
+
+  /**
+   * Zooms around the current step; a factor of 0 shows the whole run.
+   * @param {number} factor
+   */
+  zoom(factor) {
+    if (this.scale) this.scale.zoom(factor, this.scale.values[this.step] || this.scale.start);
+    this.draw();
+  }
+
+  /** @private */
+  switchAxis() {
+    this.wantsTime = !this.wantsTime;
+    if (this.scale) this.scale = new TimelineScale(this.scale.run, this.wantsTime);
+    this.draw();
+  }
+
+  /**
+   * @private
+   * @param {(step: number) => void} onSelect
+   */
+  listen(onSelect) {
+    const { canvas } = this;
+    /** @type {(scale: TimelineScale) => number} */
+    const perPixel = (scale) => scale.span / (canvas.clientWidth - LEFT);
+    /** @type {{x: number, start: number, hasMoved: boolean}|null} */
+    let drag = null;
+    canvas.addEventListener('wheel', (event) => {
+      const { scale } = this;
+      if (!scale) return;
+      event.preventDefault();
+      scale.zoom(Math.exp(-event.deltaY * (event.deltaMode === 0 ? 0.003 : 0.08)), scale.start + (event.offsetX - LEFT) * perPixel(scale));
+      scale.moveTo(scale.start + event.deltaX * perPixel(scale));
+      this.draw();
+    }, { passive: false });
+    canvas.addEventListener('pointerdown', (event) => {
+      if (this.scale) drag = { x: event.clientX, start: this.scale.start, hasMoved: false };
+      canvas.setPointerCapture(event.pointerId);
+    });
+    canvas.addEventListener('pointermove', (event) => {
+      if (!drag || !this.scale || (!drag.hasMoved && Math.abs(event.clientX - drag.x) < 4)) return;
+      drag.hasMoved = true;
+      this.scale.moveTo(drag.start - (event.clientX - drag.x) * perPixel(this.scale));
+      this.draw();
+    });
+    canvas.addEventListener('pointercancel', () => {
+      drag = null;
+    });
+    canvas.addEventListener('pointerup', (event) => {
+      const { scale } = this;
+      const isClick = drag !== null && !drag.hasMoved;
+      drag = null;
+      if (!isClick || !scale) return;
+      const value = scale.start + (event.offsetX - LEFT) * perPixel(scale);
+      /** @type {(best: number, step: number) => number} */
+      const nearer = (best, step) => (Math.abs(scale.values[step] - value) < Math.abs(scale.values[best] - value) ? step : best);
+      const near = this.marks.filter((mark) => mark.number > 0 && Math.abs(scale.values[mark.step] - value) < 8 * perPixel(scale));
+      onSelect(near.length > 0 ? near.map((mark) => mark.step).reduce(nearer) : scale.values.reduce((best, _, step) => nearer(best, step), 0));
+    });
+  }
+
+  /** @private */
+  draw() {
+    const { canvas, scale } = this;
+    const context = canvas.getContext('2d');
+    if (!scale || !context) return;
+    const [width, ratio] = [canvas.clientWidth, devicePixelRatio];
+    canvas.width = width * ratio;
+    canvas.height = timelineHeight(scale.run) * ratio;
+    context.scale(ratio, ratio);
+    new TimelinePainter(context, scale, width).paint(this.step, this.marks);
+    const zoom = Math.round((scale.maximum - scale.minimum) / scale.span);
+    canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${zoom}×`);
+    this.axisButton.textContent = scale.isTime ? 'by time' : 'by event';
+    this.axisButton.disabled = !scale.hasTime;
+  }
+}

@@ -1,0 +1,124 @@
+import { Banner } from './banner.js';
+import { fill, html, panel } from './dom.js';
+import { counted, grouped } from './format.js';
+import { Fragment, describe, restore } from './fragment.js';
+import { bindKeys, steppingShortcuts } from './keyboard.js';
+import { legend } from './legend.js';
+import { LogTable } from './log-table.js';
+import { MessageList } from './message-list.js';
+import { PropertyList } from './property-list.js';
+import { ServerTable } from './server-table.js';
+import { SourcePane } from './source-pane.js';
+import { SpaceTimeDiagram } from './space-time-diagram.js';
+import { Timeline } from './timeline.js';
+import { Toolbar } from './toolbar.js';
+import { ViewState } from './view-state.js';
+
+/**
+ * @param {import('./data.js').TraceData} trace
+ * @param {import('./data.js').FindingData|undefined} finding
+ * @returns {import('./banner.js').BannerText}
+ */
+function bannerText(trace, finding) {
+  const word = trace.verdict.toUpperCase();
+  if (!finding) {
+    const details = trace.summary.split('\n').reverse().map((text) => ({ label: '', text }));
+    return { tone: trace.verdict === 'conforms' ? 'good' : trace.verdict === 'violates' ? 'bad' : 'warn', word, name: '', headline: trace.headline, details };
+  }
+  const { name, headline } = finding;
+  const details = [...finding.details];
+  if (finding.run < 0) details.push({ label: 'Note:', text: 'this page holds no event for the lines that it cites.' });
+  else if (trace.runs.length > 1) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
+  if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, details };
+  if (trace.verdict !== 'violates') details.push({ label: `${word}:`, text: `${trace.headline}.` });
+  return { tone: 'warn', word: 'WARNING', name, headline, details };
+}
+
+/** The page for one trace. */
+export class Viewer {
+  /**
+   * @param {HTMLElement} root
+   * @param {import('./data.js').TraceData} trace
+   */
+  constructor(root, trace) {
+    const state = new ViewState(trace, () => this.show());
+    const options = { onSelect: (/** @type {number} */ step) => state.select(step) };
+    const [timeline, diagram, source] = [html('section', { 'aria-label': 'Timeline' }), html('div'), html('section', { 'aria-label': 'Current event' })];
+    this.panels = {
+      servers: panel('Servers', 'servers'), logs: panel('Logs', 'logs'), messages: panel('Messages in flight', 'messages'),
+      properties: panel('Properties', 'properties'),
+    };
+    this.state = state;
+    this.toolbar = new Toolbar(state);
+    this.legend = html('div', { class: 'legend' });
+    this.extent = html('span', { class: 'extent' });
+    this.banner = new Banner({
+      title: trace.title, notices: trace.notices, noun: 'finding', choices: trace.findings.map((one) => `${one.name} – ${one.headline}`),
+      onChoose: (number) => state.chooseFinding(number), onHelp: () => openHelp(),
+    });
+    const { servers, logs, messages, properties } = this.panels;
+    root.append(this.banner.element, timeline, this.toolbar.element, html('main', { class: 'workspace' },
+      html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.legend, this.extent), source),
+      html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
+        servers.section, logs.section, properties.section, messages.section)));
+
+    this.timeline = new Timeline(timeline, options);
+    this.diagram = new SpaceTimeDiagram(diagram, options);
+    this.source = new SourcePane(source, options);
+    this.servers = new ServerTable(servers.body);
+    this.logs = new LogTable(logs.body);
+    this.messages = new MessageList(messages.body, options);
+    this.properties = new PropertyList(properties.body, { onSelect: (_, finding) => state.chooseFinding(finding) });
+    /** @type {import('./run.js').Run|null} */
+    this.run = null;
+    const openHelp = bindKeys(this.shortcuts(), trace.summary);
+    this.fragment = new Fragment((parameters) => restore(state, parameters));
+    this.fragment.read();
+  }
+
+  /**
+   * @private
+   * @returns {import('./keyboard.js').Shortcut[]}
+   */
+  shortcuts() {
+    const { state, timeline } = this;
+    /** @type {(direction: number) => () => void} */
+    const cited = (direction) => () => state.jump(state.marks.filter((mark) => mark.number > 0).map((mark) => mark.step).sort((a, b) => a - b), direction);
+    return [
+      ...steppingShortcuts((distance) => state.move(distance), () => this.diagram.pageLength),
+      { text: 'Next or previous finding', keys: { f: () => state.chooseFinding(state.findingNumber + 1), F: () => state.chooseFinding(state.findingNumber - 1) } },
+      { text: 'Next or previous numbered event', keys: { m: cited(1), M: cited(-1) } },
+      { text: 'Next or previous election', keys: { e: () => state.jump(state.run.data.elections, 1), E: () => state.jump(state.run.data.elections, -1) } },
+      { text: 'All events, or only the story', keys: { a: () => state.chooseScope(state.scope === 'all' && state.story.length > 0 ? 'story' : 'all') } },
+      { text: 'Only what the current event depends on', keys: { d: () => state.chooseScope(state.scope === 'past' && state.anchor === state.step ? 'all' : 'past') } },
+      { text: 'Search', keys: { '/': () => this.toolbar.search.focus() } },
+      { text: 'Next or previous match', keys: { n: () => state.jump(state.matches, 1), N: () => state.jump(state.matches, -1) } },
+      { text: 'Zoom the timeline in, out, or to the whole run', keys: { '+': () => timeline.zoom(2), '-': () => timeline.zoom(0.5), 0: () => timeline.zoom(0) } },
+    ];
+  }
+
+  /** @private */
+  show() {
+    const { state } = this;
+    const { run, step, trace, marks, rows, localFinding } = state;
+    if (run !== this.run) {
+      this.run = run;
+      fill(this.legend, ...legend(run));
+      for (const { section } of [this.panels.servers, this.panels.logs, this.panels.messages]) section.hidden = run.servers.length === 0;
+    }
+    this.banner.show(state.findingNumber, bannerText(trace, state.finding));
+    this.toolbar.show();
+    const extent = rows.length === run.count ? counted(run.count, 'event') : `${grouped(rows.length)} of ${counted(run.count, 'event')}`;
+    const scopes = { all: '', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that step ${grouped(state.anchor + 1)} depends on` };
+    this.extent.textContent = extent + scopes[state.scope];
+    this.servers.show(run, step);
+    this.logs.show(run, step, localFinding ? localFinding.indices : []);
+    this.messages.show(run, step);
+    this.properties.show(run, step);
+    this.timeline.show(run, step, marks);
+    this.source.show(run, step);
+    const hidesMessages = state.hiddenKinds.has(trace.kinds.indexOf('messages'));
+    this.diagram.show(run, step, { rows, marks, lanes: state.lanes, hidesMessages, matches: state.matchSet });
+    this.fragment.write(describe(state));
+  }
+}

@@ -1,0 +1,44 @@
+import RaftTraceChecker
+import TraceFormat
+import TraceRendering
+
+extension CommandInput {
+  /// Checks the trace, writes its viewer and says so.
+  ///
+  /// - Returns: whether the input was read to its end.
+  func writeViewer(
+    to output: String, limit: Int?, filter: (TraceSymbols) throws -> EventFilter = { _ in EventFilter() }
+  ) throws -> Bool {
+    let files = try RereadableFiles(files.paths)
+    let result = try check(files, statistics: StatisticsOptions())
+    guard result.report.events > 0 else { throw Console.fail("the trace has no events to show", .undecided) }
+    let trace = try viewerTrace(
+      of: result, files, anchors: ViewerTrace.anchors(of: result), filter: filter(result.symbols),
+      limit: limit)
+    try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: protected)
+    Console.say("\(ReadingError.escape(output)): \(trace.extent)")
+    return result.wasReadToEnd
+  }
+
+  /// Reads a checked trace twice more: for the events that the viewer keeps, and for their original lines.
+  func viewerTrace(
+    of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition],
+    filter: EventFilter = EventFilter(), limit: Int? = nil
+  ) throws -> ViewerTrace {
+    var recording = ViewerRecording(
+      symbols: result.symbols, anchors: anchors, filter: filter, limit: limit ?? ViewerRecording.defaultLimit)
+    _ = try read(files, symbols: result.symbols, reportsErrors: false) { events, batch in
+      recording.add(events, dialect: batch.dialect)
+    }
+    guard recording.keptCount > 0 || result.report.events == 0 else {
+      throw Console.fail("no event matches --from, --to, --server and --group", .undecided)
+    }
+    let names = files.names.prefix(3).map { String($0.split(separator: "/").last ?? "") }
+    let more = files.names.count > names.count ? " and \(files.names.count - names.count) more" : ""
+    var trace = ViewerTrace(
+      recording, report: result.report, context: ReportContext(result),
+      title: names.joined(separator: ", ") + more)
+    try trace.readLines { name in try files.names.firstIndex(of: name).map { try files.source($0) } }
+    return trace
+  }
+}

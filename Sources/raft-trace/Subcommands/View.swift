@@ -1,0 +1,43 @@
+import ArgumentParser
+import TraceFormat
+import TraceRendering
+
+/// Writes the viewer for a trace and opens it.
+struct View: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    abstract: "Step through a trace in the browser, starting at what went wrong.",
+    discussion: """
+      Examples:
+        raft-trace view n1.log n2.log n3.log
+        raft-trace view --no-open -o bug.html trace.ndjson
+
+      The viewer is one HTML file that works offline and can be attached to a bug report. It contains lines of the input. \
+      It is opened with $BROWSER, or with the desktop's browser if there is a display. See Documentation/Viewer.md.
+      """)
+
+  @OptionGroup var input: InputOptions
+
+  @Option(
+    name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
+  var output = "raft-trace.html"
+
+  @Flag(help: "Only write the file.")
+  var noOpen = false
+
+  @Option(help: "Maximum number of events. Of a longer trace, the page keeps windows around the findings.")
+  var max = ViewerRecording.defaultLimit
+
+  func validate() throws {
+    if max < 1 { throw ValidationError("--max must be at least 1.") }
+  }
+
+  func run() throws {
+    let input = try input.resolved()
+    try input.protected.requireUnprotected(output)
+    let wasReadToEnd = try input.writeViewer(to: output, limit: max)
+    if !noOpen, output != "-", Platform.status(of: output)?.kind == .regular {
+      if let problem = Browser.open(file: output) { Console.say("Open the file in a browser; \(problem).") }
+    }
+    if !wasReadToEnd { throw ExitStatus.malformedInput.code }
+  }
+}
