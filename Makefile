@@ -3,6 +3,8 @@
 SWIFT ?= swift
 BUILD  = $(SWIFT) build --explicit-target-dependency-import-check error
 TRACE  = .build/debug/raft-trace
+PYTOOL = .build-browser/bin
+IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders
 LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
 
@@ -12,18 +14,32 @@ RELEASE = .build/release/raft-trace
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test release install uninstall package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-swift test-browser images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
 	$(TRACE) check $(LOGS) || test $$? -eq 1
 	$(TRACE) render $(LOGS) -o raft-trace-demo.svg
-	@echo "The picture is raft-trace-demo.svg in this folder."
+	$(TRACE) render $(LOGS) --view sequence -o raft-trace-demo-sequence.svg
+	$(TRACE) render $(LOGS) --view timeline -o raft-trace-demo-timeline.svg
+	$(TRACE) render $(LOGS) -o raft-trace-demo.html
+	@echo "Open raft-trace-demo.html in a browser to step through the run."
 
-# All tests and nothing else: with --build-tests the tools of other packages are built too, a compiler in C++ among them.
-test: dependencies
+test: test-swift test-browser
+
+# This builds only the tests. With --build-tests, the tools of other packages would be built too, among them a compiler in C++.
+test-swift: dependencies
 	$(BUILD) --product raft-tracePackageTests
 	$(SWIFT) test --skip-build
+
+test-browser: build tools
+	$(PYTOOL)/pytest -q Tests/Browser
+
+# The diagrams and screenshots of the README and the manual.
+images: build tools
+	$(TRACE) render $(LOGS) --view sequence -o $(IMAGES)/space-time.svg
+	$(TRACE) render $(LOGS) -o .build/viewer.html
+	$(PYTOOL)/python Tests/Browser/screenshot.py .build/viewer.html $(IMAGES)/viewer.png
 
 # An optimized executable that runs without a Swift toolchain.
 release: dependencies
@@ -50,10 +66,20 @@ build: dependencies
 without-graphviz: dependencies
 	$(BUILD) --disable-default-traits --product raft-trace --scratch-path .build-without-graphviz
 
-lint:
+lint: tools
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
 	@Packaging/require-tool shellcheck shellcheck
-	shellcheck .ci/run Tests/run-real-share $$(find Packaging -maxdepth 1 -type f)
+	shellcheck .ci/run Tests/Browser/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
+	@Packaging/require-tool eslint eslint
+	eslint Sources/*/Page
+	@Packaging/require-tool tsc node-typescript
+	tsc -p .
+	$(PYTOOL)/ruff check Tests/Browser
+	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest)' Tests/Browser
+
+# Chromium, Playwright, Mermaid and the Python linters.
+tools:
+	@Tests/Browser/install
 
 dependencies:
 	@Scripts/install-dependencies
@@ -64,4 +90,4 @@ protobuf:
 	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-without-graphviz .build-client dist raft-trace-demo.svg
+	rm -rf .build .build-without-graphviz .build-client .build-browser dist raft-trace-demo*
