@@ -15,7 +15,7 @@ private struct SequenceDiagramMermaid {
   init(_ diagram: SequenceDiagram) { self.diagram = diagram }
 
   func text() -> String {
-    let head = header
+    let head = header + introduction
     let blocks = diagram.elements.map { (text: block($0), isKept: isKept($0)) }
     let reserve = 400 + footer(leftOut: blocks.count).utf8.count
     let body = SizeBudget(limit: Self.lengthMaximum - head.utf8.count - reserve).fit(blocks)
@@ -29,6 +29,17 @@ private struct SequenceDiagramMermaid {
       "  participant n\(i + 1) as \(MermaidText.escaped(ClippedText.middle(name, limit: limit)))\n"
     }
     return "sequenceDiagram\n" + participants.joined()
+  }
+
+  /// The report's opening sentences, above everything else.
+  private var introduction: String {
+    diagram.heading.isEmpty || diagram.participants.isEmpty ? "" : over(joined(wrapped(diagram.heading)))
+  }
+
+  /// Breaks sentences to the width of the diagram, because Mermaid does not.
+  private func wrapped(_ sentences: [String]) -> [String] {
+    let width = Double(min(max(diagram.participants.count, 2), 5)) * 160
+    return sentences.flatMap { TextStyle().lines(of: $0, width: width, maximum: 6) }
   }
 
   /// Beyond, participants are still drawn, under their number.
@@ -67,12 +78,17 @@ private struct SequenceDiagramMermaid {
   }
 
   private func noteLine(_ note: SequenceDiagram.Note) -> String {
-    let lines = note.lines.map { ClippedText.end($0, limit: 80) } + [marks(note.witness)]
+    let lines =
+      note.lines.flatMap { TextStyle().lines(of: $0, width: 280, maximum: 6) } + [marks(note.witness)]
     return "  Note over n\(note.participant + 1): \(joined(lines.filter { !$0.isEmpty }))\n"
   }
 
   private func marks(_ witness: SequenceDiagram.WitnessMark?) -> String {
     guard let witness else { return "" }
+    if let word = witness.word {
+      let locations = witness.locations.map { VisibleText.keepingEnd(of: $0, width: 32) }
+      return witness.numbers.map { "(\($0)) " }.joined() + ([word] + locations).joined(separator: ", ")
+    }
     let marks = zip(witness.numbers, witness.locations).map { number, location in
       "\(ViolationSummary.mark(number)) \(VisibleText.keepingEnd(of: location, width: 32))"
     }
@@ -91,7 +107,7 @@ private struct SequenceDiagramMermaid {
   }
 
   private func footer(leftOut: Int) -> String {
-    var lines = [diagram.omission.sentence]
+    var lines = diagram.remarks
     let further = diagram.furtherViolations
     if further > 0 { lines.append("\(Numerals.count(further, "more violation")) not drawn") }
     if leftOut > 0 {
@@ -100,9 +116,9 @@ private struct SequenceDiagramMermaid {
       )
     }
     if diagram.elements.contains(where: \.isUnseen) {
-      lines.append("open arrow: the trace does not show whether the message arrived")
+      lines.append("An open arrow is a message whose arrival is not shown.")
     }
-    return diagram.participants.isEmpty ? emptyNote(lines) : over(joined(lines))
+    return diagram.participants.isEmpty ? emptyNote(lines) : over(joined(wrapped(lines)))
   }
 
   /// A diagram without servers still says why it is empty.
@@ -128,9 +144,9 @@ private struct SequenceDiagramMermaid {
     "  rect \(color)\n  \(content)  end\n"
   }
 
-  /// `Palette.paleVermilion` and a deeper shade; Mermaid's `rect` takes no hexadecimal colour.
-  private static let witnessColor = "rgb(251, 233, 222)"
-  private static let violationColor = "rgb(242, 191, 158)"
+  /// `Palette.vermilion`, translucent so that it suits Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
+  private static let witnessColor = "rgba(213, 94, 0, 0.15)"
+  private static let violationColor = "rgba(213, 94, 0, 0.35)"
 }
 
 extension SequenceDiagram.Element {

@@ -1,6 +1,7 @@
 import RaftTraceChecker
+import TraceFormat
 
-/// How the picture of roles and terms shows what a server is.
+/// How a timeline shows the state of a server.
 extension StatisticsTimeline.State {
   var word: String {
     switch self {
@@ -15,32 +16,26 @@ extension StatisticsTimeline.State {
     }
   }
 
-  var colour: String {
-    switch self {
-    case .unknown: Palette.grey
-    case .follower: Palette.skyBlue
-    case .leaderless: Palette.yellow
-    case .candidate: Palette.orange
-    case .leader, .followed: Palette.green
-    case .learner: Palette.purple
-    case .down: Palette.white
+  /// Draws a bar; roles differ in height as well as in colour, as they do in the space-time diagram.
+  func draw(from: Double, to: Double, y: Double, title: String? = nil, into svg: inout SVGText) {
+    let (colour, height): (String, Double) =
+      switch self {
+      case .leader: (Palette.colour(of: Role.leader), 18)
+      case .followed: (Palette.paleGreen, 16)
+      case .candidate: (Palette.colour(of: Role.candidate), 12)
+      case .leaderless: (Palette.yellow, 8)
+      case .follower: (Palette.colour(of: Role.follower), 5)
+      case .learner: (Palette.colour(of: Role.learner), 3)
+      case .unknown, .down: (Palette.grey, 1.5)
+      }
+    guard self != .down else {
+      return svg.line(x1: from, y1: y, x2: to, y2: y, stroke: Palette.text, width: 2, dashes: "5 4")
     }
+    svg.rectangle(
+      x: from, y: y - height / 2, width: max(to - from, 1), height: height, fill: colour, title: title)
   }
 
-  /// The height of its bar; a role is told by this too, not by colour alone.
-  var thickness: Double {
-    switch self {
-    case .unknown: 2
-    case .follower: 8
-    case .leaderless: 6
-    case .candidate: 4
-    case .leader: 20
-    case .followed: 8
-    case .learner: 8
-    case .down: 0
-    }
-  }
-
+  /// The state with the higher rank is drawn if two share a pixel.
   var rank: Int {
     switch self {
     case .down: 0

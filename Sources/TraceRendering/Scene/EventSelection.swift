@@ -10,6 +10,8 @@ public struct EventSelection: Sendable {
   var marks: StoryMarks?
   /// The changes of role and the ends of logs that are not among `events`, in the order of reading.
   var background: [SelectedEvent] = []
+  /// Whether all events were asked for.
+  var isExhaustive = false
 
   /// The chosen events in the order in which they were read.
   public var traceEvents: [TraceEvent] { events.map(\.event) }
@@ -44,5 +46,24 @@ extension EventSelection {
       let places = order.filter { positions.contains(events[$0].event.position) }.map(drawn)
       return (violation, order.last { places.contains($0) })
     }
+  }
+}
+
+extension EventSelection {
+  /// The sentences below a diagram: the marked lines that it lacks, its group, and what it omits.
+  func remarks(_ sentences: Sentences) -> [String] {
+    let drawn = Set(events.compactMap(\.mark?.position))
+    let missing = (marks?.numbered ?? []).filter { !drawn.contains($0.position) }
+    var remarks = missing.prefix(3).map { "Not drawn: (\($0.number ?? 0)) \($0.sentence) (\($0.location))." }
+    if missing.count > 3 {
+      remarks.append("\(Numerals.count(missing.count - 3, "more marked line")) not drawn.")
+    }
+    let group = events.first.flatMap {
+      omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group)). " : nil
+    }
+    let hint = omission.shown < omission.total && !isExhaustive ? " Use --all to draw every event." : ""
+    return remarks + [
+      (group ?? "") + omission.sentence.prefix(1).uppercased() + omission.sentence.dropFirst() + "." + hint
+    ]
   }
 }

@@ -14,6 +14,7 @@ enum Palette {
   static let purple = "#CC79A7"
   /// Vermilion thinned with white, as a ground under text.
   static let paleVermilion = "#FBE9DE"
+  static let paleGreen = "#A9E0D0"
   static let grey = "#999999"
   static let darkGrey = "#555555"
   static let paleGrey = "#E6E6E6"
@@ -25,6 +26,8 @@ enum Palette {
   static let proof = "#B84A00"
   /// The events that caused a violation.
   static let cause = "#8E3B72"
+  /// The evidence for a warning.
+  static let warning = "#8A5A00"
   /// The background of a value that has just changed.
   static let changed = "#FBF6B8"
 

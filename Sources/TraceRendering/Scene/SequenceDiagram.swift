@@ -44,6 +44,8 @@ public struct SequenceDiagram: Sendable {
     public var numbers: [Int]
     /// `file:line` of each.
     public var locations: [String]
+    /// The report's word for the line, such as "cause"; nil if the diagram has no story.
+    var word: String?
   }
 
   /// The servers' names, in natural order.
@@ -52,12 +54,20 @@ public struct SequenceDiagram: Sendable {
   /// How many violations were found besides those that are drawn.
   public let furtherViolations: Int
   public let omission: Omission
+  /// The report's opening sentences; empty if the diagram has no story.
+  let heading: [String]
+  /// The sentences on what is not drawn.
+  let remarks: [String]
 
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
     var builder = SequenceDiagramBuilder(selection, symbols: symbols)
     elements = builder.build()
-    participants = builder.participants
-    furtherViolations = selection.context.furtherViolations
+    participants = builder.participants.names.map { ClippedText.middle($0, limit: 24) }
+    furtherViolations = selection.marks == nil ? selection.context.furtherViolations : 0
     omission = selection.omission
+    heading = selection.marks.map { [$0.title] + $0.explanation } ?? []
+    let repeats =
+      builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
+    remarks = selection.remarks(Sentences(symbols: symbols)) + repeats
   }
 }

@@ -26,7 +26,8 @@ struct StoryMarks: Sendable {
   private(set) var all: [StoryMark] = []
   private var places: [SourcePosition: Int] = [:]
 
-  init(_ result: CheckResult) {
+  /// - Parameter includesWarnings: whether the warnings are marked even if there is a violation.
+  init(_ result: CheckResult, includesWarnings: Bool = false) {
     let words = StatisticsSentences(ReportContext(result))
     let lines = LinePlaces(result.symbols)
     headline = Self.verdict(of: result)
@@ -34,9 +35,10 @@ struct StoryMarks: Sendable {
       describe(story, words, lines)
       markSteps(of: story, words, lines)
       markConsequences(of: story, words, lines)
-    } else {
-      mark(result.diagnosis.warnings, words, lines)
     }
+    if includesWarnings || !isViolation { mark(result.diagnosis.warnings, words, lines) }
+    let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
+    for (number, place) in zip(1..., cited) { all[place].number = number }
   }
 
   /// The mark of a line, if the report cites it.
@@ -110,7 +112,6 @@ struct StoryMarks: Sendable {
       }
       add(mark)
     }
-    assignNumbers()
   }
 
   /// Marks the further violations that the report lists with their lines.
@@ -131,11 +132,12 @@ struct StoryMarks: Sendable {
   }
 
   private mutating func mark(_ found: [ClusterWarning], _ words: StatisticsSentences, _ lines: LinePlaces) {
-    group = found.first?.group
-    for warning in found.filter({ $0.group == found.first?.group }).prefix(Self.listMaximum) {
+    let group = group ?? found.first?.group
+    self.group = group
+    for warning in found.filter({ $0.group == group }).prefix(Self.listMaximum) {
       warnings.append("\(words.title(warning)) [\(warning.name.rawValue)]")
       for finding in warning.findings.prefix(Self.listMaximum) {
-        guard let line = finding.line else { continue }
+        guard let line = finding.line, !isViolation || places[line] == nil else { continue }
         let text = words.sentence(finding)
         add(
           StoryMark(
@@ -144,7 +146,6 @@ struct StoryMarks: Sendable {
             location: lines.location(line, isNamed: true)))
       }
     }
-    assignNumbers()
   }
 
   /// Adds a mark, or joins it with the mark that its line already has.
@@ -159,10 +160,5 @@ struct StoryMarks: Sendable {
       all[place].part = mark.part
       all[place].word = mark.word
     }
-  }
-
-  private mutating func assignNumbers() {
-    let cited = all.indices.filter { all[$0].part != .context }
-    for (number, place) in zip(1..., cited) { all[place].number = number }
   }
 }

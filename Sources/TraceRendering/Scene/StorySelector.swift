@@ -67,14 +67,37 @@ package struct StorySelector {
     switch extent {
     case .upTo(let maximum): return selection(ranking, ranking.places(upTo: maximum))
     case .story:
-      return selection(ranking, ranking.storyPlaces(upTo: picture.defaultMaximum, eventCount: tally.total))
+      return picture == .sequenceDiagram
+        ? storyThatFits(ranking) : story(ranking, upTo: picture.defaultMaximum)
     }
+  }
+
+  private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {
+    selection(ranking, ranking.storyPlaces(upTo: maximum, eventCount: tally.total))
+  }
+
+  /// The longest story whose space-time diagram fits on a page; the numbered lines are kept even if they do not fit.
+  private func storyThatFits(_ ranking: EventRanking) -> EventSelection {
+    var fitting = min(max(marks.numbered.count, 1), picture.defaultMaximum)
+    let leastWidth = SpaceTimeDiagram(story(ranking, upTo: fitting), symbols: symbols).layout.width
+    var tooMany = picture.defaultMaximum + 1
+    var candidate = picture.defaultMaximum
+    while candidate > fitting {
+      let diagram = SpaceTimeDiagram(story(ranking, upTo: candidate), symbols: symbols)
+      let fits =
+        diagram.height <= SpaceTimeDiagram.pageHeight
+        && diagram.layout.width <= max(leastWidth, SpaceTimeLayout.pageWidthMaximum)
+      if fits { fitting = candidate } else { tooMany = candidate }
+      candidate = (fitting + tooMany) / 2
+    }
+    return story(ranking, upTo: fitting)
   }
 
   private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {
     let kept = places.sorted().map { ranking.events[$0] }
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
     selection.marks = marks
+    selection.isExhaustive = extent == .all
     selection.background = ranking.background(besides: kept)
     return selection
   }

@@ -71,7 +71,10 @@ struct Render: ParsableCommand {
       drawing = (try format.stateGraph(selection, result.symbols), selection.omission.sentence)
     case .sequence:
       let selection = try select(.sequenceDiagram, result, input, files)
-      let text = SequenceDiagram(selection, symbols: result.symbols).mermaid()
+      let text =
+        format == .mmd
+        ? SequenceDiagram(selection, symbols: result.symbols).mermaid()
+        : SpaceTimeDiagram(selection, symbols: result.symbols).svg()
       drawing = (Array(text.utf8), selection.omission.sentence)
     case .timeline: drawing = try timeline(result)
     }
@@ -89,19 +92,17 @@ struct Render: ParsableCommand {
     let selector = StorySelector(
       for: picture, of: result, filter: try filter.resolved(result.symbols), extent: extent)
     let selection = try input.select(selector, files, result.symbols)
-    guard selection.omission.total > 0 else { throw Self.nothingMatches() }
+    guard selection.omission.total > 0 else {
+      throw Console.fail("no event matches --from, --to, --server and --group", .undecided)
+    }
     return selection
   }
 
   private func timeline(_ result: CheckResult) throws -> (bytes: [UInt8], summary: String) {
-    guard let statistics = result.diagnosis.statistics else { throw Self.nothingMatches() }
-    return (
-      Array(TimelineSVG.document(statistics, context: ReportContext(result)).utf8), "showing the whole run"
-    )
-  }
-
-  private static func nothingMatches() -> any Error {
-    Console.fail("no event matches --from, --to, --server and --group", .undecided)
+    guard let page = TimelinePage(result, filter: try filter.resolved(result.symbols)) else {
+      throw Console.fail("there are no roles or terms to draw; try --view sequence", .undecided)
+    }
+    return (Array(page.svg().utf8), page.summary)
   }
 
   private var format: PictureFile {

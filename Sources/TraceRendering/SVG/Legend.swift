@@ -1,0 +1,36 @@
+/// Samples with their meanings, in as many rows as a width requires.
+struct Legend {
+  private static let sampleWidth = 26.0
+  private static let rowHeight = 22.0
+
+  /// Draws a sample between two x coordinates, around a y coordinate.
+  typealias Sample = (_ left: Double, _ right: Double, _ y: Double, _ svg: inout SVGText) -> Void
+
+  let width: Double
+  private var entries: [(text: String, sample: Sample, x: Double, row: Int)] = []
+  private var end = 0.0
+
+  init(width: Double) { self.width = width }
+
+  var height: Double { entries.last.map { Double($0.row + 1) * Self.rowHeight } ?? 0 }
+
+  mutating func add(_ text: String, _ sample: @escaping Sample) {
+    let length = Self.sampleWidth + 6 + TextStyle.remark.width(of: text)
+    var row = entries.last?.row ?? 0
+    if end > 0, end + length > width { (row, end) = (row + 1, 0) }
+    entries.append((text, sample, end, row))
+    end += length + 12
+  }
+
+  mutating func add(_ text: String, symbol: DiagramSymbol) {
+    add(text) { _, right, y, svg in symbol.draw(x: right - 7, y: y, into: &svg) }
+  }
+
+  func draw(x: Double, top: Double, into svg: inout SVGText) {
+    for entry in entries {
+      let (left, y) = (x + entry.x, top + (Double(entry.row) + 0.5) * Self.rowHeight)
+      entry.sample(left, left + Self.sampleWidth, y, &svg)
+      svg.label(entry.text, x: left + Self.sampleWidth + 6, y: y, .remark)
+    }
+  }
+}

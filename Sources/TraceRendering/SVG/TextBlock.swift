@@ -1,0 +1,30 @@
+/// Lines of text below each other, wrapped to a width.
+struct TextBlock {
+  let width: Double
+  private(set) var lines: [(text: String, style: TextStyle)] = []
+
+  init(width: Double) { self.width = width }
+
+  /// The title of a diagram and the sentences that explain it.
+  init(heading marks: StoryMarks, width: Double) {
+    self.width = width
+    add(marks.title, TextStyle.title.coloured(marks.isViolation ? Palette.proof : Palette.text), maximum: 3)
+    for sentence in marks.explanation { add(sentence, .paragraph, maximum: 3) }
+  }
+
+  var height: Double { lines.reduce(0) { $0 + $1.style.lineHeight } }
+
+  mutating func add(_ text: String, _ style: TextStyle, maximum: Int) {
+    lines += style.lines(of: text, width: width, maximum: maximum).map { ($0, style) }
+  }
+
+  func draw(
+    x: Double, top: Double, anchor: SVGText.Anchor = .start, hasHalo: Bool = false, into svg: inout SVGText
+  ) {
+    var y = top
+    for (text, style) in lines {
+      svg.label(text, x: x, y: y + style.lineHeight / 2, style, anchor: anchor, hasHalo: hasHalo)
+      y += style.lineHeight
+    }
+  }
+}

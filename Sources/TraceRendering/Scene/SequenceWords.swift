@@ -1,0 +1,125 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The words on the arrows and beside the lanes of a sequence diagram, in Mermaid and in SVG.
+struct SequenceWords {
+  let labels: EventLabels
+  /// Whether a request for votes says where the candidate's log ends.
+  let showsLogs: Bool
+
+  private var sentences: Sentences { labels.sentences }
+
+  init(_ selection: EventSelection, symbols: TraceSymbols) {
+    labels = EventLabels(symbols, sentences: Sentences(symbols: symbols))
+    showsLogs = !(selection.marks?.logIndices.isEmpty ?? true)
+  }
+
+  /// What a server does, without its name; for a marked event, in the report's words.
+  func note(_ selected: SelectedEvent) -> String {
+    guard let mark = selected.mark else { return action(selected) }
+    let operation = selected.event.kind.operation
+    let subject =
+      operation.map { "client \(sentences.phrase($0.client))" } ?? sentences.name(selected.event.server)
+    let clauses = mark.sentences.map { sentence in
+      let prefix = [subject + " ", subject + "'s "].first { sentence.hasPrefix($0) }
+      return String(sentence.dropFirst(prefix?.count ?? 0))
+    }
+    return clauses.joined(separator: "; ")
+  }
+
+  /// What a message says: "RequestVote, term 4".
+  func label(_ message: Message) -> String {
+    let term = message.term.value.map { ", term \($0)" } ?? ""
+    switch message.body {
+    case .requestVoteRequest(let request): return "RequestVote\(term)" + logEnd(request)
+    case .preVoteRequest: return "PreVote\(term)"
+    case .requestVoteResponse(let response):
+      return outcome(response.voteGranted, "vote granted", "vote refused", "vote reply")
+    case .preVoteResponse(let response):
+      return outcome(response.voteGranted, "pre-vote granted", "pre-vote refused", "pre-vote reply")
+    case .appendEntriesRequest(let request):
+      return "AppendEntries\(term)" + (entries(request.entries).map { ": " + $0 } ?? "")
+    case .appendEntriesResponse(let response):
+      let match = response.matchIndex.value.flatMap { $0 == .zero ? nil : ", up to \($0)" } ?? ""
+      return outcome(response.success, "success" + match, "rejected" + term, "reply" + term)
+    case .installSnapshotRequest(let request):
+      return "InstallSnapshot\(term): up to \(request.snapshot.lastIncludedIndex)"
+    case .installSnapshotResponse(let response):
+      return outcome(response.success, "snapshot accepted", "snapshot rejected", "snapshot reply")
+    case .timeoutNow: return "TimeoutNow\(term)"
+    case .readIndexRequest: return "ReadIndex\(term)"
+    case .readIndexResponse(let response):
+      return "read index" + (response.readIndex.value.map { " \($0)" } ?? "")
+    }
+  }
+
+  private func action(_ selected: SelectedEvent) -> String {
+    let (event, term) = (selected.event, inTerm(selected.after.term))
+    switch event.kind {
+    case .start:
+      var recovered = Recovered(event.observation)
+      recovered.commitIndex = .unknown
+      return (selected.isFirst ? "starts" : "restarts") + sentences.phrase(recovered, of: event.server)
+    case .stop: return "shuts down"
+    case .roleChanged(.follower) where selected.before.role == .known(.leader):
+      return "steps down to follower" + term
+    case .roleChanged(let role): return role.word + term
+    case .campaignStarted: return selected.becomes(.candidate) ? "candidate" + term : "starts an election"
+    case .voteDecided(let vote):
+      let candidate = vote.candidate == event.server ? "itself" : labels.name(vote.candidate)
+      let kind = vote.isPreVote ? "pre-vote" : "vote"
+      return (vote.isGranted ? "\(kind)s for " : "refuses its \(kind) to ") + candidate + inTerm(vote.term)
+    case .leaderObserved(let leader):
+      return (leader == event.server ? "leader" : "follows \(labels.name(leader))") + term
+    case .entriesAppended(let batch): return "appends " + (entries(batch) ?? "entries")
+    case .logTruncated(let index): return "truncates from index \(index)"
+    case .committed(let advance): return "commits up to index \(advance.index)"
+    case .applied(let entry): return "applies entry \(entry.index)"
+    case .clientCalled(let operation): return request(operation, of: event)
+    case .clientReturned(let operation): return result(operation, of: event)
+    case .observed where selected.after.role != selected.before.role && selected.after.role.isKnown:
+      return (selected.after.role.value?.word ?? "") + term
+    default: return labels.label(selected)
+    }
+  }
+
+  private func request(_ operation: ClientOperation, of event: TraceEvent) -> String {
+    withoutClient(sentences.asks(operation), operation, of: event)
+  }
+
+  private func result(_ operation: ClientOperation, of event: TraceEvent) -> String {
+    let client = "client \(sentences.phrase(operation.client))"
+    let text =
+      switch operation.outcome.value {
+      case .indefinite?: "\(client) does not learn the outcome"
+      case .failed? where operation.action == .known(.read): "\(client)'s read fails"
+      default: sentences.isAnswered(operation)
+      }
+    return withoutClient(text, operation, of: event)
+  }
+
+  /// Drops the subject if the client has a lane of its own.
+  private func withoutClient(_ text: String, _ operation: ClientOperation, of event: TraceEvent) -> String {
+    guard labels.symbols.areClients(event.server) else { return text }
+    let rest = text.dropFirst("client \(sentences.phrase(operation.client))".count)
+    return String(rest.dropFirst(rest.hasPrefix("'s ") ? 3 : 1))
+  }
+
+  private func inTerm(_ term: Observed<Term>) -> String { term.value.map { " in term \($0)" } ?? "" }
+
+  private func outcome(_ value: Observed<Bool>, _ yes: String, _ no: String, _ unknown: String) -> String {
+    value.value.map { $0 ? yes : no } ?? unknown
+  }
+
+  private func logEnd(_ request: RequestVoteRequest) -> String {
+    guard showsLogs, let index = request.lastLogIndex.value else { return "" }
+    return index == .zero ? ", empty log" : ", last index \(index)"
+  }
+
+  private func entries(_ batch: EntryBatch) -> String? {
+    guard batch.isWhole, let first = batch.entries.first, let last = batch.entries.last else {
+      return batch.count.value.map { $0 == 0 ? "no entries" : Numerals.count($0, "entry", "entries") }
+    }
+    return first.index == last.index ? "entry \(first.index)" : "entries \(first.index)–\(last.index)"
+  }
+}

@@ -1,0 +1,118 @@
+import TraceFormat
+
+/// Finds the arrows of a space-time diagram and the events at which they begin and end.
+///
+/// A vote implies a request, so a vote whose request is not logged gets an arrow from the candidacy.
+struct SpaceTimeArrows {
+  private typealias Arrow = SpaceTimeScene.Arrow
+
+  private struct Candidacy: Hashable {
+    var server: ServerID
+    var term: Observed<Term>
+  }
+
+  private(set) var arrows: [SpaceTimeScene.Arrow] = []
+  /// The numbers of the arrows that begin at an event, and of those that end there, by the event's place.
+  private(set) var departures: [Int: [Int]] = [:]
+  private(set) var arrivals: [Int: [Int]] = [:]
+  /// The message events that an arrow shows, so that they need no note.
+  private(set) var shown: Set<Int> = []
+
+  private let events: [SelectedEvent]
+  private let pairing: MessagePairing
+  private let participants: Participants
+  private let words: SequenceWords
+  private var passed: Set<Int> = []
+  private var candidacies: [Candidacy: Int] = [:]
+  /// The candidacies whose request has reached a voter.
+  private var requested: [ServerID: Set<Candidacy>] = [:]
+
+  /// - Parameter order: the places of the drawn events in the order of display.
+  init(
+    _ events: [SelectedEvent], order: [Int], pairing: MessagePairing, participants: Participants,
+    words: SequenceWords
+  ) {
+    self.events = events
+    self.pairing = pairing
+    self.participants = participants
+    self.words = words
+    for place in order {
+      follow(place)
+      passed.insert(place)
+    }
+  }
+
+  private mutating func follow(_ place: Int) {
+    let selected = events[place]
+    if selected.becomes(.candidate) {
+      candidacies[Candidacy(server: selected.event.server, term: selected.after.term)] = place
+    }
+    switch selected.event.kind {
+    case .messageSent(let message), .messageDuplicated(let message):
+      // A trace that contradicts itself can put an arrival above its departure.
+      if pairing.arrivals[place].map(passed.contains) ?? true {
+        add(message, .onlySent, from: place, to: nil)
+      }
+    case .messageDropped(let message):
+      if add(message, .lost, from: departure(of: place) ?? place, to: nil) { shown.insert(place) }
+    case .messageReceived:
+      if let message = selected.event.arrivingMessage { deliver(message, at: place) }
+    case .voteDecided(let vote):
+      let candidacy = Candidacy(server: vote.candidate, term: vote.term)
+      let isImplied =
+        !vote.isPreVote && candidacies[candidacy] != nil
+        && requested[selected.event.server]?.contains(candidacy) != true
+      if isImplied || departure(of: place) != nil {
+        deliver(vote.request(to: selected.event.server), at: place)
+      }
+    default: break
+    }
+  }
+
+  private func departure(of place: Int) -> Int? {
+    pairing.departures[place].flatMap { passed.contains($0) ? $0 : nil }
+  }
+
+  private mutating func deliver(_ message: Message, at place: Int) {
+    var start = departure(of: place)
+    let sent = start.flatMap { events[$0].event.kind.message }
+    if message.body.type == .requestVoteRequest {
+      let candidacy = Candidacy(server: message.source, term: message.term.or(sent?.term ?? .unknown))
+      requested[events[place].event.server, default: []].insert(candidacy)
+      start = start ?? candidacies[candidacy]
+    }
+    var isDuplicate = false
+    if let copy = start, let original = pairing.originals[copy], passed.contains(original) {
+      shown.insert(copy)
+      (start, isDuplicate) = (original, true)
+    }
+    var content = sent ?? message
+    content.destination = message.destination
+    guard add(content, start == nil ? .onlyReceived : .delivered, from: start, to: place) else { return }
+    if isDuplicate {
+      arrows[arrows.count - 1].isDuplicate = true
+      arrows[arrows.count - 1].label = "duplicate: " + words.label(content)
+    }
+  }
+
+  /// Adds an arrow, unless the message does not go from one lane to another.
+  @discardableResult
+  private mutating func add(_ message: Message, _ course: Arrow.Course, from start: Int?, to end: Int?)
+    -> Bool
+  {
+    guard let source = participants.lane(of: message.source),
+      let destination = message.destination.value.flatMap({ participants.lane(of: $0) }),
+      source != destination
+    else { return false }
+    var label = words.label(message)
+    if let start, case .messageDuplicated = events[start].event.kind { label = "duplicate: " + label }
+    if let start { departures[start, default: []].append(arrows.count) }
+    if let end { arrivals[end, default: []].append(arrows.count) }
+    for case let place? in [start, end] where events[place].event.kind.message != nil { shown.insert(place) }
+    arrows.append(
+      Arrow(
+        source: source, destination: destination, label: label, course: course,
+        isResponse: message.body.isResponse))
+    return true
+  }
+}

@@ -1,0 +1,115 @@
+import RaftTraceChecker
+package import TraceFormat
+
+/// A run as an SVG diagram: one lane per server, roles as bands, and messages as arrows that take time.
+package struct SpaceTimeDiagram {
+  /// The height that the default selection does not exceed.
+  static let pageHeight = 1_100.0
+  private static let margin = SpaceTimeLayout.margin
+  private static let laneNameStyle = TextStyle(size: 15, isBold: true)
+
+  let scene: SpaceTimeScene
+  let layout: SpaceTimeLayout
+  private let title: String
+  private let summary: String
+  private let heading: TextBlock
+  private let legend: Legend
+  private let footer: TextBlock
+
+  package init(_ selection: EventSelection, symbols: TraceSymbols) {
+    scene = SpaceTimeSceneBuilder(selection, symbols: symbols).scene
+    layout = SpaceTimeLayout(scene)
+    let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
+    let remarks = selection.remarks(Sentences(symbols: symbols))
+    let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
+    title = selection.marks?.title ?? "Space-time diagram"
+    summary = ((selection.marks?.explanation ?? []) + steps + remarks).joined(separator: " ")
+    heading = selection.marks.map { TextBlock(heading: $0, width: width) } ?? TextBlock(width: width)
+    legend = Self.legend(of: scene, layout, width: width)
+    var footer = TextBlock(width: width)
+    for remark in remarks { footer.add(remark, .remark, maximum: 3) }
+    self.footer = footer
+  }
+
+  var height: Double { lanesTop + layout.height + 12 + legend.height + 4 + footer.height + 16 }
+
+  /// The diagram as an SVG document.
+  package func svg() -> String {
+    var svg = SVGText()
+    heading.draw(x: Self.margin, top: 16, into: &svg)
+    drawAxis(into: &svg)
+    for lane in scene.lanes.indices { draw(lane: lane, into: &svg) }
+    for line in layout.lines {
+      line.arrow.draw(
+        from: (line.start.x, lanesTop + line.start.y), to: (line.end.x, lanesTop + line.end.y), into: &svg)
+    }
+    for text in layout.texts { draw(text, into: &svg) }
+    for (symbol, lane, y) in layout.symbols {
+      symbol.draw(x: layout.x(of: lane), y: lanesTop + y, into: &svg)
+    }
+    let legendTop = lanesTop + layout.height + 12
+    legend.draw(x: Self.margin, top: legendTop, into: &svg)
+    footer.draw(x: Self.margin, top: legendTop + legend.height + 4, into: &svg)
+    return svg.document(width: layout.width, height: height, title: title, description: summary)
+  }
+
+  private var namesY: Double { 16 + heading.height + 24 }
+
+  private var lanesTop: Double { namesY + (scene.lanes.contains { !$0.state.isEmpty } ? 27 : 13) }
+
+  private func drawAxis(into svg: inout SVGText) {
+    if !scene.axis.isEmpty { svg.label(scene.axis, x: Self.margin, y: namesY, .remark) }
+    for (text, y) in layout.moments { svg.label(text, x: Self.margin, y: lanesTop + y, .remark) }
+  }
+
+  private func draw(lane: Int, into svg: inout SVGText) {
+    let (x, room) = (layout.x(of: lane), layout.columnWidth - 8)
+    let name = Self.laneNameStyle.clipped(scene.lanes[lane].name, width: room)
+    svg.label(name, x: x, y: namesY, Self.laneNameStyle, anchor: .middle)
+    if !scene.lanes[lane].state.isEmpty {
+      let state = TextStyle.remark.clipped(scene.lanes[lane].state, width: room)
+      svg.label(state, x: x, y: namesY + 17, .remark, anchor: .middle)
+    }
+    for (band, top, bottom) in layout.stretches(of: lane) {
+      band.draw(from: (x, lanesTop + top), to: (x, lanesTop + bottom), into: &svg)
+    }
+  }
+
+  private func draw(_ text: SpaceTimeLayout.Text, into svg: inout SVGText) {
+    let top = lanesTop + text.top
+    text.block.draw(x: text.x, top: top, anchor: text.isLeftOfLane ? .end : .start, hasHalo: true, into: &svg)
+    guard let log = text.log else { return }
+    log.draw(left: text.isLeftOfLane ? text.x - log.width : text.x, top: top + text.block.height, into: &svg)
+  }
+
+  /// Explains only what the diagram contains.
+  private static func legend(of scene: SpaceTimeScene, _ layout: SpaceTimeLayout, width: Double) -> Legend {
+    var legend = Legend(width: width)
+    let bands = Set(scene.lanes.indices.flatMap { layout.stretches(of: $0).map(\.band) })
+    for band in SpaceTimeScene.Band.explained where bands.contains(band) {
+      legend.add(band.meaning) { left, right, y, svg in band.draw(from: (left, y), to: (right, y), into: &svg)
+      }
+    }
+    for meaning in scene.arrows.map(\.meaning).uniqued {
+      guard let arrow = scene.arrows.first(where: { $0.meaning == meaning }) else { continue }
+      legend.add(meaning) { left, right, y, svg in arrow.draw(from: (left, y), to: (right - 3, y), into: &svg)
+      }
+    }
+    let cells = layout.texts.compactMap(\.log).flatMap(\.cells)
+    for isCommitted in [false, true] where cells.contains(where: { $0.isCommitted || !isCommitted }) {
+      legend.add(isCommitted ? "committed" : "log entry with its term") { left, right, y, svg in
+        LogStrip.drawBox(
+          x: left + 6, y: y, width: right - left - 6, Term(1), isCommitted: isCommitted, into: &svg)
+      }
+    }
+    return legend
+  }
+}
+
+extension SpaceTimeLayout {
+  /// The bands of a lane that have a length.
+  func stretches(of lane: Int) -> [(band: SpaceTimeScene.Band, top: Double, bottom: Double)] {
+    let ends = bands[lane].dropFirst().map(\.y) + [height]
+    return zip(bands[lane], ends).filter { $0.0.y < $0.1 }.map { ($0.0.band, $0.0.y, $0.1) }
+  }
+}

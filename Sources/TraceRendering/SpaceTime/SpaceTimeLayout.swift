@@ -1,0 +1,245 @@
+/// Gives coordinates to a scene, relative to the top of its lanes.
+///
+/// The space between two lanes is a column, and so is the space on either side. Every text is wrapped to one column and placed below
+/// whatever that column already holds, so no two texts can overlap. Items never move up, so the vertical order is the order of events.
+struct SpaceTimeLayout {
+  static let pageWidthMaximum = 1_400.0
+  static let margin = 24.0
+  /// The distance from the middle of a lane to the end of an arrow, and to a text.
+  static let arrowInset = 11.0
+  static let textInset = 17.0
+  private static let columnWidths = 120.0...280.0
+  /// The least length of a band that begins at a note.
+  private static let bandMinimum = 18.0
+
+  struct Text {
+    var block: TextBlock
+    var log: LogStrip?
+    var x: Double
+    var top: Double
+    var isLeftOfLane: Bool
+  }
+
+  struct Line {
+    var arrow: SpaceTimeScene.Arrow
+    var start: (x: Double, y: Double)
+    var end: (x: Double, y: Double)
+  }
+
+  let columnWidth: Double
+  let axisWidth: Double
+  private(set) var texts: [Text] = []
+  private(set) var lines: [Line] = []
+  private(set) var symbols: [(symbol: DiagramSymbol, lane: Int, y: Double)] = []
+  private(set) var moments: [(text: String, y: Double)] = []
+  /// Where each band of a lane begins.
+  private(set) var bands: [[(band: SpaceTimeScene.Band, y: Double)]]
+
+  private let scene: SpaceTimeScene
+  /// The y coordinate of the latest item.
+  private var cursor = 0.0
+  /// The y coordinates from which each column, each lane and the axis are free; column `i` is left of lane `i`.
+  private var columnEnds: [Double]
+  private var laneEnds: [Double]
+  private var axisEnd = 0.0
+  private var bandEnds: [Double]
+  private var noteY = -Double.infinity
+  private var date: String?
+  /// The y coordinates at which the arrows in flight left, by their numbers.
+  private var flights: [Int: Double] = [:]
+  private var flightsPerColumn: [Int]
+  /// The arrows that have just left one lane together.
+  private var broadcast: [SpaceTimeScene.Arrow] = []
+
+  init(_ scene: SpaceTimeScene) {
+    self.scene = scene
+    let notes = scene.notes
+    let axisTexts = notes.compactMap(\.moment) + notes.compactMap(\.date) + [scene.axis]
+    axisWidth = (axisTexts.map { TextStyle.remark.width(of: $0) }.max() ?? 0).rounded(.up)
+    let share = (Self.pageWidthMaximum - 2 * Self.margin - axisWidth) / Double(scene.lanes.count + 1)
+    columnWidth = min(max(share, Self.columnWidths.lowerBound), Self.columnWidths.upperBound).rounded(.down)
+    bands = scene.lanes.map { [($0.band, 0)] }
+    columnEnds = Array(repeating: 6, count: scene.lanes.count + 1)
+    flightsPerColumn = Array(repeating: 0, count: scene.lanes.count + 1)
+    laneEnds = Array(repeating: 10, count: scene.lanes.count)
+    bandEnds = Array(repeating: 0, count: scene.lanes.count)
+    date = scene.axis
+    for (i, item) in scene.items.enumerated() {
+      switch item {
+      case .note(let note): place(note, at: i)
+      case .departure(let number): depart(number)
+      case .arrival(let number): arrive(number)
+      case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
+      }
+    }
+  }
+
+  var width: Double { max(x(of: scene.lanes.count) + Self.margin, 720) }
+
+  var height: Double { max(cursor + 24, (columnEnds.max() ?? 0) + 4) }
+
+  func x(of lane: Int) -> Double { Self.margin + axisWidth + columnWidth * Double(lane + 1) }
+
+  private var textWidth: Double { columnWidth - Self.textInset - Self.arrowInset }
+
+  private mutating func place(_ note: SpaceTimeScene.Note, at index: Int) {
+    let block = Self.block(of: note, width: textWidth)
+    let log = note.log?.fitted(to: textWidth)
+    let column = column(for: note, at: index)
+    var y = max(cursor + (arrival(before: index)?.destination == note.lane ? 0 : 6), noteY + 15)
+    y = max(y, columnEnds[column] + 8, laneEnds[note.lane] + note.symbol.radius)
+    if let day = note.date, day != date {
+      moments.append((day, max(y - 15, axisEnd + 7)))
+      (date, axisEnd) = (day, max(y - 8, axisEnd + 14))
+    }
+    if let moment = note.moment, moment != moments.last?.text {
+      y = max(y, axisEnd + 7)
+      moments.append((moment, y))
+      axisEnd = y + 7
+    }
+    let isLeft = column == note.lane
+    let x = x(of: note.lane) + (isLeft ? -Self.textInset : Self.textInset)
+    texts.append(Text(block: block, log: log, x: x, top: y - 8, isLeftOfLane: isLeft))
+    symbols.append((note.symbol, note.lane, y))
+    columnEnds[column] = y - 8 + block.height + (log == nil ? 0 : LogStrip.height) + 3
+    laneEnds[note.lane] = y + note.symbol.radius + 1
+    (cursor, noteY, broadcast) = (y, y, [])
+  }
+
+  private static func block(of note: SpaceTimeScene.Note, width: Double) -> TextBlock {
+    var block = TextBlock(width: width)
+    guard let mark = note.mark else {
+      block.add(note.text, TextStyle(), maximum: 4)
+      return block
+    }
+    block.add(note.text, TextStyle(colour: mark.part.colour, isBold: true), maximum: 9)
+    let location = TextStyle.remark.clipped(mark.location, width: width)
+    let detail = mark.part == .context ? location : "\(mark.word) · \(location)"
+    for line in TextStyle.remark.width(of: detail) <= width ? [detail] : [mark.word, location] {
+      block.add(line, .remark, maximum: 2)
+    }
+    return block
+  }
+
+  /// The side of the lane that fewer arrows cross.
+  private func column(for note: SpaceTimeScene.Note, at index: Int) -> Int {
+    let (left, right) = (note.lane, note.lane + 1)
+    var next: SpaceTimeScene.Arrow?
+    for case .departure(let number) in scene.items[index...].prefix(3) where next == nil {
+      next = scene.arrows[number]
+    }
+    func cost(_ column: Int) -> Double {
+      let isNeeded = next?.columns.contains(column) ?? false
+      let isOuter = column == 0 || column == scene.lanes.count
+      return Double(min(flightsPerColumn[column], 2)) * 60 + (isNeeded ? 20 : 0)
+        + max(columnEnds[column] - cursor + 8, 0) - (isOuter && !scene.arrows.isEmpty ? 100 : 0)
+    }
+    return cost(left) < cost(right) ? left : right
+  }
+
+  /// The arrow that ends directly before an item, apart from changes of bands.
+  private func arrival(before index: Int) -> SpaceTimeScene.Arrow? {
+    for item in scene.items[..<index].reversed() {
+      if case .band = item { continue }
+      guard case .arrival(let number) = item else { return nil }
+      return scene.arrows[number]
+    }
+    return nil
+  }
+
+  private mutating func depart(_ number: Int) {
+    let arrow = scene.arrows[number]
+    let isTogether = broadcast.last.map {
+      $0.source == arrow.source && ($0.label == arrow.label || arrow.isDuplicate)
+    }
+    if isTogether != true { broadcast = [] }
+    var y = broadcast.isEmpty ? cursor + 6 : cursor
+    if !arrow.isDuplicate,
+      !broadcast.contains(where: { $0.firstColumn == arrow.firstColumn && !$0.isDuplicate })
+    {
+      let block = label(of: arrow)
+      y = max(y, columnEnds[arrow.firstColumn] + block.height + 2)
+      y = max(y, arrow.columns.map { columnEnds[$0] }.max() ?? 0)
+      add(block, beside: arrow.source, in: arrow.firstColumn, top: y - block.height - 2)
+    }
+    cursor = y
+    broadcast.append(arrow)
+    guard arrow.course != .delivered else {
+      flights[number] = y
+      for column in arrow.columns { flightsPerColumn[column] += 1 }
+      return
+    }
+    let end = x(of: arrow.destination) - arrow.direction * columnWidth * 0.3
+    add(
+      Line(
+        arrow: arrow, start: (x(of: arrow.source) + arrow.direction * Self.arrowInset, y), end: (end, y + 12))
+    )
+  }
+
+  private mutating func arrive(_ number: Int) {
+    let arrow = scene.arrows[number]
+    let slant = 10 + 4 * Double(arrow.columns.count)
+    var start = (x: x(of: arrow.source) + arrow.direction * Self.arrowInset, y: 0.0)
+    if let y = flights.removeValue(forKey: number) {
+      start.y = y
+      for column in arrow.columns { flightsPerColumn[column] -= 1 }
+    } else {
+      start.x = x(of: arrow.source) + arrow.direction * columnWidth * 0.3
+      start.y = max(cursor, arrow.columns.map { columnEnds[$0] }.max() ?? 0)
+    }
+    let y = max(cursor + 7, start.y + slant, columnEnds[arrow.lastColumn] + 2)
+    add(
+      Line(arrow: arrow, start: start, end: (x(of: arrow.destination) - arrow.direction * Self.arrowInset, y))
+    )
+    if arrow.isDuplicate || arrow.course == .onlyReceived {
+      add(
+        label(of: arrow), beside: arrow.destination, in: arrow.lastColumn, top: columnEnds[arrow.lastColumn])
+    }
+    (cursor, broadcast) = (y, [])
+  }
+
+  private func label(of arrow: SpaceTimeScene.Arrow) -> TextBlock {
+    var block = TextBlock(width: textWidth)
+    block.add(arrow.label, .remark, maximum: 4)
+    return block
+  }
+
+  private mutating func add(_ block: TextBlock, beside lane: Int, in column: Int, top: Double) {
+    let isLeft = column == lane
+    let x = x(of: lane) + (isLeft ? -Self.textInset : Self.textInset)
+    texts.append(Text(block: block, x: x, top: top, isLeftOfLane: isLeft))
+    columnEnds[column] = top + block.height + 1
+  }
+
+  /// Adds an arrow, and keeps later texts below it.
+  private mutating func add(_ line: Line) {
+    lines.append(line)
+    for column in line.arrow.columns {
+      let edge = x(of: line.arrow.direction > 0 ? column : column - 1)
+      let share = min((edge - line.start.x) / (line.end.x - line.start.x), 1)
+      let clearance = line.arrow.course == .lost && column == line.arrow.lastColumn ? 7.0 : 3.0
+      columnEnds[column] = max(
+        columnEnds[column], line.start.y + share * (line.end.y - line.start.y) + clearance)
+    }
+  }
+
+  private mutating func begin(_ band: SpaceTimeScene.Band, of lane: Int, isAtNote: Bool) {
+    let isEnd = band == .silent || band == .omitted
+    if !isAtNote { cursor = max(cursor, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0) }
+    bands[lane].append((band, cursor))
+    if isEnd {
+      laneEnds[lane] = cursor + Self.bandMinimum
+    } else if isAtNote, band != .unknown {
+      bandEnds[lane] = cursor + Self.bandMinimum
+      if band == .down || band == .waiting { laneEnds[lane] = max(laneEnds[lane], bandEnds[lane]) }
+    }
+  }
+}
+
+extension SpaceTimeScene.Arrow {
+  /// 1 for an arrow to the right, -1 for an arrow to the left.
+  fileprivate var direction: Double { destination > source ? 1 : -1 }
+  fileprivate var columns: ClosedRange<Int> { (min(source, destination) + 1)...max(source, destination) }
+  fileprivate var firstColumn: Int { destination > source ? source + 1 : source }
+  fileprivate var lastColumn: Int { destination > source ? destination : destination + 1 }
+}

@@ -1,0 +1,71 @@
+import TraceFormat
+
+/// The content of a space-time diagram from top to bottom, without coordinates.
+struct SpaceTimeScene {
+  /// What a lane shows for a while.
+  enum Band: Hashable {
+    case role(Role)
+    case unknown
+    case down
+    /// The server has no further event before it restarts, or none at all.
+    case silent
+    /// The server's role changes in ways that the diagram leaves out.
+    case omitted
+    /// A client waits for the result of an operation.
+    case waiting
+    case idle
+  }
+
+  struct Lane {
+    var name: String
+    /// The server's role and term at the top of the diagram.
+    var state = ""
+    var band = Band.unknown
+  }
+
+  struct Note {
+    var lane: Int
+    var text: String
+    var symbol: DiagramSymbol
+    var mark: StoryMark?
+    var log: LogStrip?
+    /// The time of day, or the line number in a single file without timestamps.
+    var moment: String?
+    var date: String?
+  }
+
+  struct Arrow {
+    /// What the diagram shows of a message's way.
+    enum Course {
+      case delivered
+      case lost
+      case onlySent
+      case onlyReceived
+    }
+
+    var source: Int
+    var destination: Int
+    var label: String
+    var course: Course
+    var isResponse: Bool
+    /// Whether this is a second delivery, which leaves where the original did.
+    var isDuplicate = false
+  }
+
+  enum Item {
+    case note(Note)
+    /// The ends of an arrow, by its place in `arrows`.
+    case departure(Int)
+    case arrival(Int)
+    /// A lane changes its band; at the preceding note if `isAtNote`, or else somewhere before the next item.
+    case band(lane: Int, Band, isAtNote: Bool)
+  }
+
+  var lanes: [Lane] = []
+  var arrows: [Arrow] = []
+  var items: [Item] = []
+  /// The heading of the column of moments.
+  var axis = ""
+
+  var notes: [Note] { items.compactMap { if case .note(let note) = $0 { note } else { nil } } }
+}

@@ -1,0 +1,187 @@
+import TraceFormat
+
+/// Turns chosen events into the lanes, notes, arrows and bands of a space-time diagram.
+///
+/// The bands also follow the changes of role that have no note, so they stay true however few events are drawn.
+struct SpaceTimeSceneBuilder {
+  private typealias Band = SpaceTimeScene.Band
+
+  /// A larger cluster's servers get a lane only if a drawn event involves them.
+  private static let bystanderMaximum = 5
+
+  private(set) var scene = SpaceTimeScene()
+
+  /// The drawn events and the background, in the order of reading.
+  private let events: [SelectedEvent]
+  private let drawn: Set<Int>
+  private let participants: Participants
+  private let words: SequenceWords
+  private let clock: ClockWords
+  private let lines: LinePlaces
+  private let focus: LogIndex?
+  private let isOneFile: Bool
+  private let hasTimes: Bool
+  private var bands: [Band]
+  /// The places of the events after which the server has turns that the selection lacks.
+  private var beforeGaps: Set<Int> = []
+  /// The terms of the leaders and candidates whose logs have ended, by lane.
+  private var lastTerms: [Term?]
+  private var strips: [[LogStrip.Cell]]
+
+  init(_ selection: EventSelection, symbols: TraceSymbols) {
+    let events = (selection.events + selection.background).sorted { $0.ordinal < $1.ordinal }
+    let ordinals = Set(selection.events.map(\.ordinal))
+    let servers = Set(events.map(\.event.server)).filter {
+      !symbols.isNamedByFile($0) || symbols.canonical($0) == $0
+    }
+    self.events = events
+    drawn = Set(events.indices.filter { ordinals.contains(events[$0].ordinal) })
+    words = SequenceWords(selection, symbols: symbols)
+    participants = Participants(
+      selection.events, bystanders: servers.count <= Self.bystanderMaximum ? servers.sorted() : [],
+      sentences: words.labels.sentences)
+    clock = ClockWords(symbols)
+    lines = LinePlaces(symbols)
+    focus = selection.marks?.logIndices.max()
+    isOneFile = Set(events.map(\.event.position.file)).count == 1
+    hasTimes = selection.events.contains { $0.event.time.isKnown }
+    bands = Array(repeating: .unknown, count: participants.names.count)
+    lastTerms = Array(repeating: nil, count: participants.names.count)
+    strips = Array(repeating: [], count: participants.names.count)
+    build()
+  }
+
+  private mutating func build() {
+    let pairing = MessagePairing(events.map(\.event))
+    let order = DisplayOrder(events, pairing: pairing, byTime: true).places
+    let arrows = SpaceTimeArrows(
+      events, order: order.filter(drawn.contains), pairing: pairing, participants: participants, words: words)
+    scene.arrows = arrows.arrows
+    scene.lanes = participants.names.map { SpaceTimeScene.Lane(name: $0) }
+    findGaps()
+    guard let first = order.firstIndex(where: drawn.contains),
+      let last = order.lastIndex(where: drawn.contains)
+    else { return }
+    for place in order[..<first] { open(with: place) }
+    for lane in bands.indices {
+      if lane >= participants.serverCount { bands[lane] = .idle }
+      scene.lanes[lane].band = bands[lane]
+    }
+    scene.items = []
+    for place in order[first...last] {
+      scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
+      let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
+      if hasNote { addNote(at: place) }
+      changeBand(at: place, isAtNote: hasNote)
+      scene.items += (arrows.departures[place] ?? []).map { .departure($0) }
+      endBands(after: place)
+    }
+    scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : isOneFile ? "line" : ""
+  }
+
+  private mutating func findGaps() {
+    var previous: [ServerID: Int] = [:]
+    for (place, selected) in events.enumerated() {
+      if let last = previous.updateValue(place, forKey: selected.event.server) {
+        if events[last].earlierTurns + (events[last].isTurn ? 1 : 0) != selected.earlierTurns {
+          beforeGaps.insert(last)
+        }
+      } else if selected.earlierTurns > 0, let lane = participants.lane(of: selected.event.server) {
+        bands[lane] = .omitted
+      }
+    }
+  }
+
+  /// Takes the state at the top of the diagram from an event before the first drawn one.
+  private mutating func open(with place: Int) {
+    guard let lane = participants.lane(of: events[place].event.server) else { return }
+    changeBand(at: place, isAtNote: false)
+    endBands(after: place)
+    // A follower's term changes without a turn, so only the term of a leader or candidate is certain here.
+    let (view, band) = (events[place].after, bands[lane])
+    let isStanding = band == .role(.leader) || band == .role(.candidate)
+    scene.lanes[lane].state =
+      isStanding ? (view.role.value?.word ?? "") + (view.term.value.map { " in term \($0)" } ?? "") : ""
+  }
+
+  private mutating func addNote(at place: Int) {
+    let (selected, event) = (events[place], events[place].event)
+    guard let lane = participants.lane(of: event) else { return }
+    let line = String(lines.location(event.position, isNamed: false).drop { $0 == ":" || $0 == " " })
+    let note = SpaceTimeScene.Note(
+      lane: lane, text: words.note(selected), symbol: Self.symbol(of: selected), mark: selected.mark,
+      log: strip(of: selected, lane: lane),
+      moment: hasTimes ? event.time.value.map(clock.time) : isOneFile ? line : nil,
+      date: event.time.value.flatMap(clock.date))
+    scene.items.append(.note(note))
+  }
+
+  private static func symbol(of selected: SelectedEvent) -> DiagramSymbol {
+    if let mark = selected.mark, mark.part != .context { return .mark(mark.number, mark.part) }
+    switch selected.event.kind {
+    case .start: return .restart
+    case .stop: return .stop
+    case .crash: return .crash
+    default: return .event
+    }
+  }
+
+  /// The log at an event that changes it; in a story about logs, also at elections and marked events.
+  private mutating func strip(of selected: SelectedEvent, lane: Int) -> LogStrip? {
+    let strip = LogStrip(
+      selected.logAfter, commitIndex: selected.after.commitIndex.value, focus: focus,
+      sentences: words.labels.sentences)
+    guard let strip else { return nil }
+    let isWanted =
+      switch selected.event.kind {
+      case .entriesAppended, .logTruncated, .snapshotInstalled, .committed: strip.cells != strips[lane]
+      default:
+        focus != nil && (selected.mark != nil || selected.becomes(.leader) || selected.event.kind == .start)
+          && (strip.cells != strips[lane] || selected.event.kind.message == nil)
+      }
+    guard
+      isWanted
+        || selected.mark?.statements.contains(where: { $0.logIndex != nil }) == true
+          && selected.event.kind.message == nil
+    else { return nil }
+    strips[lane] = strip.cells
+    return strip
+  }
+
+  private mutating func changeBand(at place: Int, isAtNote: Bool) {
+    let selected = events[place]
+    guard let lane = participants.lane(of: selected.event) else { return }
+    if lane >= participants.serverCount {
+      let isCall = if case .clientCalled = selected.event.kind { true } else { false }
+      let isOpen = isCall || selected.event.kind.operation?.outcome == .known(.indefinite)
+      return set(isOpen ? .waiting : .idle, of: lane, isAtNote: isAtNote)
+    }
+    let role = selected.after.role.value.map { Band.role($0 == .preCandidate ? .candidate : $0) }
+    set(selected.after.isUp == .known(false) ? .down : role ?? .unknown, of: lane, isAtNote: isAtNote)
+  }
+
+  /// Ends the bands that the trace or the selection no longer supports.
+  private mutating func endBands(after place: Int) {
+    let selected = events[place]
+    guard let lane = participants.lane(of: selected.event), lane < participants.serverCount else { return }
+    if beforeGaps.contains(place) { return set(.omitted, of: lane, isAtNote: false) }
+    // A model's server is silent whenever it takes no step, and restarts in one step.
+    guard hasTimes || !isOneFile, bands[lane] != .down else { return }
+    if selected.sequel == .restart { set(.silent, of: lane, isAtNote: false) }
+    if selected.sequel == .nothing, bands[lane] == .role(.leader) || bands[lane] == .role(.candidate) {
+      lastTerms[lane] = selected.after.term.value
+    }
+    guard selected.after.role == .known(.candidate) || selected.after.role == .known(.leader),
+      let term = selected.after.term.value
+    else { return }
+    for other in bands.indices where lastTerms[other].map({ $0 < term }) ?? false {
+      set(.silent, of: other, isAtNote: false)
+    }
+  }
+
+  private mutating func set(_ band: Band, of lane: Int, isAtNote: Bool) {
+    guard bands[lane] != band else { return }
+    bands[lane] = band
+    scene.items.append(.band(lane: lane, band, isAtNote: isAtNote))
+  }
+}

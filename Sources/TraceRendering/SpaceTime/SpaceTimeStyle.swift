@@ -1,0 +1,68 @@
+import TraceFormat
+
+extension SpaceTimeScene.Band {
+  /// The bands that a legend explains, in its order.
+  static let explained: [Self] = [
+    .role(.leader), .role(.candidate), .role(.follower), .role(.learner), .unknown, .down, .silent, .omitted,
+    .waiting,
+  ]
+
+  var meaning: String {
+    switch self {
+    case .role(let role): role.word
+    case .unknown: "role unknown"
+    case .down: "down"
+    case .silent: "no events (possibly down)"
+    case .omitted: "role changes omitted"
+    case .waiting: "operation in progress"
+    case .idle: "idle"
+    }
+  }
+
+  /// Draws the band as a line; roles differ in width as well as in colour.
+  func draw(from start: (x: Double, y: Double), to end: (x: Double, y: Double), into svg: inout SVGText) {
+    let stroke: (colour: String, width: Double, dashes: String?) =
+      switch self {
+      case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
+      case .role(.candidate), .role(.preCandidate): (Palette.colour(of: Role.candidate), 12, nil)
+      case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
+      case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
+      case .unknown, .idle: (Palette.grey, 1.5, nil)
+      case .down: (Palette.text, 2, "5 4")
+      case .silent: (Palette.grey, 2, "2 4")
+      case .omitted: (Palette.grey, 10, "1 3")
+      case .waiting: (Palette.blue, 10, nil)
+      }
+    svg.line(
+      x1: start.x, y1: start.y, x2: end.x, y2: end.y, stroke: stroke.colour, width: stroke.width,
+      dashes: stroke.dashes)
+  }
+}
+
+extension SpaceTimeScene.Arrow {
+  func draw(from start: (x: Double, y: Double), to end: (x: Double, y: Double), into svg: inout SVGText) {
+    let colour = course == .lost ? Palette.proof : isDuplicate ? Palette.blue : Palette.darkGrey
+    svg.line(
+      x1: start.x, y1: start.y, x2: end.x, y2: end.y, stroke: colour, width: 1.2,
+      dashes: isResponse ? "5 3" : nil)
+    if course == .lost { return DiagramSymbol.drawCross(x: end.x, y: end.y, colour: colour, into: &svg) }
+    if course == .onlyReceived {
+      svg.circle(x: start.x, y: start.y, radius: 3, fill: Palette.white, stroke: colour)
+    }
+    let length = ((end.x - start.x) * (end.x - start.x) + (end.y - start.y) * (end.y - start.y)).squareRoot()
+    let (dx, dy) = ((end.x - start.x) / length, (end.y - start.y) / length)
+    let (baseX, baseY) = (end.x - 9 * dx, end.y - 9 * dy)
+    let head = [(x: baseX - 3.5 * dy, y: baseY + 3.5 * dx), end, (x: baseX + 3.5 * dy, y: baseY - 3.5 * dx)]
+    svg.shape(head, fill: course == .onlySent ? Palette.white : colour, stroke: colour)
+  }
+
+  /// What the arrow's look means, for a legend.
+  var meaning: String {
+    switch course {
+    case .delivered: isDuplicate ? "duplicate" : isResponse ? "reply" : "request"
+    case .lost: "lost"
+    case .onlySent: "arrival not shown"
+    case .onlyReceived: "sending not shown"
+    }
+  }
+}
