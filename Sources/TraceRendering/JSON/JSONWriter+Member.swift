@@ -1,17 +1,17 @@
-import TraceFormat
+package import TraceFormat
 
 extension JSONWriter {
-  mutating func member(_ key: StaticString, _ value: String) {
+  package mutating func member(_ key: StaticString, _ value: String) {
     self.key(key)
     self.value(value)
   }
 
-  mutating func member(_ key: StaticString, _ value: Int) {
+  package mutating func member(_ key: StaticString, _ value: Int) {
     self.key(key)
     self.value(value)
   }
 
-  mutating func member(_ key: StaticString, _ values: [String]) {
+  package mutating func member(_ key: StaticString, _ values: [String]) {
     self.key(key)
     beginArray()
     for value in values { self.value(value) }
@@ -19,7 +19,7 @@ extension JSONWriter {
   }
 
   /// Writes an object, as a member where it has a key.
-  mutating func object(_ key: StaticString? = nil, _ members: (inout JSONWriter) -> Void) {
+  package mutating func object(_ key: StaticString? = nil, _ members: (inout JSONWriter) -> Void) {
     if let key { self.key(key) }
     beginObject()
     members(&self)
@@ -27,7 +27,7 @@ extension JSONWriter {
   }
 
   /// Writes an array as a member.
-  mutating func array(_ key: StaticString, _ values: (inout JSONWriter) -> Void) {
+  package mutating func array(_ key: StaticString, _ values: (inout JSONWriter) -> Void) {
     self.key(key)
     beginArray()
     values(&self)

@@ -1,7 +1,7 @@
 /// Counts as they stand in a text.
 ///
 /// Terms and indices are not counts: they are printed as the trace has them.
-enum Numerals {
+package enum Numerals {
   /// The number with a comma between thousands: `18,204`.
   static func grouped(_ number: Int) -> String {
     let digits = Array(String(number.magnitude))
@@ -14,7 +14,7 @@ enum Numerals {
   }
 
   /// The number and what is counted: `1 event`, `18,204 events`.
-  static func count(_ number: Int, _ one: String, _ many: String? = nil) -> String {
+  package static func count(_ number: Int, _ one: String, _ many: String? = nil) -> String {
     "\(grouped(number)) \(number == 1 ? one : many ?? one + "s")"
   }
 
@@ -24,7 +24,7 @@ enum Numerals {
   }
 
   /// A list in running text: `a, b or c`.
-  static func list(_ items: [String], _ conjunction: String) -> String {
+  package static func list(_ items: [String], _ conjunction: String) -> String {
     guard let last = items.last, items.count > 1 else { return items.first ?? "" }
     return items.dropLast().joined(separator: ", ") + " \(conjunction) " + last
   }

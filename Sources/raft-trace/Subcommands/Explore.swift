@@ -10,6 +10,7 @@ struct Explore: ParsableCommand {
     abstract: "Check every state of a small model cluster, within bounds.",
     discussion: """
       Examples:
+        raft-trace explore --serve
         raft-trace explore --servers 2 --terms 1
         raft-trace explore --mutation vote-twice -o counterexample.ndjson
         raft-trace explore --model tutorial-replication --concurrent 2 \\
@@ -47,6 +48,7 @@ struct Explore: ParsableCommand {
   @OptionGroup var arguments: ModelArguments
   @OptionGroup(title: "Bounds") var bounds: BoundArguments
   @OptionGroup(title: "Bounds of the tutorial models") var tutorial: TutorialArguments
+  @OptionGroup(title: "Stepping by hand") var whiteboard: ServeArguments
 
   @Option(help: ArgumentHelp("Check only this property. May be repeated.", valueName: "property"))
   var only: [String] = []
@@ -90,9 +92,11 @@ struct Explore: ParsableCommand {
     if !(1...500).contains(graphStates) { throw ValidationError("--graph-states must be between 1 and 500.") }
     _ = try graphFile
     try validateTutorial()
+    try validateServe()
   }
 
   func run() throws {
+    if whiteboard.serve { return try serve() }
     guard let specification = model.specification else { return try exploreRaft() }
     let tutorial = TutorialModel(
       specification, bounds: self.tutorial.bounds(of: specification),

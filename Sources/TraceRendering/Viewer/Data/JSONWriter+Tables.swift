@@ -1,4 +1,4 @@
-import TraceFormat
+package import TraceFormat
 
 /// The shapes of the viewer's data.
 extension JSONWriter {
@@ -30,7 +30,7 @@ extension JSONWriter {
   }
 
   /// Writes an array of objects as a member.
-  mutating func objects<Item>(
+  package mutating func objects<Item>(
     _ key: StaticString, _ items: [Item], _ members: (inout JSONWriter, Item) -> Void
   ) {
     array(key) { json in

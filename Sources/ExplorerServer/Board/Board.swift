@@ -1,0 +1,104 @@
+import RaftModel
+import RaftTraceChecker
+import TraceFormat
+import TraceRendering
+
+/// What the page shows for an address, independent of the kind of model.
+struct Board {
+  struct Step {
+    let name: String
+    let sentence: String
+    /// How the step differs from Raft's, for a mutant.
+    let departure: String?
+  }
+
+  /// One side of a violation, and the step after which it was true.
+  struct Fact: Equatable {
+    let step: Int
+    let text: String
+  }
+
+  let address: BoardAddress
+  let title: String
+  let summary: String
+  /// All steps, including those after the position.
+  let steps: [Step]
+  let position: Int
+  /// What the latest step changed.
+  let effects: [String]
+  let servers: [ServerSummary]
+  let controls: Controls
+  let properties: [(status: InvariantStatus, facts: [Fact])]
+  let trace: RunTrace
+  let report: CheckReport
+
+  init(_ address: BoardAddress) throws(WhiteboardError) { try self.init(address, address.setup.model) }
+
+  private init(_ address: BoardAddress, _ model: some SteppableModel) throws(WhiteboardError) {
+    let whole = try ModelRun(model, steps: address.steps)
+    let run = try whole.prefix(address.position)
+    self.address = address
+    (title, summary) = (model.title, model.summary)
+    steps = whole.steps.enumerated().map { k, step in
+      let before = whole.state(after: k)
+      return Step(
+        name: whole.names[k], sentence: model.sentence(step.action, in: before),
+        departure: model.departure(of: step.action, from: before, to: step.after))
+    }
+    position = run.steps.count
+    effects = run.steps.isEmpty ? [] : run.effects(ofStep: run.steps.count)
+    servers = model.servers(in: run.lastState)
+    controls = model.controls(in: run.lastState)
+    let trace = RunTrace(run)
+    let report = trace.check()
+    (self.trace, self.report) = (trace, report)
+    properties = run.statuses.map { status in
+      guard let step = status.violation?.step else { return (status, []) }
+      return (
+        status, Self.proof(of: status.summary.name, at: step, trace, report) ?? run.facts(aroundStep: step)
+      )
+    }
+  }
+
+  /// The events with which the trace checker proves the same violation; nil if it has no such proof.
+  private static func proof(of property: String, at step: Int, _ trace: RunTrace, _ report: CheckReport)
+    -> [Fact]?
+  {
+    let sentences = Sentences(symbols: trace.symbols)
+    return report.violations.lazy.filter { $0.property.rawValue == property }.map { violation in
+      violation.witnesses.compactMap { witness in
+        trace.step(at: witness.position).map { Fact(step: $0, text: sentences.sentence(witness)) }
+      }
+    }.first { $0.count >= 2 && $0.map(\.step).max() == step }
+  }
+}
+
+extension ModelRun {
+  /// One sentence for each server that a step changes or that sends a message.
+  fileprivate func effects(ofStep number: Int) -> [String] {
+    let (before, step) = (state(after: number - 1), steps[number - 1])
+    let messages = model.messages(sentBy: step.action, from: before, to: step.after)
+    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
+    // A caller is named before the server that it calls.
+    let first = messages.first?.server ?? 0
+    return ([first] + new.indices.filter { $0 != first }).compactMap { i in
+      let phrases = new[i].changes(since: old[i]) + messages.filter { $0.server == i }.map(\.phrase)
+      return phrases.isEmpty ? nil : "\(new[i].name) \(Numerals.list(phrases, "and"))"
+    }
+  }
+
+  /// The state that a step started from and what it did, for an invariant that one step violates by itself.
+  fileprivate func facts(aroundStep number: Int) -> [Board.Fact] {
+    let (before, step) = (state(after: number - 1), steps[number - 1])
+    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
+    let sender = model.messages(sentBy: step.action, from: before, to: step.after).first?.server
+    let sentence = model.sentence(step.action, in: before)
+    let actor =
+      old.indices.first { old[$0] != new[$0] } ?? sender ?? old.firstIndex { sentence.hasPrefix($0.name) }
+      ?? 0
+    return [
+      Board.Fact(step: number - 1, text: old[actor].sentence),
+      Board.Fact(step: number, text: ([sentence] + effects(ofStep: number)).joined(separator: "; ")),
+    ]
+  }
+}

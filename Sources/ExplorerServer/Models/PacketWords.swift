@@ -1,0 +1,66 @@
+import RaftModel
+import TraceFormat
+
+/// A message in flight, in words for its buttons and for URLs.
+struct PacketWords {
+  private let packet: Packet
+
+  init(_ packet: Packet) { self.packet = packet }
+
+  var title: String {
+    switch packet.kind {
+    case .requestVoteRequest: "RequestVote"
+    case .requestVoteResponse: packet.voteGranted ? "Vote granted" : "Vote refused"
+    case .preVoteRequest: "PreVote"
+    case .preVoteResponse: packet.voteGranted ? "Pre-vote granted" : "Pre-vote refused"
+    case .appendEntriesRequest: packet.entries.isEmpty ? "Heartbeat" : "AppendEntries"
+    case .appendEntriesResponse: packet.success ? "Append accepted" : "Append rejected"
+    case .installSnapshotRequest: "InstallSnapshot"
+    case .installSnapshotResponse: "Snapshot reply"
+    case .timeoutNow: "TimeoutNow"
+    }
+  }
+
+  /// The fields that the receiver acts on. `3@2` is the entry at index 3 with term 2.
+  var detail: String {
+    let fields: [String] =
+      switch packet.kind {
+      case .requestVoteRequest, .preVoteRequest:
+        [packet.lastLog.index == .zero ? "empty log" : "last \(Self.words(packet.lastLog))"]
+      case .appendEntriesRequest:
+        (packet.entries.isEmpty ? [] : [entries])
+          + ["prev \(Self.words(packet.prevLog))", "commit \(packet.leaderCommit)"]
+      case .appendEntriesResponse: ["\(packet.success ? "match" : "prev") \(packet.matchIndex)"]
+      case .installSnapshotResponse: ["match \(packet.matchIndex)"]
+      case .installSnapshotRequest: ["up to \(Self.words(packet.snapshot.position))"]
+      case .requestVoteResponse, .preVoteResponse, .timeoutNow: []
+      }
+    return (["term \(packet.term)"] + fields).joined(separator: ", ")
+  }
+
+  /// The words that identify the message among those between the same two servers.
+  var name: [String] {
+    let term = "t\(packet.term)"
+    let round = packet.round == 0 ? [] : ["round\(packet.round)"]
+    switch packet.kind {
+    case .requestVoteRequest: return ["vote", term]
+    case .requestVoteResponse: return [packet.voteGranted ? "granted" : "refused", term]
+    case .preVoteRequest: return ["pre-vote", term, "last\(packet.lastLog.index)"]
+    case .preVoteResponse: return [packet.voteGranted ? "pre-granted" : "pre-refused", term]
+    case .appendEntriesRequest:
+      let range = "\(packet.prevLog.index)-\(packet.lastNewIndex)"
+      return ["append", term, range, "c\(packet.leaderCommit)"] + round
+    case .appendEntriesResponse:
+      return [packet.success ? "accepted" : "rejected", term, "\(packet.matchIndex)"] + round
+    case .installSnapshotRequest: return ["install", term, "\(packet.snapshot.position.index)"]
+    case .installSnapshotResponse: return ["installed", term, "\(packet.matchIndex)"]
+    case .timeoutNow: return ["timeout-now", term]
+    }
+  }
+
+  private var entries: String {
+    ServerSummary.entries(Int(packet.prevLog.index.rawValue) + 1, Int(packet.lastNewIndex.rawValue))
+  }
+
+  private static func words(_ position: LogPosition) -> String { "\(position.index)@\(position.term)" }
+}

@@ -1,0 +1,81 @@
+import TraceRendering
+
+/// The state that servers have in every model, from which the effects of a step are worded.
+struct ServerSummary: Equatable {
+  struct Entry: Equatable {
+    var term: Int
+    /// Distinguishes entries of the same index and term.
+    var identity: String
+  }
+
+  var name: String
+  var role: String
+  var term: Int
+  var vote: String?
+  /// The last index that the snapshot covers; 0 without a snapshot.
+  var snapshotIndex = 0
+  /// The entries after the snapshot.
+  var entries: [Entry]
+  var commitIndex: Int
+  /// The servers whose votes a candidate has counted.
+  var votes: [String] = []
+  /// A leader's `nextIndex` and `matchIndex` for each follower.
+  var progress: [Progress] = []
+
+  struct Progress: Equatable {
+    var follower: String
+    var next: Int
+    var match: Int
+  }
+
+  private var lastIndex: Int { snapshotIndex + entries.count }
+
+  /// The state in a sentence, without the full stop.
+  var sentence: String {
+    let terms = entries.map { "\($0.term)" }.joined(separator: ", ")
+    let snapshot = snapshotIndex > 0 ? "a snapshot up to index \(snapshotIndex), " : ""
+    return "\(name) is \(role) in term \(term), with \(vote.map { "a vote for \($0)" } ?? "no vote"), "
+      + "\(snapshot)log [\(terms)] and commit index \(commitIndex)"
+  }
+
+  /// What has changed since an earlier state, as phrases that follow the server's name.
+  func changes(since old: ServerSummary) -> [String] {
+    var phrases: [String] = []
+    if term != old.term { phrases.append("moves to term \(term)") }
+    if role != old.role { phrases.append("becomes \(role)") }
+    if let vote, vote != old.vote || term != old.term {
+      phrases.append("votes for \(vote == name ? "itself" : vote)")
+    } else if vote == nil, old.vote != nil, term == old.term {
+      phrases.append("forgets its vote")
+    }
+    if votes.count > 1, votes != old.votes {
+      phrases.append("has the votes of \(Numerals.list(votes, "and"))")
+    }
+    phrases += logChanges(since: old) + progressChanges(since: old)
+    if commitIndex > old.commitIndex { phrases.append("commits up to index \(commitIndex)") }
+    if commitIndex < old.commitIndex { phrases.append("resets its commit index to \(commitIndex)") }
+    return phrases
+  }
+
+  private func logChanges(since old: ServerSummary) -> [String] {
+    guard snapshotIndex == old.snapshotIndex else {
+      return ["now has a snapshot up to index \(snapshotIndex)"]
+    }
+    let kept = snapshotIndex + zip(entries, old.entries).prefix { $0 == $1 }.count
+    return (kept < old.lastIndex ? ["deletes \(Self.entries(kept + 1, old.lastIndex))"] : [])
+      + (kept < lastIndex ? ["appends \(Self.entries(kept + 1, lastIndex))"] : [])
+  }
+
+  private func progressChanges(since old: ServerSummary) -> [String] {
+    zip(progress, old.progress).compactMap { new, old in
+      guard new.follower == old.follower else { return nil }
+      if new.match != old.match { return "sets matchIndex[\(new.follower)] to \(new.match)" }
+      return new.next == old.next ? nil : "sets nextIndex[\(new.follower)] to \(new.next)"
+    }
+  }
+
+  /// Names a range of entries: `entry 3` or `entries 3–5`.
+  static func entries(_ first: Int, _ last: Int) -> String {
+    first == last ? "entry \(first)" : "entries \(first)–\(last)"
+  }
+}

@@ -1,0 +1,179 @@
+import RaftModel
+import RaftTraceChecker
+import TraceFormat
+import TraceRendering
+
+/// The paper's model, or a mutant of it, on the whiteboard.
+struct SteppableRaft: SteppableModel {
+  typealias System = RaftModel
+
+  static let deliverAll = "deliver-all"
+
+  let system: RaftModel
+  let mutation: (any Mutation.Type)?
+  private let conformance: Conformance
+
+  init(_ setup: RaftSetup) {
+    system = setup.model
+    mutation = setup.mutationType
+    conformance = Conformance(options: setup.options)
+  }
+
+  var title: String { mutation.map { "Raft with the bug \($0.name)" } ?? "Raft" }
+
+  var summary: String {
+    let features = system.rules.options.featureNames
+    let size = Numerals.count(system.initialState.serverCount, "server")
+    let with = features.isEmpty ? "" : " with \(Numerals.list(features, "and"))"
+    guard let mutation else { return "\(size)\(with), following Figure 2 of the paper." }
+    return "\(size)\(with). The broken rule: \(mutation.description.rule)."
+  }
+
+  func actions(in state: ClusterState) -> [Action] {
+    var actions: [Action] = []
+    for i in state.allServers { actions += ownActions(of: i, in: state) }
+    for packet in Self.packets(in: state) {
+      actions += [.receive(packet), .lose(packet), .receive(packet, again: true)]
+    }
+    guard system.rules.options.membershipChange != .none else { return actions }
+    var wide = system
+    wide.triesAllActions = true
+    wide.forEachCandidate(in: state) { if case .changeMembership = $0 { actions.append($0) } }
+    return actions
+  }
+
+  private func ownActions(of i: ServerID, in state: ClusterState) -> [Action] {
+    let options = system.rules.options
+    var actions: [Action] = [.electionTimeout(i), .clientAppend(i), .restart(i)]
+    for j in state.allServers.removing(i) {
+      actions += [.sendAppendEntries(from: i, to: j), .sendHeartbeat(from: i, to: j)]
+      if options.hasSnapshots { actions.append(.sendInstallSnapshot(from: i, to: j)) }
+      if options.hasLeadershipTransfer { actions.append(.transferLeadership(from: i, to: j)) }
+    }
+    if options.appliesSeparately { actions.append(.apply(i)) }
+    if options.hasCheckQuorum { actions.append(.stepDown(i)) }
+    if options.hasSnapshots { actions.append(.takeSnapshot(i)) }
+    if options.hasReads { actions.append(.requestRead(i)) }
+    if options.hasLeadershipTransfer { actions.append(.abortTransfer(i)) }
+    if options.membershipChange == .joint { actions.append(.leaveJointMembership(i)) }
+    return actions
+  }
+
+  /// The messages in flight, in an order that does not depend on which ones were delivered.
+  static func packets(in state: ClusterState) -> [Packet] {
+    func key(_ p: Packet) -> (UInt32, Term, UInt32, UInt8, LogIndex) {
+      (p.destination.rawValue, p.term, p.source.rawValue, p.kind.rawValue, p.lastNewIndex)
+    }
+    return state.network.packets.sorted { key($0) < key($1) }
+  }
+
+  func verb(of action: Action) -> String { RaftStepWords.verb(of: action) }
+
+  func arguments(of action: Action) -> [String] { RaftStepWords.arguments(of: action) }
+
+  /// Delivers the messages in flight, then the replies to them, until no message can be delivered.
+  func actions(ofShortcut name: String, in state: ClusterState) -> [Action]? {
+    guard name == Self.deliverAll else { return nil }
+    var (actions, state) = ([Action](), state)
+    while actions.count <= BoardAddress.stepMaximum {
+      let count = actions.count
+      for packet in Self.packets(in: state) {
+        guard let next = try? take(.receive(packet), in: state) else { continue }
+        actions.append(.receive(packet))
+        state = next
+      }
+      if actions.count == count { break }
+    }
+    return actions
+  }
+
+  func take(_ action: Action, in state: ClusterState) throws(WhiteboardError) -> ClusterState {
+    var next = state
+    do {
+      try system.take(action, in: &next)
+    } catch {
+      throw WhiteboardError(RaftStepWords.sentence(error, of: action))
+    }
+    return next
+  }
+
+  func controls(in state: ClusterState) -> Controls { RaftControls(model: self, state: state).controls }
+
+  func servers(in state: ClusterState) -> [ServerSummary] {
+    state.allServers.map { i in
+      let (server, log) = (state[i], state[i].log)
+      let entries = (0..<log.count).compactMap { log[LogIndex(log.firstIndex.rawValue + UInt64($0))] }
+      let followers = server.role == .leader ? server.membership.members.removing(i) : ServerSet()
+      return ServerSummary(
+        name: i.modelName, role: server.role == .preCandidate ? "pre-candidate" : "\(server.role)",
+        term: Int(server.currentTerm.rawValue), vote: server.votedFor?.modelName,
+        snapshotIndex: Int(log.snapshot.position.index.rawValue),
+        entries: entries.map {
+          .init(term: Int($0.term.rawValue), identity: $0.commandOrigin?.modelName ?? "")
+        },
+        commitIndex: Int(server.commitIndex.rawValue), votes: server.votesGranted.map(\.modelName),
+        progress: followers.map {
+          .init(
+            follower: $0.modelName, next: Int(server.nextIndex[$0].rawValue),
+            match: Int(server.matchIndex[$0].rawValue))
+        })
+    }
+  }
+
+  func sentence(_ action: Action, in state: ClusterState) -> String { ActionWords.words(action) }
+
+  func messages(sentBy action: Action, from before: ClusterState, to after: ClusterState) -> [(
+    server: Int, phrase: String
+  )] {
+    guard let i = action.server else { return [] }
+    var sent = Self.packets(in: after).filter { !before.network.contains($0) }
+    var phrases: [(server: Int, phrase: String)] = []
+    while let first = sent.first {
+      let receivers = sent.filter { $0.kind == first.kind }.map(\.destination.modelName)
+      let phrase = "sends “\(PacketWords(first).title)” to \(Numerals.list(receivers, "and"))"
+      phrases.append((Int(i.rawValue), phrase))
+      sent.removeAll { $0.kind == first.kind }
+    }
+    return phrases
+  }
+
+  func departure(of action: Action, from before: ClusterState, to after: ClusterState) -> String? {
+    mutation == nil ? nil : conformance.deviation(before: before, action, after: after)?.sentence
+  }
+
+  var dialect: SourceDialect { BehaviorTrace.dialect }
+
+  func events(of steps: [(action: Action, after: ClusterState)], symbols: TraceSymbols) -> [[TraceEvent]] {
+    var trace = BehaviorTrace(of: system, symbols: symbols)
+    var before = system.initialState
+    trace.begin(before)
+    var events = [trace.events]
+    for (action, after) in steps {
+      trace.events = []
+      trace.record(Step(before: before, action: action, after: after))
+      events.append(trace.events)
+      before = after
+    }
+    return events
+  }
+
+  /// A breadth-first search within the mutation's bounds, counted from the state, and then random walks without bounds.
+  func searchStages(from state: ClusterState, after actions: [Action]) -> [SearchStage<Action>] {
+    var bounds = mutation?.description.bounds ?? .small
+    bounds.termMaximum += state.allServers.map { Int(state[$0].currentTerm.rawValue) }.max() ?? 0
+    bounds.logLengthMaximum += state.allServers.map { Int(state[$0].log.lastIndex.rawValue) }.max() ?? 0
+    bounds.messageMaximum = min(Network.capacity, bounds.messageMaximum + state.network.count)
+    bounds.restartMaximum += Int(state.history.restartCount)
+    bounds.readMaximum += Int(state.history.readCount)
+    var words = [
+      "terms ≤ \(bounds.termMaximum)", "log length ≤ \(bounds.logLengthMaximum)",
+      "messages in flight ≤ \(bounds.messageMaximum)", "crashes ≤ \(bounds.restartMaximum)",
+    ]
+    if system.rules.options.hasReads { words.append("reads ≤ \(bounds.readMaximum)") }
+    if !bounds.losesMessages { words.append("no drops") }
+    if !bounds.duplicatesMessages { words.append("no duplicates") }
+    if !bounds.sendsHeartbeats { words.append("no heartbeats while entries wait") }
+    let model = RaftModel(rules: system.rules, bounds: bounds, initialState: state)
+    return [SearchStage(breadthFirst: model, bounds: words), SearchStage(randomWalks: model)]
+  }
+}

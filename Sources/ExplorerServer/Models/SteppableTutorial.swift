@@ -1,0 +1,181 @@
+import RaftModel
+import TraceFormat
+import TraceRendering
+
+/// A specification of FizzBee's tutorial on the whiteboard, where a step runs a thread to its next yield point.
+struct SteppableTutorial: SteppableModel {
+  typealias System = TutorialModel
+
+  let system: TutorialModel
+
+  init(_ setup: TutorialSetup) { system = setup.model }
+
+  var title: String { system.specification.title }
+
+  var summary: String {
+    let count = system.bounds.concurrentMaximum
+    return "3 nodes, \(count == 1 ? "one action" : "up to \(count) actions") at a time. "
+      + "A call reaches the other node at once."
+  }
+
+  static func name(_ server: Int) -> String { "Node\(server)" }
+
+  func actions(in state: TutorialState) -> [TutorialStep] {
+    var actions: [TutorialStep] = []
+    for server in 0..<TutorialState.serverCount {
+      actions += TutorialAction.allCases.filter(system.specification.has).map { .begin($0, server: server) }
+      actions.append(.crash(server: server))
+    }
+    system.forEachSuccessor(of: state) { step, _ in if step.thread != nil { actions.append(step) } }
+    return actions
+  }
+
+  func verb(of action: TutorialStep) -> String {
+    switch action {
+    case .begin: "start"
+    case .resume: "run"
+    case .end: "abandon"
+    case .crash: "crash"
+    }
+  }
+
+  func arguments(of action: TutorialStep) -> [String] {
+    switch action {
+    case .begin(let action, let server): [Self.name(server), action.name]
+    case .resume(let thread, let iterations):
+      [Self.name(thread.server), thread.action.name] + iterations.servers.map { "for\($0)" }
+    case .end(let thread): [Self.name(thread.server), thread.action.name]
+    case .crash(let server): [Self.name(server)]
+    }
+  }
+
+  static func finishing(_ thread: TutorialThreadName) -> String {
+    "finish.\(name(thread.server)).\(thread.action.name)"
+  }
+
+  /// Runs a server's threads of one action to their end, taking the iterations of a parallel loop in order.
+  func actions(ofShortcut name: String, in state: TutorialState) -> [TutorialStep]? {
+    guard name.hasPrefix("finish.") else { return nil }
+    var (actions, state) = ([TutorialStep](), state)
+    while true {
+      var next: (step: TutorialStep, state: TutorialState)?
+      system.forEachSuccessor(of: state) { step, after in
+        guard next == nil, case .resume(let thread, _) = step, Self.finishing(thread) == name else { return }
+        next = (step, after)
+      }
+      guard let next else { return actions.isEmpty ? nil : actions }
+      actions.append(next.step)
+      state = next.state
+    }
+  }
+
+  func take(_ action: TutorialStep, in state: TutorialState) throws(WhiteboardError) -> TutorialState {
+    if let result = system.perform(action, in: state) { return result.state }
+    switch action {
+    case .begin(let action, let server):
+      throw WhiteboardError(system.obstacle(to: action, at: server, in: state) ?? "the action is not enabled")
+    case .crash: throw WhiteboardError("FizzBee does not crash a node while it waits for a reply")
+    case .resume, .end: throw WhiteboardError("the action is not running")
+    }
+  }
+
+  func controls(in state: TutorialState) -> Controls { TutorialControls(model: self, state: state).controls }
+
+  func servers(in state: TutorialState) -> [ServerSummary] {
+    (0..<TutorialState.serverCount).map { i in
+      let server = state.servers[i]
+      let entries = (0..<server.log.lastIndex).map { server.log[$0 + 1] }
+      return ServerSummary(
+        name: Self.name(i), role: "\(server.mode)", term: Int(server.currentTerm),
+        vote: server.votedFor.map(Self.name),
+        entries: entries.map { .init(term: Int($0.term), identity: "\($0.command)") },
+        commitIndex: Int(server.commitIndex))
+    }
+  }
+
+  func sentence(_ action: TutorialStep, in state: TutorialState) -> String {
+    switch action {
+    case .begin(let action, let server): return "\(Self.name(server)) starts \(action.name)"
+    case .resume(let thread, _):
+      let subject = "\(Self.name(thread.server))'s \(thread.action.name)"
+      guard let last = system.sourceLines(of: action, in: state).last else {
+        return "\(subject) passes a condition or ends"
+      }
+      return "\(subject) runs “\(last.text)”"
+        + (last.server == thread.server ? "" : " at \(Self.name(last.server))")
+    case .end(let thread): return "\(Self.name(thread.server))'s \(thread.action.name) is abandoned"
+    case .crash(let server): return "\(Self.name(server)) crashes and restarts"
+    }
+  }
+
+  func messages(sentBy action: TutorialStep, from before: TutorialState, to after: TutorialState) -> [(
+    server: Int, phrase: String
+  )] {
+    (system.perform(action, in: before)?.occurrences ?? []).compactMap { occurrence in
+      guard case .sent(let message) = occurrence.kind else { return nil }
+      let (peer, term) = (Self.name(message.destination), message.term.map { " with term \($0)" } ?? "")
+      let phrase =
+        switch message.content {
+        case .requestVote: "calls RequestVote on \(peer)\(term)"
+        case .appendEntries, .bareAppendEntries: "calls AppendEntries on \(peer)\(term)"
+        case .requestVoteAnswer(let value), .appendEntriesAnswer(let value, _):
+          "returns \(value ? "True" : "False") to \(peer)"
+        }
+      return (message.source, phrase)
+    }
+  }
+
+  func departure(of action: TutorialStep, from before: TutorialState, to after: TutorialState) -> String? {
+    nil
+  }
+
+  var dialect: SourceDialect { TutorialTrace.dialect }
+
+  func events(of steps: [(action: TutorialStep, after: TutorialState)], symbols: TraceSymbols)
+    -> [[TraceEvent]]
+  {
+    var trace = TutorialTrace(symbols: symbols)
+    var (events, before) = ([trace.events], system.initialState)
+    for (action, after) in steps {
+      let count = trace.events.count
+      trace.append(system.perform(action, in: before)?.occurrences ?? [])
+      events.append(Array(trace.events[count...]))
+      before = after
+    }
+    return events
+  }
+
+  /// Two more elections and commands, first without crashes and heartbeats, which multiply the states.
+  func searchStages(from state: TutorialState, after actions: [TutorialStep]) -> [SearchStage<TutorialStep>] {
+    func maximum(of wanted: TutorialAction) -> Int {
+      2 + actions.count { if case .begin(wanted, _) = $0 { true } else { false } }
+    }
+    return [false, true].map { isWide in
+      var bounds = system.bounds
+      bounds.electionMaximum = min(bounds.electionMaximum, maximum(of: .electionTimeout))
+      bounds.submitMaximum = min(bounds.submitMaximum, maximum(of: .submitCommand))
+      // The whiteboard's own model does not count heartbeats, so the count begins at this state.
+      bounds.heartbeatMaximum = isWide ? 2 : 0
+      bounds.crashes = isWide
+      var words = ["elections ≤ \(bounds.electionMaximum)"]
+      if system.specification.has(.submitCommand) { words.append("commands ≤ \(bounds.submitMaximum)") }
+      if system.specification.has(.sendHeartbeat) {
+        words.append(isWide ? "further heartbeats ≤ 2" : "no further heartbeats")
+      }
+      if !isWide { words.append("no crashes") }
+      let resumed = ResumedSystem(
+        base: TutorialModel(system.specification, bounds: bounds), initialState: state)
+      return SearchStage(breadthFirst: resumed, bounds: words)
+    }
+  }
+}
+
+extension TutorialStep {
+  /// The running action that the step continues or ends.
+  var thread: TutorialThreadName? {
+    switch self {
+    case .resume(let thread, _), .end(let thread): thread
+    case .begin, .crash: nil
+    }
+  }
+}

@@ -1,3 +1,0 @@
-#if Whiteboard
-  import FlyingFox
-#endif
