@@ -13,7 +13,7 @@ extension CommandInput {
     let result = try check(files, statistics: StatisticsOptions())
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to show", .undecided) }
     let trace = try viewerTrace(
-      of: result, files, anchors: ViewerTrace.anchors(of: result), filter: filter(result.symbols),
+      of: result, files, filter: filter(result.symbols),
       limit: limit)
     try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: protected)
     Console.say("\(ReadingError.escape(output)): \(trace.extent)")
@@ -22,11 +22,11 @@ extension CommandInput {
 
   /// Reads a checked trace twice more: for the events that the viewer keeps, and for their original lines.
   func viewerTrace(
-    of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition],
+    of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition]? = nil,
     filter: EventFilter = EventFilter(), limit: Int? = nil
   ) throws -> ViewerTrace {
     var recording = ViewerRecording(
-      symbols: result.symbols, anchors: anchors, filter: filter, limit: limit ?? ViewerRecording.defaultLimit)
+      of: result, anchors: anchors, filter: filter, limit: limit ?? ViewerRecording.defaultLimit)
     _ = try read(files, symbols: result.symbols, reportsErrors: false) { events, batch in
       recording.add(events, dialect: batch.dialect)
     }
@@ -36,7 +36,7 @@ extension CommandInput {
     let names = files.names.prefix(3).map { String($0.split(separator: "/").last ?? "") }
     let more = files.names.count > names.count ? " and \(files.names.count - names.count) more" : ""
     var trace = ViewerTrace(
-      recording, report: result.report, context: ReportContext(result),
+      recording,
       title: names.joined(separator: ", ") + more)
     try trace.readLines { name in try files.names.firstIndex(of: name).map { try files.source($0) } }
     return trace

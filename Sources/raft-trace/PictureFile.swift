@@ -7,4 +7,5 @@ enum PictureFile: String, CaseIterable, ExpressibleByArgument {
   case pdf
   case dot
   case mmd
+  case html
 }

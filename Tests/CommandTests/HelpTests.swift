@@ -6,7 +6,7 @@ struct HelpTests {
   @Test(
     "A help page shows examples before its usage line",
     arguments: [
-      "", "minimize", "diff", "render", "convert", "simulate", "explore", "hunt", "formats", "explain",
+      "", "view", "minimize", "diff", "render", "convert", "simulate", "explore", "hunt", "formats", "explain",
       "dialect",
     ])
   func examples(command: String) throws {

@@ -117,7 +117,7 @@ extension EventSelection {
 
 extension TraceEvent {
   /// The event with one number for each server, even if the trace uses several names for it.
-  fileprivate func withCanonicalServers(_ symbols: TraceSymbols) -> TraceEvent {
+  func withCanonicalServers(_ symbols: TraceSymbols) -> TraceEvent {
     func canonical(_ message: Message) -> Message {
       Message(
         source: symbols.canonical(message.source), destination: message.destination.map(symbols.canonical),

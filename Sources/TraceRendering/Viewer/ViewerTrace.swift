@@ -13,14 +13,9 @@ package struct ViewerTrace {
   private let findings: [PlacedFinding]
   private var lines: SourceLines
 
-  /// The lines that a recording should keep windows around, the most important first.
-  package static func anchors(of result: CheckResult) -> [SourcePosition] {
-    ViewerFinding.all(in: result.report, context: ReportContext(result)).flatMap { $0.marks.map(\.position) }
-  }
-
   /// Shows the events that a recording kept.
-  package init(_ recording: ViewerRecording, report: CheckReport, context: ReportContext, title: String) {
-    let symbols = context.symbols
+  package init(_ recording: ViewerRecording, title: String) {
+    let symbols = recording.result.symbols
     var records: [GroupID: [ViewerRecording.Record]] = [:]
     for record in recording.records { records[record.event.group, default: []].append(record) }
     let groups = records.keys.sorted().sorted { NaturalOrder.isBefore(symbols[$0], symbols[$1]) }
@@ -29,13 +24,13 @@ package struct ViewerTrace {
         group: group, records: records[group] ?? [], total: recording.groupCounts[group] ?? 0,
         symbols: symbols)
     }
-    let findings = ViewerFinding.all(in: report, context: context)
+    let (findings, chosen) = (recording.findings, recording.storyOrdinals)
     self.title = VisibleText.name(title)
-    self.report = report
-    self.context = context
+    report = recording.result.report
+    context = ReportContext(recording.result)
     self.recording = recording
     self.runs = runs
-    self.findings = findings.map { PlacedFinding($0, in: runs, symbols: symbols) }
+    self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
     lines = SourceLines(
       of: runs.flatMap { $0.steps.map(\.event.position) },
       cited: Set(findings.flatMap { $0.marks.map(\.position) }), symbols: symbols)
@@ -48,9 +43,9 @@ package struct ViewerTrace {
   package init(
     events: [TraceEvent], result: CheckResult, title: String, dialect: SourceDialect = SourceDialect()
   ) {
-    var recording = ViewerRecording(symbols: result.symbols, anchors: Self.anchors(of: result))
+    var recording = ViewerRecording(of: result)
     recording.add(events, dialect: dialect)
-    self.init(recording, report: result.report, context: ReportContext(result), title: title)
+    self.init(recording, title: title)
   }
 
   /// Adds the original lines of the events.
@@ -130,9 +125,8 @@ package struct ViewerTrace {
     var properties = report.properties.map {
       ($0.name.rawValue, $0.status, context.describe($0.name).sentence)
     }
-    if let replay = report.conformance {
-      let status: PropertyStatus =
-        replay.status == .violates ? .violated : replay.decidesConformity ? .held : .notObservable
+    if let replay = report.conformance, replay.status == .violates || replay.decidesConformity {
+      let status: PropertyStatus = replay.status == .violates ? .violated : .held
       properties.append((ConformanceDescription.name, status, ConformanceDescription.sentence))
     }
     json.objects("properties", properties) { json, property in
@@ -154,18 +148,24 @@ package struct ViewerTrace {
     json.member("step", placed.step ?? -1)
     json.objects("marks", placed.marks) { json, one in
       json.member("step", one.step)
-      json.member("number", one.mark.number)
-      json.member("part", one.mark.part)
-      json.member("text", one.mark.text)
+      json.member("number", one.mark.number ?? 0)
+      json.member("part", one.mark.word)
+      json.member("text", one.mark.sentence)
     }
     json.member("story", placed.story)
+    json.member("arrows", placed.arrows)
+    json.array("indices") { json in
+      for index in placed.finding.marks.flatMap(\.statements).compactMap(\.logIndex).uniqued {
+        json.numeral(index.rawValue)
+      }
+    }
   }
 
   /// Writes the earliest step of a run at which each property is proven to be violated.
   private func writeViolations(of run: Int, to json: inout JSONWriter) {
     let own = findings.enumerated().compactMap { number, placed -> (name: String, step: Int, finding: Int)? in
-      guard placed.finding.isViolation, placed.run == run, let step = placed.step else { return nil }
-      return (placed.finding.name, step, number)
+      guard let name = placed.finding.property, placed.run == run, let step = placed.step else { return nil }
+      return (name, step, number)
     }
     var seen: Set<String> = []
     let firsts = own.sorted { ($0.step, $0.finding) < ($1.step, $1.finding) }.filter {

@@ -38,6 +38,7 @@
  * @property {Numeral[]} indices The log indices that it is about.
  * @property {MarkData[]} marks
  * @property {number[]} story The steps that explain the finding, in order.
+ * @property {number[]} arrows The ends of further messages that the story shows, without a row.
  */
 
 /**
@@ -45,7 +46,7 @@
  * @typedef {object} MarkData
  * @property {number} step
  * @property {number} number Its number in the diagrams; 0 for context.
- * @property {'proof'|'cause'|'suspect'|'context'|'evidence'|'difference'} part
+ * @property {'proof'|'cause'|'suspect'|'context'|'warning'|'difference'} part
  * @property {string} text The report's sentence.
  */
 
@@ -145,5 +146,8 @@
 /** How the diagram draws an event. */
 export const SYMBOLS = ['plain', 'role', 'start', 'stop', 'crash', 'loss', 'trouble', 'message'];
 
-/** What became of a message: `pending` is still in the network when a complete trace ends, and `unknown` has no logged arrival. */
-export const FATES = ['delivered', 'lost', 'pending', 'unknown'];
+/**
+ * What became of a message. `pending` is still in the network when a complete trace ends, and `unknown` has no logged arrival.
+ * `implied` is a request that only its vote shows; it is drawn from the candidacy.
+ */
+export const FATES = ['delivered', 'lost', 'pending', 'unknown', 'implied'];

@@ -1,6 +1,8 @@
 import { clamp, range, rank } from './sorted.js';
 
+/** The least height of a row. A few rows grow to fill the screen. */
 export const ROW = 24;
+const ROW_MAXIMUM = 36;
 /** The space above the first row and below the last. */
 export const MARGIN = 10;
 const TIME_WIDTH = 98;
@@ -11,6 +13,7 @@ const TIME_WIDTH = 98;
  * @property {number[]} [rows] The steps that get a row, in order; by default all. Pass the same array while they do not change.
  * @property {import('./data.js').MarkData[]} [marks] By default those of the run's first finding.
  * @property {number[]} [lanes] The lanes to draw; by default all.
+ * @property {number[]} [arrows] Steps without a row whose messages are drawn too.
  * @property {boolean} [hidesMessages]
  * @property {boolean} [isCentred] Whether the current step stays in the middle, so that two diagrams line up.
  * @property {Set<number>} [matches] The steps that a search found.
@@ -22,19 +25,23 @@ export class DiagramLayout {
    * @param {import('./run.js').Run} run
    * @param {DiagramOptions} options
    * @param {number} width
+   * @param {number} height
    */
-  constructor(run, options, width) {
+  constructor(run, options, width, height) {
     this.run = run;
     this.rows = options.rows || range(run.count);
-    this.height = this.rows.length * ROW + 2 * MARGIN;
+    this.rowHeight = options.rows ? clamp(Math.floor((height - 2 * MARGIN) / this.rows.length), ROW, ROW_MAXIMUM) : ROW;
+    this.height = Math.max(this.rows.length * this.rowHeight + 2 * MARGIN, this.rows.length > 0 ? height : 0);
     this.isShown = new Uint8Array(run.count);
     for (const step of this.rows) this.isShown[step] = 1;
-    this.messages = options.hidesMessages ? [] : run.data.messages.filter((one) => this.isShown[one[2]] || this.isShown[one[3]]);
+    const arrows = new Set(options.arrows);
+    const hasArrow = (/** @type {number} */ step) => this.isShown[step] || arrows.has(step);
+    this.messages = options.hidesMessages ? [] : run.data.messages.filter((one) => hasArrow(one[2]) || hasArrow(one[3]));
     this.bars = this.packOperations();
     this.barOfStep = new Map(this.bars.flatMap((bar) => [[bar.operation[0], bar], [bar.operation[1], bar]]));
 
     this.showsTimes = run.hasTimes && width >= 700;
-    this.left = this.showsTimes ? TIME_WIDTH : 8;
+    this.left = this.showsTimes ? TIME_WIDTH : 16 + 7 * String(run.count).length;
     this.servers = run.servers.filter((lane) => !options.lanes || options.lanes.includes(lane));
     const slots = this.bars.reduce((most, bar) => Math.max(most, bar.slot + 1), 0);
     const room = (width - this.left) * (slots > 0 && this.servers.length > 0 ? 0.44 : 0.38);
@@ -72,10 +79,10 @@ export class DiagramLayout {
    */
   y(step) {
     const row = rank(this.rows, step);
-    if (this.rows[row] === step) return MARGIN + (row + 0.5) * ROW;
+    if (this.rows[row] === step) return MARGIN + (row + 0.5) * this.rowHeight;
     const before = row > 0 ? this.rows[row - 1] : -1;
     const after = row < this.rows.length ? this.rows[row] : this.run.count;
-    return MARGIN + (row - 0.2 + (0.4 * (step - before)) / (after - before)) * ROW;
+    return MARGIN + (row - 0.2 + (0.4 * (step - before)) / (after - before)) * this.rowHeight;
   }
 
   /**

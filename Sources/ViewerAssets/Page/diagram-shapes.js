@@ -139,7 +139,16 @@ export function symbol(name) {
 }
 
 /**
- * An event's symbol or number, and a line that leads to its sentence.
+ * The lines that lead from events to their sentences.
+ * @param {Layout} layout
+ * @param {number[]} steps
+ */
+export function guides(layout, steps) {
+  return svg('path', { class: 'guide', d: steps.map((step) => `M${layout.stepX(step)} ${layout.y(step)}H${layout.right - 4}`).join('') });
+}
+
+/**
+ * An event's symbol or number.
  * @param {Layout} layout
  * @param {number} step
  * @param {Mark|undefined} mark
@@ -150,10 +159,8 @@ export function eventShape(layout, step, mark, isCurrent) {
   const isNumbered = mark !== undefined && mark.number > 0;
   const name = SYMBOLS[layout.run.steps.symbol[step]];
   const isOnServer = layout.run.lanes[layout.run.steps.lane[step]].isServer;
-  const guideStart = isOnServer ? 12 : Math.max(layout.slotWidth / 2, 12);
   const hasSymbol = isOnServer && name !== 'loss';
   return svg('g', { transform: `translate(${x} ${layout.y(step)})` },
-    svg('line', { class: 'guide', x1: guideStart, x2: Math.max(layout.right - x - 4, guideStart) }),
     isCurrent && (hasSymbol || isNumbered) && svg('circle', { class: 'halo', r: isNumbered ? 12 : 9 }),
     isNumbered
       ? svg('g', { class: `number ${mark.part}` }, svg('circle', { r: 9.5 }), svg('text', { y: 4 }, String(mark.number)))

@@ -11,6 +11,14 @@ function big(numeral) {
   return numeral === null ? null : BigInt(numeral);
 }
 
+/**
+ * As much of a payload as fits into a cell; a digest is recognized by its beginning.
+ * @param {string} payload
+ */
+function shortened(payload) {
+  return /^[0-9a-f]{16}$/.test(payload) ? payload.slice(0, 4) : clipped(payload, 6);
+}
+
 /** What the trace has shown of one log. Indices are big integers, because they may exceed 2^53. */
 class ShownLog {
   /**
@@ -89,7 +97,7 @@ function cell(log, before, index, showsPayload) {
   const classes = ['entry', term === null ? 'unknown' : `term-${term % TERM_COLOURS}`, isCommitted && 'committed', isChanged && 'changed', isCompacted && 'compacted'];
   const facts = [`Entry ${index}`, term === null ? 'term unknown' : `term ${term}`, payload, isCommitted && 'committed', isCompacted && 'in the snapshot'];
   return html('td', { class: classes.filter(Boolean).join(' '), title: facts.filter(Boolean).join(', ') },
-    term === null ? '?' : clipped(String(term), 5), showsPayload && html('small', {}, payload ? clipped(payload, 6) : '\u00a0'));
+    term === null ? '?' : clipped(String(term), 5), showsPayload && html('small', {}, payload ? shortened(payload) : '\u00a0'));
 }
 
 /** The servers' logs, aligned by index as in Figure 7 of the Raft paper. */

@@ -22,7 +22,8 @@ export class MessageList {
   show(run, step) {
     const { messages } = run.data;
     const { texts } = run.trace;
-    const open = messages.filter((one) => one[2] >= 0 && one[2] <= step && (one[3] > step || one[2] === step || FATES[one[4]] === 'pending'));
+    const open = messages.filter((one) => one[2] >= 0 && one[2] <= step && FATES[one[4]] !== 'implied'
+      && (one[3] > step || one[2] === step || FATES[one[4]] === 'pending'));
     if (open.length === 0) {
       fill(this.container, html('p', { class: 'nothing' }, messages.length > 0 ? 'The trace shows none at this step.' : 'The trace shows no messages.'));
       return;

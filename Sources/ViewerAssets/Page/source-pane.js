@@ -2,6 +2,8 @@ import { button, fill, html } from './dom.js';
 import { grouped } from './format.js';
 
 const RADIUS = 4;
+/** The height of a line in page.css. */
+const LINE = 16;
 
 /** The current event: its sentence, the events that it directly depends on, and its original line among its neighbours. */
 export class SourcePane {
@@ -45,6 +47,6 @@ export class SourcePane {
       this.lines.append(line);
       if (offset === 0) own = line;
     }
-    this.lines.scrollTop = own.offsetTop - Math.max(this.lines.clientHeight - own.offsetHeight, 0) / 2;
+    this.lines.scrollTop = own.offsetTop - LINE * Math.floor(Math.max(this.lines.clientHeight - own.offsetHeight, 0) / 2 / LINE);
   }
 }

@@ -1,5 +1,5 @@
 import { DiagramLayout, MARGIN, ROW } from './diagram-layout.js';
-import { arrows, bands, bars, eventShape } from './diagram-shapes.js';
+import { arrows, bands, bars, eventShape, guides } from './diagram-shapes.js';
 import { fill, html, svg } from './dom.js';
 import { clipped, counted } from './format.js';
 import { clamp } from './sorted.js';
@@ -17,7 +17,8 @@ export class SpaceTimeDiagram {
    * @param {HTMLElement} container The component fills it. The page must load palette.css and components.css.
    * @param {{onSelect?: (step: number) => void, label?: string, id?: string}} [options] Two diagrams on a page need different ids.
    */
-  constructor(container, { onSelect, label = 'Events', id = 'event' } = {}) {
+  constructor(container, options = {}) {
+    const { onSelect, label = 'Events', id = 'event' } = options;
     this.id = id;
     this.header = html('div', { class: 'diagram-header', 'aria-hidden': 'true' });
     this.sheet = html('div', { class: 'diagram-sheet' });
@@ -37,8 +38,9 @@ export class SpaceTimeDiagram {
       if (this.scroller.scrollTop !== this.drawnTop) this.draw();
     });
     this.sheet.addEventListener('click', (event) => {
-      const row = Math.floor((event.clientY - this.sheet.getBoundingClientRect().top - MARGIN) / ROW);
-      const step = this.layout ? this.layout.rows[row] : undefined;
+      const { layout } = this;
+      const y = event.clientY - this.sheet.getBoundingClientRect().top - MARGIN;
+      const step = layout ? layout.rows[Math.floor(y / layout.rowHeight)] : undefined;
       if (onSelect && step !== undefined && String(getSelection()) === '') onSelect(step);
     });
     new ResizeObserver(() => {
@@ -80,7 +82,7 @@ export class SpaceTimeDiagram {
    * @param {import('./run.js').Run} run
    */
   arrange(run) {
-    const layout = new DiagramLayout(run, this.options, this.header.clientWidth);
+    const layout = new DiagramLayout(run, this.options, this.header.clientWidth, this.scroller.clientHeight - 1);
     this.layout = layout;
     this.sheet.style.height = `${layout.height}px`;
     /** @type {(name: string, x: number, width: number) => HTMLElement} */
@@ -121,13 +123,13 @@ export class SpaceTimeDiagram {
     this.drawnTop = scroller.scrollTop;
     const top = Math.max(this.drawnTop - 4 * ROW, 0);
     const bottom = Math.min(this.drawnTop + scroller.clientHeight + 4 * ROW, layout.height);
-    const [firstRow, endRow] = [Math.floor(top / ROW), Math.ceil(bottom / ROW)];
+    const [firstRow, endRow] = [Math.floor(top / layout.rowHeight), Math.ceil(bottom / layout.rowHeight)];
     const steps = layout.rows.slice(firstRow, endRow);
     const first = firstRow > 0 ? layout.rows[firstRow - 1] : 0;
     const last = endRow < layout.rows.length ? layout.rows[endRow] : layout.run.count;
 
     const picture = svg('svg', { width: layout.right, height: bottom - top, viewBox: `0 ${top} ${layout.right} ${bottom - top}`, 'aria-hidden': 'true' },
-      bands(layout, top, bottom), bars(layout, top, bottom, this.marks), arrows(layout, top, bottom, first, last, step),
+      guides(layout, steps), bands(layout, top, bottom), bars(layout, top, bottom, this.marks), arrows(layout, top, bottom, first, last, step),
       ...steps.map((one) => eventShape(layout, one, this.marks.get(one), one === step)));
     picture.style.top = `${top}px`;
     const cuts = layout.run.data.cuts.filter((cut) => cut.step >= first && cut.step <= last);
@@ -137,7 +139,7 @@ export class SpaceTimeDiagram {
     if (steps.includes(step)) scroller.setAttribute('aria-activedescendant', `${this.id}-${step}`);
     else scroller.removeAttribute('aria-activedescendant');
     const topStep = layout.rows[Math.min(Math.floor(this.drawnTop / ROW), layout.rows.length - 1)];
-    this.header.children[0].textContent = layout.showsTimes && topStep !== undefined ? layout.run.date(topStep) : '';
+    this.header.children[0].textContent = !layout.showsTimes ? 'step' : topStep === undefined ? '' : layout.run.date(topStep);
   }
 
   /**
@@ -158,11 +160,12 @@ export class SpaceTimeDiagram {
       class: classes.filter(Boolean).join(' '), id: `${this.id}-${step}`, role: 'option', 'data-step': step + 1,
       'aria-selected': String(step === this.step), 'aria-posinset': position + 1, 'aria-setsize': rows.length,
     },
-    layout.showsTimes && html('span', { class: 'time' }, run.time(step)),
+    html('span', { class: 'time', title: `Step ${step + 1}` }, layout.showsTimes ? run.time(step) : String(step + 1)),
     html('span', { class: 'sentence', title: text }, text),
     isCited && html('span', { class: `tag ${mark.part}` }, mark.part),
-    html('span', { class: 'location', title: location }, run.trace.files.length === 1 ? location.slice(location.lastIndexOf(':')) : clipped(location, 22)));
-    row.style.top = `${MARGIN + position * ROW}px`;
+    html('span', { class: 'location', title: location }, run.trace.files.length === 1 ? `line ${location.slice(location.lastIndexOf(':') + 1)}` : clipped(location, 22)));
+    row.style.top = `${MARGIN + position * layout.rowHeight}px`;
+    row.style.height = `${layout.rowHeight}px`;
     row.style.paddingLeft = `${layout.right}px`;
     return row;
   }

@@ -24,11 +24,11 @@ export class ViewState {
     /** @type {Set<number>} */
     this.hiddenKinds = new Set();
     this.query = '';
-    /** The steps that the scope and the filters leave. @type {number[]} */
+    /** @type {number[]} The steps that the scope and the filters leave. */
     this.rows = [];
     /** @type {number[]} */
     this.lanes = [];
-    /** The steps that the search found among those that the filters leave. @type {number[]} */
+    /** @type {number[]} The steps that the search found among those that the filters leave. */
     this.matches = [];
     /** @type {Set<number>} */
     this.matchSet = new Set();

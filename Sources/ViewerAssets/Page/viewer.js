@@ -118,7 +118,8 @@ export class Viewer {
     this.timeline.show(run, step, marks);
     this.source.show(run, step);
     const hidesMessages = state.hiddenKinds.has(trace.kinds.indexOf('messages'));
-    this.diagram.show(run, step, { rows, marks, lanes: state.lanes, hidesMessages, matches: state.matchSet });
+    const arrows = localFinding && state.scope === 'story' ? localFinding.arrows : [];
+    this.diagram.show(run, step, { rows, marks, arrows, lanes: state.lanes, hidesMessages, matches: state.matchSet });
     this.fragment.write(describe(state));
   }
 }

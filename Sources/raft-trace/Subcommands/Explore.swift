@@ -191,7 +191,7 @@ struct Explore: ParsableCommand {
     get throws {
       guard let graph else { return nil }
       let ending = graph.split(separator: ".").last.map { $0.lowercased() } ?? ""
-      if let file = PictureFile(rawValue: ending), file != .mmd { return file }
+      if let file = PictureFile(rawValue: ending), file != .mmd, file != .html { return file }
       throw ValidationError("'\(graph)' must end in .svg, .png, .pdf or .dot.")
     }
   }

@@ -22,7 +22,7 @@ struct Render: ParsableCommand {
   @Option(
     name: [.customShort("o"), .long],
     help:
-      "Output file. The extension selects the format: .svg for any view, .png, .pdf or .dot for a state graph, .mmd (Mermaid) for a sequence diagram.",
+      "Output file. The extension selects the format: .svg for any view, .png, .pdf or .dot for a state graph, .mmd (Mermaid) for a sequence diagram, .html for the viewer.",
     completion: .file())
   var output: String
 
@@ -60,6 +60,12 @@ struct Render: ParsableCommand {
     let format = try format
     let input = try input.resolved()
     try input.protected.requireUnprotected(output)
+    if format == .html {
+      guard try input.writeViewer(to: output, limit: max, filter: filter.resolved) else {
+        throw ExitStatus.malformedInput.code
+      }
+      return
+    }
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files, statistics: StatisticsOptions())
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }

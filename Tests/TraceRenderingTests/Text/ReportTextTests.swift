@@ -59,7 +59,7 @@ struct ReportTextTests {
         Read all.ndjson (4 lines, 1 event). 1 property holds and 1 is not observable
         (--details).
 
-        Next: raft-trace render -o trace.svg all.ndjson
+        Next: raft-trace view all.ndjson
 
         """)
     #expect(

@@ -163,11 +163,11 @@ extension FirstScreen {
     let areLogs = context.inputs.allSatisfy { LogMappings.isBuiltIn($0.format) }
     guard report.verdict != .violates else {
       let isSmall = areLogs || report.events <= Self.drawableEvents
-      return run(isSmall ? ["render", "-o", "trace.svg"] : ["minimize", "-o", "small.ndjson"])
+      return run(isSmall ? ["view"] : ["minimize", "-o", "small.ndjson"])
         ?? explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
     }
     if let warning = diagnosis.warnings.first { return explain(warning.name.rawValue) }
-    return run(areLogs ? ["stats"] : ["render", "-o", "trace.svg"])
+    return run(areLogs ? ["stats"] : ["view"])
       ?? ShellCommand(["raft-trace", "explain"])
   }
 }

@@ -11,56 +11,60 @@ struct PlacedFinding {
   let finding: ViewerFinding
   /// The number of the run; nil if none of the cited lines is kept.
   private(set) var run: Int?
-  private(set) var marks: [(step: Int, mark: ViewerFinding.Mark)] = []
+  private(set) var marks: [(step: Int, mark: StoryMark)] = []
+  /// The steps that get a row in the finding's story.
   private(set) var story: [Int] = []
+  /// The ends of further messages, which the story shows only as arrows.
+  private(set) var arrows: [Int] = []
 
-  init(_ finding: ViewerFinding, in runs: [ViewerRun], symbols: TraceSymbols) {
+  /// - Parameter chosen: the ordinals of the events that the static diagrams show for the finding, if they show it.
+  init(_ finding: ViewerFinding, in runs: [ViewerRun], chosen: Set<Int>) {
     self.finding = finding
     // Some warnings do not know their group.
     run =
       runs.firstIndex { $0.group == finding.group && Self.cites(finding, $0) }
       ?? (finding.isViolation ? nil : runs.firstIndex { Self.cites(finding, $0) })
     guard let run = run.map({ runs[$0] }) else { return }
-    marks = finding.marks.compactMap { mark in Self.step(of: mark, in: run, symbols).map { ($0, mark) } }
-    story = Self.story(around: marks.map(\.step), in: run)
+    // Among equals, the line's last event has the state that the whole line shows.
+    marks = finding.marks.compactMap { mark in
+      run.steps(at: mark.position).reversed().max {
+        mark.fit(run.steps[$0].event) < mark.fit(run.steps[$1].event)
+      }
+      .map { ($0, mark) }
+    }
+    let cited = marks.map(\.step)
+    let context =
+      chosen.isEmpty
+      ? Self.context(of: cited, in: run) : run.steps.indices.filter { chosen.contains(run.steps[$0].ordinal) }
+    var rows = Set(cited)
+    for step in context {
+      switch run.steps[step].event.kind {
+      case .messageSent, .messageReceived: arrows.append(step)
+      default: rows.insert(step)
+      }
+    }
+    for operation in run.operations {
+      let ends = [operation.called, operation.returned].compactMap { $0 }
+      if ends.contains(where: rows.contains) { rows.formUnion(ends) }
+    }
+    story = rows.sorted()
   }
 
   /// The step that completes a violation's proof, or a warning's first evidence.
   var step: Int? {
     guard finding.isViolation else { return marks.first?.step }
-    return marks.filter { $0.mark.number > 0 }.map(\.step).max() ?? marks.last?.step
+    return marks.filter { $0.mark.number != nil }.map(\.step).max() ?? marks.last?.step
   }
 
   private static func cites(_ finding: ViewerFinding, _ run: ViewerRun) -> Bool {
     finding.marks.contains { !run.steps(at: $0.position).isEmpty }
   }
 
-  /// Chooses among the events of the cited line; by default the last one, whose state shows the whole line.
-  private static func step(of mark: ViewerFinding.Mark, in run: ViewerRun, _ symbols: TraceSymbols) -> Int? {
-    let all = run.steps(at: mark.position)
-    let own = all.filter { run.steps[$0].event.server == mark.server.map(symbols.canonical) }
-    let candidates = own.isEmpty ? all : own
-    return candidates.first { mark.statement?.isShown(by: run.steps[$0]) ?? false } ?? candidates.last
-  }
-
-  /// The cited steps, the elections among them, the latest elections and faults, and the other ends of messages and operations.
-  private static func story(around cited: [Int], in run: ViewerRun) -> [Int] {
+  /// The steps of the cited elections, and the latest elections and faults.
+  private static func context(of cited: [Int], in run: ViewerRun) -> [Int] {
     guard let end = cited.max() else { return [] }
-    var story = Set(cited)
-    for step in cited where run.steps[step].isElection { story.formUnion(election(endingAt: step, in: run)) }
-    story.formUnion(run.outline.filter { $0 <= end }.suffix(backgroundMaximum))
-    let core = story
-    for (arrival, departure) in run.departures.enumerated() {
-      guard let departure, arrival <= end, core.contains(arrival) || core.contains(departure) else {
-        continue
-      }
-      story.formUnion([arrival, departure])
-    }
-    for operation in run.operations {
-      let ends = [operation.called, operation.returned].compactMap { $0 }
-      if ends.contains(where: core.contains) { story.formUnion(ends) }
-    }
-    return story.sorted()
+    return cited.filter { run.steps[$0].isElection }.flatMap { election(endingAt: $0, in: run) }
+      + run.outline.filter { $0 <= end }.suffix(backgroundMaximum)
   }
 
   /// The leader's candidacy, and the votes that others granted it.
@@ -76,25 +80,5 @@ struct PlacedFinding {
       return event.server == leader && event.kind == .roleChanged(.candidate)
     }
     return steps.suffix(electionMaximum)
-  }
-}
-
-extension Statement {
-  /// Whether the event is the one of its line that this statement is about.
-  fileprivate func isShown(by record: ViewerRun.Record) -> Bool {
-    switch (self, record.event.kind) {
-    case (.started, .start), (.becameCandidate, .roleChanged(.candidate)), (.voted, .voteDecided),
-      (.followsLeader, .leaderObserved), (.appended, .entriesAppended), (.entryFollows, .entriesAppended),
-      (.truncated, .logTruncated), (.committed, .committed), (.commitIs, .committed),
-      (.persisted, .persisted), (.received, .messageReceived), (.hearsAcknowledgement, .messageReceived),
-      (.countedVote, .messageReceived), (.askedToAppend, .messageReceived), (.verified, .messageReceived),
-      (.sent, .messageSent), (.acknowledged, .messageSent), (.roleIs, .roleChanged),
-      (.tookSnapshot, .snapshotTaken), (.installedSnapshot, .snapshotInstalled),
-      (.clientCalled, .clientCalled), (.clientAnswered, .clientReturned):
-      true
-    case (.applied(let entry), .applied(let other)): entry.index == other.index
-    case (.becameLeader, _), (.leads, _): record.isElection
-    default: false
-    }
   }
 }

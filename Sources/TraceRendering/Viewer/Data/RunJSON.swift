@@ -6,7 +6,7 @@ struct RunJSON {
   private enum Symbol: Int { case plain, role, start, stop, crash, loss, trouble, message }
 
   /// The order of `FATES` in data.js.
-  private enum Fate: Int { case delivered, lost, pending, unknown }
+  private enum Fate: Int { case delivered, lost, pending, unknown, implied }
 
   private static let microsecondsPerDay: Int64 = 86_400_000_000
 
@@ -38,9 +38,11 @@ struct RunJSON {
   /// Writes the members of the run's object.
   func write(to json: inout JSONWriter, texts: inout NumberedValues<String>, lines: SourceLines) {
     json.member("group", words.sentences.name(run.group))
+    let partial = Set(run.steps.lazy.filter { !$0.isComplete }.map(\.event.server))
     json.objects("lanes", servers) { json, server in
       json.member("name", symbols.areClients(server) ? "clients" : words.sentences.name(server))
       json.member("isServer", !symbols.areClients(server))
+      json.member("isComplete", !partial.contains(server))
     }
     writeSteps(to: &json, texts: &texts, lines: lines)
     writeStates(to: &json, texts: &texts)
@@ -123,8 +125,9 @@ struct RunJSON {
   }
 
   private func writeStates(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
-    json.rows("states", states.states.values) { json, view in
-      json.optional(view.roleWord)
+    json.rows("states", states.states.values) { json, state in
+      let view = state.view
+      json.optional(state.isSilent ? "silent" : view.roleWord)
       json.numeral(view.term.value?.rawValue)
       json.optional(view.votedFor.value.map { vote in vote.map { words.sentences.name($0) } ?? "none" })
       json.numeral(view.lastLogIndex.value?.rawValue)
@@ -156,12 +159,16 @@ struct RunJSON {
   private func writeMessages(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     let arrived = Set(run.departures.compactMap { $0 })
     let lastCut = run.cuts.last?.step ?? 0
+    let showsRequests = run.steps.contains {
+      guard let type = $0.event.arrivingMessage?.body.type else { return false }
+      return type == .requestVoteRequest || type == .preVoteRequest
+    }
     json.array("messages") { json in
       func write(_ message: Message, sent: Int?, ended: Int?, _ fate: Fate) {
         let (from, to) = (lane(message.source), lane(message.destination.value))
         guard from != to else { return }
         json.row([
-          from, to, sent ?? -1, ended ?? -1, fate.rawValue, message.body.isReply ? 1 : 0,
+          from, to, sent ?? -1, ended ?? -1, fate.rawValue, message.body.type.isResponse ? 1 : 0,
           texts.number(words.labels.label(message)), texts.number(words.route(message)),
         ])
       }
@@ -174,6 +181,8 @@ struct RunJSON {
             message.destination = .known(event.server)
             write(message, sent: sent, ended: step, .delivered)
           }
+        } else if case .voteDecided(let vote) = event.kind, !showsRequests {
+          write(vote.request(to: event.server), sent: run.dependencies[step].first, ended: step, .implied)
         } else if let message = event.departingMessage, !arrived.contains(step) {
           write(
             message, sent: step, ended: nil, record.showsArrivals && step >= lastCut ? .pending : .unknown)
@@ -185,7 +194,7 @@ struct RunJSON {
   private func writeOperations(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     json.rows("operations", run.operations) { json, operation in
       guard let step = operation.returned ?? operation.called,
-        let details = run.steps[step].event.kind.clientOperation
+        let details = run.steps[step].event.kind.operation
       else { return }
       json.value(operation.called ?? -1)
       json.value(operation.returned ?? -1)
@@ -194,6 +203,7 @@ struct RunJSON {
       let isOpen = operation.returned == nil || details.outcome == .known(.indefinite)
       json.value(isOpen ? "unknown" : details.outcome == .known(.failed) ? "failed" : "ok")
       json.value(details.action == .known(.read) ? 1 : 0)
+      json.value(texts.number(words.label(details)))
     }
   }
 }
@@ -201,17 +211,4 @@ struct RunJSON {
 extension ServerView {
   /// The role as `Role` of data.js.
   fileprivate var roleWord: String? { isUp == .known(false) ? "down" : role.value?.word }
-}
-
-extension MessageBody {
-  fileprivate var isReply: Bool {
-    switch self {
-    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
-      .readIndexResponse:
-      true
-    case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest, .timeoutNow,
-      .readIndexRequest:
-      false
-    }
-  }
 }

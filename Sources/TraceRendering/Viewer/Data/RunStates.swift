@@ -2,6 +2,12 @@ import TraceFormat
 
 /// The state and the log of a step's server after each step of a run.
 struct RunStates {
+  struct State: Hashable {
+    var view = ServerView()
+    /// Whether the server's next event is a restart, and the trace does not show when it stopped.
+    var isSilent = false
+  }
+
   /// A log as two lists of `SharedLists`.
   struct Log: Hashable {
     var segment = -1
@@ -12,7 +18,7 @@ struct RunStates {
     var snapshot: Observed<LogIndex> = .unknown
   }
 
-  /// A server's state from a step on, after events that were omitted.
+  /// A server's state from a step on, which none of its kept events leads to.
   struct Resumption {
     var server: ServerID
     var step: Int
@@ -29,7 +35,7 @@ struct RunStates {
   }
 
   /// The first state and the first log are unknown in every field.
-  private(set) var states = NumberedValues<ServerView>()
+  private(set) var states = NumberedValues<State>()
   private(set) var logs = NumberedValues<Log>()
   private(set) var segments = SharedLists<KnownLog.Run>()
   private(set) var payloads = SharedLists<LogEntry>()
@@ -39,16 +45,23 @@ struct RunStates {
 
   /// - Parameter finalStates: each server's state after its last event, kept or not.
   init(_ run: ViewerRun, finalStates: [(server: ServerID, state: ViewerRecording.LaneState)]) {
-    _ = states.number(ServerView())
+    _ = states.number(State())
     _ = logs.number(Log())
     var tracks: [ServerID: Track] = [:]
     for (step, record) in run.steps.enumerated() {
       let server = record.event.server
       var track = tracks.removeValue(forKey: server) ?? Track()
       if let log = record.logBefore { track.log = log }
-      if record.laneOrdinal != track.eventCount { resume(server, &track, as: record.before, by: step, run) }
+      if record.laneOrdinal != track.eventCount {
+        resume(server, &track, as: record.before, by: step, run)
+      } else if record.isRestart, !record.isComplete, record.before.isUp != .known(false),
+        let last = track.lastStep
+      {
+        let state = states.number(State(view: record.before, isSilent: true))
+        resumptions.append(Resumption(server: server, step: last + 1, state: state, log: logOfStep[last]))
+      }
       track.log.follow(record.event)
-      stateOfStep.append(states.number(record.after))
+      stateOfStep.append(states.number(State(view: record.after)))
       logOfStep.append(numberLog(&track))
       (track.lastStep, track.eventCount) = (step, record.laneOrdinal + 1)
       tracks[server] = track
@@ -67,7 +80,7 @@ struct RunStates {
     let previous = track.lastStep ?? -1
     let cuts = run.cuts.map(\.step).filter { $0 > previous && $0 <= step }
     if cuts.count > 1 { resumptions.append(Resumption(server: server, step: cuts[0], state: 0, log: 0)) }
-    let (state, log) = (states.number(view), numberLog(&track))
+    let (state, log) = (states.number(State(view: view)), numberLog(&track))
     resumptions.append(
       Resumption(server: server, step: cuts.last ?? (previous < 0 ? 0 : step), state: state, log: log))
   }

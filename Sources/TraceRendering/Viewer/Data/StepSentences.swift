@@ -38,13 +38,28 @@ struct StepSentences {
       .snapshotTaken, .snapshotInstalled, .configurationProposed, .configurationInUse, .leaseHeld,
       .troubleReported, .observed:
       return record.event.kind.statement.map { sentences.sentence($0, of: server) }
-        ?? "\(name) \(labels.label(record.selected()))"
+        ?? "\(name) \(labels.label(record.selected))"
     }
   }
 
   /// The sender and the receiver, as in `n1 → n2`.
   func route(_ message: Message) -> String {
     "\(labels.name(message.source)) → \(message.destination.value.map { labels.name($0) } ?? "?")"
+  }
+
+  /// A few words for an operation's bar, as in `read 3`.
+  func label(_ operation: ClientOperation) -> String {
+    let verb =
+      switch operation.action.value {
+      case .read?: "read"
+      case .write?: "write"
+      case .compareAndSwap?: "swap"
+      case nil: operation.isAppend ? "append" : "request"
+      }
+    let value =
+      operation.value.value.flatMap { sentences.text(of: $0) }
+      ?? operation.shownValue.value.map { sentences.phrase($0) }
+    return value.map { "\(verb) \(ClippedText.middle($0, limit: 20))" } ?? verb
   }
 
   private func answer(_ operation: ClientOperation) -> String {

@@ -3,24 +3,15 @@ import TraceFormat
 
 /// A violation or a warning in the report's words, with the lines that it cites.
 struct ViewerFinding {
-  /// A cited line.
-  struct Mark {
-    var position: SourcePosition
-    var server: ServerID?
-    /// What the line is cited for, which selects one of its events.
-    var statement: Statement?
-    var part: String
-    /// Zero for context.
-    var number = 0
-    var text: String
-  }
-
   var isViolation = true
+  /// The name in the report's heading.
   var name: String
+  /// The name in the list of properties.
+  var property: String?
   var headline: String
   var details: [(label: String, text: String)]
   var group: GroupID
-  var marks: [Mark]
+  var marks: [StoryMark]
 
   /// The page lists at most this many violations, and as many warnings.
   static let maximum = 100
@@ -28,9 +19,10 @@ struct ViewerFinding {
   private static let evidenceMaximum = 12
 
   /// The violation that leads the report, the first one of each other property, the remaining ones, and the warnings.
-  static func all(in report: CheckReport, context: ReportContext) -> [ViewerFinding] {
-    let diagnosis = context.diagnosis(of: report)
+  static func all(in result: CheckResult) -> [ViewerFinding] {
+    let (report, diagnosis, context) = (result.report, result.diagnosis, ReportContext(result))
     let words = StatisticsSentences(context)
+    let marks = StoryMarks(result)
     var violations = report.violations
     var refutations = report.conformance?.refutations ?? []
     switch diagnosis.story?.subject {
@@ -43,17 +35,27 @@ struct ViewerFinding {
     let rest: [ReportedViolation] =
       zip(violations, isFirst).filter(\.1).map { .property($0.0) } + refutations.map { .step($0) }
       + zip(violations, isFirst).filter { !$0.1 }.map { .property($0.0) }
-    let lead = diagnosis.story.map { [ViewerFinding($0, context, words)] } ?? []
+    let lead = diagnosis.story.map { [ViewerFinding($0, marks, context, words)] } ?? []
     return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, context, words.sentences) }
-      + diagnosis.warnings.prefix(maximum).map { ViewerFinding($0, words) }
+      + diagnosis.warnings.prefix(maximum).map { ViewerFinding($0, marks, words) }
   }
 
   private init(_ violation: ReportedViolation, _ context: ReportContext, _ sentences: Sentences) {
-    (name, group) = (violation.rule, violation.group)
-    marks = violation.witnesses.enumerated().map { i, witness in
-      Mark(
-        position: witness.position, server: witness.server, statement: witness.statement, part: "proof",
-        number: i + 1, text: sentences.sentence(witness.statement, of: witness.server))
+    (name, property, group) = (violation.name, violation.rule, violation.group)
+    marks = []
+    for witness in violation.witnesses {
+      let sentence = sentences.sentence(witness.statement, of: witness.server)
+      if let same = marks.firstIndex(where: { $0.position == witness.position && $0.server == witness.server }
+      ) {
+        marks[same].sentences = (marks[same].sentences + [sentence]).uniqued
+        continue
+      }
+      marks.append(
+        StoryMark(
+          position: witness.position, server: witness.server, part: .proof, number: marks.count + 1,
+          word: "proof",
+          sentences: [sentence], location: sentences.location(witness.position),
+          statements: [witness.statement]))
     }
     switch violation {
     case .property(let violation):
@@ -77,7 +79,9 @@ struct ViewerFinding {
     }
   }
 
-  private init(_ story: ViolationStory, _ context: ReportContext, _ words: StatisticsSentences) {
+  private init(
+    _ story: ViolationStory, _ cited: StoryMarks, _ context: ReportContext, _ words: StatisticsSentences
+  ) {
     switch story.subject {
     case .refutation(let refutation): self.init(.step(refutation), context, words.sentences)
     case .violation(let violation):
@@ -90,35 +94,32 @@ struct ViewerFinding {
         ),
         at: 0)
     }
-    var number = 0
-    marks = story.steps.map { step in
-      var mark = Mark(
-        position: step.position, server: step.server, part: step.part.rawValue, text: words.sentence(step))
-      if case .restarts = story.cause, step.part == .cause { mark.part = "suspect" }
-      switch step.content {
-      case .statement(let statement): mark.statement = statement
-      case .restart(let recovered): mark.statement = .started(recovered)
-      case .finding: break
-      }
-      if step.part != .context {
-        number += 1
-        mark.number = number
-      }
-      return mark
-    }
+    marks = cited.all.filter { $0.part != .consequence }
   }
 
-  private init(_ warning: ClusterWarning, _ words: StatisticsSentences) {
-    let explanation = WarningWords(warning.name)
+  /// A warning's lines have the numbers that the static diagrams give them, if those show the warning.
+  private init(_ warning: ClusterWarning, _ cited: StoryMarks, _ words: StatisticsSentences) {
     isViolation = false
     (name, group, headline) = (warning.name.rawValue, warning.group, words.title(warning))
-    details = [("Evidence:", words.sentence(warning.findings[0])), ("Background:", explanation.causes)]
+    details = [
+      ("Evidence:", words.sentence(warning.findings[0])), ("Background:", WarningWords(warning.name).causes),
+    ]
+    marks = []
     let shown = warning.findings.prefix(Self.evidenceMaximum)
-    let main = shown.compactMap { finding in finding.line.map { ($0, words.sentence(finding)) } }
-    marks = main.enumerated().map {
-      Mark(position: $1.0, part: "evidence", number: $0 + 1, text: $1.1)
+    let isNumbered = !cited.isViolation && shown.contains { $0.line.flatMap(cited.mark) != nil }
+    for finding in shown {
+      guard let line = finding.line, !marks.contains(where: { $0.position == line }) else { continue }
+      marks.append(
+        StoryMark(
+          position: line, server: finding.server, part: .warning,
+          number: isNumbered ? cited.mark(at: line)?.number : marks.count + 1, word: "warning",
+          sentences: [words.sentence(finding)], location: words.sentences.location(line)))
     }
-    marks += shown.flatMap(\.evidence).filter { line in !main.contains { $0.0 == line } }
-      .prefix(Self.evidenceMaximum).map { Mark(position: $0, part: "context", text: "") }
+    let main = Set(marks.map(\.position))
+    marks += shown.flatMap(\.evidence).uniqued.filter { !main.contains($0) }.prefix(Self.evidenceMaximum).map
+    {
+      StoryMark(
+        position: $0, part: .context, word: "context", sentences: [], location: words.sentences.location($0))
+    }
   }
 }

@@ -1,3 +1,4 @@
+package import RaftTraceChecker
 package import TraceFormat
 
 /// Keeps, in one pass, the events that the viewer shows.
@@ -29,7 +30,10 @@ package struct ViewerRecording {
     var after: ServerView
     /// The log before the event, if the lane's previous event may not be kept.
     var logBefore: KnownLog?
-    /// Whether the source shows every arrival of a message.
+    /// Counted from 1 in the order of reading.
+    var ordinal: Int
+    /// Whether the source shows every event, and every arrival of a message.
+    var isComplete: Bool
     var showsArrivals: Bool
   }
 
@@ -43,9 +47,12 @@ package struct ViewerRecording {
   package static let defaultLimit = 100_000
   private static let blockCount = 200
 
+  let result: CheckResult
+  let findings: [ViewerFinding]
   let limit: Int
   private let filter: EventFilter
-  private let symbols: TraceSymbols
+  private var story: StorySelector?
+  private var ordinal = 0
   private let anchors: [SourcePosition: Int]
   private var blocks = [Block(number: 0)]
   private var states: [Lane: LaneState] = [:]
@@ -58,16 +65,26 @@ package struct ViewerRecording {
   package private(set) var keptCount = 0
   private(set) var filteredCount = 0
 
-  /// - Parameter anchors: the lines to keep windows around, the most important first.
+  /// - Parameters:
+  ///   - result: a check of the same events.
+  ///   - anchors: the lines to keep windows around, the most important first; by default those that the findings cite.
   package init(
-    symbols: TraceSymbols, anchors: [SourcePosition] = [], filter: EventFilter = EventFilter(),
+    of result: CheckResult, anchors: [SourcePosition]? = nil, filter: EventFilter = EventFilter(),
     limit: Int = defaultLimit
   ) {
-    self.symbols = symbols
+    self.result = result
     self.filter = filter
     self.limit = max(limit, 1)
-    self.anchors = Dictionary(zip(anchors, 0...)) { first, _ in first }
+    let findings = ViewerFinding.all(in: result)
+    self.findings = findings
+    self.anchors = Dictionary(zip(anchors ?? findings.flatMap { $0.marks.map(\.position) }, 0...)) {
+      first, _ in first
+    }
+    story = findings.isEmpty ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
   }
+
+  /// The ordinals of the events that the static diagrams choose to explain the first finding.
+  var storyOrdinals: Set<Int> { Set(story?.finish().events.map(\.ordinal) ?? []) }
 
   /// The number of events that passed the filter.
   package var totalCount: Int { groupCounts.values.reduce(0, +) }
@@ -77,13 +94,14 @@ package struct ViewerRecording {
 
   /// Takes the next events of the trace.
   package mutating func add(_ events: [TraceEvent], dialect: SourceDialect) {
-    for var event in events {
-      event.server = symbols.canonical(event.server)
-      add(event, showsArrivals: dialect.isComplete && dialect.showsMessages)
+    for event in events {
+      story?.add(event)
+      add(event.withCanonicalServers(result.symbols), dialect)
     }
   }
 
-  private mutating func add(_ event: TraceEvent, showsArrivals: Bool) {
+  private mutating func add(_ event: TraceEvent, _ dialect: SourceDialect) {
+    ordinal += 1
     let lane = Lane(group: event.group, server: event.server)
     let before = states[lane] ?? LaneState()
     var after = before
@@ -106,7 +124,8 @@ package struct ViewerRecording {
       Record(
         event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
         before: before.view, after: after.view,
-        logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, showsArrivals: showsArrivals))
+        logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, ordinal: ordinal,
+        isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages))
     if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
     groupCounts[event.group, default: 0] += 1
     keptCount += 1
@@ -116,7 +135,7 @@ package struct ViewerRecording {
   private func isWanted(_ event: TraceEvent, term: Observed<Term>) -> Bool {
     guard filter.group == nil || filter.group == event.group else { return false }
     var located = event
-    located.position = symbols.located(event.position)
+    located.position = result.symbols.located(event.position)
     return filter.admits(located, term: term)
   }
 

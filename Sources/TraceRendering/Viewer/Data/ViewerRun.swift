@@ -27,6 +27,10 @@ struct ViewerRun {
   /// The steps before which events were omitted, and how many.
   private(set) var cuts: [(step: Int, count: Int)] = []
   private(set) var operations: [Operation] = []
+  /// The steps at which a server became leader.
+  private(set) var elections: [Int] = []
+  /// The elections and faults.
+  private(set) var outline: [Int] = []
   private var stepsOfLines: [SourcePosition: [Int]] = [:]
 
   /// - Parameter total: the number of the group's events, including those that were not kept.
@@ -43,23 +47,20 @@ struct ViewerRun {
     }
     if total > expected { cuts.append((steps.count, total - expected)) }
     for step in steps.indices { stepsOfLines[steps[step].event.position, default: []].append(step) }
+    elections = steps.indices.filter { steps[$0].isElection }
+    outline = (elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)
   }
 
   /// The steps that were read from a line.
   func steps(at position: SourcePosition) -> [Int] { stepsOfLines[position] ?? [] }
 
-  /// The steps at which a server became leader.
-  var elections: [Int] { steps.indices.filter { steps[$0].isElection } }
-
-  /// The elections and faults.
-  var outline: [Int] { steps.indices.filter { steps[$0].isElection || steps[$0].isFault } }
-
   private mutating func append(window: [Record], _ symbols: TraceSymbols) {
-    let events = window.enumerated().map { $1.selected(ordinal: $0) }
+    let events = window.map(\.selected)
     let pairing = MessagePairing(events.map(\.event))
     let links = CausalLinks(events, pairing: pairing)
-    let order = Self.interleavingClients(DisplayOrder(events, pairing: pairing).places, window, symbols)
+    let order = Self.interleavingClients(
+      DisplayOrder(events, pairing: pairing, byTime: true).places, window, symbols)
     var stepOfPlace = Array(repeating: 0, count: window.count)
     for (offset, place) in order.enumerated() { stepOfPlace[place] = steps.count + offset }
     for place in order {
@@ -93,7 +94,7 @@ struct ViewerRun {
     var open: [Request: Int] = [:]
     for step in steps.indices {
       let event = steps[step].event
-      guard let operation = event.kind.clientOperation else { continue }
+      guard let operation = event.kind.operation else { continue }
       // Each history numbers its own requests.
       let request = Request(
         file: symbols.areClients(event.server) ? event.position.file : nil, client: operation.client,
@@ -103,6 +104,9 @@ struct ViewerRun {
         operations.append(Operation(called: step))
       } else if let number = open.removeValue(forKey: request) {
         operations[number].returned = step
+        if let call = operations[number].called.flatMap({ steps[$0].event.kind.operation }) {
+          steps[step].event.kind = .clientReturned(operation.completed(by: call))
+        }
       } else {
         operations.append(Operation(returned: step))
       }
@@ -111,7 +115,7 @@ struct ViewerRun {
 }
 
 extension ViewerRecording.Record {
-  func selected(ordinal: Int = 0) -> SelectedEvent {
+  var selected: SelectedEvent {
     SelectedEvent(event: event, ordinal: ordinal, before: before, after: after)
   }
 
@@ -120,7 +124,7 @@ extension ViewerRecording.Record {
 
   /// Whether the server is first shown as leader of its term.
   var isElection: Bool {
-    after.role == .known(.leader) && (before.role != after.role || before.term != after.term)
+    after.role == .known(.leader) && selected.becomes(.leader)
   }
 
   var isRestart: Bool { event.kind == .start && (before.isUp.isKnown || before.term.isKnown) }
@@ -134,12 +138,15 @@ extension ViewerRecording.Record {
   }
 }
 
-extension EventKind {
-  /// The operation of a client's call or return.
-  var clientOperation: ClientOperation? {
-    switch self {
-    case .clientCalled(let operation), .clientReturned(let operation): operation
-    default: nil
-    }
+extension ClientOperation {
+  /// A return with the details of its call, which a trace need not repeat.
+  fileprivate func completed(by call: ClientOperation) -> ClientOperation {
+    var whole = self
+    whole.action = action.or(call.action)
+    whole.key = key.or(call.key)
+    whole.expected = expected.or(call.expected)
+    whole.isAppend = isAppend || call.isAppend
+    if whole.action != .known(.read), !value.isKnown { (whole.value, whole.shownValue) = (call.value, call.shownValue) }
+    return whole
   }
 }

@@ -1,0 +1,332 @@
+"""Drives the pages of `view`, `render -o x.html` and `diff -o x.html` as a reader would."""
+
+import json
+import os
+import re
+import subprocess
+import time
+
+import pytest
+from playwright.sync_api import expect
+
+TWO_LEADERS = [f"samples/etcd-two-leaders/{name}.log" for name in ("n1", "n2", "n3")]
+LEADER_KILLED = [f"samples/etcd-leader-killed/{name}.log" for name in ("n1", "n2", "n3")]
+DOUBLE_VOTE = [f"samples/nats-double-vote/{name}.log" for name in ("n1", "n2", "n3")]
+OLD_TERM = "samples/commit-old-term-minimized/small.ndjson"
+FORGOTTEN = "samples/vote-forgotten/trace.ndjson"
+KEPT = "Tests/Fixtures/Comparing/vote-kept.ndjson"
+STALE_READ = "Tests/Fixtures/Histories/stale-read.edn"
+
+
+@pytest.fixture(scope="session")
+def viewer(raft_trace, tmp_path_factory):
+    """Writes the page for some arguments of `view` once, and returns its URL."""
+    folder, urls = tmp_path_factory.mktemp("viewer"), {}
+
+    def write(*arguments):
+        if arguments not in urls:
+            file = folder / f"{len(urls)}.html"
+            raft_trace("view", "--no-open", "-o", file, *arguments)
+            urls[arguments] = file.as_uri()
+        return urls[arguments]
+
+    return write
+
+
+@pytest.fixture(scope="session")
+def comparison(raft_trace, tmp_path_factory):
+    file = tmp_path_factory.mktemp("comparison") / "diff.html"
+    assert raft_trace("diff", KEPT, FORGOTTEN, "-o", file, statuses=(1,)).stdout.startswith("DIFFER")
+    return file.as_uri()
+
+
+def write_trace(path, events):
+    path.write_text("".join(json.dumps(line) + "\n" for line in [{"format": "raft-trace", "version": 1}, *events]))
+    return path
+
+
+def elected(server, term, **more):
+    return {"event": "roleChanged", "server": server, "role": "leader", "after": {"currentTerm": term}, **more}
+
+
+def current(page):
+    return page.locator(".row[aria-selected=true]")
+
+
+def step(page):
+    return int(current(page).get_attribute("data-step"))
+
+
+def sentences(page):
+    return page.locator(".row .sentence").all_inner_texts()
+
+
+def press(page, *keys):
+    for key in keys:
+        page.keyboard.press(key)
+
+
+def test_opens_on_the_finding_without_a_request(page, viewer):
+    url = viewer(*TWO_LEADERS)
+    page.goto(url)
+    expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 were both elected leader in term 2")
+    expect(page.locator("header")).to_contain_text("Cause: n2 and n3 restarted with empty state")
+    assert page.locator(".number text").all_text_contents() == ["1", "2", "3", "4"]
+    assert page.locator(".row .tag").all_inner_texts() == ["proof", "cause", "cause", "proof"]
+    for tag in page.locator(".row .tag").all():
+        expect(tag).to_be_in_viewport()
+    expect(current(page)).to_contain_text("n2 becomes leader in term 2")
+    assert page.locator("[data-panel=servers] mark").all_inner_texts() == ["leader"]
+    assert page.requested == [url]
+
+
+def test_shows_the_original_line_among_its_neighbours(page, viewer, root):
+    page.goto(viewer(*TWO_LEADERS))
+    lines = (root / TWO_LEADERS[1]).read_text().splitlines()
+    assert page.locator(".line.own code").text_content() == lines[147]
+    assert page.locator(".line code").all_text_contents() == lines[143:152]
+
+
+def test_policy_forbids_requests_and_other_scripts(page, viewer):
+    page.goto(viewer(FORGOTTEN))
+    policy = page.locator("meta[http-equiv=Content-Security-Policy]").get_attribute("content")
+    assert policy.startswith("default-src 'none';")
+    assert "unsafe" not in policy
+    assert page.evaluate("fetch('data:,x').then(() => 'fetched', () => 'refused')") == "refused"
+    page.evaluate("document.body.append(Object.assign(document.createElement('script'), {text: 'window.ran = 1'}))")
+    assert page.evaluate("window.ran") is None
+    assert all("Content Security Policy" in error for error in page.errors)
+    page.errors.clear()
+
+
+def test_steps_with_keys_slider_and_click(page, viewer):
+    page.goto(viewer(*TWO_LEADERS))
+    press(page, "a", "Home")
+    assert step(page) == 1
+    press(page, "ArrowDown", "ArrowRight", "j", "ArrowUp")
+    assert step(page) == 3
+    page.locator(".row[data-step='7']").click()
+    assert step(page) == 7
+    page.get_by_role("slider").fill("49")
+    expect(page.locator(".position")).to_have_text("Step 50 of 106")
+    press(page, "ArrowRight")
+    assert step(page) == 51
+    page.get_by_role("button", name="Previous event").click()
+    assert step(page) == 50
+    press(page, "End")
+    assert step(page) == 106
+    expect(current(page)).to_be_in_viewport()
+
+
+def test_panels_follow_the_step(page, viewer):
+    page.goto(viewer(OLD_TERM))
+    violated = page.locator(".properties .violated .name")
+    entry = page.locator("table.logs tr", has_text="n3").locator(".entry")
+    assert violated.all_inner_texts() == ["Conformance", "CommitCurrentTerm"]
+    expect(entry).to_have_class(re.compile(r"term-1 committed"))
+    expect(page.locator("table.servers .acting del")).to_have_text("0")
+    press(page, "a", "ArrowUp")
+    expect(violated).to_have_count(0)
+    expect(entry).not_to_have_class(re.compile("committed"))
+    press(page, "ArrowUp")
+    message = page.locator(".messages li").first
+    expect(message).to_contain_text("n1 → n3")
+    message.get_by_role("button", name="arrives at 38").click()
+    assert step(page) == 38
+    expect(page.locator(".messages")).not_to_contain_text("arrives at 38")
+
+
+def test_filters_by_server_and_kind(page, viewer):
+    page.goto(viewer(OLD_TERM) + "#show=all")
+    page.locator("summary", has_text="Servers").click()
+    page.get_by_role("checkbox", name="n3").uncheck()
+    assert page.locator(".lane-name").all_inner_texts() == ["n1", "n2"]
+    assert {text[:2] for text in sentences(page)} == {"n1", "n2"}
+    assert any(" sends " in text for text in sentences(page))
+    page.locator("summary", has_text="Kinds").click()
+    page.get_by_role("checkbox", name="messages").uncheck()
+    assert sentences(page)
+    assert not any(" sends " in text or " receives " in text for text in sentences(page))
+    expect(page.locator(".diagram g.message")).to_have_count(0)
+
+
+def test_opens_the_group_of_the_finding_and_switches_groups(page, viewer, tmp_path):
+    events = [elected("a1", 1, group="calm"), elected("b1", 4, group="split"), elected("b2", 4, group="split")]
+    page.goto(viewer(write_trace(tmp_path / "groups.ndjson", events)))
+    assert page.locator(".lane-name").all_inner_texts() == ["b1", "b2"]
+    page.get_by_label("Group", exact=True).select_option("Group calm")
+    assert sentences(page) == ["a1 becomes leader in term 1"]
+    expect(page.locator(".properties")).to_contain_text("violated elsewhere")
+    page.wait_for_url("**group=calm*")
+    page.reload()
+    assert sentences(page) == ["a1 becomes leader in term 1"]
+
+
+def test_searches_sentences_lines_and_places(page, viewer):
+    page.goto(viewer(*TWO_LEADERS))
+    search = page.get_by_role("searchbox")
+    press(page, "/")
+    page.keyboard.type("RESTARTS")
+    expect(page.locator(".matches")).to_have_text("3 found")
+    press(page, "Enter")
+    expect(current(page)).to_contain_text("n1 restarts")
+    expect(page.locator(".matches")).to_have_text("3 of 3")
+    search.fill("f3d00e7a27031cbc became leader")
+    press(page, "Enter")
+    expect(current(page)).to_contain_text("n2 becomes leader")
+    search.fill("n3.log:73")
+    press(page, "Enter")
+    expect(current(page)).to_contain_text("n3 becomes leader")
+    search.fill("(.*")
+    expect(page.locator(".matches")).to_have_text("0 found")
+
+
+def test_jumps_to_findings_and_elections(page, viewer):
+    page.goto(viewer(*TWO_LEADERS))
+    press(page, "m")
+    expect(current(page)).to_contain_text("n3 becomes leader")
+    page.get_by_role("button", name="Next election").click()
+    expect(current(page)).to_contain_text("n2 becomes leader")
+    press(page, "f")
+    expect(page.locator("h1")).to_contain_text("VIOLATES OneVotePerTerm")
+    expect(current(page).locator(".tag")).to_have_text("proof")
+    press(page, "F", "F")
+    expect(page.locator("h1")).to_contain_text("WARNING StateLost")
+
+
+def test_shows_what_an_event_depends_on(page, viewer):
+    page.goto(viewer(OLD_TERM) + "#show=all&step=27")
+    expect(current(page)).to_contain_text("n2 receives n3's RequestVote")
+    press(page, "d", "Home")
+    past = sentences(page)
+    assert "n2 starts" in " ".join(past)
+    assert "n3 becomes candidate in term 2" in past
+    assert not any("n2 votes for n3" in text for text in past)
+    assert len(past) < 27
+    press(page, "End")
+    page.locator(".causes").get_by_role("button", name="step 26").click()
+    expect(current(page)).to_contain_text("n3 sends n2 RequestVote")
+
+
+def test_links_to_a_step(page, viewer):
+    url = viewer(*TWO_LEADERS)
+    page.goto(url + "#step=20")
+    assert step(page) == 20
+    press(page, "ArrowDown", "/", "v")
+    page.wait_for_url("**#step=21&show=all&search=v")
+    page.reload()
+    assert step(page) == 21
+    expect(page.get_by_role("searchbox")).to_have_value("v")
+    page.goto(url + "#step=oops&finding=-3&group=none&hide-server=%")
+    expect(current(page)).to_contain_text("n2 becomes leader")
+    page.goto(url + "#step=99999")
+    expect(page.locator(".position")).to_have_text("Step 106 of 106")
+
+
+def test_timeline_zooms_and_selects(page, viewer):
+    page.goto(viewer(*LEADER_KILLED))
+    expect(page.locator("h1")).to_have_text("CONFORMS no safety violation; the leader changed twice")
+    canvas = page.locator("canvas")
+    whole = canvas.screenshot()
+    press(page, "+", "+")
+    expect(canvas).to_have_attribute("aria-label", re.compile("zoom 4×"))
+    assert canvas.screenshot() != whole
+    press(page, "0")
+    canvas.click(position={"x": canvas.bounding_box()["width"] - 4, "y": 30})
+    assert step(page) > 120
+    page.mouse.wheel(0, -400)
+    expect(canvas).to_have_attribute("aria-label", re.compile("zoom 3×"))
+
+
+def test_a_stale_read_begins_after_the_write_ends(page, viewer):
+    page.goto(viewer(STALE_READ))
+    write = page.locator(".operation.proof", has_text="write 4").locator("rect").bounding_box()
+    read = page.locator(".operation.cause", has_text="read 3").locator("rect").bounding_box()
+    assert write["y"] + write["height"] < read["y"]
+    assert min(write["height"], read["height"]) > 24
+
+
+def test_keeps_windows_beyond_the_limit(page, viewer, tmp_path):
+    commits = [{"event": "committed", "server": "n3", "index": index} for index in range(1, 3001)]
+    events = [*commits[:1000], elected("n1", 1), *commits[1000:2000], elected("n2", 1), *commits[2000:]]
+    page.goto(viewer("--max", "200", write_trace(tmp_path / "long.ndjson", events)))
+    expect(page.locator(".notice")).to_contain_text("This page holds 200 of 3,002 events: windows around the findings")
+    assert page.locator(".row .tag").all_inner_texts() == ["proof", "proof"]
+    expect(page.locator(".cut").first).to_contain_text("events omitted")
+    expect(page.locator("table.servers tr", has_text="n3").locator("td").last).to_have_text("2000")
+    press(page, "a", "End")
+    expect(current(page)).to_contain_text("n3 commits up to entry 3000")
+    assert page.locator(".row").count() < 50
+
+
+def test_hostile_names_stay_text(page, viewer, tmp_path):
+    names = ["</script><b id=injected>", "<!--<script>", "\"'&amp;@data@", "__proto__", "a\u202e\x1b[31m", "x" * 5000]
+    events = [elected(name, 2**63, group="<i>") for name in names]
+    events.append({"event": "entriesAppended", "server": names[0], "entries": [{"index": 2**63, "term": 1, "payload": "<u>"}]})
+    trace = write_trace(tmp_path / "<b id=injected>.ndjson", events)
+    url = viewer(trace)
+    page.goto(url + "#show=all&step=7")
+    assert sentences(page)[0].startswith("</script><b id=injected> ")
+    assert "a\\u{202E}\\u{1B}[31m becomes leader in term 9223372036854775808" in sentences(page)
+    assert page.title().startswith("<b id=injected>.ndjson")
+    expect(page.locator("table.logs thead")).to_contain_text("9223372036854775808")
+    expect(page.locator("#injected, i, u")).to_have_count(0)
+    assert page.evaluate("document.documentElement.scrollWidth") == 1280
+    assert page.locator(".diagram-scroller").bounding_box()["height"] > 300
+    assert page.requested == [url]
+
+
+def test_compares_two_runs_from_their_first_difference(page, comparison):
+    page.goto(comparison)
+    expect(page.locator("h1")).to_have_text("DIFFER first at n3, in term 1")
+    a, b = page.get_by_role("region", name="Trace A"), page.get_by_role("region", name="Trace B")
+    expect(current(a)).to_contain_text("a vote for n1")
+    expect(current(b)).to_contain_text("no vote")
+    expect(current(b).locator(".tag")).to_have_text("difference")
+    assert current(a).bounding_box()["y"] == current(b).bounding_box()["y"]
+    first = step(a), step(b)
+    press(page, "ArrowUp")
+    assert (step(a), step(b)) == (first[0] - 1, first[1] - 1)
+    press(page, "f")
+    expect(page.locator("h1")).to_contain_text("first differs")
+    assert page.requested == [comparison]
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_accessibility(page, viewer, comparison, accessibility_faults, scheme):
+    page.emulate_media(color_scheme=scheme)
+    for url in [viewer(OLD_TERM) + "#search=leader", viewer(*DOUBLE_VOTE), comparison]:
+        page.goto(url)
+        assert accessibility_faults(page) == []
+
+
+def test_render_writes_the_same_bytes_as_view(raft_trace, viewer, tmp_path):
+    raft_trace("render", "-o", tmp_path / "a.html", *TWO_LEADERS)
+    assert raft_trace("view", "-o", "-", *TWO_LEADERS).stdout == (tmp_path / "a.html").read_text()
+    assert " of 106 events" in raft_trace("render", "-o", tmp_path / "b.html", "--server", "n2", *TWO_LEADERS).stderr
+
+
+def test_view_protects_its_input(raft_trace, tmp_path):
+    trace = write_trace(tmp_path / "trace.ndjson", [elected("n1", 1)])
+    before = trace.read_text()
+    raft_trace("view", "--no-open", "-o", trace, trace, statuses=(64, 73))
+    raft_trace("diff", FORGOTTEN, trace, "-o", trace, statuses=(64, 73))
+    assert trace.read_text() == before
+
+
+def test_view_opens_the_file_with_the_chosen_browser(binary, root, tmp_path):
+    browser, opened = tmp_path / "browser", tmp_path / "opened"
+    browser.write_text(f'#!/bin/sh\nprintf "%s\\n" "$@" > {opened}.part && mv {opened}.part {opened}\n')
+    browser.chmod(0o755)
+
+    def view(**variables):
+        environment = {"PATH": os.environ["PATH"], **variables}
+        command = [binary, "view", root / FORGOTTEN]
+        return subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=True).stderr
+
+    assert "could not be started" in view(BROWSER=str(tmp_path / "missing"))
+    assert view(BROWSER=f"{tmp_path / 'missing'}:{browser} --new-window").startswith("raft-trace.html: ")
+    deadline = time.monotonic() + 60
+    while not opened.exists() and time.monotonic() < deadline:
+        time.sleep(0.02)
+    assert opened.read_text().splitlines() == ["--new-window", str((tmp_path / "raft-trace.html").resolve())]
