@@ -46,6 +46,9 @@ static const unsigned char main_js[] = {
 static const unsigned char message_list_js[] = {
 #embed "Page/message-list.js"
 };
+static const unsigned char operation_list_js[] = {
+#embed "Page/operation-list.js"
+};
 static const unsigned char page_css[] = {
 #embed "Page/page.css"
 };
@@ -106,6 +109,7 @@ static const rt_viewer_file files[] = {
   PAGE_FILE("log-table.js", log_table_js),
   PAGE_FILE("main.js", main_js),
   PAGE_FILE("message-list.js", message_list_js),
+  PAGE_FILE("operation-list.js", operation_list_js),
   PAGE_FILE("page.css", page_css),
   PAGE_FILE("page.html", page_html),
   PAGE_FILE("property-list.js", property_list_js),

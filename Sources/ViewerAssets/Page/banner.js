@@ -15,13 +15,14 @@ export class Banner {
   /**
    * @param {object} options
    * @param {string} options.title
+   * @param {string} [options.verdict] Shown beside the title, if the headline is not the verdict.
    * @param {string[]} options.notices
    * @param {string} options.noun What the list holds.
    * @param {string[]} options.choices
    * @param {(number: number) => void} options.onChoose The number may be one beyond either end of the list.
    * @param {() => void} options.onHelp
    */
-  constructor({ title, notices, noun, choices, onChoose, onHelp }) {
+  constructor({ title, verdict = '', notices, noun, choices, onChoose, onHelp }) {
     this.text = html('div', { class: 'banner-text' });
     const list = html('select', { 'aria-label': `Current ${noun}` },
       ...choices.map((choice, i) => html('option', {}, `${i + 1} of ${choices.length}: ${clipped(choice, 110)}`)));
@@ -31,7 +32,7 @@ export class Banner {
     this.shown = null;
     this.element = html('header', { class: 'banner' }, this.text,
       html('div', { class: 'banner-tools' },
-        html('div', { class: 'inputs' }, html('span', { title }, title), iconButton('help', 'Help', '?', onHelp)),
+        html('div', { class: 'inputs' }, verdict && html('b', {}, verdict), html('span', { title }, title), iconButton('help', 'Help', '?', onHelp)),
         choices.length > 1 && html('div', { class: 'joined' },
           iconButton('left', `Previous ${noun}`, 'Shift+F', () => onChoose(list.selectedIndex - 1)), list,
           iconButton('right', `Next ${noun}`, 'F', () => onChoose(list.selectedIndex + 1)))),

@@ -2,7 +2,7 @@ import { clamp, range, rank } from './sorted.js';
 
 /** The least height of a row. A few rows grow to fill the screen. */
 export const ROW = 24;
-const ROW_MAXIMUM = 36;
+const ROW_MAXIMUM = 44;
 /** The space above the first row and below the last. */
 export const MARGIN = 10;
 const TIME_WIDTH = 98;
@@ -31,7 +31,7 @@ export class DiagramLayout {
     this.run = run;
     this.rows = options.rows || range(run.count);
     this.rowHeight = options.rows ? clamp(Math.floor((height - 2 * MARGIN) / this.rows.length), ROW, ROW_MAXIMUM) : ROW;
-    this.height = Math.max(this.rows.length * this.rowHeight + 2 * MARGIN, this.rows.length > 0 ? height : 0);
+    this.height = this.rows.length * this.rowHeight + 2 * MARGIN;
     this.isShown = new Uint8Array(run.count);
     for (const step of this.rows) this.isShown[step] = 1;
     const arrows = new Set(options.arrows);
@@ -44,11 +44,11 @@ export class DiagramLayout {
     this.left = this.showsTimes ? TIME_WIDTH : 16 + 7 * String(run.count).length;
     this.servers = run.servers.filter((lane) => !options.lanes || options.lanes.includes(lane));
     const slots = this.bars.reduce((most, bar) => Math.max(most, bar.slot + 1), 0);
-    const room = (width - this.left) * (slots > 0 && this.servers.length > 0 ? 0.44 : 0.38);
+    const room = (width < 700 ? 0.8 : 1) * (width - this.left) * (slots > 0 && this.servers.length > 0 ? 0.42 : 0.34);
     const slotRoom = this.servers.length > 0 ? room * 0.3 : room;
     this.slotWidth = slots > 0 ? clamp(slotRoom / slots, 4, this.servers.length > 0 ? 16 : 76) : 0;
     this.clientsWidth = slots > 0 ? Math.max(slots * this.slotWidth, 46) : 0;
-    this.laneWidth = clamp((room - this.clientsWidth) / Math.max(this.servers.length, 1), 26, 92);
+    this.laneWidth = clamp((room - this.clientsWidth) / Math.max(this.servers.length, 1), 26, 84);
     this.clientsLeft = this.left + this.servers.length * this.laneWidth;
     /** Where the sentences begin. */
     this.right = this.clientsLeft + this.clientsWidth + 8;

@@ -4,6 +4,7 @@ import { clamp } from './sorted.js';
 
 /** The number of `--term-N` colours in palette.css. */
 const TERM_COLOURS = BigInt(7);
+const DIGEST = /^[0-9a-f]{16}$/;
 const [ZERO, ONE] = [BigInt(0), BigInt(1)];
 
 /** @param {import('./data.js').Numeral|null} numeral */
@@ -16,7 +17,7 @@ function big(numeral) {
  * @param {string} payload
  */
 function shortened(payload) {
-  return /^[0-9a-f]{16}$/.test(payload) ? payload.slice(0, 4) : clipped(payload, 6);
+  return DIGEST.test(payload) ? payload.slice(0, 4) : clipped(payload, 6);
 }
 
 /** What the trace has shown of one log. Indices are big integers, because they may exceed 2^53. */
@@ -54,6 +55,15 @@ class ShownLog {
   has(index) {
     return this.end === null ? this.term(index) !== null : index <= this.end;
   }
+}
+
+/**
+ * Whether payloads are worth their room: they are readable, or they alone distinguish two entries.
+ * @param {ShownLog[]} logs
+ */
+function havePayloadsOfInterest(logs) {
+  return logs.some((log) => [...log.payloads].some(([index, payload]) => !DIGEST.test(payload)
+    || logs.some((other) => (other.payloads.get(index) || payload) !== payload && other.term(index) === log.term(index))));
 }
 
 /**
@@ -119,7 +129,7 @@ export class LogTable {
   show(run, step, cited = []) {
     const { servers } = run;
     const logs = servers.map((lane) => new ShownLog(run, lane, step));
-    const showsPayloads = logs.some((log) => log.payloads.size > 0);
+    const showsPayloads = havePayloadsOfInterest(logs);
     const digits = Math.max(showsPayloads ? 5 : 3, ...logs.map((log) => String(log.end || 0).length));
     const nameWidth = 16 + 7 * clamp(Math.max(0, ...servers.map((lane) => run.lanes[lane].name.length)), 5, 10);
     const marked = cited.map((index) => BigInt(index));

@@ -135,6 +135,7 @@ export class SpaceTimeDiagram {
     const cuts = layout.run.data.cuts.filter((cut) => cut.step >= first && cut.step <= last);
     fill(this.sheet, ...steps.map((one, i) => this.row(layout, one, firstRow + i)), picture, ...cuts.map((cut) => cutLine(layout, cut)));
 
+    scroller.classList.toggle('roomy', layout.rowHeight >= 32);
     scroller.classList.toggle('empty', layout.rows.length === 0);
     if (steps.includes(step)) scroller.setAttribute('aria-activedescendant', `${this.id}-${step}`);
     else scroller.removeAttribute('aria-activedescendant');

@@ -6,6 +6,7 @@ import { bindKeys, steppingShortcuts } from './keyboard.js';
 import { legend } from './legend.js';
 import { LogTable } from './log-table.js';
 import { MessageList } from './message-list.js';
+import { OperationList } from './operation-list.js';
 import { PropertyList } from './property-list.js';
 import { ServerTable } from './server-table.js';
 import { SourcePane } from './source-pane.js';
@@ -30,8 +31,15 @@ function bannerText(trace, finding) {
   if (finding.run < 0) details.push({ label: 'Note:', text: 'this page holds no event for the lines that it cites.' });
   else if (trace.runs.length > 1) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
   if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, details };
-  if (trace.verdict !== 'violates') details.push({ label: `${word}:`, text: `${trace.headline}.` });
   return { tone: 'warn', word: 'WARNING', name, headline, details };
+}
+
+/**
+ * The verdict without the clause that repeats the first warning.
+ * @param {import('./data.js').TraceData} trace
+ */
+function shortVerdict(trace) {
+  return trace.verdict === 'conforms' ? trace.headline.split(', but ')[0] : 'safety is inconclusive';
 }
 
 /** The page for one trace. */
@@ -46,21 +54,22 @@ export class Viewer {
     const [timeline, diagram, source] = [html('section', { 'aria-label': 'Timeline' }), html('div'), html('section', { 'aria-label': 'Current event' })];
     this.panels = {
       servers: panel('Servers', 'servers'), logs: panel('Logs', 'logs'), messages: panel('Messages in flight', 'messages'),
-      properties: panel('Properties', 'properties'),
+      properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
     };
     this.state = state;
     this.toolbar = new Toolbar(state);
     this.legend = html('div', { class: 'legend' });
     this.extent = html('span', { class: 'extent' });
     this.banner = new Banner({
-      title: trace.title, notices: trace.notices, noun: 'finding', choices: trace.findings.map((one) => `${one.name} – ${one.headline}`),
+      title: trace.title, verdict: trace.findings.length > 0 && trace.verdict !== 'violates' ? shortVerdict(trace) : '',
+      notices: trace.notices, noun: 'finding', choices: trace.findings.map((one) => `${one.name} – ${one.headline}`),
       onChoose: (number) => state.chooseFinding(number), onHelp: () => openHelp(),
     });
-    const { servers, logs, messages, properties } = this.panels;
+    const { servers, logs, messages, properties, operations } = this.panels;
     root.append(this.banner.element, timeline, this.toolbar.element, html('main', { class: 'workspace' },
       html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.legend, this.extent), source),
       html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
-        servers.section, logs.section, properties.section, messages.section)));
+        servers.section, logs.section, properties.section, messages.section, operations.section)));
 
     this.timeline = new Timeline(timeline, options);
     this.diagram = new SpaceTimeDiagram(diagram, options);
@@ -68,6 +77,7 @@ export class Viewer {
     this.servers = new ServerTable(servers.body);
     this.logs = new LogTable(logs.body);
     this.messages = new MessageList(messages.body, options);
+    this.operations = new OperationList(operations.body, options);
     this.properties = new PropertyList(properties.body, { onSelect: (_, finding) => state.chooseFinding(finding) });
     /** @type {import('./run.js').Run|null} */
     this.run = null;
@@ -105,6 +115,7 @@ export class Viewer {
       this.run = run;
       fill(this.legend, ...legend(run));
       for (const { section } of [this.panels.servers, this.panels.logs, this.panels.messages]) section.hidden = run.servers.length === 0;
+      this.panels.operations.section.hidden = run.data.operations.length === 0;
     }
     this.banner.show(state.findingNumber, bannerText(trace, state.finding));
     this.toolbar.show();
@@ -114,6 +125,7 @@ export class Viewer {
     this.servers.show(run, step);
     this.logs.show(run, step, localFinding ? localFinding.indices : []);
     this.messages.show(run, step);
+    this.operations.show(run, step);
     this.properties.show(run, step);
     this.timeline.show(run, step, marks);
     this.source.show(run, step);

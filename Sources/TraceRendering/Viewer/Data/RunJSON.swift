@@ -168,7 +168,7 @@ struct RunJSON {
         let (from, to) = (lane(message.source), lane(message.destination.value))
         guard from != to else { return }
         json.row([
-          from, to, sent ?? -1, ended ?? -1, fate.rawValue, message.body.type.isResponse ? 1 : 0,
+          from, to, sent ?? -1, ended ?? -1, fate.rawValue, message.body.isResponse ? 1 : 0,
           texts.number(words.labels.label(message)), texts.number(words.route(message)),
         ])
       }

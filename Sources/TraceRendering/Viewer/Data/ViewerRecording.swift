@@ -35,6 +35,8 @@ package struct ViewerRecording {
     /// Whether the source shows every event, and every arrival of a message.
     var isComplete: Bool
     var showsArrivals: Bool
+    /// Whether the source lists every cause before its effect.
+    var isOrdered: Bool
   }
 
   private struct Block {
@@ -125,7 +127,8 @@ package struct ViewerRecording {
         event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
         before: before.view, after: after.view,
         logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, ordinal: ordinal,
-        isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages))
+        isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages,
+        isOrdered: dialect.isOrdered))
     if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
     groupCounts[event.group, default: 0] += 1
     keptCount += 1

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The kept events of one Raft group in the order of display, and how they are linked.
@@ -57,7 +58,7 @@ struct ViewerRun {
 
   private mutating func append(window: [Record], _ symbols: TraceSymbols) {
     let events = window.map(\.selected)
-    let pairing = MessagePairing(events.map(\.event))
+    let pairing = MessagePairing(Self.pairable(window))
     let links = CausalLinks(events, pairing: pairing)
     let order = Self.interleavingClients(
       DisplayOrder(events, pairing: pairing, byTime: true).places, window, symbols)
@@ -68,6 +69,23 @@ struct ViewerRun {
       departures.append(pairing.departures[place].map { stepOfPlace[$0] })
       dependencies.append(links.predecessors[place].map { stepOfPlace[$0] })
     }
+  }
+
+  /// The events, without the arrivals of messages that were sent before the window.
+  ///
+  /// Those would be paired with later messages of the same content, such as heartbeats.
+  private static func pairable(_ window: [Record]) -> [TraceEvent] {
+    var events = window.map(\.event)
+    guard window.allSatisfy({ $0.isOrdered && $0.showsArrivals })
+    else { return events }
+    var sent = MessageIndex()
+    for place in events.indices {
+      if let message = events[place].departingMessage { sent.send(message, at: place) }
+      if let message = events[place].arrivingMessage, sent.receive(message) == nil {
+        events[place].kind = .observed
+      }
+    }
+    return events
   }
 
   /// Places a separate client history among the servers' events by its timestamps, because it has no terms.
@@ -146,7 +164,9 @@ extension ClientOperation {
     whole.key = key.or(call.key)
     whole.expected = expected.or(call.expected)
     whole.isAppend = isAppend || call.isAppend
-    if whole.action != .known(.read), !value.isKnown { (whole.value, whole.shownValue) = (call.value, call.shownValue) }
+    if whole.action != .known(.read), !value.isKnown {
+      (whole.value, whole.shownValue) = (call.value, call.shownValue)
+    }
     return whole
   }
 }
