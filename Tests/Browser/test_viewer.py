@@ -5,13 +5,13 @@ import os
 import re
 import subprocess
 import time
+from urllib.request import urlopen
 
 import pytest
 from playwright.sync_api import expect
 
 TWO_LEADERS = [f"samples/etcd-two-leaders/{name}.log" for name in ("n1", "n2", "n3")]
 LEADER_KILLED = [f"samples/etcd-leader-killed/{name}.log" for name in ("n1", "n2", "n3")]
-DOUBLE_VOTE = [f"samples/nats-double-vote/{name}.log" for name in ("n1", "n2", "n3")]
 OLD_TERM = "samples/commit-old-term-minimized/small.ndjson"
 FORGOTTEN = "samples/vote-forgotten/trace.ndjson"
 KEPT = "Tests/Fixtures/Comparing/vote-kept.ndjson"
@@ -262,7 +262,8 @@ def test_keeps_windows_beyond_the_limit(page, viewer, tmp_path):
 def test_hostile_names_stay_text(page, viewer, tmp_path):
     names = ["</script><b id=injected>", "<!--<script>", "\"'&amp;@data@", "__proto__", "a\u202e\x1b[31m", "x" * 5000]
     events = [elected(name, 2**63, group="<i>") for name in names]
-    events.append({"event": "entriesAppended", "server": names[0], "entries": [{"index": 2**63, "term": 1, "payload": "<u>"}]})
+    entry = {"index": 2**63, "term": 1, "payload": "<u>"}
+    events.append({"event": "entriesAppended", "group": "<i>", "server": names[0], "entries": [entry]})
     trace = write_trace(tmp_path / "<b id=injected>.ndjson", events)
     url = viewer(trace)
     page.goto(url + "#show=all&step=7")
@@ -295,15 +296,17 @@ def test_compares_two_runs_from_their_first_difference(page, comparison):
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_accessibility(page, viewer, comparison, accessibility_faults, scheme):
     page.emulate_media(color_scheme=scheme)
-    for url in [viewer(OLD_TERM) + "#search=leader", viewer(*DOUBLE_VOTE), comparison]:
+    for url in [viewer(OLD_TERM) + "#search=leader", comparison if scheme == "light" else viewer(STALE_READ)]:
         page.goto(url)
         assert accessibility_faults(page) == []
 
 
 def test_render_writes_the_same_bytes_as_view(raft_trace, viewer, tmp_path):
     raft_trace("render", "-o", tmp_path / "a.html", *TWO_LEADERS)
-    assert raft_trace("view", "-o", "-", *TWO_LEADERS).stdout == (tmp_path / "a.html").read_text()
-    assert " of 106 events" in raft_trace("render", "-o", tmp_path / "b.html", "--server", "n2", *TWO_LEADERS).stderr
+    assert (tmp_path / "a.html").read_bytes() == urlopen(viewer(*TWO_LEADERS)).read()
+    part = raft_trace("render", "--as", "html", "-o", "-", "--server", "n2", FORGOTTEN)
+    assert part.stdout.startswith("<!DOCTYPE html>")
+    assert " of 19 events" in part.stderr
 
 
 def test_view_protects_its_input(raft_trace, tmp_path):

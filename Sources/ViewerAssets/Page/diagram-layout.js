@@ -13,7 +13,7 @@ const TIME_WIDTH = 98;
  * @property {number[]} [rows] The steps that get a row, in order; by default all. Pass the same array while they do not change.
  * @property {import('./data.js').MarkData[]} [marks] By default those of the run's first finding.
  * @property {number[]} [lanes] The lanes to draw; by default all.
- * @property {number[]} [arrows] Steps without a row whose messages are drawn too.
+ * @property {number[]} [arrows] Steps without a row whose arriving messages are drawn too.
  * @property {boolean} [hidesMessages]
  * @property {boolean} [isCentred] Whether the current step stays in the middle, so that two diagrams line up.
  * @property {Set<number>} [matches] The steps that a search found.
@@ -35,8 +35,7 @@ export class DiagramLayout {
     this.isShown = new Uint8Array(run.count);
     for (const step of this.rows) this.isShown[step] = 1;
     const arrows = new Set(options.arrows);
-    const hasArrow = (/** @type {number} */ step) => this.isShown[step] || arrows.has(step);
-    this.messages = options.hidesMessages ? [] : run.data.messages.filter((one) => hasArrow(one[2]) || hasArrow(one[3]));
+    this.messages = options.hidesMessages ? [] : run.data.messages.filter((one) => this.isShown[one[2]] || this.isShown[one[3]] || arrows.has(one[3]));
     this.bars = this.packOperations();
     this.barOfStep = new Map(this.bars.flatMap((bar) => [[bar.operation[0], bar], [bar.operation[1], bar]]));
 
@@ -82,7 +81,7 @@ export class DiagramLayout {
     if (this.rows[row] === step) return MARGIN + (row + 0.5) * this.rowHeight;
     const before = row > 0 ? this.rows[row - 1] : -1;
     const after = row < this.rows.length ? this.rows[row] : this.run.count;
-    return MARGIN + (row - 0.2 + (0.4 * (step - before)) / (after - before)) * this.rowHeight;
+    return MARGIN + (row - 0.34 + (0.68 * (step - before)) / (after - before)) * this.rowHeight;
   }
 
   /**

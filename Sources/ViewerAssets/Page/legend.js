@@ -25,6 +25,7 @@ export function legend(run) {
   if (run.servers.length > 0) {
     entries.push(band('leader', 'leader'), band('candidate', 'candidate'), band('follower', 'follower'), band('down', 'down'), entry('start', symbol('start')));
   }
+  if (run.servers.some((lane) => run.tracks[lane].bands.some((one) => one.role === null))) entries.push(band('unknown', 'unknown'));
   if (run.data.messages.length > 0) entries.push(message('request', ''), message('reply', 'reply'));
   if (run.data.operations.length > 0) entries.push(bar('read', 'read'), bar('write', 'write'));
   if (run.servers.length === 0) entries.push(bar('failed or unknown outcome', 'failed'));

@@ -151,6 +151,6 @@ export class LogTable {
     fill(this.container,
       html('table', { class: `logs${showsPayloads ? ' with-payloads' : ''}` },
         html('thead', {}, html('tr', {}, html('th', { scope: 'col' }, 'index'), ...headings)), html('tbody', {}, ...rows)),
-      html('p', { class: 'caption' }, 'A cell shows the entry’s term. A bar below it means committed.'));
+      html('p', { class: 'caption' }, 'A cell shows the entry’s term. A green bar means committed.'));
   }
 }

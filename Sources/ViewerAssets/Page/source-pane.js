@@ -35,7 +35,7 @@ export class SourcePane {
     fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes), html('code', {}, run.location(step)));
     if (run.line(step) === undefined) {
       const { name } = run.trace.files[run.steps.file[step]];
-      fill(this.lines, html('p', { class: 'nothing' }, `This line is not in the page, because ${name} was not read as a text file.`));
+      fill(this.lines, html('p', { class: 'nothing' }, `This line is not in the page, because ${name} was not given as an input, or is not a text file.`));
       return;
     }
     fill(this.lines);

@@ -157,6 +157,7 @@ export class SpaceTimeDiagram {
     const isMatch = this.options.matches !== undefined && this.options.matches.has(step);
     const classes = ['row', mark && mark.part, isMatch && 'match'];
     const location = run.location(step);
+    const isOneInput = run.trace.files.length === 1 && run.line(step) !== undefined;
     const row = html('div', {
       class: classes.filter(Boolean).join(' '), id: `${this.id}-${step}`, role: 'option', 'data-step': step + 1,
       'aria-selected': String(step === this.step), 'aria-posinset': position + 1, 'aria-setsize': rows.length,
@@ -164,7 +165,7 @@ export class SpaceTimeDiagram {
     html('span', { class: 'time', title: `Step ${step + 1}` }, layout.showsTimes ? run.time(step) : String(step + 1)),
     html('span', { class: 'sentence', title: text }, text),
     isCited && html('span', { class: `tag ${mark.part}` }, mark.part),
-    html('span', { class: 'location', title: location }, run.trace.files.length === 1 ? `line ${location.slice(location.lastIndexOf(':') + 1)}` : clipped(location, 22)));
+    html('span', { class: 'location', title: location }, isOneInput ? `line ${location.slice(location.lastIndexOf(':') + 1)}` : clipped(location, 22)));
     row.style.top = `${MARGIN + position * layout.rowHeight}px`;
     row.style.height = `${layout.rowHeight}px`;
     row.style.paddingLeft = `${layout.right}px`;

@@ -108,20 +108,37 @@ export class TimelinePainter {
     const { bands, lastStep } = this.run.tracks[lane];
     const y = this.centre(lane);
     const starts = bands.map((band) => this.x(band.role === 'silent' ? band.after : band.start));
-    const end = this.run.lanes[lane].isComplete ? this.place(this.scale.maximum) : this.x(lastStep) + 2;
-    bands.forEach(({ role, term }, i) => {
+    const last = this.place(this.scale.maximum);
+    const end = this.run.lanes[lane].isComplete ? last : this.x(lastStep) + 2;
+    bands.forEach((band, i) => {
       const [x, width] = [starts[i], Math.max((i + 1 < bands.length ? starts[i + 1] : end) - starts[i], 1)];
-      if (role === 'down' || role === 'silent') {
+      if (band.role === 'silent' && i > 0) this.band(bands[i - 1], x, y, width, true);
+      else if (band.role !== 'down') this.band(band, x, y, width, false);
+      if (band.role === 'down' || (band.role === 'silent' && (i === 0 || bands[i - 1].role !== 'leader'))) {
         for (let dot = Math.max(x, LEFT); dot < Math.min(x + width, this.width); dot += 5) this.box(dot, y - 0.5, 2, 1, 'ink-muted');
-        return;
       }
-      const colour = role === 'pre-candidate' ? 'candidate' : role || 'unknown';
-      const height = Math.min(colour === 'leader' ? 12 : colour === 'candidate' ? 9 : colour === 'unknown' ? 2 : 4, this.laneHeight - 1);
-      this.box(x, y - height / 2, width, height, colour);
-      const visible = Math.min(x + width, this.width) - Math.max(x, LEFT);
-      const label = [`leader, term ${term}`, `term ${term}`, `${term}`].find((text) => text.length * 6 + 8 < visible);
-      if (role === 'leader' && term !== null && label && height >= 11) this.text(label, Math.max(x, LEFT) + 5, y, 'ink-on-colour');
+      if (i + 1 === bands.length && band.role !== 'down' && end < last) this.band(band, end, y, last - end, true);
     });
+  }
+
+  /**
+   * @param {import('./run.js').Band} band
+   * @param {number} x
+   * @param {number} y
+   * @param {number} width
+   * @param {boolean} isFaded Whether the server's log has stopped, so that this is only its last known role.
+   */
+  band({ role, term }, x, y, width, isFaded) {
+    const colour = role === 'pre-candidate' ? 'candidate' : role || 'unknown';
+    const height = Math.min(colour === 'leader' ? 12 : colour === 'candidate' ? 9 : colour === 'unknown' ? 2 : 4, this.laneHeight - 1);
+    this.context.globalAlpha = isFaded ? 0.28 : 1;
+    this.box(x, y - height / 2, width, height, colour);
+    this.context.globalAlpha = 1;
+    const visible = Math.min(x + width, this.width) - Math.max(x, LEFT);
+    if (role !== 'leader' || term === null || height < 11) return;
+    const labels = isFaded ? [`last seen as leader, term ${term}`, `no events; term ${term}`] : [`leader, term ${term}`, `term ${term}`, `${term}`];
+    const label = labels.find((text) => text.length * 6 + 8 < visible);
+    if (label) this.text(label, Math.max(x, LEFT) + 5, y, isFaded ? 'ink' : 'ink-on-colour');
   }
 
   /**
