@@ -58,6 +58,15 @@ public struct CheckResult {
   }
 }
 
+extension CheckResult {
+  /// The result of checking events that were never in a file.
+  package init(_ report: CheckReport, symbols: TraceSymbols) {
+    self.init(
+      report: report, diagnosis: Diagnosis(report), symbols: symbols, files: [], refusals: [],
+      wasReadToEnd: true)
+  }
+}
+
 /// The one path from files to a verdict.
 extension TraceChecker {
   /// Checks files, or folders of files, as one trace, exactly as `raft-trace check` does; `-` is standard input.

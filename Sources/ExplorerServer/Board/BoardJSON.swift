@@ -16,10 +16,10 @@ struct BoardJSON {
 
   /// The data of the viewer's diagram and tables.
   private var viewer: [UInt8] {
-    var recording = ViewerRecording(symbols: board.trace.symbols)
-    recording.add(board.trace.events, dialect: board.trace.dialect)
-    let context = ReportContext(symbols: board.trace.symbols, inputs: [])
-    return ViewerTrace(recording, report: board.report, context: context, title: RunTrace.fileName).json
+    ViewerTrace(
+      events: board.trace.events, result: CheckResult(board.report, symbols: board.trace.symbols),
+      title: RunTrace.fileName, dialect: board.trace.dialect
+    ).json
   }
 
   private var own: [UInt8] {
