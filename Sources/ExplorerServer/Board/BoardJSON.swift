@@ -16,10 +16,10 @@ struct BoardJSON {
 
   /// The data of the viewer's diagram and tables.
   private var viewer: [UInt8] {
-    ViewerTrace(
-      events: board.trace.events, result: CheckResult(board.report, symbols: board.trace.symbols),
-      title: RunTrace.fileName, dialect: board.trace.dialect
-    ).json
+    let result = CheckResult(board.report, symbols: board.trace.symbols)
+    var recording = ViewerRecording(of: result, selectsStory: false)
+    recording.add(board.trace.events, dialect: board.trace.dialect)
+    return ViewerTrace(recording, title: RunTrace.fileName).json
   }
 
   private var own: [UInt8] {

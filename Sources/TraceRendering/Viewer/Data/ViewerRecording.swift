@@ -70,9 +70,10 @@ package struct ViewerRecording {
   /// - Parameters:
   ///   - result: a check of the same events.
   ///   - anchors: the lines to keep windows around, the most important first; by default those that the findings cite.
+  ///   - selectsStory: whether the first finding gets the story of the static diagrams, which takes several layouts.
   package init(
     of result: CheckResult, anchors: [SourcePosition]? = nil, filter: EventFilter = EventFilter(),
-    limit: Int = defaultLimit
+    limit: Int = defaultLimit, selectsStory: Bool = true
   ) {
     self.result = result
     self.filter = filter
@@ -82,7 +83,9 @@ package struct ViewerRecording {
     self.anchors = Dictionary(zip(anchors ?? findings.flatMap { $0.marks.map(\.position) }, 0...)) {
       first, _ in first
     }
-    story = findings.isEmpty ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
+    story =
+      findings.isEmpty || !selectsStory
+      ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
   }
 
   /// The ordinals of the events that the static diagrams choose to explain the first finding.
