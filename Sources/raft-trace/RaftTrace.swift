@@ -32,6 +32,7 @@ struct RaftTrace: ParsableCommand {
     subcommands: [
       Check.self, View.self, Stats.self, Minimize.self, Diff.self, Render.self, Convert.self,
       Simulate.self, Explore.self, HuntCommand.self, Formats.self, Explain.self, Dialect.self,
+      LayOut.self,
     ])
 
   /// Runs the subcommand, and gives the library's errors their messages and exit statuses.

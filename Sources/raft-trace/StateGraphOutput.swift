@@ -7,31 +7,46 @@ import TraceRendering
 
 /// Draws graphs with Graphviz.
 extension PictureFile {
-  /// Draws a graph that is given in the DOT language.
-  func bytes(dot: String) throws -> [UInt8] { self == .dot ? Array(dot.utf8) : try layOut(dot) }
-
-  /// Draws the states that the selected events lead through.
-  func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols) throws -> [UInt8] {
-    try bytes(dot: StateGraph(selection, symbols: symbols).dot())
-  }
-
-  #if Graphviz
-    /// More states than this take `dot` too long, and no reader follows them.
-    private static let nodeMaximum = 500
-
-    private func layOut(_ dot: String) throws -> [UInt8] {
-      guard let format = PictureFormat(rawValue: rawValue) else { return [] }
+  /// Draws a graph, and folds it further until its layout succeeds.
+  ///
+  /// - Parameter draw: makes a graph that has no more nodes than the budget allows.
+  /// - Returns: the file, and what it shows.
+  func graph(_ options: LayoutOptions, draw: (LayoutBudget) -> GraphDrawing) throws -> (
+    bytes: [UInt8], summary: String
+  ) {
+    let first = draw(.full)
+    if self == .dot { return (Array(first.dot.utf8), first.summary) }
+    #if Graphviz
+      var drawing = first
+      guard let format = PictureFormat(rawValue: rawValue) else { return ([], drawing.summary) }
+      while drawing.nodeCount > LayoutBudget.safeNodeCount {
+        let child = ChildLayout(
+          command: LayOut.command(format), timeLimit: .seconds(options.layoutSeconds))
+        do throws(ChildLayout.Failure) {
+          return (try child.render(dot: drawing.dot), drawing.summary)
+        } catch {
+          let failure = "the layout of \(drawing.nodeCount) nodes \(Self.words(error, options))"
+          drawing = draw(LayoutBudget(after: drawing, failure: failure))
+        }
+      }
       do throws(GraphvizError) {
-        return try GraphvizLayout.render(dot: dot, as: format, limit: GraphLimit(nodes: Self.nodeMaximum))
-          .bytes
+        return (try GraphvizLayout.render(dot: drawing.dot, as: format).bytes, drawing.summary)
       } catch {
         throw Console.fail("\(error)", .internalError)
       }
-    }
-  #else
-    private func layOut(_ dot: String) throws -> [UInt8] {
+    #else
       throw Console.fail(
         "this build of raft-trace has no Graphviz; write a .dot or .mmd file instead", .usage)
+    #endif
+  }
+
+  #if Graphviz
+    private static func words(_ failure: ChildLayout.Failure, _ options: LayoutOptions) -> String {
+      switch failure {
+      case .timedOut: "exceeded --layout-seconds \(options.layoutSeconds)"
+      case .aborted: "failed"
+      case .notStarted: "could not be started in a child process"
+      }
     }
   #endif
 }

@@ -38,7 +38,7 @@ struct RenderTests {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run("raft-trace render --max 5 \(Self.sample) -o picture.svg")
     #expect(outcome.errors.contains("showing 5 of 19 events"))
-    #expect(try sandbox.text(of: "picture.svg").contains("showing 5 of 19 events"))
+    #expect(try sandbox.text(of: "picture.svg").contains("Showing 5 of 19 events"))
   }
 
   @Test("Standard input can be drawn, and a picture written to standard output")

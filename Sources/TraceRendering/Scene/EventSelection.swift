@@ -12,6 +12,10 @@ public struct EventSelection: Sendable {
   var background: [SelectedEvent] = []
   /// Whether all events were asked for.
   var isExhaustive = false
+  /// The omitted events that show each server's state just before an event of `events`.
+  var preceding: [SelectedEvent] = []
+  /// Whether the trace is known to lack no event.
+  var isComplete = false
 
   /// The chosen events in the order in which they were read.
   public var traceEvents: [TraceEvent] { events.map(\.event) }

@@ -1,9 +1,10 @@
+import RaftTraceChecker
 public import TraceFormat
 
-/// States of the cluster and the events between them, without the syntax of any tool.
+/// The states that a trace leads through and the events between them, without the syntax of any tool.
 ///
-/// A node is what the trace has shown of each server; equal states are one node. A trace is a path through the nodes,
-/// whose steps are numbered. An event that changes no cell stands in the node in which it happens.
+/// A node is what the trace has shown of each server. Events that change little are merged, so several events can lead to one node:
+/// the last is on the edge, and the others are in the node.
 public struct StateGraph: Sendable {
   /// One drawn event.
   public struct Step: Hashable, Sendable {
@@ -12,13 +13,41 @@ public struct StateGraph: Sendable {
     public var label: String
     /// `file:line`.
     public var location: String
-    /// The numbers of the proof's lines that the event stands on; empty where it proves nothing.
+    /// The numbers with which the event is marked as proof or cause; empty if it is neither.
     public var witnesses: [Int]
+    var mark: Mark?
+    var shortLocation: String
+    var importance: Importance
+  }
+
+  /// How a line that the report cites is marked.
+  struct Mark: Hashable, Sendable {
+    var number: Int
+    /// "proof", "cause", "suspect" or "warning".
+    var word: String
+    var sentence: String
+    var part: StoryMark.Part
+  }
+
+  /// How much the state after an event says about a run; the last case says most.
+  enum Importance: Int, Comparable, Sendable {
+    case minor
+    /// A vote, an append or a commit.
+    case progress
+    case campaign
+    /// A server loses entries or its leadership.
+    case loss
+    case cited
+    case fault
+    case election
+
+    static func < (a: Self, b: Self) -> Bool { a.rawValue < b.rawValue }
   }
 
   public struct Node: Hashable, Sendable {
-    /// One a server, in the order of `servers`.
+    /// One per server, in the order of `servers`.
     public var rows: [StateRow]
+    /// The events that lead to the state, except the one on its edge.
     public var steps: [Step]
     public var isInitial: Bool
     /// The properties that are violated once this state is reached.
@@ -30,12 +59,12 @@ public struct StateGraph: Sendable {
     public var source: Int
     public var target: Int
     public var step: Step
-    /// A process ends on the way.
+    /// Whether a process crashes on the way.
     public var isCrash: Bool
   }
 
   public let servers: [String]
-  /// In the order in which the trace first reaches them.
+  /// In the order of the trace.
   public let nodes: [Node]
   public let edges: [Edge]
   public let violations: [ViolationSummary]
@@ -45,20 +74,110 @@ public struct StateGraph: Sendable {
   public let columns: [StateColumn]
   public let omission: Omission
 
+  let marks: StoryMarks?
+  /// How many unmarked events a node lists.
+  let listMaximum: Int
+  /// The end of the summary, if states had to be merged.
+  let remark: String
+  /// The sentences that say what the diagram omits.
+  let remarks: [String]
+
+  /// More states than this are too many to take in at a glance.
+  private static let pageMaximum = 16
+
+  /// Merges states until the diagram fits 1,400 × 1,100 pixels.
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
-    var builder = StateGraphBuilder(selection, symbols: symbols)
-    builder.build()
-    servers = builder.serverNames
-    nodes = builder.nodes
-    edges = builder.edges
-    violations = builder.violations
-    columns = StateColumn.allCases.filter { column in
-      // Where nothing is ever committed, or no line tells it, the zeros of the start say nothing.
-      builder.nodes.contains { node in
-        node.rows.contains { $0[column].isKnown && (column != .commit || $0[column].text != "0") }
-      }
-    }
-    furtherViolations = selection.context.furtherViolations
-    omission = selection.omission
+    let path = StatePath(selection, symbols: symbols)
+    let cuts = StateCuts(path).ranked
+    var count = min(cuts.count, Self.pageMaximum)
+    var graph: StateGraph
+    repeat {
+      let remark = count < cuts.count ? "; states are merged to fit the page" : ""
+      graph = StateGraph(selection, path, cuts: cuts.prefix(count), listMaximum: 4, remark: remark)
+      count -= 1
+    } while count > 0 && StateGraphDOT(graph).height > GraphPage.size.height
+    self = graph
   }
+
+  /// Merges states only as far as the layout requires.
+  package init(_ selection: EventSelection, symbols: TraceSymbols, budget: LayoutBudget) {
+    let path = StatePath(selection, symbols: symbols)
+    let cuts = StateCuts(path).ranked
+    let count = budget.nodeMaximum - 1
+    let remark =
+      cuts.count > count ? "; \(Numerals.count(cuts.count + 1, "state")) merged into \(count + 1)" : ""
+    self.init(
+      selection, path, cuts: cuts.prefix(count), listMaximum: cuts.count > count ? 6 : 20,
+      remark: remark + budget.remark)
+  }
+
+  private init(
+    _ selection: EventSelection, _ path: StatePath, cuts: ArraySlice<Int>, listMaximum: Int, remark: String
+  ) {
+    let isKnown = !StateColumn.informative(about: path.initial).isEmpty
+    let isInitialKnown = !path.opening.isEmpty || (isKnown && path.steps.first?.onlyReveals != true)
+    let first = Node(
+      rows: path.initial.map { StateRow($0) }, steps: path.opening, isInitial: true, violated: [])
+    var nodes = isInitialKnown ? [first] : []
+    var edges: [Edge] = []
+    var start = 0
+    for cut in cuts.sorted() {
+      let merged = path.steps[start...cut]
+      let before = start == 0 ? path.initial : path.steps[start - 1].servers
+      var node = Node(
+        rows: zip(path.steps[cut].servers, before).map { StateRow($0, before: nodes.isEmpty ? nil : $1) },
+        steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
+      if !nodes.isEmpty {
+        let step = node.steps.removeLast()
+        edges.append(
+          Edge(
+            source: nodes.count - 1, target: nodes.count, step: step,
+            isCrash: merged.contains(where: \.isCrash)))
+      }
+      nodes.append(node)
+      start = cut + 1
+    }
+    servers = path.initial.map(\.name)
+    self.nodes = nodes
+    self.edges = edges
+    violations = path.violations
+    furtherViolations = selection.context.furtherViolations
+    columns = StateColumn.informative(about: nodes.flatMap { $0.rows.map(\.server) })
+    omission = selection.omission
+    marks = selection.marks
+    self.listMaximum = listMaximum
+    self.remark = remark
+    let merging =
+      remark.isEmpty ? "" : " " + remark.dropFirst(2).prefix(1).uppercased() + remark.dropFirst(3) + "."
+    remarks = path.remarks.dropLast() + [(path.remarks.last ?? "") + merging]
+  }
+
+  /// All events between a node and the one before it.
+  func steps(leadingTo node: Int) -> [Step] { nodes[node].steps + (node > 0 ? [edges[node - 1].step] : []) }
+}
+
+/// The text around the states.
+extension StateGraph {
+  var isViolation: Bool { marks?.isViolation ?? !violations.isEmpty }
+
+  var headline: String { marks?.title ?? violationSentences.first ?? "States of the cluster" }
+
+  var explanations: [String] {
+    let further =
+      furtherViolations > 0 ? ["\(Numerals.count(furtherViolations, "more violation")) found."] : []
+    return marks?.explanation ?? violationSentences.dropFirst().map { $0 + "." } + further
+  }
+
+  /// What the diagram shows, without a full stop.
+  var summary: String { omission.sentence + remark }
+
+  var legend: [String] {
+    [
+      "Each state follows the events listed in it, and shows what the trace last said about each server.",
+      "t4: term 4. 7@4: index 7, term 4.",
+      edges.contains(where: \.isCrash) ? "Dashed arrow: crash." : nil,
+    ].compactMap { $0 }
+  }
+
+  private var violationSentences: [String] { violations.map { "Violates \($0.property): \($0.clash)" } }
 }

@@ -35,11 +35,11 @@ public struct StateRow: Hashable, Sendable {
   public struct Cell: Hashable, Sendable {
     public var text: String
     public var isKnown: Bool
-    /// The step before has changed it.
+    /// It differs from the previous state.
     public var isChanged: Bool
   }
 
-  /// What the server is, for the ground of its cell; the cell's word says the same.
+  /// The server's role, or that it is down.
   public enum Standing: Sendable {
     case leader
     case candidate
@@ -48,28 +48,25 @@ public struct StateRow: Hashable, Sendable {
   }
 
   public let standing: Standing
-  private let cells: [Cell]
+  let server: StateSketch.Server
+  /// The same server in the previous state.
+  let before: StateSketch.Server?
 
-  public subscript(column: StateColumn) -> Cell { cells[column.rawValue] }
-
-  init(_ view: ServerView, before: ServerView?, labels: EventLabels) {
-    standing = Standing(view)
-    cells = StateColumn.allCases.map { column in
-      let text = view.text(column, labels)
-      let changed = before.map { $0.text(column, labels) != text } ?? false
-      return Cell(text: text ?? "·", isKnown: text != nil, isChanged: changed)
-    }
+  public subscript(column: StateColumn) -> Cell {
+    let text = server.text(column)
+    return Cell(text: text ?? "·", isKnown: text != nil, isChanged: server.hasChanged(column, since: before))
   }
-}
 
-extension StateRow.Standing {
-  fileprivate init(_ view: ServerView) {
-    switch (view.isUp, view.role) {
-    case (.known(false), _): self = .down
-    case (_, .known(.leader)): self = .leader
-    case (_, .known(.candidate)), (_, .known(.preCandidate)): self = .candidate
-    case (_, .known(.follower)), (_, .known(.learner)), (_, .unknown): self = .other
-    }
+  init(_ server: StateSketch.Server, before: StateSketch.Server? = nil) {
+    self.server = server
+    self.before = before
+    standing =
+      switch server.role {
+      case _ where server.isDown: .down
+      case .known(.leader): .leader
+      case .known(.candidate), .known(.preCandidate): .candidate
+      case .known(.follower), .known(.learner), .unknown: .other
+      }
   }
 }
 

@@ -20,6 +20,7 @@ package struct StorySelector {
   private let symbols: TraceSymbols
   private let marks: StoryMarks
   private let context: WitnessContext
+  private let isComplete: Bool
   private var group: GroupID?
   private var pool: EventPool
   private var tally = EventTally()
@@ -36,6 +37,7 @@ package struct StorySelector {
     symbols = result.symbols
     marks = StoryMarks(result)
     context = WitnessContext(ReportedViolation.all(in: result.report))
+    isComplete = result.report.conformance?.replayedEvents == result.report.events
     group = filter.group ?? marks.group
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
@@ -97,8 +99,10 @@ package struct StorySelector {
     let kept = places.sorted().map { ranking.events[$0] }
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
     selection.marks = marks
+    selection.isComplete = isComplete
     selection.isExhaustive = extent == .all
     selection.background = ranking.background(besides: kept)
+    if picture == .stateGraph { selection.preceding = ranking.latest(before: kept) }
     return selection
   }
 }

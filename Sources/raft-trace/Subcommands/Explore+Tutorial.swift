@@ -32,7 +32,7 @@ extension Explore {
   func explore(_ model: TutorialModel) throws {
     try explore(
       model, named: "FizzBee's tutorial, \(self.model.rawValue)", tutorial.words(model) + bounds.limits,
-      words: \.description, lines: StateWords.lines
+      words: \.description, sketch: StateSketch.init(tutorial:)
     ) { steps, symbols in
       let trace = model.trace(of: steps.map(\.action), symbols: symbols)
       return (trace?.events ?? [], TutorialTrace.dialect)

@@ -67,12 +67,11 @@ struct Explore: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Draw the states closest to the initial state. The extension selects the format: .svg, .png, .pdf or .dot.",
+      "Draw the explored states and the path to a violation. The extension selects the format: .svg, .png, .pdf or .dot.",
       valueName: "file"), completion: .file())
   var graph: String?
 
-  @Option(help: "Maximum number of states to draw.")
-  var graphStates = 40
+  @OptionGroup var layout: LayoutOptions
 
   @Flag(help: "Disable symmetry reduction, which merges states that differ only in server names.")
   var noSymmetry = false
@@ -89,7 +88,7 @@ struct Explore: ParsableCommand {
     if let workers, !(1...256).contains(workers) {
       throw ValidationError("--workers must be between 1 and 256.")
     }
-    if !(1...500).contains(graphStates) { throw ValidationError("--graph-states must be between 1 and 500.") }
+    if graph == nil, layout.fold != nil { throw ValidationError("--fold needs --graph.") }
     _ = try graphFile
     try validateTutorial()
     try validateServe()
@@ -110,7 +109,7 @@ struct Explore: ParsableCommand {
     let options = raft.rules.options
     try explore(
       raft, named: arguments.words(raft), bounds.words(raft.bounds, options), words: ActionWords.words,
-      lines: StateWords.lines
+      sketch: StateSketch.init(raft:)
     ) {
       [raft] steps, symbols in
       var behavior = Behavior(initialState: raft.initialState)
@@ -126,9 +125,10 @@ struct Explore: ParsableCommand {
 
   func explore<System: TransitionSystem>(
     _ system: System, named name: String, _ bounds: [String], words: @escaping (System.Action) -> String,
-    lines: @escaping (System.State) -> [String], tell: Telling<System>
+    sketch: @escaping (System.State) -> StateSketch, tell: Telling<System>
   ) throws {
     let names = try only.map { try Self.property($0, of: system) }
+    let fold = try layout.fold(ofServers: sketch(system.initialState).serverNames)
     let restricted = RestrictedSystem(system) { names.isEmpty || names.contains($0.name) }
     let exploration = explore(restricted)
     let report = ExplorationReport(exploration, of: restricted, model: name, bounds: bounds, words: words)
@@ -138,11 +138,10 @@ struct Explore: ParsableCommand {
       try write(tell(shortest.steps, symbols), symbols, to: counterexample)
     }
     if let graph, let file = try graphFile {
-      let space = StateSpace(of: system, stateMaximum: graphStates)
-      let note =
-        model == .raft && !noSymmetry ? "states that differ only in server names are merged" : nil
-      let dot = StateSpaceDOT(space, note: note, stateLines: lines, actionWords: words)
-      try OutputFile.write([(graph, try file.bytes(dot: dot.text()))], protecting: .none)
+      let space = StateSpaceGraph(
+        restricted, report: report, counterexample: shortest, depthMaximum: self.bounds.depth, sketch: sketch,
+        words: words)
+      try write(space, fold: fold, as: file, to: graph)
     }
     var options = colour.textOptions
     options.isDetailed = details

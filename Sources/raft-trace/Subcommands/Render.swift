@@ -42,9 +42,19 @@ struct Render: ParsableCommand {
   @Option(help: "Draw up to this many events, the most relevant first.")
   var max: Int?
 
+  @Flag(
+    help:
+      "Treat each file or directory as a trace of its own, and draw all of them as one folded state graph.")
+  var each = false
+
+  @OptionGroup var layout: LayoutOptions
+
   func validate() throws {
     let format = try format
     if let max, max < 1 { throw ValidationError("--max must be at least 1.") }
+    if isFolded, view ?? .state != .state || !DiagramView.state.formats.contains(format) {
+      throw ValidationError("--each, --fold and --graph-states apply only to a state graph.")
+    }
     if all, max != nil { throw ValidationError("Use either --all or --max, not both.") }
     if let view, !view.formats.contains(format) {
       let endings = view.formats.map { "." + $0.rawValue }.joined(separator: ", ")
@@ -66,6 +76,7 @@ struct Render: ParsableCommand {
       }
       return
     }
+    if isFolded { return try drawFolded(input, as: format) }
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files, statistics: StatisticsOptions())
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
@@ -74,7 +85,7 @@ struct Render: ParsableCommand {
     switch view ?? (format == .mmd ? .sequence : .state) {
     case .state:
       let selection = try select(.stateGraph, result, input, files)
-      drawing = (try format.stateGraph(selection, result.symbols), selection.omission.sentence)
+      drawing = try stateGraph(selection, result.symbols, as: format)
     case .sequence:
       let selection = try select(.sequenceDiagram, result, input, files)
       let text =

@@ -1,0 +1,154 @@
+import TraceFormat
+
+/// Writes a folded graph in the DOT language, with the paths to violations thick and straight.
+struct FoldedGraphDOT {
+  private let graph: FoldedGraph
+  private let summary: String
+  private let table: StateTable
+
+  /// More lines than this on an edge are counted, not listed.
+  private static let lineMaximum = 5
+
+  init(_ graph: FoldedGraph, budget: LayoutBudget) {
+    self.graph = graph
+    summary = graph.summary + graph.omission + budget.remark
+    table = StateTable(graph.nodes.filter { Self.isTable($0, graph.fold) }.flatMap(\.state.servers))
+  }
+
+  var drawing: GraphDrawing {
+    var page = GraphPage(width: 0)
+    page.add(headline: graph.headline, isViolation: graph.nodes.contains { $0.finding != nil })
+    if let explanation = graph.explanation { page.add(explanation: explanation) }
+    page.add(
+      signs: graph.legend + signs, remarks: [summary.prefix(1).uppercased() + summary.dropFirst() + "."])
+    let statements =
+      graph.nodes.indices.map { "s\($0)\(attributes(graph.nodes[$0]).list);" }
+      + graph.edges.map { "s\($0.source) -> s\($0.target)\(attributes($0).list);" }
+    return GraphDrawing(
+      dot: page.text(name: "state_space", spacing: (nodes: 14, ranks: 14), statements: statements),
+      nodeCount: graph.nodes.count, summary: summary)
+  }
+
+  private var signs: [String] {
+    let tables = graph.nodes.filter { Self.isTable($0, graph.fold) }.map(Self.rows)
+    let chips = graph.nodes.filter { !Self.isTable($0, graph.fold) }.flatMap(\.state.servers)
+    let letters = chips.filter { graph.fold != .commits && ($0.isDown || $0.role.isKnown) }
+      .map { "\(Self.letter($0)): \($0.text(.role) ?? "")" }
+    let roles = Set(letters).sorted().joined(separator: ", ")
+    let hasUnknown = chips.contains { Self.text(ofChip: $0, graph.fold).contains("?") }
+    let signs =
+      [
+        roles.isEmpty ? nil : roles + "; the number is the term.",
+        hasUnknown ? "?: not shown by the trace." : nil,
+      ].compactMap { $0 } + table.legend(tables)
+    return signs.indices.filter { !signs[..<$0].contains(signs[$0]) }.map { signs[$0] }
+  }
+
+  /// Whether a node has a row per server, instead of one small box per server.
+  private static func isTable(_ node: FoldedGraph.Node, _ fold: StateFold) -> Bool {
+    switch fold {
+    case .whole, .server: true
+    case .roles, .commits, .leaders: node.finding != nil
+    }
+  }
+
+  private static func rows(_ node: FoldedGraph.Node) -> [StateRow] {
+    node.state.servers.map { server in
+      StateRow(server, before: node.before?.servers.first { $0.name == server.name })
+    }
+  }
+
+  private func attributes(_ node: FoldedGraph.Node) -> DOTAttributes {
+    var content = Self.isTable(node, graph.fold) ? table.label(Self.rows(node)) : chips(node)
+    for note in node.state.notes { content.add(note, width: max(content.width, 260), lineMaximum: 2) }
+    var label = node.finding.map { heading($0, width: max(content.width, 170)) } ?? Label()
+    label.add(space: 2)
+    label.add(content)
+    let continues = node.hasHiddenSuccessors && node.finding == nil
+    let caption = [node.isInitial ? "start" : nil, node.caption, continues ? "continues …" : nil].compactMap {
+      $0
+    }.joined(separator: ", ")
+    label.add(caption, node.isInitial ? .bold : .faint, width: 200)
+    label.add(space: 2)
+    var attributes = DOTAttributes()
+    let border = (
+      node.isOnPath ? Palette.proof : Palette.grey, node.finding != nil ? 3 : node.isOnPath ? 2 : 1
+    )
+    attributes.setHTML("label", label.markup(border: border))
+    attributes.set("tooltip", node.finding?.locations.first ?? " ")
+    if node.isOnPath, graph.paths.count == 1 { attributes.set("group", "path") }
+    return attributes
+  }
+
+  private func heading(_ finding: FoldedGraph.Finding, width: Int) -> Label {
+    var label = Label()
+    let title = Label.Cell("Violates \(finding.property)", LabelStyle(isBold: true, colour: Palette.white))
+    label.add([title], height: 16, background: Palette.proof)
+    label.add(space: 2)
+    label.add(finding.sentence, width: max(width, title.width), lineMaximum: 5)
+    for location in finding.locations.prefix(Self.lineMaximum) {
+      label.add(VisibleText.keepingEnd(of: location, width: 44), .faint, width: 240, lineMaximum: 2)
+    }
+    let more = finding.locations.count - Self.lineMaximum
+    if more > 0 { label.add("and \(Numerals.count(more, "more trace"))", .faint, width: 240) }
+    return label
+  }
+
+  private func chips(_ node: FoldedGraph.Node) -> Label {
+    let cells = Self.rows(node).map { row in
+      let text = Self.text(ofChip: row.server, graph.fold)
+      let isChanged = node.before != nil && row.before != row.server
+      return Label.Cell(
+        text: text, width: LabelStyle.bold.width(of: text) + 2, style: isChanged ? .bold : LabelStyle(),
+        isCentred: true, background: StateTable.background(of: row.server) ?? Palette.paleGrey,
+        border: isChanged ? Palette.text : nil)
+    }
+    var label = Label()
+    let perRow = cells.count == 4 ? 2 : 3
+    for start in stride(from: 0, to: cells.count, by: perRow) {
+      label.add(spaced: Array(cells[start...].prefix(perRow)))
+    }
+    return label
+  }
+
+  private static func text(ofChip server: StateSketch.Server, _ fold: StateFold) -> String {
+    fold == .commits
+      ? "\(server.name): \(server.text(.commit) ?? "?")"
+      : "\(server.name) \(letter(server))\(server.text(.term) ?? (server.role.isKnown ? "?" : ""))"
+  }
+
+  private static func letter(_ server: StateSketch.Server) -> String {
+    switch server.role.value {
+    case _ where server.isDown: "D"
+    case .follower?: "F"
+    case .preCandidate?: "P"
+    case .candidate?: "C"
+    case .leader?: "L"
+    case .learner?: "N"
+    case nil: "?"
+    }
+  }
+
+  private func attributes(_ edge: FoldedGraph.Edge) -> DOTAttributes {
+    var lines = edge.lines
+    if lines.count > Self.lineMaximum {
+      let hidden = lines.count - Self.lineMaximum + 1
+      lines.replaceSubrange(1...hidden, with: ["… \(Numerals.count(hidden, "more step"))"])
+    }
+    var label = Label()
+    let width = edge.isOnPath && graph.paths.count == 1 ? 330 : 140
+    for line in lines { label.add(line, edge.isOnPath ? LabelStyle() : .faint, width: width) }
+    var attributes = DOTAttributes()
+    if label.height > 0 { attributes.setHTML("label", label.markup()) }
+    let tooltip = edge.lines.isEmpty ? " " : edge.lines.joined(separator: "\n")
+    attributes.set("tooltip", tooltip)
+    attributes.set("labeltooltip", tooltip)
+    attributes.set("color", edge.isOnPath ? Palette.proof : Palette.grey)
+    if edge.isShortcut { attributes.set("style", "dashed") }
+    if edge.isOnPath {
+      attributes.set("penwidth", graph.paths.count == 1 ? 3 : 2)
+      attributes.set("weight", graph.paths.count == 1 ? 50 : 2 + min(edge.count, 20))
+    }
+    return attributes
+  }
+}

@@ -1,0 +1,34 @@
+/// A graph in the DOT language, with what its caller needs to know before the layout.
+package struct GraphDrawing {
+  package let dot: String
+  package let nodeCount: Int
+  /// What the diagram shows and what it leaves out, on one line and without a full stop.
+  package let summary: String
+}
+
+/// How large a graph may be, so that Graphviz can lay it out.
+package struct LayoutBudget: Hashable, Sendable {
+  package let nodeMaximum: Int
+  /// Why an earlier, larger graph was given up, such as "the layout of 300 nodes took more than 10 s".
+  package let failure: String?
+
+  /// Graphviz needs seconds for more nodes, and no reader follows them.
+  package static let full = LayoutBudget(nodeMaximum: 500, failure: nil)
+  /// A graph of this size is laid out at once.
+  package static let safeNodeCount = 50
+
+  /// The budget for the next attempt after the layout of a graph has failed.
+  package init(after drawing: GraphDrawing, failure: String) {
+    self.init(nodeMaximum: max(drawing.nodeCount / 3, Self.safeNodeCount), failure: failure)
+  }
+
+  private init(nodeMaximum: Int, failure: String?) {
+    self.nodeMaximum = nodeMaximum
+    self.failure = failure
+  }
+
+  func applied(to fold: StateFold) -> StateFold { failure != nil && fold == .whole ? .roles : fold }
+
+  /// The end of a summary.
+  var remark: String { failure.map { "; folded further because \($0)" } ?? "" }
+}

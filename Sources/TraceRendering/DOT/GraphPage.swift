@@ -1,0 +1,57 @@
+/// The frame of a state graph in the DOT language: a heading, the nodes and edges, and a legend.
+struct GraphPage {
+  /// The size that a default diagram keeps to, in points; 1,400 × 1,100 pixels.
+  static let size = (width: 1_050, height: 825)
+  /// The width that is left for the nodes.
+  static let contentWidth = size.width - 62
+
+  private var heading = Label()
+  private var legend = Label()
+  private let textWidth: Int
+
+  /// - Parameter width: the width of the nodes together, as far as it is known.
+  init(width: Int) { textWidth = max(width, 760) - 2 * Label.inset }
+
+  /// The height of everything but the nodes and edges.
+  var height: Int { heading.height + legend.height + 60 }
+
+  mutating func add(headline: String, isViolation: Bool) {
+    let style = LabelStyle(size: 13, isBold: true, colour: isViolation ? Palette.proof : Palette.text)
+    heading.add(headline, style, width: textWidth, lineMaximum: 3)
+  }
+
+  mutating func add(explanation: String) {
+    heading.add(space: 2)
+    heading.add(explanation, LabelStyle(size: 10), width: textWidth, lineMaximum: 3)
+  }
+
+  /// - Parameter remarks: sentences about what the diagram shows and omits, each on a line of its own.
+  mutating func add(signs: [String], remarks: [String]) {
+    legend.add(space: 6)
+    legend.add(signs.joined(separator: " "), .faint, width: textWidth)
+    for remark in remarks { legend.add(remark, .faint, width: textWidth) }
+  }
+
+  /// The whole text; a graph has only one label, so the legend is that of a cluster without a border.
+  func text(name: String, spacing: (nodes: Int, ranks: Int), statements: [String]) -> String {
+    var (top, bottom) = (DOTAttributes(), DOTAttributes())
+    var heading = heading
+    heading.add(space: 4)
+    top.setHTML("label", heading.markup())
+    bottom.setHTML("label", legend.markup())
+    let gaps = "nodesep=\(Self.inches(spacing.nodes)), ranksep=\(Self.inches(spacing.ranks))"
+    let opening = [
+      "digraph \(name) {",
+      "  graph [\(gaps), pad=0.15, bgcolor=\"\(Palette.background)\", labelloc=t, labeljust=l, \(LabelStyle.attributes)];",
+      "  node [shape=plain, \(LabelStyle.attributes)];",
+      "  edge [arrowsize=0.7, color=\"\(Palette.darkGrey)\", \(LabelStyle.attributes)];",
+      "  graph\(top.list);",
+      "  subgraph cluster_states {",
+      "  graph [peripheries=0, margin=4, labelloc=b, tooltip=\" \"];",
+      "  graph\(bottom.list);",
+    ]
+    return (opening + statements.map { "  " + $0 } + ["  }", "}"]).joined(separator: "\n") + "\n"
+  }
+
+  private static func inches(_ points: Int) -> Double { Double(points * 1_000 / 72) / 1_000 }
+}

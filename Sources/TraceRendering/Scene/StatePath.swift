@@ -1,0 +1,217 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The selected events of a trace in the order of display, each with the state of the cluster after it.
+///
+/// Omitted events take effect without being listed, so that no server is shown in a state that it has left.
+struct StatePath {
+  struct Step {
+    var step: StateGraph.Step
+    /// The row of the event's server; nil if the trace shows nothing of its state, as with clients.
+    var row: Int?
+    var servers: [StateSketch.Server]
+    /// The properties whose proofs this event completes.
+    var violated: [String] = []
+    var isCrash: Bool
+    /// Whether the event only shows how its server began.
+    var onlyReveals: Bool
+  }
+
+  /// The state before the first step.
+  private(set) var initial: [StateSketch.Server] = []
+  /// The events that only show how the servers began.
+  private(set) var opening: [StateGraph.Step] = []
+  private(set) var steps: [Step] = []
+  let violations: [ViolationSummary]
+  /// The sentences that say what the selection omits.
+  let remarks: [String]
+
+  private let selection: EventSelection
+  private let labels: EventLabels
+
+  init(_ selection: EventSelection, symbols: TraceSymbols) {
+    let labels = EventLabels(symbols, sentences: Sentences(symbols: symbols))
+    self.selection = selection
+    self.labels = labels
+    violations = selection.context.violations.map {
+      ViolationSummary($0, in: selection, saying: labels.sentences)
+    }
+    remarks = selection.remarks(labels.sentences)
+    let drawn = Set(selection.events.map(\.ordinal))
+    let ids = (selection.events + selection.background.filter(\.isAdmitted)).map(\.event.server).uniqued
+      .sorted { a, b in
+        let (left, right) = (labels.name(a), labels.name(b))
+        return left == right ? a < b : NaturalOrder.isBefore(left, right)
+      }
+    let rows = Dictionary(uniqueKeysWithValues: zip(ids, 0...))
+    var seen: Set<Int> = []
+    let events = (selection.events + selection.background + selection.preceding)
+      .filter { rows[$0.event.server] != nil && seen.insert($0.ordinal).inserted }
+      .sorted { $0.ordinal < $1.ordinal }
+    let order = DisplayOrder(events, pairing: MessagePairing(events.map(\.event)), byTime: true).places
+    initial = ids.map { StateSketch.Server(name: labels.name($0)) }
+    walk(order.map { (events[$0], rows[events[$0].event.server] ?? 0, drawn.contains(events[$0].ordinal)) })
+    removeEmptyRows()
+  }
+
+  private mutating func walk(_ events: [(selected: SelectedEvent, row: Int, isDrawn: Bool)]) {
+    let isOneFile = Set(selection.events.map(\.event.position.file)).count == 1
+    var servers = initial
+    var hasMoved: Set<Int> = []
+    var taken: [SelectedEvent] = []
+    for (selected, row, isDrawn) in events {
+      // What a server did before the first step belongs to the initial state, whether it is drawn or not.
+      if steps.isEmpty {
+        servers[row].show(selected.before, log: selected.logBefore, labels: labels)
+        initial = servers
+      }
+      servers[row].show(selected.after, log: selected.logAfter, labels: labels)
+      if !selection.isComplete { selected.update(&servers[row].outdated) }
+      let step = isDrawn ? self.step(selected, number: opening.count + steps.count + 1, isOneFile) : nil
+      let isCited = step?.mark != nil || selected.mark != nil
+      if steps.isEmpty, !isDrawn || (!isCited && !hasMoved.contains(row) && selected.onlyReveals) {
+        initial = servers
+        if let step { opening.append(step) }
+      } else if let step {
+        hasMoved.insert(row)
+        steps.append(
+          Step(
+            step: step, row: row, servers: servers, isCrash: selected.event.kind == .crash,
+            onlyReveals: selected.onlyReveals))
+        taken.append(selected)
+      }
+    }
+    markViolations(taken)
+  }
+
+  private mutating func removeEmptyRows() {
+    let kept = initial.indices.filter { row in
+      let empty = StateSketch.Server(name: initial[row].name)
+      return !initial[row].hasSameValues(as: empty)
+        || steps.contains { !$0.servers[row].hasSameValues(as: empty) }
+    }
+    guard kept.count < initial.count else { return }
+    initial = kept.map { initial[$0] }
+    steps = steps.map { step in
+      var result = step
+      result.servers = kept.map { step.servers[$0] }
+      result.row = step.row.flatMap { kept.firstIndex(of: $0) }
+      return result
+    }
+  }
+
+  private func step(_ selected: SelectedEvent, number: Int, _ isOneFile: Bool) -> StateGraph.Step {
+    let position = selected.event.position
+    let location = selected.mark?.location ?? labels.sentences.location(position)
+    let name = String(location.split(separator: "/").last ?? "")
+    let mark = mark(selected)
+    return StateGraph.Step(
+      number: number,
+      label: selected.mark?.sentence ?? "\(labels.name(selected.event.server)) \(labels.label(selected))",
+      location: location, witnesses: mark.map { [$0.number] } ?? [], mark: mark,
+      shortLocation: isOneFile ? "line \(name.split(separator: ":").last ?? "")" : name,
+      importance: selected.importance)
+  }
+
+  /// The report's mark, or without a report the event's place in the proof.
+  private func mark(_ selected: SelectedEvent) -> StateGraph.Mark? {
+    guard selection.marks == nil else {
+      guard let mark = selected.mark, let number = mark.number else { return nil }
+      return StateGraph.Mark(number: number, word: mark.word, sentence: mark.sentence, part: mark.part)
+    }
+    guard let number = selection.context.number(of: selected.event.position) else { return nil }
+    let proof = violations.flatMap(\.proofs).first { $0.number == number }
+    let label = "\(labels.name(selected.event.server)) \(labels.label(selected))"
+    return StateGraph.Mark(number: number, word: "proof", sentence: proof?.sentence ?? label, part: .proof)
+  }
+
+  /// Marks the step that completes each proof, if that step is drawn.
+  private mutating func markViolations(_ events: [SelectedEvent]) {
+    var proofs = selection.context.violations.map { (property: $0.name, lines: $0.witnesses.map(\.position)) }
+    if let marks = selection.marks, let property = marks.property {
+      let lines = marks.all.filter { $0.part == .proof || $0.part == .cause }.map(\.position)
+      let consequences = marks.all.filter { $0.part == .consequence }
+        .map { (property: String($0.word.split(separator: " ").last ?? ""), lines: [$0.position]) }
+      proofs = [(property: property, lines: lines)] + consequences + proofs
+    }
+    var places: [SourcePosition: Int] = [:]
+    for (i, selected) in events.enumerated()
+    where places[selected.event.position].flatMap({ events[$0].mark }) == nil {
+      places[selected.event.position] = i
+    }
+    var seen: Set<String> = []
+    for (property, lines) in proofs where seen.insert(property).inserted {
+      let needed = Set(lines.map(\.file)).count == 1 ? Array(lines.sorted().suffix(1)) : lines
+      guard needed.allSatisfy({ places[$0] != nil }), let last = lines.compactMap({ places[$0] }).max() else {
+        continue
+      }
+      steps[last].violated.append(property)
+    }
+  }
+}
+
+extension EventRanking {
+  /// For each kept event, the latest omitted event of every server, if it has one since the previous kept event.
+  func latest(before kept: [SelectedEvent]) -> [SelectedEvent] {
+    let ordinals = Set(kept.map(\.ordinal))
+    var result: [SelectedEvent] = []
+    var pending: [SelectedEvent] = []
+    for var selected in events {
+      pending.removeAll { $0.event.server == selected.event.server }
+      if ordinals.contains(selected.ordinal) {
+        result += pending
+        pending = []
+      } else {
+        selected.event.kind = .observed
+        pending.append(selected)
+      }
+    }
+    return result
+  }
+}
+
+extension SelectedEvent {
+  /// Notes the columns that may have changed unseen, in a trace that lacks events.
+  ///
+  /// Those are the log and the commit index if the event shows the server's state without them, and the term after a new role.
+  fileprivate func update(_ outdated: inout Set<StateColumn>) {
+    let shown = event.observation
+    guard !shown.isEmpty || before != after else { return }
+    func set(_ column: StateColumn, isShown: Bool) {
+      if isShown { outdated.remove(column) } else { outdated.insert(column) }
+    }
+    set(.log, isShown: shown.lastLogIndex.isKnown || logBefore != logAfter)
+    set(.commit, isShown: shown.commitIndex.isKnown || before.commitIndex != after.commitIndex)
+    let showsTerm = shown.currentTerm.isKnown || before.term != after.term
+    if showsTerm || (before.role != after.role && after.role.isKnown && before.role.isKnown) {
+      set(.term, isShown: showsTerm)
+    }
+  }
+
+  /// Whether the event shows something about a server that need not have happened just then.
+  fileprivate var onlyReveals: Bool {
+    switch event.kind {
+    case .start: before == ServerView()
+    case .serverNamed, .roleChanged(.follower), .roleChanged(.learner), .configurationInUse, .observed:
+      after.agrees(with: before)
+    default: false
+    }
+  }
+
+  fileprivate var importance: StateGraph.Importance {
+    if becomes(.leader) { return .election }
+    switch event.kind {
+    case .start, .stop, .crash: return .fault
+    case _ where mark != nil: return .cited
+    case .logTruncated, .snapshotInstalled: return .loss
+    case _ where before.role == .known(.leader) && after.role != before.role: return .loss
+    case _ where becomes(.candidate): return .campaign
+    case .entriesAppended, .committed: return .progress
+    case .voteDecided(let vote) where vote.isGranted && !vote.isPreVote && vote.candidate != event.server:
+      return .progress
+    case _ where before.commitIndex != after.commitIndex || before.lastLogIndex != after.lastLogIndex:
+      return .progress
+    default: return .minor
+    }
+  }
+}

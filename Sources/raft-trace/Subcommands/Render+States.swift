@@ -1,0 +1,51 @@
+import ArgumentParser
+import RaftTraceChecker
+import TraceFormat
+import TraceRendering
+
+/// The state graphs of `render`.
+extension Render {
+  /// Whether the states are folded by a projection, instead of being drawn one after the other.
+  var isFolded: Bool { each || layout.fold != nil || layout.graphStates != nil }
+
+  /// Draws the states of one trace, on one page unless the user has chosen the events.
+  func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws -> (
+    bytes: [UInt8], summary: String
+  ) {
+    let fitsPage = !all && max == nil && !filter.isNarrowing
+    return try format.graph(layout) { budget in
+      fitsPage
+        ? StateGraph(selection, symbols: symbols).drawing
+        : StateGraph(selection, symbols: symbols, budget: budget).drawing
+    }
+  }
+
+  /// Checks each trace on its own, and draws all of them as one folded graph.
+  func drawFolded(_ input: CommandInput, as format: PictureFile) throws {
+    let extent: StorySelector.Extent = all ? .all : .upTo(max ?? TraceSetGraph.eventMaximum)
+    var graph = TraceSetGraph()
+    var wasReadToEnd = true
+    for paths in each ? self.input.files.map({ [$0] }) : [self.input.files] {
+      let trace = each ? try CommandInput(paths, options: input.options, mappings: []) : input
+      let files = try RereadableFiles(trace.files.paths)
+      let result = try trace.check(files, statistics: StatisticsOptions())
+      let selector = StorySelector(
+        for: .stateGraph, of: result, filter: try filter.resolved(result.symbols), extent: extent)
+      let selection = try trace.select(selector, files, result.symbols)
+      let name = paths.count == 1 ? paths[0] : ""
+      guard selection.omission.total > 0 else {
+        throw Console.fail(
+          "\(name.isEmpty ? "the trace" : ReadingError.escape(name)) has no events to draw", .undecided)
+      }
+      graph.add(selection, symbols: result.symbols, name: name)
+      wasReadToEnd = wasReadToEnd && result.wasReadToEnd
+    }
+    let fold = try layout.fold(ofServers: graph.serverNames)
+    let (bytes, summary) = try format.graph(layout) {
+      graph.drawing(fold: fold, nodeMaximum: layout.graphStates, budget: $0)
+    }
+    try OutputFile.write([(output, bytes)], protecting: input.protected)
+    Console.say("\(ReadingError.escape(output)): \(summary)")
+    if !wasReadToEnd { throw ExitStatus.malformedInput.code }
+  }
+}
