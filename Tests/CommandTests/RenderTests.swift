@@ -16,7 +16,7 @@ struct RenderTests {
     for name in ["one", "two"] {
       let outcome = try sandbox.run("raft-trace render \(Self.sample) -o \(name).\(ending)")
       #expect(outcome.status == 0, "\(outcome.errors)")
-      #expect(outcome.errors == "\(name).\(ending): showing all 19 events\n")
+      #expect(outcome.errors.hasPrefix("\(name).\(ending): showing 17 of 19 events; omitted: "))
     }
     let bytes = try sandbox.bytes(of: "one.\(ending)")
     #expect(bytes.starts(with: start.unicodeScalars.map { UInt8($0.value) }))
@@ -28,7 +28,7 @@ struct RenderTests {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace render \(Self.sample) -o picture.\(ending)")
     let text = try sandbox.text(of: "picture.\(ending)")
-    for word in ["ElectionSafety", "OneVotePerTerm", "VoteDurable", "n3 votes for n2 in term 1"] {
+    for word in ["ElectionSafety", "OneVotePerTerm", "VoteDurable", "votes for n2"] {
       #expect(text.contains(word), "\(word)")
     }
   }
@@ -39,6 +39,28 @@ struct RenderTests {
     let outcome = try sandbox.run("raft-trace render --max 5 \(Self.sample) -o picture.svg")
     #expect(outcome.errors.contains("showing 5 of 19 events"))
     #expect(try sandbox.text(of: "picture.svg").contains("Showing 5 of 19 events"))
+  }
+
+  @Test("--all draws every event, and a filter every event that it admits")
+  func extents() throws {
+    let sandbox = try Sandbox()
+    let command = "raft-trace render --view sequence \(Self.sample) -o picture.svg"
+    #expect(try sandbox.run("\(command) --all").errors == "picture.svg: showing all 19 events\n")
+    #expect(
+      try sandbox.run("\(command) --to 4").errors.contains("showing all 3 events; 16 events filtered out"))
+  }
+
+  @Test(
+    "Options that cannot work together are refused with the reason",
+    arguments: [
+      ("--view sequence -o x.png", "--view sequence cannot be written as .png"),
+      ("--view state -o x.mmd", "--view state cannot be written as .mmd"),
+      ("--view timeline --from t2 -o x.svg", "A timeline shows the whole run"),
+      ("--all --max 3 -o x.svg", "either --all or --max"),
+    ])
+  func combinations(_ options: String, _ reason: String) throws {
+    let outcome = try Sandbox().run("raft-trace render \(Self.sample) \(options)")
+    #expect(outcome.status == 64 && outcome.errors.contains(reason), "\(outcome)")
   }
 
   @Test("Standard input can be drawn, and a picture written to standard output")

@@ -23,7 +23,7 @@ extension StatisticsTimeline.State {
       case .leader: (Palette.colour(of: Role.leader), 18)
       case .followed: (Palette.paleGreen, 16)
       case .candidate: (Palette.colour(of: Role.candidate), 12)
-      case .leaderless: (Palette.yellow, 8)
+      case .leaderless: (Palette.paleBlue, 9)
       case .follower: (Palette.colour(of: Role.follower), 5)
       case .learner: (Palette.colour(of: Role.learner), 3)
       case .unknown, .down: (Palette.grey, 1.5)

@@ -14,6 +14,9 @@ struct TextBlock {
 
   var height: Double { lines.reduce(0) { $0 + $1.style.lineHeight } }
 
+  /// An upper bound for the width of the longest line.
+  var usedWidth: Double { lines.map { $0.style.width(of: $0.text) }.max() ?? 0 }
+
   mutating func add(_ text: String, _ style: TextStyle, maximum: Int) {
     lines += style.lines(of: text, width: width, maximum: maximum).map { ($0, style) }
   }

@@ -10,7 +10,7 @@ struct TextStyle {
   static let paragraph = TextStyle(size: 13)
   static let remark = TextStyle(size: 11, colour: Palette.darkGrey)
 
-  var lineHeight: Double { (size * 1.25).rounded(.up) }
+  var lineHeight: Double { (size * (size > 12 ? 1.45 : 1.25)).rounded(.up) }
 
   func coloured(_ colour: String) -> TextStyle { TextStyle(size: size, colour: colour, isBold: isBold) }
 

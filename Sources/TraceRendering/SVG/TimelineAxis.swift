@@ -35,7 +35,9 @@ struct TimelineAxis {
     } else if let first = positions.min(), let last = positions.max(), first.file == last.file,
       first.line < last.line
     {
-      scale = .lines(first: first.line, last: last.line)
+      // The states after the last line need some width too.
+      scale = .lines(
+        first: first.line, last: UInt32(clamping: Int(last.line) + Int(last.line - first.line) / 10 + 1))
     } else {
       scale = .terms(Set(spans.map { $0.term ?? .zero }).sorted())
     }

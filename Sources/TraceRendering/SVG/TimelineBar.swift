@@ -42,12 +42,15 @@ struct TimelineBar {
     -> [TimelineBar]
   {
     guard case .terms(let terms) = axis.scale else {
-      return lane.spans.compactMap { span in
+      var bars = lane.spans.compactMap { span -> TimelineBar? in
         guard let from = axis.x(span.begin, shift: shift), let to = axis.x(span.end, shift: shift) else {
           return nil
         }
         return TimelineBar(state: span.state, term: span.term, from: min(from, to), to: max(from, to))
       }
+      // Without timestamps, a server keeps its last state to the end of the trace.
+      if case .lines = axis.scale, !bars.isEmpty { bars[bars.count - 1].to = axis.left + axis.width }
+      return bars
     }
     let column = axis.width / Double(max(terms.count, 1))
     let places = Dictionary(uniqueKeysWithValues: zip(terms, 0...))

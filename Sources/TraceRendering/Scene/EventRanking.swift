@@ -95,7 +95,10 @@ struct EventRanking {
         events[place].mark == nil ? rating.relevance(of: events[place], step: steps[place]) : .cited
       }
       let distance = anchors.map { abs($0 - steps[places[0]]) }.min() ?? 0
-      return (places: places, relevance: relevance.min() ?? .noise, distance: distance)
+      // A message that nobody is seen to receive explains nothing.
+      let isUnheard =
+        places.count == 1 && events[places[0]].event.departingMessage != nil && relevance != [.cited]
+      return (places: places, relevance: isUnheard ? .noise : relevance.min() ?? .noise, distance: distance)
     }
     return rated.sorted {
       ($0.relevance, $0.distance, $0.places[0]) < ($1.relevance, $1.distance, $1.places[0])

@@ -14,10 +14,12 @@ enum Palette {
   static let purple = "#CC79A7"
   /// Vermilion thinned with white, as a ground under text.
   static let paleVermilion = "#FBE9DE"
+  static let paleBlue = "#BBE1F6"
   static let paleGreen = "#A9E0D0"
   static let grey = "#999999"
   static let darkGrey = "#555555"
   static let paleGrey = "#E6E6E6"
+  static let faintGrey = "#F2F2F2"
   static let white = "#FFFFFF"
 
   static let background = white

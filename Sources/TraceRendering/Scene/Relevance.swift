@@ -34,6 +34,8 @@ struct RelevanceRating {
   private let span: ClosedRange<Int>
   /// The elections that the story rests on; without a violation, all that were won.
   private var elections: Set<Election> = []
+  /// The ordinals of the requests that a server received just before a marked event.
+  private var triggers: Set<Int> = []
   private var keys: [Observed<NameID>] = []
 
   /// - Parameters:
@@ -47,6 +49,7 @@ struct RelevanceRating {
     for place in marked {
       if let election = Self.election(of: events[place]) { elections.insert(election) }
       if let operation = events[place].event.kind.operation { keys.append(operation.key) }
+      if let trigger = Self.trigger(of: place, in: events) { triggers.insert(trigger.ordinal) }
     }
     let terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     for selected in events where selected.becomes(.leader) {
@@ -69,7 +72,9 @@ struct RelevanceRating {
     if selected.before.role == .known(.leader), selected.after.role == .known(.follower), isDuring {
       return isViolation ? .surrounding : .turn
     }
-    if isOfElection, selected.event.kind.grantsVote { return .support }
+    if isOfElection && selected.event.kind.grantsVote || triggers.contains(selected.ordinal) {
+      return .support
+    }
     if indices.contains(where: { selected.event.kind.changesEntry(at: $0) }) { return .support }
     if let operation = selected.event.kind.operation, isDuring, keys.contains(operation.key) {
       return .surrounding
@@ -78,6 +83,16 @@ struct RelevanceRating {
     case .configurationProposed, .snapshotInstalled, .logTruncated: return isDuring ? .surrounding : .routine
     case .troubleReported(let report) where report.trouble == .panic: return .surrounding
     default: return .routine
+    }
+  }
+
+  /// The request among the server's last few events before this one.
+  private static func trigger(of place: Int, in events: [SelectedEvent]) -> SelectedEvent? {
+    let event = events[place].event
+    guard event.kind.category != .lifecycle, events[place].after.role != .known(.leader) else { return nil }
+    return events[..<place].suffix(100).filter { $0.event.server == event.server }.suffix(3).last {
+      guard case .messageReceived(let message) = $0.event.kind else { return false }
+      return !message.body.isResponse
     }
   }
 

@@ -17,12 +17,16 @@ struct SequenceWords {
   /// What a server does, without its name; for a marked event, in the report's words.
   func note(_ selected: SelectedEvent) -> String {
     guard let mark = selected.mark else { return action(selected) }
-    let operation = selected.event.kind.operation
-    let subject =
-      operation.map { "client \(sentences.phrase($0.client))" } ?? sentences.name(selected.event.server)
-    let clauses = mark.sentences.map { sentence in
-      let prefix = [subject + " ", subject + "'s "].first { sentence.hasPrefix($0) }
-      return String(sentence.dropFirst(prefix?.count ?? 0))
+    let event = selected.event
+    if let operation = event.kind.operation { return withoutClient(mark.sentence, operation, of: event) }
+    let name = sentences.name(event.server)
+    var clauses = mark.sentences.map { sentence in
+      if sentence.hasPrefix(name + "'s ") { return "its" + sentence.dropFirst(name.count + 2) }
+      return sentence.hasPrefix(name + " ") ? String(sentence.dropFirst(name.count + 1)) : sentence
+    }
+    // The arrow already says what the message contains.
+    if event.kind.message != nil, let shortest = clauses.min(by: { $0.count < $1.count }) {
+      clauses = [shortest]
     }
     return clauses.joined(separator: "; ")
   }
@@ -75,16 +79,12 @@ struct SequenceWords {
     case .logTruncated(let index): return "truncates from index \(index)"
     case .committed(let advance): return "commits up to index \(advance.index)"
     case .applied(let entry): return "applies entry \(entry.index)"
-    case .clientCalled(let operation): return request(operation, of: event)
+    case .clientCalled(let operation): return withoutClient(sentences.asks(operation), operation, of: event)
     case .clientReturned(let operation): return result(operation, of: event)
     case .observed where selected.after.role != selected.before.role && selected.after.role.isKnown:
       return (selected.after.role.value?.word ?? "") + term
     default: return labels.label(selected)
     }
-  }
-
-  private func request(_ operation: ClientOperation, of event: TraceEvent) -> String {
-    withoutClient(sentences.asks(operation), operation, of: event)
   }
 
   private func result(_ operation: ClientOperation, of event: TraceEvent) -> String {
@@ -93,6 +93,7 @@ struct SequenceWords {
       switch operation.outcome.value {
       case .indefinite?: "\(client) does not learn the outcome"
       case .failed? where operation.action == .known(.read): "\(client)'s read fails"
+      case .failed? where labels.symbols.areClients(event.server): "\(client) fails"
       default: sentences.isAnswered(operation)
       }
     return withoutClient(text, operation, of: event)
@@ -100,9 +101,12 @@ struct SequenceWords {
 
   /// Drops the subject if the client has a lane of its own.
   private func withoutClient(_ text: String, _ operation: ClientOperation, of event: TraceEvent) -> String {
-    guard labels.symbols.areClients(event.server) else { return text }
-    let rest = text.dropFirst("client \(sentences.phrase(operation.client))".count)
-    return String(rest.dropFirst(rest.hasPrefix("'s ") ? 3 : 1))
+    let client = "client \(sentences.phrase(operation.client))"
+    guard labels.symbols.areClients(event.server), text.hasPrefix(client) else { return text }
+    let rest = text.dropFirst(client.count)
+    let clause = String(rest.dropFirst(rest.hasPrefix("'s ") ? 3 : 1))
+    guard !operation.key.isKnown else { return clause }
+    return ["to", "from", "in", "into"].reduce(clause) { $0.replacing(" \($1) the register", with: "") }
   }
 
   private func inTerm(_ term: Observed<Term>) -> String { term.value.map { " in term \($0)" } ?? "" }

@@ -106,7 +106,9 @@ struct StoryMarks: Sendable {
         sentences: [words.sentence(step)], location: lines.location(step.position, isNamed: true))
       if case .restarts = story.cause, part == .cause { mark.word = "suspect" }
       switch step.content {
-      case .statement(let statement): mark.statements = [statement]
+      case .statement(let statement):
+        mark.statements = [statement]
+        mark.sentences = [words.sentences.sentence(statement, of: step.server)]
       case .restart(let recovered): mark.statements = [.started(recovered)]
       case .finding: break
       }
@@ -126,7 +128,8 @@ struct StoryMarks: Sendable {
       add(
         StoryMark(
           position: last.position, server: last.server, part: .consequence,
-          word: "violates \(violation.property.rawValue)", sentences: [words.sentences.sentence(last)],
+          word: "violates \(violation.property.rawValue)",
+          sentences: [words.sentences.sentence(last.statement, of: last.server)],
           location: lines.location(last.position, isNamed: true), statements: [last.statement]))
     }
   }

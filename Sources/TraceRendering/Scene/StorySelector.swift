@@ -38,7 +38,7 @@ package struct StorySelector {
     marks = StoryMarks(result)
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.replayedEvents == result.report.events
-    group = filter.group ?? marks.group
+    group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
     pool = EventPool(marks: marks, capacity: capacity)

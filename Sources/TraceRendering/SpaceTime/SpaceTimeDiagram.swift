@@ -18,7 +18,7 @@ package struct SpaceTimeDiagram {
 
   package init(_ selection: EventSelection, symbols: TraceSymbols) {
     scene = SpaceTimeSceneBuilder(selection, symbols: symbols).scene
-    layout = SpaceTimeLayout(scene)
+    layout = Self.layout(of: scene)
     let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
     let remarks = selection.remarks(Sentences(symbols: symbols))
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
@@ -53,12 +53,27 @@ package struct SpaceTimeDiagram {
     return svg.document(width: layout.width, height: height, title: title, description: summary)
   }
 
+  /// The roomiest layout that leaves space on a page for a heading and a legend.
+  private static func layout(of scene: SpaceTimeScene) -> SpaceTimeLayout {
+    guard scene.items.count < 400 else { return SpaceTimeLayout(scene, spacing: 1.3) }
+    for (spacing, height) in [(2.0, 640.0), (1.6, 720), (1.3, 780)] {
+      let layout = SpaceTimeLayout(scene, spacing: spacing)
+      if layout.height <= height { return layout }
+    }
+    return SpaceTimeLayout(scene, spacing: 1)
+  }
+
   private var namesY: Double { 16 + heading.height + 24 }
 
   private var lanesTop: Double { namesY + (scene.lanes.contains { !$0.state.isEmpty } ? 27 : 13) }
 
   private func drawAxis(into svg: inout SVGText) {
     if !scene.axis.isEmpty { svg.label(scene.axis, x: Self.margin, y: namesY, .remark) }
+    for (text, y) in layout.pauses {
+      let (left, width) = (Self.margin - 6, layout.width - 2 * Self.margin + 12)
+      svg.rectangle(x: left, y: lanesTop + y - 9, width: width, height: 18, fill: Palette.faintGrey)
+      svg.label(text, x: Self.margin, y: lanesTop + y, .remark)
+    }
     for (text, y) in layout.moments { svg.label(text, x: Self.margin, y: lanesTop + y, .remark) }
   }
 

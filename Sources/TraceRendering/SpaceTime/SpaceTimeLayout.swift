@@ -8,9 +8,9 @@ struct SpaceTimeLayout {
   /// The distance from the middle of a lane to the end of an arrow, and to a text.
   static let arrowInset = 11.0
   static let textInset = 17.0
-  private static let columnWidths = 120.0...280.0
-  /// The least length of a band that begins at a note.
-  private static let bandMinimum = 18.0
+  private static let columnWidths = 120.0...312.0
+  /// The number of items by which an arrival can move up, so that its arrow does not cross a text.
+  private static let lookahead = 8
 
   struct Text {
     var block: TextBlock
@@ -32,10 +32,17 @@ struct SpaceTimeLayout {
   private(set) var lines: [Line] = []
   private(set) var symbols: [(symbol: DiagramSymbol, lane: Int, y: Double)] = []
   private(set) var moments: [(text: String, y: Double)] = []
+  private(set) var pauses: [(text: String, y: Double)] = []
   /// Where each band of a lane begins.
   private(set) var bands: [[(band: SpaceTimeScene.Band, y: Double)]]
 
   private let scene: SpaceTimeScene
+  /// Scales the vertical gaps; at 1 the diagram is as compact as it can be, and shows no pauses.
+  private let spacing: Double
+  /// The widths of the columns outside the first and last lane, which shrink to their texts.
+  private var outerWidths: (left: Double, right: Double)
+  /// The index of the item that is being placed.
+  private var index = 0
   /// The y coordinate of the latest item.
   private var cursor = 0.0
   /// The y coordinates from which each column, each lane and the axis are free; column `i` is left of lane `i`.
@@ -44,6 +51,7 @@ struct SpaceTimeLayout {
   private var axisEnd = 0.0
   private var bandEnds: [Double]
   private var noteY = -Double.infinity
+  private var latestArrival: (lane: Int, y: Double)?
   private var date: String?
   /// The y coordinates at which the arrows in flight left, by their numbers.
   private var flights: [Int: Double] = [:]
@@ -51,13 +59,15 @@ struct SpaceTimeLayout {
   /// The arrows that have just left one lane together.
   private var broadcast: [SpaceTimeScene.Arrow] = []
 
-  init(_ scene: SpaceTimeScene) {
+  init(_ scene: SpaceTimeScene, spacing: Double) {
     self.scene = scene
+    self.spacing = spacing
     let notes = scene.notes
     let axisTexts = notes.compactMap(\.moment) + notes.compactMap(\.date) + [scene.axis]
     axisWidth = (axisTexts.map { TextStyle.remark.width(of: $0) }.max() ?? 0).rounded(.up)
     let share = (Self.pageWidthMaximum - 2 * Self.margin - axisWidth) / Double(scene.lanes.count + 1)
     columnWidth = min(max(share, Self.columnWidths.lowerBound), Self.columnWidths.upperBound).rounded(.down)
+    outerWidths = (columnWidth, columnWidth)
     bands = scene.lanes.map { [($0.band, 0)] }
     columnEnds = Array(repeating: 6, count: scene.lanes.count + 1)
     flightsPerColumn = Array(repeating: 0, count: scene.lanes.count + 1)
@@ -65,28 +75,85 @@ struct SpaceTimeLayout {
     bandEnds = Array(repeating: 0, count: scene.lanes.count)
     date = scene.axis
     for (i, item) in scene.items.enumerated() {
+      index = i
       switch item {
-      case .note(let note): place(note, at: i)
+      case .note(let note): place(note)
       case .departure(let number): depart(number)
       case .arrival(let number): arrive(number)
       case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
+      case .pause(let text): pause(text)
+      }
+    }
+    shrinkOuterColumns()
+  }
+
+  var width: Double { max(x(of: scene.lanes.count - 1) + outerWidths.right + Self.margin, 860) }
+
+  var height: Double { max(cursor + 12 + 12 * spacing, (columnEnds.max() ?? 0) + 4) }
+
+  func x(of lane: Int) -> Double { Self.margin + axisWidth + outerWidths.left + columnWidth * Double(lane) }
+
+  /// The least length of a band that begins at a note.
+  private var bandMinimum: Double { 6 + 12 * spacing }
+
+  private var textWidth: Double { columnWidth - Self.textInset - Self.arrowInset }
+
+  private mutating func shrinkOuterColumns() {
+    func needed(_ texts: [Text]) -> Double {
+      let widest = texts.map { max($0.block.usedWidth, $0.log?.width ?? 0) }.max() ?? 0
+      return min(max(widest + Self.textInset + Self.arrowInset, columnWidth / 2), columnWidth).rounded(.up)
+    }
+    let (first, last) = (x(of: 0), x(of: scene.lanes.count - 1))
+    let shrunk = (left: needed(texts.filter { $0.x < first }), right: needed(texts.filter { $0.x > last }))
+    let shift = shrunk.left - outerWidths.left
+    outerWidths = shrunk
+    for i in texts.indices { texts[i].x += shift }
+    for i in lines.indices {
+      lines[i].start.x += shift
+      lines[i].end.x += shift
+    }
+  }
+
+  private mutating func pause(_ text: String) {
+    guard spacing > 1 else { return }
+    let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12
+    pauses.append((text, y))
+    cursor = y + 10
+    axisEnd = cursor
+    columnEnds = columnEnds.map { _ in y + 14 }
+    laneEnds = laneEnds.map { max($0, y + 14) }
+    broadcast = []
+  }
+
+  /// Ends the arrows that would cross a new text, if they are about to arrive and no event of their lanes comes first.
+  private mutating func clear(_ column: Int, for lane: Int) {
+    guard flightsPerColumn[column] > 0 else { return }
+    var busy: Set<Int> = [lane]
+    for item in scene.items[(index + 1)...].prefix(Self.lookahead) {
+      switch item {
+      case .pause: return
+      case .note(let note): busy.insert(note.lane)
+      case .band(let lane, _, _): busy.insert(lane)
+      case .departure(let number): busy.insert(scene.arrows[number].source)
+      case .arrival(let number):
+        let arrow = scene.arrows[number]
+        let isFree = !busy.contains(arrow.source) && !busy.contains(arrow.destination)
+        if isFree, flights[number] != nil, arrow.columns.contains(column) {
+          arrive(number)
+        } else {
+          busy.insert(arrow.destination)
+        }
       }
     }
   }
 
-  var width: Double { max(x(of: scene.lanes.count) + Self.margin, 720) }
-
-  var height: Double { max(cursor + 24, (columnEnds.max() ?? 0) + 4) }
-
-  func x(of lane: Int) -> Double { Self.margin + axisWidth + columnWidth * Double(lane + 1) }
-
-  private var textWidth: Double { columnWidth - Self.textInset - Self.arrowInset }
-
-  private mutating func place(_ note: SpaceTimeScene.Note, at index: Int) {
+  private mutating func place(_ note: SpaceTimeScene.Note) {
     let block = Self.block(of: note, width: textWidth)
     let log = note.log?.fitted(to: textWidth)
-    let column = column(for: note, at: index)
-    var y = max(cursor + (arrival(before: index)?.destination == note.lane ? 0 : 6), noteY + 15)
+    let column = column(for: note)
+    clear(column, for: note.lane)
+    let isAtArrival = latestArrival?.lane == note.lane && latestArrival?.y == cursor
+    var y = max(cursor + (isAtArrival ? 0 : 6 * spacing), noteY + 5 + 10 * spacing)
     y = max(y, columnEnds[column] + 8, laneEnds[note.lane] + note.symbol.radius)
     if let day = note.date, day != date {
       moments.append((day, max(y - 15, axisEnd + 7)))
@@ -101,7 +168,7 @@ struct SpaceTimeLayout {
     let x = x(of: note.lane) + (isLeft ? -Self.textInset : Self.textInset)
     texts.append(Text(block: block, log: log, x: x, top: y - 8, isLeftOfLane: isLeft))
     symbols.append((note.symbol, note.lane, y))
-    columnEnds[column] = y - 8 + block.height + (log == nil ? 0 : LogStrip.height) + 3
+    columnEnds[column] = y - 8 + block.height + (log == nil ? 0 : LogStrip.height) + 6 * spacing - 3
     laneEnds[note.lane] = y + note.symbol.radius + 1
     (cursor, noteY, broadcast) = (y, y, [])
   }
@@ -122,7 +189,7 @@ struct SpaceTimeLayout {
   }
 
   /// The side of the lane that fewer arrows cross.
-  private func column(for note: SpaceTimeScene.Note, at index: Int) -> Int {
+  private func column(for note: SpaceTimeScene.Note) -> Int {
     let (left, right) = (note.lane, note.lane + 1)
     var next: SpaceTimeScene.Arrow?
     for case .departure(let number) in scene.items[index...].prefix(3) where next == nil {
@@ -137,28 +204,20 @@ struct SpaceTimeLayout {
     return cost(left) < cost(right) ? left : right
   }
 
-  /// The arrow that ends directly before an item, apart from changes of bands.
-  private func arrival(before index: Int) -> SpaceTimeScene.Arrow? {
-    for item in scene.items[..<index].reversed() {
-      if case .band = item { continue }
-      guard case .arrival(let number) = item else { return nil }
-      return scene.arrows[number]
-    }
-    return nil
-  }
-
   private mutating func depart(_ number: Int) {
     let arrow = scene.arrows[number]
-    let isTogether = broadcast.last.map {
-      $0.source == arrow.source && ($0.label == arrow.label || arrow.isDuplicate)
+    let isTogether = broadcast.allSatisfy {
+      $0.source == arrow.source
+        && (arrow.isDuplicate || $0.label == arrow.label && $0.destination != arrow.destination)
     }
-    if isTogether != true { broadcast = [] }
-    var y = broadcast.isEmpty ? cursor + 6 : cursor
+    if !isTogether { broadcast = [] }
+    var y = broadcast.isEmpty ? cursor + 6 * spacing : cursor
     if !arrow.isDuplicate,
       !broadcast.contains(where: { $0.firstColumn == arrow.firstColumn && !$0.isDuplicate })
     {
       let block = label(of: arrow)
-      y = max(y, columnEnds[arrow.firstColumn] + block.height + 2)
+      clear(arrow.firstColumn, for: arrow.source)
+      y = max(y, cursor, columnEnds[arrow.firstColumn] + block.height + 2)
       y = max(y, arrow.columns.map { columnEnds[$0] }.max() ?? 0)
       add(block, beside: arrow.source, in: arrow.firstColumn, top: y - block.height - 2)
     }
@@ -172,13 +231,15 @@ struct SpaceTimeLayout {
     let end = x(of: arrow.destination) - arrow.direction * columnWidth * 0.3
     add(
       Line(
-        arrow: arrow, start: (x(of: arrow.source) + arrow.direction * Self.arrowInset, y), end: (end, y + 12))
+        arrow: arrow, start: (x(of: arrow.source) + arrow.direction * Self.arrowInset, y),
+        end: (end, y + 4 + 8 * spacing))
     )
   }
 
   private mutating func arrive(_ number: Int) {
     let arrow = scene.arrows[number]
-    let slant = 10 + 4 * Double(arrow.columns.count)
+    guard arrow.course == .onlyReceived || flights[number] != nil else { return }
+    let slant = (10 + 4 * Double(arrow.columns.count)) * spacing
     var start = (x: x(of: arrow.source) + arrow.direction * Self.arrowInset, y: 0.0)
     if let y = flights.removeValue(forKey: number) {
       start.y = y
@@ -187,7 +248,7 @@ struct SpaceTimeLayout {
       start.x = x(of: arrow.source) + arrow.direction * columnWidth * 0.3
       start.y = max(cursor, arrow.columns.map { columnEnds[$0] }.max() ?? 0)
     }
-    let y = max(cursor + 7, start.y + slant, columnEnds[arrow.lastColumn] + 2)
+    let y = max(cursor + 7 * spacing, start.y + slant, columnEnds[arrow.lastColumn] + 2)
     add(
       Line(arrow: arrow, start: start, end: (x(of: arrow.destination) - arrow.direction * Self.arrowInset, y))
     )
@@ -196,6 +257,7 @@ struct SpaceTimeLayout {
         label(of: arrow), beside: arrow.destination, in: arrow.lastColumn, top: columnEnds[arrow.lastColumn])
     }
     (cursor, broadcast) = (y, [])
+    latestArrival = (arrow.destination, y)
   }
 
   private func label(of arrow: SpaceTimeScene.Arrow) -> TextBlock {
@@ -228,9 +290,9 @@ struct SpaceTimeLayout {
     if !isAtNote { cursor = max(cursor, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0) }
     bands[lane].append((band, cursor))
     if isEnd {
-      laneEnds[lane] = cursor + Self.bandMinimum
+      laneEnds[lane] = cursor + bandMinimum
     } else if isAtNote, band != .unknown {
-      bandEnds[lane] = cursor + Self.bandMinimum
+      bandEnds[lane] = cursor + bandMinimum
       if band == .down || band == .waiting { laneEnds[lane] = max(laneEnds[lane], bandEnds[lane]) }
     }
   }

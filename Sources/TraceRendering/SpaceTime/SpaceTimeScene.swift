@@ -59,6 +59,8 @@ struct SpaceTimeScene {
     case arrival(Int)
     /// A lane changes its band; at the preceding note if `isAtNote`, or else somewhere before the next item.
     case band(lane: Int, Band, isAtNote: Bool)
+    /// The timestamps jump by this much.
+    case pause(String)
   }
 
   var lanes: [Lane] = []

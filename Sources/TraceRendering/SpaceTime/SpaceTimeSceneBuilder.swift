@@ -8,6 +8,8 @@ struct SpaceTimeSceneBuilder {
 
   /// A larger cluster's servers get a lane only if a drawn event involves them.
   private static let bystanderMaximum = 5
+  /// The shortest wait that is drawn, in nanoseconds.
+  private static let pauseMinimum: Int64 = 500_000_000
 
   private(set) var scene = SpaceTimeScene()
 
@@ -31,9 +33,7 @@ struct SpaceTimeSceneBuilder {
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     let events = (selection.events + selection.background).sorted { $0.ordinal < $1.ordinal }
     let ordinals = Set(selection.events.map(\.ordinal))
-    let servers = Set(events.map(\.event.server)).filter {
-      !symbols.isNamedByFile($0) || symbols.canonical($0) == $0
-    }
+    let servers = Set(events.map(\.event.server))
     self.events = events
     drawn = Set(events.indices.filter { ordinals.contains(events[$0].ordinal) })
     words = SequenceWords(selection, symbols: symbols)
@@ -68,7 +68,9 @@ struct SpaceTimeSceneBuilder {
       scene.lanes[lane].band = bands[lane]
     }
     scene.items = []
+    let pauses = pauses(in: order[first...last])
     for place in order[first...last] {
+      if let text = pauses[place] { scene.items.append(.pause(text)) }
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
       if hasNote { addNote(at: place) }
@@ -77,6 +79,24 @@ struct SpaceTimeSceneBuilder {
       endBands(after: place)
     }
     scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : isOneFile ? "line" : ""
+  }
+
+  /// The long waits between drawn events, each at the event that follows the longest part of the wait.
+  private func pauses(in order: ArraySlice<Int>) -> [Int: String] {
+    var pauses: [Int: String] = [:]
+    var (drawnTime, latestTime): (Int64?, Int64?) = (nil, nil)
+    var longest: (place: Int, length: Int64)?
+    for place in order {
+      guard let time = events[place].event.time.value?.nanoseconds else { continue }
+      if let latestTime, time &- latestTime > longest?.length ?? 0 { longest = (place, time &- latestTime) }
+      latestTime = time
+      guard drawn.contains(place) else { continue }
+      if let drawnTime, let longest, time &- drawnTime >= Self.pauseMinimum {
+        pauses[longest.place] = DurationWords.text(time &- drawnTime) + " later"
+      }
+      (drawnTime, longest) = (time, nil)
+    }
+    return pauses
   }
 
   private mutating func findGaps() {
@@ -132,18 +152,15 @@ struct SpaceTimeSceneBuilder {
       selected.logAfter, commitIndex: selected.after.commitIndex.value, focus: focus,
       sentences: words.labels.sentences)
     guard let strip else { return nil }
+    let isNew = strip.cells != strips[lane]
     let isWanted =
       switch selected.event.kind {
-      case .entriesAppended, .logTruncated, .snapshotInstalled, .committed: strip.cells != strips[lane]
+      case .entriesAppended, .logTruncated, .snapshotInstalled, .committed: isNew || selected.mark != nil
+      case .messageSent, .messageReceived: focus != nil && isNew
       default:
         focus != nil && (selected.mark != nil || selected.becomes(.leader) || selected.event.kind == .start)
-          && (strip.cells != strips[lane] || selected.event.kind.message == nil)
       }
-    guard
-      isWanted
-        || selected.mark?.statements.contains(where: { $0.logIndex != nil }) == true
-          && selected.event.kind.message == nil
-    else { return nil }
+    guard isWanted else { return nil }
     strips[lane] = strip.cells
     return strip
   }
@@ -156,7 +173,7 @@ struct SpaceTimeSceneBuilder {
       let isOpen = isCall || selected.event.kind.operation?.outcome == .known(.indefinite)
       return set(isOpen ? .waiting : .idle, of: lane, isAtNote: isAtNote)
     }
-    let role = selected.after.role.value.map { Band.role($0 == .preCandidate ? .candidate : $0) }
+    let role = selected.after.role.value.map { Band.role($0) }
     set(selected.after.isUp == .known(false) ? .down : role ?? .unknown, of: lane, isAtNote: isAtNote)
   }
 

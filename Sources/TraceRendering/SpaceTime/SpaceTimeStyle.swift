@@ -3,7 +3,8 @@ import TraceFormat
 extension SpaceTimeScene.Band {
   /// The bands that a legend explains, in its order.
   static let explained: [Self] = [
-    .role(.leader), .role(.candidate), .role(.follower), .role(.learner), .unknown, .down, .silent, .omitted,
+    .role(.leader), .role(.candidate), .role(.preCandidate), .role(.follower), .role(.learner), .unknown,
+    .down, .silent, .omitted,
     .waiting,
   ]
 
@@ -24,7 +25,8 @@ extension SpaceTimeScene.Band {
     let stroke: (colour: String, width: Double, dashes: String?) =
       switch self {
       case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
-      case .role(.candidate), .role(.preCandidate): (Palette.colour(of: Role.candidate), 12, nil)
+      case .role(.candidate): (Palette.colour(of: Role.candidate), 12, nil)
+      case .role(.preCandidate): (Palette.colour(of: Role.preCandidate), 7, nil)
       case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
       case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
       case .unknown, .idle: (Palette.grey, 1.5, nil)

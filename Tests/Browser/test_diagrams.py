@@ -1,0 +1,114 @@
+"""Measures the SVG diagrams as Chromium draws them."""
+
+import pytest
+
+from diagram_inputs import HOSTILE_NAMES, samples, write_two_leaders
+
+SAMPLES = samples()
+
+# A text's box includes the font's leading, so boxes of adjacent lines may share up to two pixels.
+MEASURE = """([source, font]) => {
+  const parsed = new DOMParser().parseFromString(source, 'image/svg+xml');
+  if (parsed.querySelector('parsererror')) return {error: parsed.querySelector('parsererror').textContent};
+  const svg = document.importNode(parsed.documentElement, true);
+  document.body.replaceChildren(svg);
+  const frame = svg.getBoundingClientRect();
+  const elements = [...svg.querySelectorAll('text')].filter(text => text.textContent.trim());
+  if (font) for (const text of elements) text.style.fontFamily = font;
+  const texts = elements.map(text => ({
+    text: text.textContent,
+    box: text.getBoundingClientRect(),
+    size: parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().c, text.getScreenCTM().d),
+  }));
+  const overlap = (a, b) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
+  const inside = box =>
+    box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1;
+  return {
+    width: frame.width,
+    height: frame.height,
+    texts: texts.map(t => t.text),
+    small: texts.filter(t => t.size < 10.99).map(t => t.text),
+    outside: texts.filter(t => !inside(t.box)).map(t => t.text),
+    overlaps: texts.flatMap((a, i) => texts.slice(i + 1).filter(b => overlap(a.box, b.box)).map(b => [a.text, b.text])),
+    scripts: svg.querySelectorAll('script').length,
+  };
+}"""
+
+
+@pytest.fixture(scope="module")
+def measure(browser):
+    """Measures an SVG document, optionally in another font; all tests share one page."""
+    page = browser.new_page()
+    yield lambda svg, font=None: page.evaluate(MEASURE, [svg, font])
+    page.close()
+
+
+@pytest.fixture
+def draw(raft_trace):
+    return lambda view, *arguments: raft_trace("render", "--view", view, "--as", "svg", "-o", "-", *arguments).stdout
+
+
+def assert_legible(diagram):
+    assert "error" not in diagram
+    assert diagram["texts"]
+    assert diagram["small"] == []
+    assert diagram["outside"] == []
+    assert diagram["overlaps"] == []
+
+
+def assert_fits(diagram):
+    assert diagram["width"] <= 1400
+    assert diagram["height"] <= 1100
+
+
+@pytest.mark.parametrize("view", ["state", "sequence"])
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_a_sample_fits_a_page_and_is_legible(draw, measure, sample, view):
+    diagram = measure(draw(view, *SAMPLES[sample]))
+    assert_legible(diagram)
+    assert_fits(diagram)
+
+
+def test_the_measurement_finds_small_overlapping_and_clipped_text(measure):
+    diagram = measure(
+        '<svg xmlns="http://www.w3.org/2000/svg" width="100" height="50" viewBox="0 0 200 100" font-size="24">'
+        '<text y="30">one</text><text x="20" y="40">two</text><text x="190" y="90" font-size="20">three</text></svg>'
+    )
+    assert (diagram["overlaps"], diagram["small"], diagram["outside"]) == ([["one", "two"]], ["three"], ["three"])
+
+
+@pytest.mark.parametrize("view", ["sequence", "timeline"])
+def test_the_story_is_numbered_in_place(draw, measure, view):
+    diagram = measure(draw(view, *SAMPLES["etcd-two-leaders"]))
+    assert_legible(diagram)
+    assert {"1", "2", "3", "4"} <= set(diagram["texts"])
+    text = " ".join(diagram["texts"])
+    for words in ["n2 and n3 were both elected leader in term 2", "n3.log:73", "n2.log:93", "07:00:44.228"]:
+        assert words in text
+
+
+@pytest.mark.parametrize("view", ["sequence", "timeline"])
+def test_hostile_names_stay_text(draw, measure, tmp_path, view):
+    diagram = measure(draw(view, write_two_leaders(tmp_path / "<b>&.ndjson", HOSTILE_NAMES)))
+    assert_legible(diagram)
+    assert diagram["scripts"] == 0
+    assert any(text.startswith("</text>") for text in diagram["texts"])
+
+
+def test_nine_servers_with_long_names_fit_in_a_wide_font(draw, measure, tmp_path):
+    names = [f"raft-{number}.raft.production.svc.cluster.local" for number in range(9)]
+    diagram = measure(draw("sequence", write_two_leaders(tmp_path / "nine.ndjson", names)), "DejaVu Sans")
+    assert_legible(diagram)
+    assert_fits(diagram)
+
+
+@pytest.mark.parametrize("servers", [1, 5])
+def test_a_run_with_network_faults_is_legible_in_a_wide_font(raft_trace, draw, measure, tmp_path, servers):
+    trace = tmp_path / "run.ndjson"
+    faults = ["--loss", 0.1, "--duplication", 0.2, "--reordering", 0.6, "--restart", 0.03]
+    raft_trace("simulate", "--servers", servers, "--steps", 120, *faults, "-o", trace)
+    assert_legible(measure(draw("sequence", "--all", trace), "DejaVu Sans"))
+    story = measure(draw("sequence", trace))
+    assert_legible(story)
+    assert_fits(story)
