@@ -7,7 +7,7 @@ enum Relevance: Int, Comparable {
   case cited
   /// An election or fault that the story rests on.
   case landmark
-  /// A candidacy, or the end of a leader's term.
+  /// A candidacy, the end of a leader's term, or a leader's step on an entry that the story is about.
   case turn
   /// A vote or entry that leads to a landmark, with its messages.
   case support
@@ -75,7 +75,12 @@ struct RelevanceRating {
     if isOfElection && selected.event.kind.grantsVote || triggers.contains(selected.ordinal) {
       return .support
     }
-    if indices.contains(where: { selected.event.kind.changesEntry(at: $0) }) { return .support }
+    if indices.contains(where: { selected.event.kind.changesEntry(at: $0) }) {
+      // An entry is sent many times; the exchanges in which it is stored matter more.
+      if selected.event.kind.message != nil { return .surrounding }
+      if selected.after.role == .known(.leader) { return .turn }
+      return selected.event.kind.category == .commits ? .routine : .support
+    }
     if let operation = selected.event.kind.operation, isDuring, keys.contains(operation.key) {
       return .surrounding
     }
@@ -122,6 +127,7 @@ extension SelectedEvent {
     if before.role == .known(.leader), after.role == .known(.follower) { return false }
     switch event.kind {
     case .start: return isFirst
+    case .stop, .crash: return before.isUp == .known(false)
     case .roleChanged(let role): return role == .follower || before.role == after.role
     case .voteDecided(let vote): return vote.candidate == event.server
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),
@@ -132,7 +138,7 @@ extension SelectedEvent {
       .leaseHeld,
       .observed:
       return true
-    case .stop, .crash, .entriesAppended, .logTruncated, .committed, .snapshotTaken, .snapshotInstalled,
+    case .entriesAppended, .logTruncated, .committed, .snapshotTaken, .snapshotInstalled,
       .configurationProposed, .clientCalled, .clientReturned:
       return false
     }

@@ -17,6 +17,7 @@ struct SequenceWords {
   /// What a server does, without its name; for a marked event, in the report's words.
   func note(_ selected: SelectedEvent) -> String {
     guard let mark = selected.mark else { return action(selected) }
+    guard mark.part != .warning else { return mark.sentence }
     let event = selected.event
     if let operation = event.kind.operation { return withoutClient(mark.sentence, operation, of: event) }
     let name = sentences.name(event.server)

@@ -152,6 +152,11 @@ struct SpaceTimeSceneBuilder {
       selected.logAfter, commitIndex: selected.after.commitIndex.value, focus: focus,
       sentences: words.labels.sentences)
     guard let strip else { return nil }
+    // A trace that shows no appends reveals only the end of a log, which is out of date at later events.
+    let isCurrent =
+      selected.event.kind.category == .log || selected.event.observation.lastLogIndex.isKnown
+      || strip.cells.count > 1
+    guard isCurrent else { return nil }
     let isNew = strip.cells != strips[lane]
     let isWanted =
       switch selected.event.kind {

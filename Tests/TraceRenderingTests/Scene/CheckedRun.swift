@@ -10,8 +10,7 @@ struct CheckedRun {
   private(set) var events: [TraceEvent] = []
 
   init(paths: [String]) throws {
-    var options = CheckOptions()
-    options.statistics = StatisticsOptions()
+    let options = CheckOptions()
     result = try TraceChecker.check(paths: paths, options: options)
     let files = try InputFiles(paths, options: options.reading)
     var input = try TraceInput(sources: files.open(), options: options.reading, symbols: result.symbols)
