@@ -5,9 +5,11 @@ import TraceRendering
 extension CommandInput {
   /// Checks the trace, writes its viewer and says so.
   ///
+  /// - Parameter others: the files to protect, if not those of `protected`.
   /// - Returns: whether the input was read to its end.
   func writeViewer(
-    to output: String, limit: Int?, filter: (TraceSymbols) throws -> EventFilter = { _ in EventFilter() }
+    to output: String, protecting others: ProtectedFiles? = nil, limit: Int?,
+    filter: (TraceSymbols) throws -> EventFilter = { _ in EventFilter() }
   ) throws -> Bool {
     let files = try RereadableFiles(files.paths)
     let result = try check(files, statistics: StatisticsOptions())
@@ -15,7 +17,7 @@ extension CommandInput {
     let trace = try viewerTrace(
       of: result, files, filter: filter(result.symbols),
       limit: limit)
-    try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: protected)
+    try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: others ?? protected)
     Console.say("\(ReadingError.escape(output)): \(trace.extent)")
     return result.wasReadToEnd
   }

@@ -317,6 +317,13 @@ def test_view_protects_its_input(raft_trace, tmp_path):
     assert trace.read_text() == before
 
 
+def test_view_replaces_its_own_page_in_the_input_folder(binary, tmp_path):
+    write_trace(tmp_path / "trace.ndjson", [elected("n1", 1)])
+    (tmp_path / "raft-trace.html").write_text("<!DOCTYPE html>")
+    subprocess.run([binary, "view", "--no-open", "."], cwd=tmp_path, capture_output=True, check=True)
+    assert "n1 becomes leader" in (tmp_path / "raft-trace.html").read_text()
+
+
 def test_view_opens_the_file_with_the_chosen_browser(binary, root, tmp_path):
     browser, opened = tmp_path / "browser", tmp_path / "opened"
     browser.write_text(f'#!/bin/sh\nprintf "%s\\n" "$@" > {opened}.part && mv {opened}.part {opened}\n')

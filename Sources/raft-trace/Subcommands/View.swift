@@ -19,7 +19,7 @@ struct View: ParsableCommand {
 
   @Option(
     name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
-  var output = "raft-trace.html"
+  var output = View.defaultOutput
 
   @Flag(help: "Only write the file.")
   var noOpen = false
@@ -27,14 +27,20 @@ struct View: ParsableCommand {
   @Option(help: "Maximum number of events. Of a longer trace, the page keeps windows around the findings.")
   var max = ViewerRecording.defaultLimit
 
+  private static let defaultOutput = "raft-trace.html"
+
   func validate() throws {
     if max < 1 { throw ValidationError("--max must be at least 1.") }
   }
 
   func run() throws {
-    let input = try input.resolved()
-    try input.protected.requireUnprotected(output)
-    let wasReadToEnd = try input.writeViewer(to: output, limit: max)
+    let mappings = self.input.mapping
+    let input = try self.input.resolved()
+    // `view .` may replace its own earlier page, although that is in an input folder.
+    let protected =
+      output == Self.defaultOutput ? ProtectedFiles(inputs: input.files.paths + mappings) : input.protected
+    try protected.requireUnprotected(output)
+    let wasReadToEnd = try input.writeViewer(to: output, protecting: protected, limit: max)
     if !noOpen, output != "-", Platform.status(of: output)?.kind == .regular {
       if let problem = Browser.open(file: output) { Console.say("Open the file in a browser; \(problem).") }
     }

@@ -59,13 +59,13 @@ struct ViewerDataTests {
 
   @Test(
     "Beyond the limit, windows around the finding and at both ends are kept",
-    arguments: [2, 7, 100, 450, 901])
+    arguments: [2, 8, 100, 450, 901])
   func windows(limit: Int) throws {
     let recording = try Self.longTrace().recording(limit: limit)
     let run = ViewerTrace(recording, title: "").runs[0]
     #expect(recording.keptCount <= limit && run.steps.count == recording.keptCount)
     #expect(run.steps.count + run.cuts.reduce(0) { $0 + $1.count } == 902)
-    guard limit >= 7 else { return }
+    guard limit >= 8 else { return }
     let lines = Set(run.steps.map { Int($0.event.position.line) })
     let radius = limit / 8
     #expect(lines.isSuperset(of: [2, 302 - radius, 302, 302 + radius, 603 - radius, 603, 603 + radius, 903]))
