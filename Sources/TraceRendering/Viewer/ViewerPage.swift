@@ -26,6 +26,10 @@ package struct ViewerPage {
       json.key("comparison")
       comparison(&json)
     }
+    var lines = JSONWriter(options: .init(escapesHTML: true))
+    lines.object { json in
+      json.objects("traces", traces) { json, trace in trace.lines.writeExcerpts(to: &json) }
+    }
     let script = ModuleBundle(entry: "main.js", source: ViewerFiles.text).text
     let style = ["palette.css", "components.css", "page.css"].map(ViewerFiles.text).joined()
     let policy =
@@ -35,7 +39,7 @@ package struct ViewerPage {
       ViewerFiles.text("page.html"),
       with: [
         "policy": Array(policy.utf8), "title": Array(XMLText.escaped(title).utf8), "style": Array(style.utf8),
-        "script": Array(script.utf8), "data": json.bytes,
+        "script": Array(script.utf8), "data": json.bytes, "lines": lines.bytes,
       ])
   }
 

@@ -11,7 +11,7 @@ package struct ViewerTrace {
   private let context: ReportContext
   private let recording: ViewerRecording
   private let findings: [PlacedFinding]
-  private var lines: SourceLines
+  private(set) var lines: SourceLines
 
   /// Shows the events that a recording kept.
   package init(_ recording: ViewerRecording, title: String) {
@@ -60,7 +60,7 @@ package struct ViewerTrace {
     return isWhole ? total : "\(Numerals.grouped(recording.keptCount)) of \(total)"
   }
 
-  /// The `TraceData` as UTF-8; it is safe inside a `script` element.
+  /// The `TraceData` as UTF-8, without the original lines; it is safe inside a `script` element.
   package var json: [UInt8] {
     var json = JSONWriter(options: .init(escapesHTML: true))
     write(to: &json)

@@ -127,6 +127,12 @@ export class Comparison {
     this.show();
   }
 
+  /** Draws the page again, after the original lines have loaded. */
+  refresh() {
+    this.show();
+    this.fragment.cancel();
+  }
+
   /** @private */
   show() {
     const { verdict, headline, summary, differences } = this.comparison;

@@ -11,9 +11,14 @@ export class Fragment {
     this.timer = 0;
     this.read = () => {
       restore(new URLSearchParams(location.hash.slice(1)));
-      clearTimeout(this.timer);
+      this.cancel();
     };
     addEventListener('hashchange', this.read);
+  }
+
+  /** Drops the latest write, because the reader did not cause it. */
+  cancel() {
+    clearTimeout(this.timer);
   }
 
   /**

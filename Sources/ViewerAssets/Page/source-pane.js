@@ -35,7 +35,8 @@ export class SourcePane {
     fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes), html('code', {}, run.location(step)));
     if (run.line(step) === undefined) {
       const { name } = run.trace.files[run.steps.file[step]];
-      fill(this.lines, html('p', { class: 'nothing' }, `This line is not in the page, because ${name} was not given as an input, or is not a text file.`));
+      const reason = `This line is not in the page, because ${name} was not given as an input, or is not a text file.`;
+      fill(this.lines, html('p', { class: 'nothing' }, document.readyState === 'loading' ? 'Loading the original lines…' : reason));
       return;
     }
     fill(this.lines);

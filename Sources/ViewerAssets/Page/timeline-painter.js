@@ -37,10 +37,9 @@ export class TimelinePainter {
   }
 
   /**
-   * @param {number} step
    * @param {import('./data.js').MarkData[]} marks
    */
-  paint(step, marks) {
+  paint(marks) {
     const { context, run } = this;
     const lanes = run.lanes.slice(0, LANE_MAXIMUM);
     context.font = `11px ${this.style.fontFamily}`;
@@ -56,7 +55,6 @@ export class TimelinePainter {
     this.faults();
     this.cuts();
     this.findings();
-    if (step >= 0) this.box(this.x(step) - 1, TOP - 3, 2, this.bottom - TOP + 5, 'accent');
     this.marks(marks);
   }
 

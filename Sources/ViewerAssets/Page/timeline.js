@@ -10,6 +10,8 @@ export class Timeline {
    */
   constructor(container, { onSelect }) {
     this.canvas = html('canvas', { role: 'img' });
+    this.cursor = html('div', { class: 'cursor' });
+    this.width = 0;
     this.axisButton = button({ class: 'axis', title: 'Switch the axis between timestamps and events' }, () => this.switchAxis());
     /** @type {TimelineScale|null} */
     this.scale = null;
@@ -18,7 +20,7 @@ export class Timeline {
     /** @type {import('./data.js').MarkData[]} */
     this.marks = [];
     container.classList.add('timeline');
-    fill(container, html('div', { class: 'plot' }, this.canvas), html('div', { class: 'zoom' },
+    fill(container, html('div', { class: 'plot' }, this.canvas, this.cursor), html('div', { class: 'zoom' },
       html('div', { class: 'joined' },
         iconButton('minus', 'Zoom out', '-', () => this.zoom(0.5)), iconButton('fit', 'Show the whole run', '0', () => this.zoom(0)),
         iconButton('plus', 'Zoom in', '+', () => this.zoom(2))),
@@ -34,14 +36,28 @@ export class Timeline {
    * @param {import('./data.js').MarkData[]} marks
    */
   show(run, step, marks) {
-    if (!this.scale || this.scale.run !== run) this.scale = new TimelineScale(run, this.wantsTime);
-    const { scale } = this;
+    const isNew = !this.scale || this.scale.run !== run;
+    const scale = this.scale && !isNew ? this.scale : new TimelineScale(run, this.wantsTime);
     const value = scale.values[step];
-    if (step !== this.step && (value < scale.start || value > scale.start + scale.span)) scale.moveTo(value - scale.span / 2);
+    const mustPan = step !== this.step && (value < scale.start || value > scale.start + scale.span);
+    const hasNewMarks = marks !== this.marks && marks.length + this.marks.length > 0;
+    if (mustPan) scale.moveTo(value - scale.span / 2);
+    this.scale = scale;
     this.step = step;
     this.marks = marks;
     this.canvas.style.height = `${timelineHeight(run)}px`;
-    this.draw();
+    if (isNew || mustPan || hasNewMarks) this.draw();
+    else this.placeCursor(scale);
+  }
+
+  /**
+   * @private
+   * @param {TimelineScale} scale
+   */
+  placeCursor(scale) {
+    const fraction = (scale.values[this.step] - scale.start) / scale.span;
+    this.cursor.hidden = !(fraction >= 0 && fraction <= 1);
+    this.cursor.style.left = `${LEFT + fraction * (this.width - LEFT)}px`;
   }
 
   /**
@@ -113,7 +129,9 @@ export class Timeline {
     canvas.width = width * ratio;
     canvas.height = timelineHeight(scale.run) * ratio;
     context.scale(ratio, ratio);
-    new TimelinePainter(context, scale, width).paint(this.step, this.marks);
+    new TimelinePainter(context, scale, width).paint(this.marks);
+    this.width = width;
+    this.placeCursor(scale);
     const zoom = Math.round((scale.maximum - scale.minimum) / scale.span);
     canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${zoom}×`);
     this.axisButton.textContent = scale.isTime ? 'by time' : 'by event';

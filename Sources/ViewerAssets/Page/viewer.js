@@ -107,6 +107,12 @@ export class Viewer {
     ];
   }
 
+  /** Draws the page again, after the original lines have loaded. */
+  refresh() {
+    this.state.search(this.state.query);
+    this.fragment.cancel();
+  }
+
   /** @private */
   show() {
     const { state } = this;

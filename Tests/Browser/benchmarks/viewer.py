@@ -40,34 +40,38 @@ def write_trace(binary: Path, folder: Path, events: int) -> Path:
 
 def write_peer(viewer: Path) -> Path:
     """Writes a page that parses the viewer's data and draws nothing."""
-    data = re.search(r'<script id="data".*?</script>', viewer.read_text(), re.DOTALL)
-    assert data, f"{viewer} has no data"
+    data = re.findall(r'<script id="(?:data|lines)".*?</script>', viewer.read_text(), re.DOTALL)
+    assert len(data) == 2, f"{viewer} has no data"
     peer = viewer.with_name("peer.html")
-    script = "<script type=module>document.title = JSON.parse(document.getElementById('data').textContent).traces.length</script>"
-    peer.write_text(f'<!DOCTYPE html><meta charset="utf-8"><body>{data[0]}{script}')
+    script = "for (const id of ['data', 'lines']) document.body.append(JSON.parse(window[id].textContent).traces.length)"
+    peer.write_text(f'<!DOCTYPE html><meta charset="utf-8"><body>{"".join(data)}<script type="module">{script}</script>')
     return peer
 
 
-def open_page(browser: Browser, file: Path) -> tuple[Page, float]:
-    """Returns the page, and the milliseconds from the start of navigation to its first complete frame."""
+def open_page(browser: Browser, file: Path) -> Page:
     page = browser.new_page(viewport={"width": 1280, "height": 800})
-    page.goto(file.as_uri())
-    return page, page.evaluate(f"async () => {{ await {PAINTED}; return performance.now(); }}")
+    page.goto(file.as_uri(), timeout=120_000)
+    return page
 
 
-def opening_time(browser: Browser, file: Path) -> float:
-    page, milliseconds = open_page(browser, file)
+def opening_times(browser: Browser, file: Path) -> tuple[float, float]:
+    """Returns the milliseconds from the start of navigation to the first frame, and to a frame after everything has loaded."""
+    page = open_page(browser, file)
+    loaded = page.evaluate(f"async () => {{ await {PAINTED}; return performance.now(); }}")
+    first = page.wait_for_function("performance.getEntriesByName('first-contentful-paint')[0]?.startTime").json_value()
     page.close()
-    return milliseconds
+    return first, loaded
 
 
 def measure(browser: Browser, viewer: Path, rounds: int) -> None:
     peer = write_peer(viewer)
-    pairs = [(opening_time(browser, viewer), opening_time(browser, peer)) for _ in range(rounds)]
-    own, other = (statistics.median(times) for times in zip(*pairs, strict=True))
-    print(f"open: {own:.0f} ms (target 2,000); only parsing: {other:.0f} ms; ratio {own / other:.2f}")
+    rows = [(*opening_times(browser, viewer), opening_times(browser, peer)[1]) for _ in range(rounds)]
+    first, loaded, other = (statistics.median(times) for times in zip(*rows, strict=True))
+    print(f"only parsing the data: {other:.0f} ms")
+    print(f"first frame: {first:.0f} ms (target 2,000); ratio {first / other:.2f}")
+    print(f"with all original lines: {loaded:.0f} ms; ratio {loaded / other:.2f}")
 
-    page, _ = open_page(browser, viewer)
+    page = open_page(browser, viewer)
     page.get_by_role("button", name="All events").click()
     page.evaluate(PRESS, "End")
     idle = statistics.median(page.evaluate(PRESS, "x") for _ in range(40))

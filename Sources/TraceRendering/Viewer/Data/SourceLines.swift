@@ -48,9 +48,17 @@ struct SourceLines {
     }
   }
 
+  /// Writes the files without their lines.
   func write(to json: inout JSONWriter) {
     json.objects("files", files) { json, file in
       json.member("name", file.name)
+      json.array("excerpts") { _ in }
+    }
+  }
+
+  /// Writes the lines of each file, which the page loads after its first frame.
+  func writeExcerpts(to json: inout JSONWriter) {
+    json.objects("files", files) { json, file in
       json.rows("excerpts", file.excerpts) { json, excerpt in
         json.value(excerpt.first)
         json.beginArray()
