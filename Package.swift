@@ -14,7 +14,6 @@ let strict: [SwiftSetting] = [
 let inlinable: [SwiftSetting] = [.unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))]
 
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
-let whiteboard = TargetDependencyCondition.when(traits: ["Whiteboard"])
 
 func library(
   _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
@@ -37,10 +36,10 @@ let package = Package(
     .library(name: "RaftTraceChecker", targets: ["TraceFormat", "RaftModel", "RaftTraceChecker"]),
     .library(name: "TraceRendering", targets: ["TraceRendering"]),
   ],
+  // With a second trait, SwiftPM orders the compiler's flags differently from run to run, and then rebuilds everything.
   traits: [
     .trait(name: "Graphviz", description: "Diagrams laid out by libgraphviz (SVG, PNG, PDF)."),
-    .trait(name: "Whiteboard", description: "The local web server of `explore --serve`."),
-    .default(enabledTraits: ["Graphviz", "Whiteboard"]),
+    .default(enabledTraits: ["Graphviz"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
@@ -86,16 +85,14 @@ let package = Package(
       "ExplorerServer",
       [
         "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "WhiteboardAssets",
-        .product(name: "FlyingFox", package: "FlyingFox", condition: whiteboard),
-        .product(name: "FlyingSocks", package: "FlyingFox", condition: whiteboard),
+        .product(name: "FlyingSocks", package: "FlyingFox"),
       ]),
     library("GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
     .executableTarget(
       name: "raft-trace",
       dependencies: [
-        "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering",
+        "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "ExplorerServer",
         .target(name: "GraphvizLayout", condition: graphviz),
-        .target(name: "ExplorerServer", condition: whiteboard),
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: strict),

@@ -1,10 +1,7 @@
 import ArgumentParser
+import ExplorerServer
 import RaftTraceChecker
 import TraceFormat
-
-#if Whiteboard
-  import ExplorerServer
-#endif
 
 /// The whiteboard, on which a person takes the model's steps in a browser.
 extension Explore {
@@ -30,68 +27,61 @@ extension Explore {
     }
   }
 
-  #if Whiteboard
-    /// Serves the page until Ctrl-C.
-    func serve() throws {
-      let opening = try whiteboard.from.map(importTrace) ?? Opening(BoardAddress(modelFields))
-      let server: WhiteboardServer
-      do {
-        server = try WhiteboardServer(port: UInt16(whiteboard.port ?? 0), opening: opening)
-      } catch {
-        throw Console.fail("\(error). Choose another port with --port, or omit it.", .cannotWrite)
-      }
-      Interruption.begin()
-      defer { server.stop() }
-      try Console.write("The whiteboard is at \(server.url)\n")
-      if let notice = opening.notice { Console.say(notice) }
-      if !whiteboard.noOpen, let problem = Browser.open(url: server.url) {
-        Console.say("Open the URL in a browser; \(problem).")
-      }
-      Console.say("Press Ctrl-C to stop.")
-      while !Interruption.isWanted {
-        if server.wait(milliseconds: 100) {
-          throw Console.fail("the server cannot accept connections any more", .internalError)
-        }
+  /// Serves the page until Ctrl-C.
+  func serve() throws {
+    let opening = try whiteboard.from.map(importTrace) ?? Opening(BoardAddress(modelFields))
+    let server: WhiteboardServer
+    do {
+      server = try WhiteboardServer(port: UInt16(whiteboard.port ?? 0), opening: opening)
+    } catch {
+      throw Console.fail("\(error). Choose another port with --port, or omit it.", .cannotWrite)
+    }
+    Interruption.begin()
+    defer { server.stop() }
+    try Console.write("The whiteboard is at \(server.url)\n")
+    if let notice = opening.notice { Console.say(notice) }
+    if !whiteboard.noOpen, let problem = Browser.open(url: server.url) {
+      Console.say("Open the URL in a browser; \(problem).")
+    }
+    Console.say("Press Ctrl-C to stop.")
+    while !Interruption.isWanted {
+      if server.wait(milliseconds: 100) {
+        throw Console.fail("the server cannot accept connections any more", .internalError)
       }
     }
+  }
 
-    private var modelFields: FormFields {
-      FormFields([
-        "model": model.rawValue, "mutation": arguments.mutation, "features": arguments.features,
-        "servers": arguments.servers.map { String($0) }, "members": arguments.members.map { String($0) },
-        "concurrent": tutorial.concurrent.map { String($0) },
-      ])
-    }
+  private var modelFields: FormFields {
+    FormFields([
+      "model": model.rawValue, "mutation": arguments.mutation, "features": arguments.features,
+      "servers": arguments.servers.map { String($0) }, "members": arguments.members.map { String($0) },
+      "concurrent": tutorial.concurrent.map { String($0) },
+    ])
+  }
 
-    private func importTrace(_ path: String) throws -> Opening {
-      let symbols = TraceSymbols()
-      var source = try CommandInput([path], options: ReadingOptions(), mappings: []).open(symbols: symbols)
-      let trace = RecordedTrace.read(&source).whole
-      Console.say(errorsOf: source, continued: true)
-      guard source.wasReadToEnd else { throw ExitStatus.malformedInput.code }
-      let name = ReadingError.escape(path)
-      var opening: Opening
-      do {
-        opening = try Opening(from: trace, symbols: symbols, name: name, mutation: arguments.mutation)
-      } catch {
-        throw Console.fail(
-          """
-          \(name): the model cannot re-execute this trace: \(error).
-          --from takes runs of the model, such as the output of explore, hunt and simulate, and what minimize makes of them. \
-          'raft-trace view' steps through any trace.
-          """, .malformedInput)
-      }
-      do {
-        if let step = whiteboard.step { try opening.address.move(to: step) }
-      } catch {
-        throw Console.fail("--step: \(error)", .usage)
-      }
-      return opening
-    }
-  #else
-    func serve() throws {
+  private func importTrace(_ path: String) throws -> Opening {
+    let symbols = TraceSymbols()
+    var source = try CommandInput([path], options: ReadingOptions(), mappings: []).open(symbols: symbols)
+    let trace = RecordedTrace.read(&source).whole
+    Console.say(errorsOf: source, continued: true)
+    guard source.wasReadToEnd else { throw ExitStatus.malformedInput.code }
+    let name = ReadingError.escape(path)
+    var opening: Opening
+    do {
+      opening = try Opening(from: trace, symbols: symbols, name: name, mutation: arguments.mutation)
+    } catch {
       throw Console.fail(
-        "--serve is not available: this program was built without the trait Whiteboard", .usage)
+        """
+        \(name): the model cannot re-execute this trace: \(error).
+        --from takes runs of the model, such as the output of explore, hunt and simulate, and what minimize makes of them. \
+        'raft-trace view' steps through any trace.
+        """, .malformedInput)
     }
-  #endif
+    do {
+      if let step = whiteboard.step { try opening.address.move(to: step) }
+    } catch {
+      throw Console.fail("--step: \(error)", .usage)
+    }
+    return opening
+  }
 }
