@@ -1,7 +1,7 @@
 # `make demo`, `make test` and `make install` do all the set-up that they need. The rest serves those who work on raft-trace.
 
 SWIFT ?= swift
-BUILD  = $(SWIFT) build --explicit-target-dependency-import-check error
+BUILD  = $(SWIFT) build --explicit-target-dependency-import-check error $(SWIFT_FLAGS)
 TRACE  = .build/debug/raft-trace
 PYTOOL = .build-browser/bin
 IMAGES = Documentation/images
@@ -30,7 +30,7 @@ test: test-swift test-browser
 # This builds only the tests. With --build-tests, the tools of other packages would be built too, among them a compiler in C++.
 test-swift: dependencies
 	$(BUILD) --product raft-tracePackageTests
-	$(SWIFT) test --skip-build
+	$(SWIFT) test --skip-build $(SWIFT_FLAGS)
 
 test-browser: build tools
 	$(PYTOOL)/pytest -q Tests/Browser
@@ -40,6 +40,8 @@ images: build tools
 	$(TRACE) render $(LOGS) --view sequence -o $(IMAGES)/space-time.svg
 	$(TRACE) render $(LOGS) -o .build/viewer.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/viewer.html $(IMAGES)/viewer.png
+	$(TRACE) render samples/vote-forgotten/trace.ndjson -o $(IMAGES)/vote-forgotten.svg
+	$(TRACE) render samples/tutorial-replication/leader-completeness.ndjson -o $(IMAGES)/leader-completeness.svg
 
 # An optimized executable that runs without a Swift toolchain.
 release: dependencies
@@ -71,7 +73,7 @@ lint: tools
 	@Packaging/require-tool shellcheck shellcheck
 	shellcheck .ci/run Tests/Browser/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
-	eslint Sources/*/Page
+	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/*/Page
 	@Packaging/require-tool tsc node-typescript
 	tsc -p .
 	$(PYTOOL)/ruff check Tests/Browser
