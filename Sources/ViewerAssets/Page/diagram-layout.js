@@ -16,6 +16,7 @@ const TIME_WIDTH = 98;
  * @property {number[]} [arrows] Steps without a row whose arriving messages are drawn too.
  * @property {boolean} [hidesMessages]
  * @property {boolean} [isCentred] Whether the current step stays in the middle, so that two diagrams line up.
+ * @property {(step: number) => string} [label] The text in the left margin; by default the step's time or number.
  * @property {Set<number>} [matches] The steps that a search found.
  */
 

@@ -112,8 +112,12 @@ function cell(log, before, index, showsPayload) {
 
 /** The servers' logs, aligned by index as in Figure 7 of the Raft paper. */
 export class LogTable {
-  /** @param {HTMLElement} container The component fills it. The page must load palette.css and components.css. */
-  constructor(container) {
+  /**
+   * @param {HTMLElement} container The component fills it. The page must load palette.css and components.css.
+   * @param {number} [digits] The number of digits that a column has room for, at least.
+   */
+  constructor(container, digits = 3) {
+    this.digits = digits;
     this.container = container;
     this.width = container.clientWidth || 400;
     new ResizeObserver(([entry]) => {
@@ -125,12 +129,13 @@ export class LogTable {
    * @param {import('./run.js').Run} run
    * @param {number} step
    * @param {import('./data.js').Numeral[]} [cited] Indices that must have a column.
+   * @param {number} [since] Changes after this step are marked; by default only those of `step`.
    */
-  show(run, step, cited = []) {
+  show(run, step, cited = [], since = step - 0.5) {
     const { servers } = run;
     const logs = servers.map((lane) => new ShownLog(run, lane, step));
     const showsPayloads = havePayloadsOfInterest(logs);
-    const digits = Math.max(showsPayloads ? 5 : 3, ...logs.map((log) => String(log.end || 0).length));
+    const digits = Math.max(showsPayloads ? 5 : this.digits, ...logs.map((log) => String(log.end || 0).length));
     const nameWidth = 16 + 7 * clamp(Math.max(0, ...servers.map((lane) => run.lanes[lane].name.length)), 5, 10);
     const marked = cited.map((index) => BigInt(index));
     const indices = chooseIndices(logs, marked, Math.floor((this.width - nameWidth) / (digits * 6.5 + 9)));
@@ -143,7 +148,7 @@ export class LogTable {
     const columns = (make, gap) => indices.flatMap((index, i) => (
       index - ONE === (indices[i - 1] || ZERO) ? [make(index)] : [html('td', { class: 'gap' }, gap), make(index)]));
     const rows = servers.map((lane, i) => {
-      const before = run.steps.lane[step] === lane ? new ShownLog(run, lane, step - 0.5) : null;
+      const before = run.changes(lane, since, step) === null ? null : new ShownLog(run, lane, since);
       const { name } = run.lanes[lane];
       return html('tr', {}, html('th', { scope: 'row', title: name }, clipped(name, 10)), ...columns((index) => cell(logs[i], before, index, showsPayloads), ''));
     });

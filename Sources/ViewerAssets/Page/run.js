@@ -83,6 +83,20 @@ export class Run {
     return { state: this.data.states[place < 0 ? 0 : states[place]], log: this.data.logs[place < 0 ? 0 : logs[place]] };
   }
 
+  /**
+   * The bits of `changed` for a lane's events after one step and up to another; null if it has no event there.
+   * @param {number} lane
+   * @param {number} since
+   * @param {number} step
+   */
+  changes(lane, since, step) {
+    let bits = /** @type {number|null} */ (null);
+    for (let one = Math.max(Math.floor(since) + 1, 0); one <= step; one++) {
+      if (this.steps.lane[one] === lane) bits = this.steps.changed[one] | (bits || 0);
+    }
+    return bits;
+  }
+
   /** @param {number} step */
   sentence(step) {
     return this.trace.texts[this.steps.text[step]];

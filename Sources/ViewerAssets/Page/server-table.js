@@ -22,17 +22,19 @@ export class ServerTable {
   /**
    * @param {import('./run.js').Run} run
    * @param {number} step
+   * @param {number} [since] Changes after this step are marked; by default only those of `step`.
    */
-  show(run, step) {
+  show(run, step, since = step - 0.5) {
     const rows = run.servers.map((lane) => {
       const { name } = run.lanes[lane];
-      const isActing = run.steps.lane[step] === lane;
+      const changed = run.changes(lane, since, step);
+      const isActing = changed !== null;
       const { state } = run.at(lane, step);
-      const before = run.at(lane, step - 0.5).state;
+      const before = run.at(lane, since).state;
       const cells = COLUMNS.map(([heading, bits, text]) => {
         const [value, old] = [text(state), text(before)];
         if (value === null) return html('td', { class: 'unknown', title: 'The trace does not show it.' }, '?');
-        const isChanged = isActing && (run.steps.changed[step] & bits) !== 0;
+        const isChanged = changed !== null && (changed & bits) !== 0;
         const isRole = heading === 'role';
         const hint = isRole && state[0] === 'silent' ? 'Its next event is a restart; the trace does not show when it stopped.' : String(value);
         return html('td', { title: isChanged && old !== null ? `${value}, was ${old}` : hint },

@@ -162,7 +162,8 @@ export class SpaceTimeDiagram {
       class: classes.filter(Boolean).join(' '), id: `${this.id}-${step}`, role: 'option', 'data-step': step + 1,
       'aria-selected': String(step === this.step), 'aria-posinset': position + 1, 'aria-setsize': rows.length,
     },
-    html('span', { class: 'time', title: `Step ${step + 1}` }, layout.showsTimes ? run.time(step) : String(step + 1)),
+    this.options.label ? html('span', { class: 'time' }, this.options.label(step))
+      : html('span', { class: 'time', title: `Step ${step + 1}` }, layout.showsTimes ? run.time(step) : String(step + 1)),
     html('span', { class: 'sentence', title: text }, text),
     isCited && html('span', { class: `tag ${mark.part}` }, mark.part),
     html('span', { class: 'location', title: location }, isOneInput ? `line ${location.slice(location.lastIndexOf(':') + 1)}` : clipped(location, 22)));
