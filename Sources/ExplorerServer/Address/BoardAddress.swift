@@ -2,13 +2,17 @@
 ///
 /// The page keeps this in its URL and sends it with each request, so the server holds no session.
 package struct BoardAddress: Sendable {
-  /// The maximum length of a run. Each request executes the run again.
+  /// The maximum length of a run.
+  ///
+  /// Each request executes the run again.
   package static let stepMaximum = 1_000
 
   var setup: ModelSetup
   /// The names of the steps.
   var steps: [String]
-  /// How many steps are taken; the others can be redone. nil means all.
+  /// How many steps are taken; the others can be redone.
+  ///
+  /// nil means all.
   var position: Int?
   /// The scenario that guides the user, who may have left its steps.
   var scenario: GuidedScenario?

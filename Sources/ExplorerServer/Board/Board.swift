@@ -30,6 +30,7 @@ struct Board {
   let controls: Controls
   let properties: [(status: InvariantStatus, facts: [Fact])]
   let trace: RunTrace
+  /// The proofs of the violations that the trace shows.
   let report: CheckReport
 
   init(_ address: BoardAddress) throws(WhiteboardError) { try self.init(address, address.setup.model) }
@@ -50,13 +51,16 @@ struct Board {
     servers = model.servers(in: run.lastState)
     controls = model.controls(in: run.lastState)
     let trace = RunTrace(run)
-    let report = trace.check()
+    let statuses = run.statuses
+    // The trace checker only supplies proofs, so it is not run while all properties hold.
+    let report =
+      statuses.contains { $0.violation != nil }
+      ? trace.check(layers: [.facts]) : RecordedTrace().check(symbols: trace.symbols)
     (self.trace, self.report) = (trace, report)
-    properties = run.statuses.map { status in
+    properties = statuses.map { status in
       guard let step = status.violation?.step else { return (status, []) }
-      return (
-        status, Self.proof(of: status.summary.name, at: step, trace, report) ?? run.facts(aroundStep: step)
-      )
+      let name = status.summary.name
+      return (status, Self.proof(of: name, at: step, trace, report) ?? run.facts(of: name, at: step))
     }
   }
 
@@ -70,35 +74,5 @@ struct Board {
         trace.step(at: witness.position).map { Fact(step: $0, text: sentences.sentence(witness)) }
       }
     }.first { $0.count >= 2 && $0.map(\.step).max() == step }
-  }
-}
-
-extension ModelRun {
-  /// One sentence for each server that a step changes or that sends a message.
-  fileprivate func effects(ofStep number: Int) -> [String] {
-    let (before, step) = (state(after: number - 1), steps[number - 1])
-    let messages = model.messages(sentBy: step.action, from: before, to: step.after)
-    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
-    // A caller is named before the server that it calls.
-    let first = messages.first?.server ?? 0
-    return ([first] + new.indices.filter { $0 != first }).compactMap { i in
-      let phrases = new[i].changes(since: old[i]) + messages.filter { $0.server == i }.map(\.phrase)
-      return phrases.isEmpty ? nil : "\(new[i].name) \(Numerals.list(phrases, "and"))"
-    }
-  }
-
-  /// The state that a step started from and what it did, for an invariant that one step violates by itself.
-  fileprivate func facts(aroundStep number: Int) -> [Board.Fact] {
-    let (before, step) = (state(after: number - 1), steps[number - 1])
-    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
-    let sender = model.messages(sentBy: step.action, from: before, to: step.after).first?.server
-    let sentence = model.sentence(step.action, in: before)
-    let actor =
-      old.indices.first { old[$0] != new[$0] } ?? sender ?? old.firstIndex { sentence.hasPrefix($0.name) }
-      ?? 0
-    return [
-      Board.Fact(step: number - 1, text: old[actor].sentence),
-      Board.Fact(step: number, text: ([sentence] + effects(ofStep: number)).joined(separator: "; ")),
-    ]
   }
 }

@@ -89,6 +89,11 @@ struct InvariantStatus {
     "ElectionSafety", "LeaderAppendOnly", "LogMatching", "LeaderCompleteness", "StateMachineSafety",
   ]
 
+  /// The properties that require a server to have an entry that was committed earlier.
+  static let aboutCommittedEntries = [
+    "LeaderCompleteness", "StateMachineSafety", "CommittedNeverOverwritten", "QuorumLog",
+  ]
+
   init(summary: PropertySummary) { self.summary = summary }
 
   var isGuarantee: Bool { Self.guarantees.contains(summary.name) }

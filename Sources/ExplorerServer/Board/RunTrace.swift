@@ -9,7 +9,9 @@ struct RunTrace {
   let symbols = TraceSymbols()
   let dialect: SourceDialect
   private(set) var events: [TraceEvent] = []
-  /// The step that produced each line, by line number; 0 for the initial state. Line 1 is the header.
+  /// The step that produced each line, by line number; 0 for the initial state.
+  ///
+  /// Line 1 is the header.
   private(set) var lineSteps = [0, 0]
 
   init<Model>(_ run: ModelRun<Model>) {
@@ -29,10 +31,10 @@ struct RunTrace {
   }
 
   /// What `check` says of the trace.
-  func check() -> CheckReport {
+  func check(layers: Set<CheckLayer> = Set(CheckLayer.allCases)) -> CheckReport {
     var recorded = RecordedTrace(dialects: [dialect])
     recorded.lines = events.map { RecordedTrace.Line($0) }
-    return recorded.check(symbols: symbols)
+    return recorded.check(symbols: symbols, layers: layers)
   }
 
   /// The trace in the native format.

@@ -55,7 +55,9 @@
       try await Self.within(Self.patience) { try await socket.write(Data(bytes)) }
     }
 
-    /// Reads the rest of a rejected request. Closing with unread input would reset the connection and lose the answer.
+    /// Reads the rest of a rejected request.
+    ///
+    /// Closing with unread input would reset the connection and lose the answer.
     private func discardInput() async {
       try? await Self.within(.seconds(1)) { while true { _ = try await socket.read(atMost: 4096) } }
     }

@@ -1,7 +1,9 @@
 import TraceRendering
 import WhiteboardAssets
 
-/// The files of the page, which are compiled into the program. No path is ever looked up on disk.
+/// The files of the page, which are compiled into the program.
+///
+/// No path is ever looked up on disk.
 ///
 /// They are served under the names of their source folders, so that a relative import resolves in the browser as it does in `tsc`.
 enum EmbeddedFiles {

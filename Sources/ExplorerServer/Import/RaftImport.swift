@@ -44,37 +44,75 @@ struct RaftImport {
     if mutation == nil { for type in MutationCatalogue.all { candidates.append(type.name) } }
     let expected =
       schedule.steps.count > BoardAddress.stepMaximum ? nil : Self.outcome(trace.check(symbols: symbols))
-    var found: [(mutation: String?, run: ImportedRun)] = []
+    var found: [(setup: RaftSetup, run: ModelRun<SteppableRaft>, isExact: Bool)] = []
     var furthest: Mismatch?
     for candidate in candidates {
       var setup = base
       setup.mutation = candidate
       do {
-        found.append((candidate, ImportedRun(setup: .raft(setup), steps: try execute(setup, expected))))
-        if candidate == nil { break }
+        let run = try execute(setup)
+        let own = RunTrace(run)
+        if let expected, Self.outcome(own.check()) != expected {
+          furthest = Mismatch(step: schedule.steps.count, reason: "")
+          continue
+        }
+        let isExact = hasSameStates(own)
+        found.append((setup, run, isExact))
+        if candidate == nil, isExact { break }
       } catch {
         if error.step > furthest?.step ?? -1 { furthest = error }
       }
     }
-    guard var run = found.first?.run else { throw failure(furthest, mutation: mutation) }
-    run.remarks = remarks(mutations: found.compactMap(\.mutation))
-    return run
+    let exact = found.filter { $0.isExact }
+    let best = exact.isEmpty ? found : exact
+    guard let first = best.first else { throw failure(furthest, mutation: mutation) }
+    let mutations: [String] = first.setup.mutation == nil ? [] : best.compactMap { $0.setup.mutation }
+    return ImportedRun(
+      setup: .raft(first.setup), steps: first.run.names,
+      remarks: remarks(mutations: mutations, isExact: first.isExact))
   }
 
-  /// Takes the schedule's steps, and requires each outcome and the verdict to be the trace's.
-  private func execute(_ setup: RaftSetup, _ expected: [String]?) throws(Mismatch) -> [String] {
+  /// Takes the schedule's steps, and requires each outcome to be the trace's.
+  private func execute(_ setup: RaftSetup) throws(Mismatch) -> ModelRun<SteppableRaft> {
     var run = ModelRun(SteppableRaft(setup))
     for (k, step) in schedule.steps.prefix(BoardAddress.stepMaximum).enumerated() {
       let before = run.lastState
-      do { try run.append(step.action) } catch { throw Mismatch(step: k, reason: error.description) }
+      let action = Self.counterpart(of: step.action, in: before)
+      do { try run.append(action) } catch { throw Mismatch(step: k, reason: error.description) }
       if let reason = Self.difference(step, before: before, after: run.lastState) {
         throw Mismatch(step: k, reason: reason)
       }
     }
-    if let expected, Self.outcome(RunTrace(run).check()) != expected {
-      throw Mismatch(step: schedule.steps.count, reason: "`check` gives the model's run another verdict")
+    return run
+  }
+
+  /// The action with the model's own copy of its message.
+  private static func counterpart(of action: Action, in state: ClusterState) -> Action {
+    func own(_ packet: Packet) -> Packet {
+      if state.network.contains(packet) { return packet }
+      return state.network.packets.first { $0.resembles(packet) } ?? packet
     }
-    return run.names
+    switch action {
+    case .receive(let packet, let again): return .receive(own(packet), again: again)
+    case .lose(let packet): return .lose(own(packet))
+    default: return action
+    }
+  }
+
+  /// Whether the model's trace shows the same states event by event, including snapshots and reads, which steps do not compare.
+  private func hasSameStates(_ own: RunTrace) -> Bool {
+    guard own.events.count == trace.lines.count || schedule.steps.count > BoardAddress.stepMaximum else {
+      return false
+    }
+    for (event, line) in zip(own.events, trace.lines) {
+      var shown = line.event.observation
+      // These fields hold numbers from each trace's own table of names.
+      shown.votedFor = event.observation.votedFor
+      shown.leader = event.observation.leader
+      shown.configuration = event.observation.configuration
+      if shown != event.observation { return false }
+    }
+    return true
   }
 
   private static func outcome(_ report: CheckReport) -> [String] {
@@ -104,14 +142,15 @@ struct RaftImport {
     }
     guard let sent = step.sent else { return nil }
     let isFull = after.network.count == Network.capacity
-    if let packet = sent.first(where: { !after.network.contains($0) }), !isFull {
+    let inFlight = after.network.packets
+    if let packet = sent.first(where: { !inFlight.contains(where: $0.resembles) }), !isFull {
       return "the model does not send “\(PacketWords(packet).title)” (\(PacketWords(packet).detail))"
     }
-    return after.network.packets.first { !before.network.contains($0) && !sent.contains($0) }
+    return inFlight.first { !before.network.contains($0) && !sent.contains(where: $0.resembles) }
       .map { "the model also sends “\(PacketWords($0).title)” (\(PacketWords($0).detail))" }
   }
 
-  private func remarks(mutations: [String]) -> [String] {
+  private func remarks(mutations: [String], isExact: Bool) -> [String] {
     var remarks: [String] = []
     if let first = mutations.first {
       let others = Array(mutations.dropFirst())
@@ -120,6 +159,7 @@ struct RaftImport {
           + (others.isEmpty
             ? "." : ", and so \(others.count == 1 ? "does" : "do") \(Numerals.list(others, "and"))."))
     }
+    if !isExact { remarks.append("The model's trace differs from it in details.") }
     let sentences = Sentences(symbols: symbols)
     let renamed = schedule.servers.enumerated().compactMap { k, server -> String? in
       let name = ServerID(UInt32(k)).modelName
@@ -146,5 +186,19 @@ struct RaftImport {
     return WhiteboardError(
       "\(subject) step \(mismatch.step + 1)\(place), where \(ActionWords.words(step.action)): \(mismatch.reason)"
     )
+  }
+}
+
+extension Packet {
+  /// Whether two messages are equal except for the payloads of their entries, which `minimize` keeps when it renames servers.
+  fileprivate func resembles(_ other: Packet) -> Bool {
+    guard source == other.source, destination == other.destination, prevLog == other.prevLog,
+      PacketWords(self).name == PacketWords(other).name, entries.count == other.entries.count
+    else { return false }
+    for k in 0..<entries.count
+    where entries[k].term != other.entries[k].term || entries[k].membership != other.entries[k].membership {
+      return false
+    }
+    return true
   }
 }

@@ -21,7 +21,9 @@ struct PacketWords {
     }
   }
 
-  /// The fields that the receiver acts on. `3@2` is the entry at index 3 with term 2.
+  /// The fields that the receiver acts on.
+  ///
+  /// `3@2` is the entry at index 3 with term 2.
   var detail: String {
     let fields: [String] =
       switch packet.kind {

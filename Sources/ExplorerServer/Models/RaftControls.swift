@@ -6,9 +6,11 @@ struct RaftControls {
   let model: SteppableRaft
   let state: ClusterState
 
-  /// Steps that take an argument. They get a row of their own once one of them is enabled.
+  /// Steps that take an argument.
+  ///
+  /// They get a row of their own once one of them is enabled.
   private static let families: [(verb: String, row: String, collapsed: String)] = [
-    ("append", "Send entries to", "Entries"),
+    ("append", "Send entries to", "Append"),
     ("heartbeat", "Send heartbeat to", "Heartbeat"),
     ("install", "Send snapshot to", "Send snapshot"),
     ("transfer", "Transfer to", "Transfer"),
@@ -54,7 +56,7 @@ struct RaftControls {
       let words = PacketWords(packet)
       let own = steps.filter { $0.action.received == packet || $0.action == .lose(packet) }
       return Controls.Row(
-        kind: .message, label: "\(words.title) from \(packet.source.modelName)", detail: words.detail,
+        kind: .message, label: words.title, detail: "from \(packet.source.modelName) · \(words.detail)",
         buttons: own.compactMap(plainButton))
     }
   }

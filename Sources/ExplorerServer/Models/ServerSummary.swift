@@ -30,12 +30,17 @@ struct ServerSummary: Equatable {
 
   private var lastIndex: Int { snapshotIndex + entries.count }
 
+  func entry(at index: Int) -> Entry? {
+    index > snapshotIndex && index <= lastIndex ? entries[index - snapshotIndex - 1] : nil
+  }
+
   /// The state in a sentence, without the full stop.
   var sentence: String {
     let terms = entries.map { "\($0.term)" }.joined(separator: ", ")
+    let log = entries.isEmpty ? "no entries" : "entries of terms [\(terms)]"
     let snapshot = snapshotIndex > 0 ? "a snapshot up to index \(snapshotIndex), " : ""
     return "\(name) is \(role) in term \(term), with \(vote.map { "a vote for \($0)" } ?? "no vote"), "
-      + "\(snapshot)log [\(terms)] and commit index \(commitIndex)"
+      + "\(snapshot)\(log) and commit index \(commitIndex)"
   }
 
   /// What has changed since an earlier state, as phrases that follow the server's name.

@@ -50,7 +50,9 @@ struct NamedAction<Move> {
 }
 
 extension SteppableModel {
-  /// Names the offered actions, or only those of one verb. Actions with the same words get `~2`, `~3` and so on.
+  /// Names the offered actions, or only those of one verb.
+  ///
+  /// Actions with the same words get `~2`, `~3` and so on.
   func namedActions(in state: System.State, verb wanted: String? = nil) -> [NamedAction<System.Action>] {
     var counts: [String: Int] = [:]
     return actions(in: state).compactMap { action in

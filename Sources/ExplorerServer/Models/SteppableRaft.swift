@@ -24,9 +24,9 @@ struct SteppableRaft: SteppableModel {
   var summary: String {
     let features = system.rules.options.featureNames
     let size = Numerals.count(system.initialState.serverCount, "server")
-    let with = features.isEmpty ? "" : " with \(Numerals.list(features, "and"))"
-    guard let mutation else { return "\(size)\(with), following Figure 2 of the paper." }
-    return "\(size)\(with). The broken rule: \(mutation.description.rule)."
+    let with = features.isEmpty ? "" : " Features: \(features.joined(separator: ", "))."
+    guard let mutation else { return "\(size), following Figure 2 of the paper.\(with)" }
+    return "\(size). The broken rule: \(mutation.description.rule).\(with)"
   }
 
   func actions(in state: ClusterState) -> [Action] {
@@ -120,7 +120,17 @@ struct SteppableRaft: SteppableModel {
     }
   }
 
-  func sentence(_ action: Action, in state: ClusterState) -> String { ActionWords.words(action) }
+  func sentence(_ action: Action, in state: ClusterState) -> String {
+    func message(_ packet: Packet) -> String {
+      "“\(PacketWords(packet).title)” of term \(packet.term) from \(packet.source.modelName)"
+    }
+    switch action {
+    case .receive(let packet, let again):
+      return "\(packet.destination.modelName) receives \(again ? "a copy of " : "")\(message(packet))"
+    case .lose(let packet): return "\(message(packet)) to \(packet.destination.modelName) is lost"
+    default: return ActionWords.words(action)
+    }
+  }
 
   func messages(sentBy action: Action, from before: ClusterState, to after: ClusterState) -> [(
     server: Int, phrase: String

@@ -54,13 +54,16 @@ struct SteppableTutorial: SteppableModel {
   }
 
   /// Runs a server's threads of one action to their end, taking the iterations of a parallel loop in order.
+  ///
+  /// The node's own iteration comes first. It assigns nothing, so FizzBee cannot take it as the last step of the loop.
   func actions(ofShortcut name: String, in state: TutorialState) -> [TutorialStep]? {
     guard name.hasPrefix("finish.") else { return nil }
     var (actions, state) = ([TutorialStep](), state)
     while true {
       var next: (step: TutorialStep, state: TutorialState)?
       system.forEachSuccessor(of: state) { step, after in
-        guard next == nil, case .resume(let thread, _) = step, Self.finishing(thread) == name else { return }
+        guard case .resume(let thread, _) = step, Self.finishing(thread) == name else { return }
+        if let chosen = next?.step, chosen.iterations.count >= step.iterations.count { return }
         next = (step, after)
       }
       guard let next else { return actions.isEmpty ? nil : actions }
@@ -171,6 +174,11 @@ struct SteppableTutorial: SteppableModel {
 }
 
 extension TutorialStep {
+  /// The nodes whose iterations of a parallel loop the step takes, in order.
+  var iterations: [Int] {
+    if case .resume(_, let iterations) = self { iterations.servers } else { [] }
+  }
+
   /// The running action that the step continues or ends.
   var thread: TutorialThreadName? {
     switch self {

@@ -26,22 +26,34 @@ struct TutorialControls {
 
   private func threadRow(_ steps: [NamedAction<TutorialStep>]) -> Controls.Row? {
     guard let thread = steps.first?.action.thread else { return nil }
-    var (next, others) = ([Controls.Button](), [Controls.Button]())
+    var (next, others, last) = ([Controls.Button](), [Controls.Button](), [Controls.Button]())
+    let longest = steps.map(\.action.iterations.count).max() ?? 0
     for step in steps {
-      guard case .resume(_, let iterations) = step.action else {
-        others.append(model.button("Abandon", for: step, in: state))
+      guard case .resume = step.action else {
+        last.append(model.button("Abandon", for: step, in: state))
         continue
       }
-      let order = iterations.servers.map(SteppableTutorial.name).joined(separator: ", then ")
-      var button = model.button(order.isEmpty ? "Next" : "Loop: \(order)", for: step, in: state)
-      button.code = code(of: step.action, thread)
-      next.append(button)
+      let order = step.action.iterations.map {
+        $0 == thread.server ? "skip itself" : SteppableTutorial.name($0)
+      }
+      let label = order.isEmpty ? "Next" : "Loop: \(order.joined(separator: ", then "))"
+      var button = model.button(label, for: step, in: state)
+      // An order that postpones the node's own iteration runs the same statements, so they are not repeated.
+      if order.count == longest {
+        button.code = code(of: step.action, thread)
+        next.append(button)
+      } else {
+        others.append(button)
+      }
     }
+    let stuck = "only the node's own iteration is left, and FizzBee takes no step that assigns nothing"
     let finish = Controls.Button(
       step: SteppableTutorial.finishing(thread), label: "Run to end",
-      sentence: "Run \(SteppableTutorial.name(thread.server))'s \(thread.action.name) without interruption")
+      sentence: "Run \(SteppableTutorial.name(thread.server))'s \(thread.action.name) without interruption",
+      obstacle: next.isEmpty ? stuck : nil)
+    others.append(finish)
     return Controls.Row(
-      kind: .thread, label: "\(thread.action.name) is running", buttons: next + [finish] + others)
+      kind: .thread, label: "\(thread.action.name) is running", buttons: next + others + last)
   }
 
   /// The statements of a step, each with the node that runs it if that is another one.

@@ -1,5 +1,7 @@
 extension GuidedScenario {
-  /// Raft §5.3, Figure 7: a new leader repairs six kinds of follower logs. n2 to n7 are the figure's (a) to (f).
+  /// Raft §5.3, Figure 7: a new leader repairs six kinds of follower logs.
+  ///
+  /// n2 to n7 are the figure's (a) to (f).
   static let figure7: GuidedScenario = {
     let x = Exchanges(serverCount: 7)
     let history = x.sequence(

@@ -34,7 +34,9 @@ struct GuidedScenario: Sendable {
 struct Exchanges {
   let serverCount: Int
 
-  /// A server times out. Its requests reach only the given servers, and their replies arrive.
+  /// A server times out.
+  ///
+  /// Its requests reach only the given servers, and their replies arrive.
   func campaign(_ i: Int, granted: [Int] = [], refused: [Int] = []) -> [String] {
     let reached = (granted + refused).sorted()
     let lost = (1...serverCount).filter { $0 != i && !reached.contains($0) }

@@ -66,7 +66,9 @@ final class Search: Sendable {
     return { $0.search(from: run, for: properties) }
   }
 
-  /// Runs the model's stages in order. Each gets an equal share of the remaining time.
+  /// Runs the model's stages in order.
+  ///
+  /// Each gets an equal share of the remaining time.
   private func search<Model>(from run: ModelRun<Model>, for properties: Set<String>) -> Status {
     let stages = run.model.searchStages(from: run.lastState, after: run.steps.map(\.action))
     var sentences: [String] = []

@@ -8,7 +8,9 @@ final class SearchRegistry: Sendable {
 
   private struct State {
     var searches: [(id: Int, search: Search)] = []
-    /// The searches whose threads are busy. A cancelled search stays until its thread notices.
+    /// The searches whose threads are busy.
+    ///
+    /// A cancelled search stays until its thread notices.
     var busy: Set<Int> = []
     var lastID = 0
   }

@@ -8,7 +8,9 @@ struct SearchStage<Move> {
   struct Outcome {
     /// The actions that lead to a violation; nil if none was found.
     var actions: [Move]?
-    /// For a counterexample, whether it is a shortest one. Otherwise, what was searched.
+    /// For a counterexample, whether it is a shortest one.
+    ///
+    /// Otherwise, what was searched.
     var sentence: String
   }
 

@@ -35,7 +35,7 @@ export class SearchPanel {
     this.base = board.base;
     const names = (/** @type {boolean} */ isGuarantee) =>
       board.properties.filter((one) => one.isGuarantee === isGuarantee).map((one) => one.name).sort();
-    fill(this.target, new Option('Any property', ''), new Option('A guarantee of Figure 3', 'guarantees'),
+    fill(this.target, new Option('any property', ''), new Option('a guarantee of Figure 3', 'guarantees'),
       ...names(true).concat(names(false)).map((name) => new Option(name)));
   }
 

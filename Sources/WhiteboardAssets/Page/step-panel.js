@@ -20,8 +20,8 @@ export class StepPanel {
     fill(this.container, ...board.servers.map((server) => this.card(server)));
     fill(this.shortcuts, ...board.shortcuts.map((button) => this.button(button)));
     this.container.scrollTop = scrolled;
-    this.explain(null);
     restoreFocus();
+    if (!document.querySelector('[data-step]:focus-visible')) this.explain(null);
   }
 
   /** @param {import('./api.js').Server} server */

@@ -1,0 +1,51 @@
+import RaftModel
+import TraceRendering
+
+/// The steps of a run in words.
+extension ModelRun {
+  /// One sentence for each server that a step changes or that sends a message.
+  func effects(ofStep number: Int) -> [String] {
+    let (before, step) = (state(after: number - 1), steps[number - 1])
+    let messages = model.messages(sentBy: step.action, from: before, to: step.after)
+    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
+    // A caller is named before the server that it calls.
+    let first = messages.first?.server ?? 0
+    return ([first] + new.indices.filter { $0 != first }).compactMap { i in
+      let phrases = new[i].changes(since: old[i]) + messages.filter { $0.server == i }.map(\.phrase)
+      return phrases.isEmpty ? nil : "\(new[i].name) \(Numerals.list(phrases, "and"))"
+    }
+  }
+
+  /// The two facts of a violation that the trace checker has no proof for: what was true before, and what the step did.
+  func facts(of property: String, at number: Int) -> [Board.Fact] {
+    let (before, step) = (state(after: number - 1), steps[number - 1])
+    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
+    let sentence = model.sentence(step.action, in: before)
+    let changed: Int? = old.indices.first { old[$0] != new[$0] }
+    let named: Int? = old.firstIndex { sentence.hasPrefix($0.name) }
+    let i = changed ?? named ?? 0
+    if InvariantStatus.aboutCommittedEntries.contains(property),
+      let commit = commit(lackedBy: new[i], before: number)
+    {
+      return [commit, Board.Fact(step: number, text: new[i].sentence)]
+    }
+    let effects = effects(ofStep: number)
+    return [
+      Board.Fact(step: number - 1, text: old[i].sentence),
+      Board.Fact(step: number, text: effects.isEmpty ? sentence : effects.joined(separator: "; ")),
+    ]
+  }
+
+  /// The first step before another that committed an entry which a server does not have.
+  private func commit(lackedBy server: ServerSummary, before number: Int) -> Board.Fact? {
+    for step in 1..<number {
+      for other in model.servers(in: state(after: step)) {
+        for index in stride(from: server.snapshotIndex + 1, through: other.commitIndex, by: 1) {
+          guard let entry = other.entry(at: index), entry != server.entry(at: index) else { continue }
+          return Board.Fact(step: step, text: "\(other.name) commits entry \(index) (term \(entry.term))")
+        }
+      }
+    }
+    return nil
+  }
+}
