@@ -6,7 +6,8 @@ struct HelpTests {
   @Test(
     "A help page shows examples before its usage line",
     arguments: [
-      "", "view", "minimize", "diff", "render", "convert", "simulate", "explore", "hunt", "formats", "explain",
+      "", "view", "minimize", "diff", "render", "convert", "simulate", "explore", "hunt", "formats",
+      "explain",
       "dialect",
     ])
   func examples(command: String) throws {
