@@ -41,7 +41,7 @@ extension GuidedScenario {
         ),
         Beat(
           x.replicate(1, to: [7], rejected: 7, accepted: 2),
-          "n7 led terms 2 and 3 without reaching anyone. It loses everything after entry 3."),
+          "n7 led terms 2 and 3 but replicated nothing. It loses everything after entry 3."),
         Beat(
           x.replicate(1, to: [4, 5]),
           "n4 and n5 accept at once and keep their extra entries. A follower deletes entries only when they conflict."

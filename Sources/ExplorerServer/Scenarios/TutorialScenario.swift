@@ -21,8 +21,8 @@ extension GuidedScenario {
       Beat(
         ["run.Node0.ElectionTimeout.for2"],
         "Node2 refuses Node0. The reply carries no term, so Node0 does not learn of term 2."),
-      Beat(["run.Node0.ElectionTimeout"], "Node0 does not count the refusal."),
-      Beat(["run.Node0.ElectionTimeout"], "Node0 becomes leader of term 1. So far this is legal Raft."),
+      Beat(["run.Node0.ElectionTimeout"], "With two votes of three, Node0 becomes leader of term 1."),
+      Beat(["run.Node0.ElectionTimeout"], "Node0's election ends. So far this is legal Raft."),
       Beat(
         ["start.Node0.SubmitCommand"],
         "A client submits a command. SubmitCommand checks that Node0 is the leader, but only this once."),
@@ -34,8 +34,8 @@ extension GuidedScenario {
         ["run.Node0.SubmitCommand"],
         "This is the bug: Node0, now a follower, calls AppendEntries with its current term, 2, as if it led that term."
       ),
-      Beat(["run.Node1.ElectionTimeout"], "While that call is interrupted, Node1's election goes on."),
-      Beat(["run.Node1.ElectionTimeout"], "Node1 becomes the real leader of term 2."),
+      Beat(["run.Node1.ElectionTimeout"], "While that call waits, Node1 becomes the real leader of term 2."),
+      Beat(["run.Node1.ElectionTimeout"], "Node1's election ends, so another action can start."),
       Beat(["start.Node1.SubmitCommand"], "A client submits a command to Node1."),
       Beat(["run.Node1.SubmitCommand"], "Node1 appends it at index 1, with term 2."),
       Beat(
