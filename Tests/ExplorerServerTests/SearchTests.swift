@@ -45,7 +45,7 @@ struct SearchTests {
   func exhaustive() {
     let model = RaftModel(bounds: .small, serverCount: 1)
     let stage = SearchStage(breadthFirst: model, bounds: ["small"])
-    #expect(stage.run(["ElectionSafety"]) { _ in true }.sentence.contains("are safe"))
+    #expect(stage.run(["ElectionSafety"]) { _ in true }.sentence.contains("properties hold"))
     #expect(stage.run(["ElectionSafety"]) { _ in false }.sentence.contains("proves nothing"))
   }
 

@@ -40,7 +40,7 @@ struct SearchStage<Move> {
       let states = Numerals.count(result.distinctCount, "state")
       return Outcome(
         sentence: result.isExhaustive
-          ? "All \(states) within these bounds are safe: \(within)."
+          ? "The searched properties hold in the \(states) within these bounds: \(within)."
           : "A breadth-first search stopped after \(states), so it proves nothing about the others.")
     }
   }
