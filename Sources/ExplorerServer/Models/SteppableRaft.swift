@@ -144,6 +144,10 @@ struct SteppableRaft: SteppableModel {
       phrases.append((Int(i.rawValue), phrase))
       sent.removeAll { $0.kind == first.kind }
     }
+    if after.network.count == Network.capacity {
+      let phrase = "cannot send more, because the network is full (\(Network.capacity) messages)"
+      phrases.append((Int(i.rawValue), phrase))
+    }
     return phrases
   }
 
