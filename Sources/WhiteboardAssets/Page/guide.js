@@ -8,8 +8,11 @@ export class GuidePanel {
     this.back = byId('guide-back');
     /** @param {'next'|'back'} direction */
     const follow = (direction) => session.moveFrom((board) => {
-      const position = board.guide ? locate(board.guide, board.position)[direction] : null;
-      return position === null ? null : { address: `${board.base}&at=${position}`, isNew: false };
+      if (!board.guide) return null;
+      const position = locate(board.guide, board.position)[direction];
+      // The user's own steps are dropped, so they stay in the browser's history.
+      const isNew = board.guide.followed < board.steps.length;
+      return position === null ? null : { address: `${board.base}&at=${position}`, isNew };
     });
     this.next.addEventListener('click', () => follow('next'));
     this.back.addEventListener('click', () => follow('back'));
@@ -22,11 +25,20 @@ export class GuidePanel {
     const { beats, title } = board.guide;
     const { beat, next, back } = locate(board.guide, board.position);
     byId('guide-title').textContent = beat === null ? title : `${title} · ${beat + 1} of ${beats.length}`;
-    byId('guide-text').textContent = beat === null ? 'You have left the scenario. Try what you like, and resume at any time.' : beats[beat].text;
+    byId('guide-text').textContent = beat === null ? 'You have left the scenario. Try what you like, and resume at any time.' : remark(beats[beat], board.position);
     this.next.textContent = beat === null ? 'Resume' : next === null ? 'The end' : 'Next';
     setEnabled(this.next, next !== null);
     setEnabled(this.back, back !== null);
   }
+}
+
+/**
+ * A remark describes the state after its last step, so before that step it is marked as still to come.
+ * @param {{end: number, text: string}} beat
+ * @param {number} position
+ */
+function remark({ end, text }, position) {
+  return position < end ? `Coming up, by step ${end}: ${text}` : text;
 }
 
 /**
