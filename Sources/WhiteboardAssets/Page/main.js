@@ -15,10 +15,13 @@ import { StepPanel } from './step-panel.js';
 const session = new Session(show, say);
 const goTo = (/** @type {number} */ position) => session.goTo(() => position);
 const panels = [
-  new StepPanel((step) => session.take(step)), new HistoryBar(session), new GuidePanel(session), new Narration(goTo),
+  new StepPanel((step) => session.take(step)), new HistoryBar(session), new GuidePanel(session),
   new PropertyPanel(goTo), new SearchPanel(session),
 ];
+const narration = new Narration(goTo);
 const views = new RunViews(goTo);
+/** @type {import('./api.js').Board|null} */
+let shown = null;
 
 /** @param {import('./api.js').Answer} answer */
 function show({ board, trace }) {
@@ -27,7 +30,21 @@ function show({ board, trace }) {
   byId('model').textContent = board.title;
   byId('summary').textContent = byId('summary').title = board.summary;
   for (const panel of panels) panel.show(board);
-  views.show({ board, trace });
+  const first = firstNewStep(shown, board);
+  shown = board;
+  narration.show(board, first);
+  views.show({ board, trace }, first);
+}
+
+/**
+ * The first step of the latest move. Deliver all and a scenario's Next take several steps at once.
+ * @param {import('./api.js').Board|null} before
+ * @param {import('./api.js').Board} after
+ */
+function firstNewStep(before, after) {
+  if (!before || before.base !== after.base || before.position >= after.position) return after.position;
+  const isContinued = before.steps.slice(0, before.position).every((step, index) => step.name === after.steps[index].name);
+  return isContinued ? before.position + 1 : after.position;
 }
 
 /** @param {string|null} message */

@@ -9,9 +9,14 @@ export class Narration {
     this.container = byId('narration');
   }
 
-  /** @param {import('./api.js').Board} board */
-  show(board) {
-    fill(this.container, make('div', 'wb-caption', ...caption(board)), ...this.violation(board));
+  /**
+   * @param {import('./api.js').Board} board
+   * @param {number} first The first step of the latest move.
+   */
+  show(board, first) {
+    const several = first < board.position
+      ? [make('p', 'wb-note', `The tables mark what steps ${first}–${board.position} changed. The last step was:`)] : [];
+    fill(this.container, make('div', 'wb-caption', ...several, ...caption(board)), ...this.violation(board));
   }
 
   /** @param {import('./api.js').Board} board */

@@ -37,13 +37,16 @@ export class RunViews {
     this.logs = new LogTable(byId('log-table'), 2);
   }
 
-  /** @param {import('./api.js').Answer} answer */
-  show({ board, trace }) {
+  /**
+   * @param {import('./api.js').Answer} answer
+   * @param {number} first The first step whose changes the tables mark.
+   */
+  show({ board, trace }, first) {
     const run = new BriefRun(trace);
     const steps = run.steps.line.map((line) => board.lineSteps[line]);
     this.steps = steps;
     const last = run.count - 1;
-    const since = board.position === 0 ? last : steps.filter((step) => step < board.position).length - 1;
+    const since = board.position === 0 ? last : steps.filter((step) => step < first).length - 1;
     const violated = latestViolation(board);
     const finding = violated && trace.findings.find((one) => one.name === violated.name);
     this.diagram.show(run, last, {
