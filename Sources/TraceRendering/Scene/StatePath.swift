@@ -174,7 +174,7 @@ extension SelectedEvent {
   /// Notes the columns that may have changed unseen, in a trace that lacks events.
   ///
   /// Those are the log and the commit index if the event shows the server's state without them, and the term after a new role.
-  fileprivate func update(_ outdated: inout Set<StateColumn>) {
+  func update(_ outdated: inout Set<StateColumn>) {
     let shown = event.observation
     guard !shown.isEmpty || before != after else { return }
     func set(_ column: StateColumn, isShown: Bool) {
