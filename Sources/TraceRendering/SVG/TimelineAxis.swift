@@ -14,7 +14,7 @@ struct TimelineAxis {
 
   private static let tickMaximum: Int64 = 9
 
-  let scale: Scale
+  private(set) var scale: Scale
   let left: Double
   let width: Double
 
@@ -43,6 +43,20 @@ struct TimelineAxis {
     }
   }
 
+  /// One axis of time that covers several; nil if one has no times, or if they lie so far apart that their bars would be squeezed.
+  static func covering(_ axes: [TimelineAxis]) -> TimelineAxis? {
+    var (first, last, longest) = (Int64.max, Int64.min, 0.0)
+    for axis in axes {
+      guard case .time(let begin, let end) = axis.scale else { return nil }
+      (first, last) = (min(first, begin), max(last, end))
+      longest = max(longest, Double(end) - Double(begin))
+    }
+    guard Double(last) - Double(first) <= 2 * longest, var common = axes.max(by: { $0.left < $1.left })
+    else { return nil }
+    common.scale = .time(begin: first, end: last)
+    return common
+  }
+
   /// Nil on an axis of terms, or if a line lacks its timestamp.
   func x(_ stamp: Stamp, shift: Int64) -> Double? {
     switch scale {
@@ -56,7 +70,7 @@ struct TimelineAxis {
   func caption(_ clock: ClockWords, isShifted: Bool) -> String {
     switch scale {
     case .time(let begin, _):
-      let clocks = isShifted ? "clocks aligned by messages" : "each server's own clock"
+      let clocks = "each server's own clock" + (isShifted ? ", some shifted by an estimate" : "")
       return (clock.date(WallTime(nanoseconds: begin)).map { $0 + ", " } ?? "") + clocks
     case .lines: return "no timestamps: the axis counts lines"
     case .terms: return "no timestamps: all terms have the same width"

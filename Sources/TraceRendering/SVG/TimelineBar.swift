@@ -8,6 +8,11 @@ struct TimelineBar {
   var from: Double
   var to: Double
 
+  /// The least width of a leader's bar, unless the next one is closer.
+  static let leaderWidth = 7.0
+
+  var leads: Bool { state == .leader || state == .followed }
+
   /// The bars of a lane from left to right.
   ///
   /// Bars narrower than a pixel are merged, and the most important role wins, so that a long run does not make a large file.

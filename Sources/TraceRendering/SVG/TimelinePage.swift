@@ -7,13 +7,21 @@ package struct TimelinePage {
   private static let markMaximum = 20
   private static let margin = TimelineSVG.margin
   private static let textWidth = TimelineSVG.pageWidth - 2 * TimelineSVG.margin
+  private static let overlapRemark =
+    "Leaders of different terms may overlap because the servers' clocks differ, "
+    + "or because the old leader had not yet learned of the new term."
 
   private let groups: [TimelineSVG]
   private let marks: StoryMarks?
   private let clock: ClockWords
 
   init(groups: [TimelineSVG], marks: StoryMarks?, clock: ClockWords) {
-    self.groups = groups
+    let common = TimelineAxis.covering(groups.map(\.axis))
+    self.groups = groups.map { group in
+      var group = group
+      group.axis = common ?? group.axis
+      return group
+    }
     self.marks = marks
     self.clock = clock
   }
@@ -31,9 +39,10 @@ package struct TimelinePage {
     if self.groups.isEmpty { return nil }
   }
 
-  /// The number of lanes in words.
+  /// The number of servers, or of groups if there are several, in words.
   package var summary: String {
-    "showing the roles of " + Numerals.count(groups.reduce(0) { $0 + $1.lanes.count }, "server")
+    guard groups.count == 1 else { return "showing the roles in " + Numerals.count(groups.count, "group") }
+    return "showing the roles of " + Numerals.count(groups[0].lanes.count, "server")
   }
 
   /// The page as an SVG document.
@@ -51,7 +60,12 @@ package struct TimelinePage {
     }
     let legend = legend
     legend.draw(x: Self.margin, top: y, into: &svg)
-    y = drawFindings(at: y + legend.height + 10, into: &svg)
+    y += legend.height
+    if groups.contains(where: \.hasOverlappingLeaders) {
+      svg.label(Self.overlapRemark, x: Self.margin, y: y + 10, .remark)
+      y += 20
+    }
+    y = drawFindings(at: y + 10, into: &svg)
     return svg.document(
       width: TimelineSVG.pageWidth, height: y + 8, title: marks?.title ?? "Roles and terms",
       description: (["The role and term of each server over time."] + (marks?.explanation ?? [])).joined(

@@ -17,7 +17,7 @@ public struct TimelineSVG {
   private let sentences: Sentences
   private let clock: ClockWords
   private let title: String
-  private let axis: TimelineAxis
+  var axis: TimelineAxis
   /// The marks of each lane, by its number.
   private let marks: [Int: [StoryMark]]
 
@@ -30,7 +30,8 @@ public struct TimelineSVG {
     _ group: StatisticsReport.Group, symbols: TraceSymbols, isOnlyGroup: Bool, servers: [ServerID],
     marks: [StoryMark]
   ) {
-    let (timeline, sentences) = (group.timeline, Sentences(symbols: symbols))
+    let timeline = group.timeline.respecting(group.answer(.clock)?.findings ?? [])
+    let sentences = Sentences(symbols: symbols)
     let owners = timeline.lanes.map { symbols.canonical($0.server) }
     let isUnnamed = isOnlyGroup || (group.isOneOfSeveral && group.group == TraceSymbols.defaultGroup)
     self.timeline = timeline
@@ -38,6 +39,7 @@ public struct TimelineSVG {
     clock = ClockWords(symbols)
     title = isUnnamed ? "Roles and terms" : "Roles and terms of group \(sentences.name(group.group))"
     lanes = owners.indices.filter { servers.isEmpty || servers.contains(owners[$0]) }
+      .sorted { NaturalOrder.isBefore(sentences.name(owners[$0]), sentences.name(owners[$1])) }
     var marksOfLanes: [Int: [StoryMark]] = [:]
     for mark in marks {
       let byFile = timeline.lanes.firstIndex { $0.spans.first?.begin.position.file == mark.position.file }
@@ -61,11 +63,23 @@ public struct TimelineSVG {
 
   var height: Double { 58 + lanes.reduce(0) { $0 + height(of: $1) } }
 
+  /// Whether the leaders of two terms are drawn at the same time.
+  var hasOverlappingLeaders: Bool {
+    guard case .time = axis.scale else { return false }
+    let bars = lanes.flatMap { TimelineBar.all(of: timeline.lanes[$0], shift: timeline.shifts[$0], on: axis) }
+    var longest: TimelineBar?
+    for bar in bars.filter(\.leads).sorted(by: { $0.from < $1.from }) {
+      if let other = longest, other.term != bar.term, min(other.to, bar.to) - bar.from > 2 { return true }
+      if bar.to > longest?.to ?? 0 { longest = bar }
+    }
+    return false
+  }
+
   private func height(of lane: Int) -> Double { Self.laneHeight + (marks[lane] == nil ? 0 : Self.markHeight) }
 
   func draw(at top: Double, into svg: inout SVGText) {
     let style = TextStyle(size: 14, isBold: true)
-    svg.label(style.clipped(title, width: 760), x: Self.margin, y: top + 12, style)
+    svg.label(style.clipped(title, width: 720), x: Self.margin, y: top + 12, style)
     let caption = axis.caption(clock, isShifted: timeline.shifts.contains { $0 != 0 })
     svg.label(caption, x: Self.pageWidth - Self.margin, y: top + 12, .remark, anchor: .end)
     let (lanesTop, bottom) = (top + 28, top + height - 30)
@@ -127,16 +141,33 @@ public struct TimelineSVG {
     drawMarks(of: number, y: y, into: &svg)
   }
 
-  /// Writes the term on each leader's bar that is wide enough.
+  /// Writes the term on each leader's bar that is wide enough, and otherwise beside it if there is room.
   private func drawTerms(of bars: [TimelineBar], y: Double, into svg: inout SVGText) {
     let style = TextStyle(size: 11, isBold: true)
-    var free = 0.0
-    for bar in bars where bar.from >= free && (bar.state == .leader || bar.state == .followed) {
-      guard let term = bar.term,
-        let label = ["term \(term)", "\(term)"].first(where: { style.width(of: $0) + 2 < bar.to - bar.from })
-      else { continue }
-      svg.label(label, x: (bar.from + bar.to) / 2, y: y, style, anchor: .middle)
-      free = bar.to
+    let leaders = bars.filter(\.leads)
+    var labelled: Term?
+    for (i, bar) in leaders.enumerated() {
+      let labels: [String] = bar.term.map { ["term \($0)", "\($0)"] } ?? []
+      if let label = labels.first(where: { style.width(of: $0) + 2 < bar.to - bar.from }) {
+        svg.label(label, x: (bar.from + bar.to) / 2, y: y, style, anchor: .middle)
+        labelled = bar.term
+        continue
+      }
+      let previous = i > 0 ? leaders[i - 1] : nil
+      if let previous, previous.term == bar.term, labelled == bar.term, bar.from - previous.to < 1 {
+        continue
+      }
+      let end = max(bar.to, bar.from + TimelineBar.leaderWidth)
+      let next = i + 1 < leaders.count ? leaders[i + 1].from : Self.pageWidth - 2
+      guard end < next else { continue }
+      bar.state.draw(from: bar.from, to: end, y: y, into: &svg)
+      if let label = labels.first(where: { end + 8 + style.width(of: $0) < next }) {
+        svg.label(label, x: end + 4, y: y, style, hasHalo: true)
+      } else if let label = labels.first, i + 1 == leaders.count,
+        bar.from - 8 - style.width(of: label) > previous?.to ?? axis.left
+      {
+        svg.label(label, x: bar.from - 4, y: y, style, anchor: .end, hasHalo: true)
+      }
     }
   }
 
