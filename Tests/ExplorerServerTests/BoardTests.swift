@@ -84,6 +84,44 @@ struct BoardTests {
     #expect(board.properties.allSatisfy { ($0.status.violation == nil) == $0.facts.isEmpty })
   }
 
+  private static let committed = "\(election),command.n1,append.n1.n2,deliver.n1.n2,deliver.n2.n1"
+  private static let transfer = "mutation=transfer-takes-commands&steps=\(election),transfer.n1.n3"
+
+  @Test("The facts of a violation are about what its property is about")
+  func subjectOfFacts() throws {
+    func facts(_ property: String, _ address: String) throws -> [String] {
+      let found = try Board(address: address).properties.first { $0.status.summary.name == property }
+      return try #require(found).facts.map { "\($0.step) \($0.text)" }
+    }
+    #expect(
+      try facts("TransferSafe", "\(Self.transfer),drop.n1.n3.vote,command.n1") == [
+        "4 n1 is transferring its leadership to n3", "6 n1 accepts a client command: n1 appends entry 1",
+      ])
+    let steps = "\(Self.committed),append.n1.n3,deliver.n1.n3.append,read.n1,deliver.n3.n1"
+    let read = try facts("ReadIndexRule", "mutation=read-counts-earlier-rounds&steps=\(steps)")
+    #expect(read.first?.hasPrefix("10 n1 has a pending read at index 1") == true)
+    #expect(read.last?.contains("does not answer heartbeat round 1") == true)
+    #expect(read.last?.hasSuffix("serves a read") == true)
+  }
+
+  @Test("A mutant's departure from Raft names servers, not the model's tables")
+  func departures() throws {
+    let append = "append.n1.n3,deliver.n1.n3.append"
+    let replies = "deliver.n3.n1.accepted.t1.1,deliver.n3.n1"
+    let match = try Board(
+      address: "mutation=match-regress&steps=\(Self.election),\(append),command.n1,\(append),\(replies)")
+    #expect(match.steps.last?.departure?.contains("Index[n3] of n1 is ") == true)
+    let read = try Board(address: "mutation=read-without-heartbeat&steps=\(Self.committed),read.n1")
+    #expect(read.steps.last?.departure?.hasSuffix("no follower has confirmed") == true)
+  }
+
+  @Test("The board says when check would pass the saved run despite a violation")
+  func escapesCheck() throws {
+    #expect(try Board(address: "\(Self.transfer),command.n1").escapesCheck)
+    #expect(try !Board(address: Self.transfer).escapesCheck)
+    #expect(try !Board(address: "mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver-all").escapesCheck)
+  }
+
   @Test(
     "A bad address is rejected with its cause",
     arguments: [

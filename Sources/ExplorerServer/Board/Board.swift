@@ -32,6 +32,8 @@ struct Board {
   let trace: RunTrace
   /// The proofs of the violations that the trace shows.
   let report: CheckReport
+  /// Whether a property is violated although `check` finds no violation in the trace.
+  let escapesCheck: Bool
 
   init(_ address: BoardAddress) throws(WhiteboardError) { try self.init(address, address.setup.model) }
 
@@ -53,10 +55,12 @@ struct Board {
     let trace = RunTrace(run)
     let statuses = run.statuses
     // The trace checker only supplies proofs, so it is not run while all properties hold.
+    let isViolated = statuses.contains { $0.violation != nil }
     let report =
-      statuses.contains { $0.violation != nil }
+      isViolated
       ? trace.check(layers: [.facts]) : RecordedTrace().check(symbols: trace.symbols)
     (self.trace, self.report) = (trace, report)
+    escapesCheck = isViolated && report.verdict != .violates && trace.check().verdict != .violates
     properties = statuses.map { status in
       guard let step = status.violation?.step else { return (status, []) }
       let name = status.summary.name

@@ -39,6 +39,8 @@ struct BoardJSON {
       json.objects("servers", Array(zip(board.servers, board.controls.rows))) { write($1.0, $1.1, to: &$0) }
       json.objects("shortcuts", board.controls.shortcuts) { write($1, to: &$0) }
       json.objects("properties", board.properties) { write($1.status, $1.facts, to: &$0) }
+      json.key("escapesCheck")
+      json.value(board.escapesCheck)
       json.array("lineSteps") { json in for step in board.trace.lineSteps { json.value(step) } }
       if let scenario = board.address.scenario { json.object("guide") { write(scenario, to: &$0) } }
     }

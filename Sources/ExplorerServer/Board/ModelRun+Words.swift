@@ -16,7 +16,7 @@ extension ModelRun {
     }
   }
 
-  /// The two facts of a violation that the trace checker has no proof for: what was true before, and what the step did.
+  /// The two facts of a violation that the trace checker has no proof for: what had been true since an earlier step, and what the step did.
   func facts(of property: String, at number: Int) -> [Board.Fact] {
     let (before, step) = (state(after: number - 1), steps[number - 1])
     let (old, new) = (model.servers(in: before), model.servers(in: step.after))
@@ -29,10 +29,15 @@ extension ModelRun {
     {
       return [commit, Board.Fact(step: number, text: new[i].sentence)]
     }
-    let effects = effects(ofStep: number)
+    let premise = old[i].sentence(about: property)
+    var since = number - 1
+    while since > 0, model.servers(in: state(after: since - 1))[i].sentence(about: property) == premise {
+      since -= 1
+    }
+    let effects = effects(ofStep: number).joined(separator: "; ")
     return [
-      Board.Fact(step: number - 1, text: old[i].sentence),
-      Board.Fact(step: number, text: effects.isEmpty ? sentence : effects.joined(separator: "; ")),
+      Board.Fact(step: since, text: premise),
+      Board.Fact(step: number, text: effects.isEmpty ? sentence : "\(sentence): \(effects)"),
     ]
   }
 

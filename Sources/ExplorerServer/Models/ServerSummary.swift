@@ -21,6 +21,10 @@ struct ServerSummary: Equatable {
   var votes: [String] = []
   /// A leader's `nextIndex` and `matchIndex` for each follower.
   var progress: [Progress] = []
+  /// The server to which a leader is transferring its leadership.
+  var transferTarget: String?
+  /// The read that a leader has accepted and not yet served, in words.
+  var pendingRead: String?
 
   struct Progress: Equatable {
     var follower: String
@@ -41,6 +45,25 @@ struct ServerSummary: Equatable {
     let snapshot = snapshotIndex > 0 ? "a snapshot up to index \(snapshotIndex), " : ""
     return "\(name) is \(role) in term \(term), with \(vote.map { "a vote for \($0)" } ?? "no vote"), "
       + "\(snapshot)\(log) and commit index \(commitIndex)"
+  }
+
+  /// The part of the state that a property is about, in a sentence without the full stop.
+  func sentence(about property: String) -> String {
+    switch property {
+    case "ReadIndexRule":
+      return pendingRead.map { "\(name) has \($0)" } ?? "\(sentence); no follower has confirmed a read"
+    case "TransferSafe":
+      if let transferTarget { return "\(name) is transferring its leadership to \(transferTarget)" }
+      return "\(progressSentence); it is not transferring leadership"
+    case "MatchMonotonic", "NextGtMatch", "NextIndexMoves": return progressSentence
+    default: return sentence
+    }
+  }
+
+  private var progressSentence: String {
+    guard !progress.isEmpty else { return sentence }
+    let followers = progress.map { "nextIndex \($0.next) and matchIndex \($0.match) for \($0.follower)" }
+    return "\(name) has last index \(lastIndex), with " + followers.joined(separator: ", and ")
   }
 
   /// What has changed since an earlier state, as phrases that follow the server's name.

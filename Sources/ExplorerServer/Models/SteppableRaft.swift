@@ -116,7 +116,8 @@ struct SteppableRaft: SteppableModel {
           .init(
             follower: $0.modelName, next: Int(server.nextIndex[$0].rawValue),
             match: Int(server.matchIndex[$0].rawValue))
-        })
+        }, transferTarget: server.transferTarget?.modelName,
+        pendingRead: server.read.isPending ? DeviationWords.read(server.read) : nil)
     }
   }
 
@@ -127,9 +128,18 @@ struct SteppableRaft: SteppableModel {
     switch action {
     case .receive(let packet, let again):
       return "\(packet.destination.modelName) receives \(again ? "a copy of " : "")\(message(packet))"
+        + Self.bearing(of: packet, onReadOf: state[packet.destination])
     case .lose(let packet): return "\(message(packet)) to \(packet.destination.modelName) is lost"
     default: return ActionWords.words(action)
     }
+  }
+
+  /// Says that a reply cannot confirm its receiver's pending read; empty for any other message.
+  private static func bearing(of packet: Packet, onReadOf server: ServerState) -> String {
+    guard packet.kind == .appendEntriesResponse, server.read.isPending,
+      !server.read.isConfirmed(byRound: packet.round)
+    else { return "" }
+    return ", which does not answer heartbeat round \(server.read.round)"
   }
 
   func messages(sentBy action: Action, from before: ClusterState, to after: ClusterState) -> [(
@@ -144,6 +154,9 @@ struct SteppableRaft: SteppableModel {
       phrases.append((Int(i.rawValue), phrase))
       sent.removeAll { $0.kind == first.kind }
     }
+    if after.history.readCount != before.history.readCount {
+      phrases.append((Int(i.rawValue), "serves a read"))
+    }
     if after.network.count == Network.capacity {
       let phrase = "cannot send more, because the network is full (\(Network.capacity) messages)"
       phrases.append((Int(i.rawValue), phrase))
@@ -152,7 +165,10 @@ struct SteppableRaft: SteppableModel {
   }
 
   func departure(of action: Action, from before: ClusterState, to after: ClusterState) -> String? {
-    mutation == nil ? nil : conformance.deviation(before: before, action, after: after)?.sentence
+    guard mutation != nil, let deviation = conformance.deviation(before: before, action, after: after) else {
+      return nil
+    }
+    return DeviationWords.sentence(deviation, of: action, in: after)
   }
 
   var dialect: SourceDialect { BehaviorTrace.dialect }

@@ -24,7 +24,9 @@ export class Narration {
     const latest = latestViolation(board);
     if (!latest) return [];
     const title = make('p', '', make('strong', '', `✗ ${latest.name} is violated.`), ` The rule: ${latest.rule}.`);
-    return [make('div', 'wb-violation', title, ...violationDetails(latest, this.goTo))];
+    const note = 'This violation is found in the model’s state. If you save the run, raft-trace check and the diagrams report no violation.';
+    const notes = board.escapesCheck ? [make('p', 'wb-note', note)] : [];
+    return [make('div', 'wb-violation', title, ...violationDetails(latest, this.goTo), ...notes)];
   }
 }
 
