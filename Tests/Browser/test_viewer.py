@@ -246,6 +246,36 @@ def test_a_stale_read_begins_after_the_write_ends(page, viewer):
     assert min(write["height"], read["height"]) > 24
 
 
+def test_does_not_present_old_values_as_current(page, viewer, tmp_path):
+    start = {"event": "start", "server": "n1", "after": {"currentTerm": 1, "lastLogIndex": 3, "commitIndex": 0}}
+    empty = {"event": "start", "server": "n1", "after": {"currentTerm": 1, "lastLogIndex": 0}}
+    page.goto(viewer(write_trace(tmp_path / "old.ndjson", [start, elected("n1", 2)])) + "#step=2&show=all")
+    expect(page.locator("table.servers tbody td")).to_have_text(["leader", re.compile("^2"), "?", "≥3", "?"])
+    page.goto(viewer(write_trace(tmp_path / "empty.ndjson", [empty, elected("n1", 2)])) + "#step=2&show=all")
+    expect(page.locator("main")).to_contain_text("The trace has shown no entries so far.")
+
+
+def test_a_write_of_unknown_outcome_stays_open(page, viewer, tmp_path):
+    history = tmp_path / "history.edn"
+    lines = [("invoke", "write", 4, 0), ("info", "write", 4, 0), ("invoke", "read", "nil", 1), ("ok", "read", 4, 1)]
+    history.write_text("".join(f"{{:type :{t}, :f :{f}, :value {v}, :process {p}}}\n" for t, f, v, p in lines))
+    for number in (1, 4):
+        page.goto(viewer(history) + f"#step={number}&show=all")
+        expect(page.locator("ul.operations li", has_text="write 4")).to_contain_text("outcome unknown")
+    expect(page.locator(".open-end")).to_have_count(1)
+
+
+def test_timeline_counts_events_if_the_clocks_contradict_them(page, viewer, tmp_path):
+    message = {"type": "RequestVoteRequest", "from": "n1", "to": "n2", "term": 1}
+    events = [
+        {"event": "messageSent", "server": "n1", "message": message, "time": "2024-01-01T00:00:20Z"},
+        {"event": "messageReceived", "server": "n2", "message": message, "time": "2024-01-01T00:00:10Z"},
+    ]
+    page.goto(viewer(write_trace(tmp_path / "skew.ndjson", events)))
+    page.get_by_role("button", name="by event").click()
+    expect(page.locator(".timeline .caption")).to_contain_text("its server’s own clock")
+
+
 def test_keeps_windows_beyond_the_limit(page, viewer, tmp_path):
     commits = [{"event": "committed", "server": "n3", "index": index} for index in range(1, 3001)]
     events = [*commits[:1000], elected("n1", 1), *commits[1000:2000], elected("n2", 1), *commits[2000:]]
@@ -310,11 +340,19 @@ def test_render_writes_the_same_bytes_as_view(raft_trace, viewer, tmp_path):
 
 
 def test_view_protects_its_input(raft_trace, tmp_path):
-    trace = write_trace(tmp_path / "trace.ndjson", [elected("n1", 1)])
+    trace = write_trace(tmp_path / "trace.html", [elected("n1", 1)])
     before = trace.read_text()
     raft_trace("view", "--no-open", "-o", trace, trace, statuses=(64, 73))
     raft_trace("diff", FORGOTTEN, trace, "-o", trace, statuses=(64, 73))
     assert trace.read_text() == before
+
+
+def test_a_page_is_written_only_under_a_name_for_html(raft_trace, tmp_path):
+    other = write_trace(tmp_path / "other.ndjson", [elected("n1", 1)])
+    before = other.read_text()
+    assert ".html" in raft_trace("view", "--no-open", "-o", other, FORGOTTEN, statuses=(64,)).stderr
+    assert ".html" in raft_trace("diff", KEPT, FORGOTTEN, "-o", other, statuses=(64,)).stderr
+    assert other.read_text() == before
 
 
 def test_view_replaces_its_own_page_in_the_input_folder(binary, tmp_path):

@@ -100,7 +100,10 @@
  * @typedef {'follower'|'pre-candidate'|'candidate'|'leader'|'learner'|'down'|'silent'} Role
  */
 
-/** @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null]} StateData */
+/**
+ * Bit i of `outdated` is set if field i may have changed since the trace showed it.
+ * @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null, outdated: number]} StateData
+ */
 
 /**
  * A log is the last `count` elements of two linked lists, so that consecutive logs share most of their data.
@@ -110,7 +113,7 @@
 /** @typedef {[from: number, to: number, sent: number, ended: number, fate: number, isReply: number, text: number, route: number]} MessageData */
 
 /**
- * A client's operation from its call to its return.
+ * A client's operation from its call to its return. If the outcome is unknown, `returned` is where the client gave up.
  * @typedef {[called: number, returned: number, client: number, text: number, outcome: 'ok'|'failed'|'unknown', isRead: number, label: number]} OperationData
  */
 
@@ -119,6 +122,7 @@
  * @typedef {object} FileData
  * @property {string} name
  * @property {[first: number, lines: string[]][]} excerpts
+ * @property {Record<string, string>} states The states of a line that holds several, by `line#part`.
  */
 
 /**
@@ -142,6 +146,9 @@
  * @property {TraceData[]} traces One trace, or the two sides of a comparison.
  * @property {ComparisonData|null} comparison
  */
+
+/** The bits of `changed` and `outdated` that belong to each value of a state. */
+export const BITS = { role: 1, term: 2, vote: 4, log: 24, commit: 32 };
 
 /** How the diagram draws an event. */
 export const SYMBOLS = ['plain', 'role', 'start', 'stop', 'crash', 'loss', 'trouble', 'message'];

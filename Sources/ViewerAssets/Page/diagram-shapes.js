@@ -4,6 +4,7 @@ import { FATES, SYMBOLS } from './data.js';
 import { ROW } from './diagram-layout.js';
 import { svg } from './dom.js';
 import { clipped } from './format.js';
+import { staysOpen } from './run.js';
 import { partition } from './sorted.js';
 
 /** @typedef {import('./diagram-layout.js').DiagramLayout} Layout */
@@ -100,6 +101,7 @@ function arrow(layout, [from, to, sent, ended, fate, isReply, text, route], isCu
 
 /**
  * The clients' operations, each from its call to its return.
+ * One that stays open has no lower edge, and its left edge continues to the end, beside the later bars of its column.
  * @param {Layout} layout
  * @param {number} top
  * @param {number} bottom
@@ -109,7 +111,16 @@ export function bars(layout, top, bottom, marks) {
   const group = svg('g');
   const { texts } = layout.run.trace;
   const width = Math.max(layout.slotWidth - 6, 3);
+  /** @type {Set<number>} */
+  const continued = new Set();
   for (const bar of layout.bars) {
+    const isOpen = staysOpen(bar.operation);
+    if (isOpen && bar.bottom <= bottom && !continued.has(bar.slot)) {
+      continued.add(bar.slot);
+      const edge = layout.slotX(bar.slot) - width / 2;
+      const start = Math.max(bar.bottom + 8, top - ROW);
+      group.append(svg('path', { class: 'open-end', d: `M${edge} ${start}l-3 6V${Math.max(bottom + ROW, start + 6)}` }));
+    }
     if (bar.bottom < top || bar.top > bottom) continue;
     const [called, returned, , text, outcome, isRead, label] = bar.operation;
     const mark = marks.get(returned) || marks.get(called);
@@ -117,7 +128,9 @@ export function bars(layout, top, bottom, marks) {
     const [y1, y2] = [Math.max(bar.top, top - ROW), Math.min(bar.bottom, bottom + ROW)];
     group.append(svg('g', { class: `operation ${isRead ? 'read' : 'write'} ${outcome}${mark ? ` ${mark.part}` : ''}` },
       svg('title', {}, texts[text]),
-      svg('rect', { x: x - width / 2, y: y1 - 8, width, height: y2 - y1 + 16, rx: 3 }),
+      isOpen
+        ? svg('path', { d: `M${x - width / 2} ${y2 + 8}V${y1 - 8}h${width}V${y2 + 8}` })
+        : svg('rect', { x: x - width / 2, y: y1 - 8, width, height: y2 - y1 + 16, rx: 3 }),
       width >= 34 && svg('text', { x, y: y1 + 4 }, clipped(texts[label], Math.floor(width / 6)))));
   }
   return group;

@@ -1,5 +1,6 @@
 import { symbol } from './diagram-shapes.js';
 import { html, svg } from './dom.js';
+import { staysOpen } from './run.js';
 
 /**
  * @param {string} text
@@ -28,6 +29,9 @@ export function legend(run) {
   if (run.servers.some((lane) => run.tracks[lane].bands.some((one) => one.role === null))) entries.push(band('unknown', 'unknown'));
   if (run.data.messages.length > 0) entries.push(message('request', ''), message('reply', 'reply'));
   if (run.data.operations.length > 0) entries.push(bar('read', 'read'), bar('write', 'write'));
-  if (run.servers.length === 0) entries.push(bar('failed or unknown outcome', 'failed'));
+  if (run.data.operations.some((one) => one[4] !== 'ok' && !staysOpen(one))) entries.push(bar('no effect', 'failed'));
+  if (run.data.operations.some(staysOpen)) {
+    entries.push(entry('outcome unknown: open to the end', svg('g', { class: 'operation write' }, svg('path', { d: 'M-5 7V-6H5V1' }))));
+  }
   return entries;
 }

@@ -1,3 +1,4 @@
+import { BITS } from './data.js';
 import { fill, html } from './dom.js';
 import { clipped } from './format.js';
 import { clamp } from './sorted.js';
@@ -30,6 +31,7 @@ class ShownLog {
   constructor(run, lane, step) {
     const { state, log: [segment, segmentCount, payload, payloadCount, end, snapshot] } = run.at(lane, step);
     this.end = big(end);
+    this.mayHaveMore = end === null || (state[6] & BITS.log) !== 0;
     this.snapshot = big(snapshot) || ZERO;
     this.commit = big(state[5]) || ZERO;
     /** The latest first. */
@@ -97,7 +99,7 @@ function chooseIndices(logs, cited, room) {
  */
 function cell(log, before, index, showsPayload) {
   if (!log.has(index)) {
-    if (log.end === null) return html('td', { class: 'unknown', title: 'The trace does not show where this log ends.' }, '·');
+    if (log.mayHaveMore) return html('td', { class: 'unknown', title: 'The trace does not show where this log ends.' }, '·');
     const isRemoved = before !== null && before.has(index);
     return html('td', isRemoved ? { class: 'removed', title: `Entry ${index} was removed.` } : {}, isRemoved && '×');
   }
@@ -140,7 +142,7 @@ export class LogTable {
     const marked = cited.map((index) => BigInt(index));
     const indices = chooseIndices(logs, marked, Math.floor((this.width - nameWidth) / (digits * 6.5 + 9)));
     if (indices.length === 0) {
-      const isKnown = logs.length > 0 && logs.every((log) => log.end !== null);
+      const isKnown = logs.length > 0 && logs.every((log, i) => log.end !== null && run.lanes[servers[i]].isComplete);
       fill(this.container, html('p', { class: 'nothing' }, isKnown ? 'All logs are empty.' : 'The trace has shown no entries so far.'));
       return;
     }
@@ -156,6 +158,7 @@ export class LogTable {
     fill(this.container,
       html('table', { class: `logs${showsPayloads ? ' with-payloads' : ''}` },
         html('thead', {}, html('tr', {}, html('th', { scope: 'col' }, 'index'), ...headings)), html('tbody', {}, ...rows)),
-      html('p', { class: 'caption' }, 'A cell shows the entry’s term. A green bar means committed.'));
+      html('p', { class: 'caption' }, 'A cell shows the entry’s term. A green bar means committed.',
+        servers.some((lane) => !run.lanes[lane].isComplete) && ' A log may have grown since the trace showed it.'));
   }
 }

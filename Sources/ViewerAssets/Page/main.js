@@ -10,7 +10,7 @@ function parse(id) {
 const { traces, comparison } = parse('data');
 
 function addLines() {
-  /** @type {{traces: {files: Pick<import('./data.js').FileData, 'excerpts'>[]}[]}} */
+  /** @type {{traces: {files: Pick<import('./data.js').FileData, 'excerpts'|'states'>[]}[]}} */
   const lines = parse('lines');
   traces.forEach((trace, i) => trace.files.forEach((file, j) => Object.assign(file, lines.traces[i].files[j])));
 }

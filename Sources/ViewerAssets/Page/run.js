@@ -15,6 +15,14 @@ import { partition } from './sorted.js';
  * @typedef {{from: number[], states: number[], logs: number[], bands: Band[], lastStep: number}} Track
  */
 
+/**
+ * Whether an operation may take effect at any later time: it is not a read, and its outcome is unknown.
+ * @param {import('./data.js').OperationData} operation
+ */
+export function staysOpen([, , , , outcome, isRead]) {
+  return outcome === 'unknown' && !isRead;
+}
+
 /** One Raft group of a trace, indexed for drawing. */
 export class Run {
   /**
@@ -124,13 +132,22 @@ export class Run {
   }
 
   /**
-   * A line of a step's file; undefined if the page does not hold it.
+   * Whether the page holds a step's own state, from a line with several.
+   * @param {number} step
+   */
+  hasOwnState(step) {
+    return `${this.steps.line[step]}#${this.steps.part[step]}` in this.trace.files[this.steps.file[step]].states;
+  }
+
+  /**
+   * A line of a step's file, or a state of its line; undefined if the page does not hold it.
    * @param {number} step
    * @param {number} [offset] The distance from the step's own line.
    * @returns {string|undefined}
    */
   line(step, offset = 0) {
-    const { excerpts } = this.trace.files[this.steps.file[step]];
+    const { excerpts, states } = this.trace.files[this.steps.file[step]];
+    if (this.hasOwnState(step)) return states[`${this.steps.line[step]}#${this.steps.part[step] + offset}`];
     const line = this.steps.line[step] + offset;
     const excerpt = excerpts[partition(excerpts.length, (i) => excerpts[i][0] <= line) - 1];
     return excerpt && excerpt[1][line - excerpt[0]];

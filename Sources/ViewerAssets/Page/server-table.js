@@ -1,3 +1,4 @@
+import { BITS } from './data.js';
 import { fill, html } from './dom.js';
 import { clipped } from './format.js';
 
@@ -5,12 +6,24 @@ import { clipped } from './format.js';
 
 /** Each column's heading, the bits of `changed` that belong to it, and its text. */
 const COLUMNS = /** @type {[string, number, (state: State) => string|number|null][]} */ ([
-  ['role', 1, (state) => (state[0] === 'silent' ? 'down?' : state[0])],
-  ['term', 2, (state) => state[1]],
-  ['vote', 4, (state) => state[2]],
-  ['last entry', 24, ([, , , index, term]) => (index === 0 ? 'none' : index !== null && term !== null ? `${index}@${term}` : index)],
-  ['commit', 32, (state) => state[5]],
+  ['role', BITS.role, (state) => (state[0] === 'silent' ? 'down?' : state[0])],
+  ['term', BITS.term, (state) => state[1]],
+  ['vote', BITS.vote, (state) => state[2]],
+  ['last entry', BITS.log, ([, , , index, term]) => (index === 0 ? 'none' : index !== null && term !== null ? `${index}@${term}` : index)],
+  ['commit', BITS.commit, (state) => state[5]],
 ]);
+
+/**
+ * A column's text. An outdated number is a lower bound, and an outdated vote or zero says nothing.
+ * @param {State} state
+ * @param {number} bits
+ * @param {(state: State) => string|number|null} text
+ */
+function shown(state, bits, text) {
+  const value = text(state);
+  if (value === null || (state[6] & bits) === 0) return value;
+  return bits === BITS.vote || value === 0 || value === 'none' ? null : `≥${value}`;
+}
 
 /** Each server's role, term, vote, last entry and commit index, with the step's changes marked. */
 export class ServerTable {
@@ -32,7 +45,7 @@ export class ServerTable {
       const { state } = run.at(lane, step);
       const before = run.at(lane, since).state;
       const cells = COLUMNS.map(([heading, bits, text]) => {
-        const [value, old] = [text(state), text(before)];
+        const [value, old] = [shown(state, bits, text), shown(before, bits, text)];
         if (value === null) return html('td', { class: 'unknown', title: 'The trace does not show it.' }, '?');
         const isChanged = changed !== null && (changed & bits) !== 0;
         const isRole = heading === 'role';
@@ -47,6 +60,8 @@ export class ServerTable {
     const headings = ['server', ...COLUMNS.map((column) => column[0])].map((text) => html('th', { scope: 'col' }, text));
     fill(this.container, rows.length === 0
       ? html('p', { class: 'nothing' }, 'The trace shows no server.')
-      : html('table', { class: 'servers' }, html('thead', {}, html('tr', {}, ...headings)), html('tbody', {}, ...rows)));
+      : html('table', { class: 'servers' }, html('thead', {}, html('tr', {}, ...headings)), html('tbody', {}, ...rows)),
+    run.servers.some((lane) => !run.lanes[lane].isComplete)
+      && html('p', { class: 'caption' }, 'The trace omits some changes. Values are as last logged; ≥ marks those that later lines do not repeat.'));
   }
 }

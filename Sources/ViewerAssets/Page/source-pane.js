@@ -44,7 +44,8 @@ export class SourcePane {
     for (let offset = -RADIUS; offset <= RADIUS; offset++) {
       const text = run.line(step, offset);
       if (text === undefined) continue;
-      const line = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, String(run.steps.line[step] + offset)), html('code', {}, text));
+      const number = run.hasOwnState(step) ? `#${run.steps.part[step] + offset}` : String(run.steps.line[step] + offset);
+      const line = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, number), html('code', {}, text));
       this.lines.append(line);
       if (offset === 0) own = line;
     }

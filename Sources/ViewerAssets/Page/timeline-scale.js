@@ -5,18 +5,33 @@ const SECOND = 1e6;
 const TIME_INTERVALS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10800, 21600, 43200]
   .map((seconds) => Math.round(seconds * SECOND));
 
+/**
+ * Whether an event's timestamp is earlier than that of its cause, by enough to be visible in the whole run.
+ * @param {import('./run.js').Run} run
+ */
+function hasSkew(run) {
+  const times = run.steps.time;
+  let [first, last] = [Infinity, -Infinity];
+  for (const time of times) if (time !== null) [first, last] = [Math.min(first, time), Math.max(last, time)];
+  return run.data.dependencies.some(([step, cause]) => {
+    const [later, earlier] = [times[step], times[cause]];
+    return later !== null && earlier !== null && earlier - later > (last - first) / 100;
+  });
+}
+
 /** The timeline's axis, in timestamps or in events, and the part of it that is in view. */
 export class TimelineScale {
   /**
    * @param {import('./run.js').Run} run
-   * @param {boolean} wantsTime Timestamps are used only if the run has them.
+   * @param {boolean|null} wantsTime By default, the axis uses timestamps unless they contradict the order of events.
    */
   constructor(run, wantsTime) {
     const times = run.steps.time;
     const firstTime = times.find((time) => time !== null) || 0;
     this.run = run;
     this.hasTime = times.some((time) => time !== null && time !== firstTime);
-    this.isTime = wantsTime && this.hasTime;
+    this.isSkewed = hasSkew(run);
+    this.isTime = this.hasTime && (wantsTime === null ? !this.isSkewed : wantsTime);
     /** The place of each step on the axis. Omitted events take room too. */
     this.values = new Float64Array(run.count);
     const cuts = new Map(run.data.cuts.map((cut) => [cut.step, cut.count]));
@@ -35,6 +50,12 @@ export class TimelineScale {
     this.maximum += padding;
     this.start = this.minimum;
     this.span = this.maximum - this.minimum;
+  }
+
+  /** What a reader must know before comparing two lanes. */
+  get caption() {
+    if (!this.isTime) return this.isSkewed ? 'The axis counts events, because the servers’ timestamps contradict the order of events.' : '';
+    return this.run.servers.length > 1 ? 'Each lane uses its server’s own clock. Bars may overlap or be out of order if the clocks differ.' : '';
   }
 
   /**

@@ -11,12 +11,14 @@ export class Timeline {
   constructor(container, { onSelect }) {
     this.canvas = html('canvas', { role: 'img' });
     this.cursor = html('div', { class: 'cursor' });
+    this.caption = html('p', { class: 'caption' });
     this.width = 0;
     this.axisButton = button({ class: 'axis', title: 'Switch the axis between timestamps and events' }, () => this.switchAxis());
     /** @type {TimelineScale|null} */
     this.scale = null;
     this.step = -1;
-    this.wantsTime = true;
+    /** @type {boolean|null} The reader's choice of axis. */
+    this.wantsTime = null;
     /** @type {import('./data.js').MarkData[]} */
     this.marks = [];
     container.classList.add('timeline');
@@ -24,7 +26,7 @@ export class Timeline {
       html('div', { class: 'joined' },
         iconButton('minus', 'Zoom out', '-', () => this.zoom(0.5)), iconButton('fit', 'Show the whole run', '0', () => this.zoom(0)),
         iconButton('plus', 'Zoom in', '+', () => this.zoom(2))),
-      this.axisButton));
+      this.axisButton), this.caption);
     this.listen(onSelect);
     new ResizeObserver(() => this.draw()).observe(this.canvas);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
@@ -71,8 +73,9 @@ export class Timeline {
 
   /** @private */
   switchAxis() {
-    this.wantsTime = !this.wantsTime;
-    if (this.scale) this.scale = new TimelineScale(this.scale.run, this.wantsTime);
+    if (!this.scale) return;
+    this.wantsTime = !this.scale.isTime;
+    this.scale = new TimelineScale(this.scale.run, this.wantsTime);
     this.draw();
   }
 
@@ -136,5 +139,7 @@ export class Timeline {
     canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${zoom}×`);
     this.axisButton.textContent = scale.isTime ? 'by time' : 'by event';
     this.axisButton.disabled = !scale.hasTime;
+    this.caption.textContent = scale.caption;
+    this.caption.hidden = scale.caption === '';
   }
 }

@@ -104,8 +104,9 @@ struct Diff: ParsableCommand {
   @OptionGroup var colour: ColourOptions
 
   func validate() throws {
-    guard let page, page == "-" || Output(rawValue: page) != nil else { return }
-    throw ValidationError("-o needs the name of an HTML file. --output selects the format of the report.")
+    guard let page, !View.isPageName(page) else { return }
+    throw ValidationError(
+      "-o needs the name of an HTML file (.html or .htm). --output selects the format of the report.")
   }
 
   func run() throws {

@@ -18,7 +18,8 @@ struct View: ParsableCommand {
   @OptionGroup var input: InputOptions
 
   @Option(
-    name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
+    name: [.customShort("o"), .long], help: "Output file (.html), or - for standard output.",
+    completion: .file())
   var output = View.defaultOutput
 
   @Flag(help: "Only write the file.")
@@ -31,6 +32,16 @@ struct View: ParsableCommand {
 
   func validate() throws {
     if max < 1 { throw ValidationError("--max must be at least 1.") }
+    guard output == "-" || Self.isPageName(output) else {
+      throw ValidationError(
+        "-o needs a name that ends in .html or .htm, or - for standard output. 'raft-trace render' writes other formats."
+      )
+    }
+  }
+
+  /// Whether a file is named like an HTML page, so that writing it cannot replace a trace or mislabel the page.
+  static func isPageName(_ path: String) -> Bool {
+    [".html", ".htm"].contains { path.lowercased().hasSuffix($0) }
   }
 
   func run() throws {

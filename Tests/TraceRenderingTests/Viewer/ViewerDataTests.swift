@@ -82,6 +82,30 @@ struct ViewerDataTests {
     }
   }
 
+  @Test("A value that a later line of an incomplete trace does not repeat is outdated")
+  func outdated() throws {
+    let trace = try ViewedTrace([
+      #"{"event":"start","server":"n1","after":{"currentTerm":1,"lastLogIndex":3,"commitIndex":2}}"#,
+      #"{"event":"roleChanged","server":"n1","role":"candidate","after":{"currentTerm":2}}"#,
+      #"{"event":"committed","server":"n1","index":3}"#,
+    ])
+    let states = RunStates(ViewerTrace(trace.recording(), title: "").runs[0], finalStates: [])
+    let outdated: [Set<StateColumn>] = states.stateOfStep.map { states.states.values[$0].outdated }
+    #expect(Array(outdated.prefix(2)) == [[], [.log, .commit]])
+    #expect(!outdated[2].contains(.commit))
+  }
+
+  @Test("The states of a one-line counterexample are found, and not values that resemble them")
+  func lineStates() {
+    let states = [#"{"a":"\"]}"}"#, #"{"state":[[1,{"b":2}]]}"#]
+    let line =
+      #"{"counterexample":{"action":[[[1,{}],{},[2,{}]]],"state":[[1,\#(states[0])],[2,\#(states[1])]]}}"#
+    let bytes = Array(line.utf8)
+    let ranges = bytes.withUnsafeBufferPointer { LineStates.ranges(in: $0) }
+    let found: [Int: String] = ranges.mapValues { String(decoding: bytes[$0], as: UTF8.self) }
+    #expect(found == [1: states[0], 2: states[1]])
+  }
+
   @Test("Shared lists give back every version")
   func sharedLists() {
     var lists = SharedLists<Int>()

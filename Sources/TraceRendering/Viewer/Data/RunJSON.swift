@@ -121,8 +121,10 @@ struct RunJSON {
       after.lastLogTerm.isKnown && after.lastLogTerm != before.lastLogTerm,
       after.commitIndex.isKnown && after.commitIndex != before.commitIndex,
     ]
-    return fields.reversed().reduce(0) { $0 * 2 + ($1 ? 1 : 0) }
+    return Self.bits(fields)
   }
+
+  private static func bits(_ flags: [Bool]) -> Int { flags.reversed().reduce(0) { $0 * 2 + ($1 ? 1 : 0) } }
 
   private func writeStates(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     json.rows("states", states.states.values) { json, state in
@@ -133,6 +135,8 @@ struct RunJSON {
       json.numeral(view.lastLogIndex.value?.rawValue)
       json.numeral(view.lastLogTerm.value?.rawValue)
       json.numeral(view.commitIndex.value?.rawValue)
+      let columns: [StateColumn] = [.role, .term, .term, .log, .log, .commit]
+      json.value(Self.bits(columns.map { state.outdated.contains($0) }))
     }
     json.rows("logs", states.logs.values) { json, log in
       for number in [log.segment, log.segmentCount, log.payload, log.payloadCount] { json.value(number) }

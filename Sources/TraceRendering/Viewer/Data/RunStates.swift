@@ -4,6 +4,8 @@ import TraceFormat
 struct RunStates {
   struct State: Hashable {
     var view = ServerView()
+    /// The values that may have changed since the trace showed them.
+    var outdated: Set<StateColumn> = []
     /// Whether the server's next event is a restart, and the trace does not show when it stopped.
     var isSilent = false
   }
@@ -52,16 +54,18 @@ struct RunStates {
       let server = record.event.server
       var track = tracks.removeValue(forKey: server) ?? Track()
       if let log = record.logBefore { track.log = log }
+      var before = State(view: record.before, outdated: record.outdated.before)
       if record.laneOrdinal != track.eventCount {
-        resume(server, &track, as: record.before, by: step, run)
+        resume(server, &track, as: before, by: step, run)
       } else if record.isRestart, !record.isComplete, record.before.isUp != .known(false),
         let last = track.lastStep
       {
-        let state = states.number(State(view: record.before, isSilent: true))
+        before.isSilent = true
+        let state = states.number(before)
         resumptions.append(Resumption(server: server, step: last + 1, state: state, log: logOfStep[last]))
       }
       track.log.follow(record.event)
-      stateOfStep.append(states.number(State(view: record.after)))
+      stateOfStep.append(states.number(State(view: record.after, outdated: record.outdated.after)))
       logOfStep.append(numberLog(&track))
       (track.lastStep, track.eventCount) = (step, record.laneOrdinal + 1)
       tracks[server] = track
@@ -69,18 +73,18 @@ struct RunStates {
     for (server, state) in finalStates where state.eventCount != tracks[server]?.eventCount {
       var track = tracks[server] ?? Track()
       track.log = state.log
-      resume(server, &track, as: state.view, by: run.steps.count, run)
+      resume(server, &track, as: State(view: state.view, outdated: state.outdated), by: run.steps.count, run)
     }
   }
 
   /// Records that the server's state is unknown from the first cut after its last step, and known again from the last cut.
   private mutating func resume(
-    _ server: ServerID, _ track: inout Track, as view: ServerView, by step: Int, _ run: ViewerRun
+    _ server: ServerID, _ track: inout Track, as resumed: State, by step: Int, _ run: ViewerRun
   ) {
     let previous = track.lastStep ?? -1
     let cuts = run.cuts.map(\.step).filter { $0 > previous && $0 <= step }
     if cuts.count > 1 { resumptions.append(Resumption(server: server, step: cuts[0], state: 0, log: 0)) }
-    let (state, log) = (states.number(State(view: view)), numberLog(&track))
+    let (state, log) = (states.number(resumed), numberLog(&track))
     resumptions.append(
       Resumption(server: server, step: cuts.last ?? (previous < 0 ? 0 : step), state: state, log: log))
   }

@@ -8,6 +8,10 @@ struct SourceLines {
     var wanted: Set<Int> = []
     /// Consecutive lines, and the number of the first.
     var excerpts: [(first: Int, lines: [String])] = []
+    /// The wanted states of lines that hold several, by line.
+    var wantedStates: [Int: Set<Int>] = [:]
+    /// Those states, each with its `line#state`.
+    var states: [(place: String, text: String)] = []
   }
 
   /// The lines are shortened to fit about this many bytes.
@@ -33,6 +37,9 @@ struct SourceLines {
       }
       let radius = positions.count <= Self.manyEvents || cited.contains(position) ? Self.radius : 1
       files[number].wanted.formUnion(Int(place.line) - radius...Int(place.line) + radius)
+      guard place.state > 0 else { continue }
+      files[number].wantedStates[Int(place.line), default: []]
+        .formUnion(Int(place.state) - 1...Int(place.state) + 1)
     }
   }
 
@@ -40,11 +47,12 @@ struct SourceLines {
 
   /// Reads the wanted lines of each text file that `open` can provide.
   mutating func read(_ open: (String) throws -> ByteSource?) rethrows {
-    let share = Self.byteBudget / max(files.reduce(0) { $0 + $1.wanted.count }, 1)
+    let stateCount = files.flatMap { $0.wantedStates.values }.reduce(0) { $0 + $1.count }
+    let share = Self.byteBudget / max(files.reduce(stateCount) { $0 + $1.wanted.count }, 1)
     let length = min(max(share, Self.lineLengths.lowerBound), Self.lineLengths.upperBound)
     for i in files.indices {
       guard let source = try open(files[i].path) else { continue }
-      files[i].excerpts = Self.excerpts(of: LineReader(source), wanted: files[i].wanted, length: length)
+      Self.fill(&files[i], from: LineReader(source), length: length)
     }
   }
 
@@ -53,6 +61,7 @@ struct SourceLines {
     json.objects("files", files) { json, file in
       json.member("name", file.name)
       json.array("excerpts") { _ in }
+      json.object("states") { _ in }
     }
   }
 
@@ -65,36 +74,54 @@ struct SourceLines {
         for line in excerpt.lines { json.value(line) }
         json.endArray()
       }
+      json.object("states") { json in
+        for state in file.states {
+          json.key(text: state.place)
+          json.value(state.text)
+        }
+      }
     }
   }
 
-  private static func excerpts(of reader: LineReader, wanted: Set<Int>, length: Int)
-    -> [(first: Int, lines: [String])]
-  {
+  private static func fill(_ file: inout File, from reader: LineReader, length: Int) {
     reader.skipHole()
     // Positions in a binary file count records, not lines.
     let start = reader.prefix(1024)
-    guard start.count(where: { $0 < 9 || (14..<27).contains($0) }) * 50 <= start.count else { return [] }
-    var excerpts: [(first: Int, lines: [String])] = []
-    let end = wanted.max() ?? 0
+    guard start.count(where: { $0 < 9 || (14..<27).contains($0) }) * 50 <= start.count else { return }
+    let end = file.wanted.max() ?? 0
     while true {
       let line: LineReader.Line
       do throws(ReadingError) {
-        guard let next = try reader.next(), next.number <= end else { return excerpts }
+        guard let next = try reader.next(), next.number <= end else { return }
         line = next
       } catch {
         // The check has already reported it.
         if error.linesBehindAreReadable { continue }
-        return excerpts
+        return
       }
-      guard wanted.contains(line.number) else { continue }
-      if excerpts.last.map({ $0.first + $0.lines.count }) != line.number {
-        excerpts.append((line.number, []))
+      guard file.wanted.contains(line.number) else { continue }
+      if file.excerpts.last.map({ $0.first + $0.lines.count }) != line.number {
+        file.excerpts.append((line.number, []))
       }
       let text = reader.withBytes(of: line) { bytes in
         bytes.withUnsafeBufferPointer { Self.text(of: $0, length: length) }
       }
-      excerpts[excerpts.count - 1].lines.append(text)
+      file.excerpts[file.excerpts.count - 1].lines.append(text)
+      guard let wanted = file.wantedStates[line.number] else { continue }
+      let states = reader.withBytes(of: line) { bytes in
+        bytes.withUnsafeBufferPointer { Self.states(wanted, of: $0, length: length) }
+      }
+      for state in states { file.states.append((place: "\(line.number)#\(state.number)", text: state.text)) }
+    }
+  }
+
+  private static func states(_ wanted: Set<Int>, of bytes: UnsafeBufferPointer<UInt8>, length: Int)
+    -> [(number: Int, text: String)]
+  {
+    let ranges = LineStates.ranges(in: bytes)
+    return wanted.sorted().compactMap { number -> (number: Int, text: String)? in
+      guard let range = ranges[number] else { return nil }
+      return (number, text(of: UnsafeBufferPointer(rebasing: bytes[range]), length: length))
     }
   }
 

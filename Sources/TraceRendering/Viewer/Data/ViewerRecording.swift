@@ -17,6 +17,8 @@ package struct ViewerRecording {
     var eventCount = 0
     var view = ServerView()
     var log = KnownLog()
+    /// The values that may have changed since the trace showed them.
+    var outdated: Set<StateColumn> = []
   }
 
   /// An event that is kept.
@@ -28,6 +30,8 @@ package struct ViewerRecording {
     var laneOrdinal: Int
     var before: ServerView
     var after: ServerView
+    /// The values that may have changed since the trace showed them, before and after the event.
+    var outdated: (before: Set<StateColumn>, after: Set<StateColumn>)
     /// The log before the event, if the lane's previous event may not be kept.
     var logBefore: KnownLog?
     /// Counted from 1 in the order of reading.
@@ -113,6 +117,11 @@ package struct ViewerRecording {
     after.eventCount += 1
     after.view = before.view.after(event)
     after.log.follow(event)
+    if !dialect.isComplete {
+      var selected = SelectedEvent(event: event, ordinal: ordinal, before: before.view, after: after.view)
+      (selected.logBefore, selected.logAfter) = (before.log, after.log)
+      selected.update(&after.outdated)
+    }
     states[lane] = after
     guard isWanted(event, term: event.ownTerm.or(after.view.term)) else {
       filteredCount += 1
@@ -128,7 +137,7 @@ package struct ViewerRecording {
     blocks[last].records.append(
       Record(
         event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
-        before: before.view, after: after.view,
+        before: before.view, after: after.view, outdated: (before.outdated, after.outdated),
         logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, ordinal: ordinal,
         isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages,
         isOrdered: dialect.isOrdered))
