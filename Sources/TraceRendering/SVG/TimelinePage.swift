@@ -9,7 +9,7 @@ package struct TimelinePage {
   private static let textWidth = TimelineSVG.pageWidth - 2 * TimelineSVG.margin
   private static let overlapRemark =
     "Leaders of different terms may overlap because the servers' clocks differ, "
-    + "or because the old leader had not yet learned of the new term."
+    + "or because the old leader had not yet logged the new term."
 
   private let groups: [TimelineSVG]
   private let marks: StoryMarks?

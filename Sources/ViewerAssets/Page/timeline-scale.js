@@ -54,7 +54,9 @@ export class TimelineScale {
 
   /** What a reader must know before comparing two lanes. */
   get caption() {
-    if (!this.isTime) return this.isSkewed ? 'The axis counts events, because the servers’ timestamps contradict the order of events.' : '';
+    if (!this.isTime) {
+      return this.isSkewed ? 'The axis counts events, because the clocks differ. Bars may overlap where no message orders two servers’ events.' : '';
+    }
     return this.run.servers.length > 1 ? 'Each lane uses its server’s own clock. Bars may overlap or be out of order if the clocks differ.' : '';
   }
 
