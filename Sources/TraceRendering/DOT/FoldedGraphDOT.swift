@@ -36,10 +36,12 @@ struct FoldedGraphDOT {
       .map { "\(Self.letter($0)): \($0.text(.role) ?? "")" }
     let roles = Set(letters).sorted().joined(separator: ", ")
     let hasUnknown = chips.contains { Self.text(ofChip: $0, graph.fold).contains("?") }
+    let isCut = graph.nodes.contains { $0.hasHiddenSuccessors && $0.finding == nil }
     let signs =
       [
         roles.isEmpty ? nil : roles + "; the number is the term.",
         hasUnknown ? "?: not shown by the trace." : nil,
+        isCut ? "continues …: leads to states that are not drawn." : nil,
       ].compactMap { $0 } + table.legend(tables)
     return signs.indices.filter { !signs[..<$0].contains(signs[$0]) }.map { signs[$0] }
   }

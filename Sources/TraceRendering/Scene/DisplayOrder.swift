@@ -12,10 +12,23 @@ struct DisplayOrder {
 
   /// Orders the events in time that is linear in their number, for a given number of servers.
   ///
+  /// Events that were chosen from an ordered pool keep its order, because the messages that prove it may not be among them.
+  ///
   /// - Parameter byTime: whether timestamps come before terms in deciding what is open, as they do in a report.
   init(_ events: [SelectedEvent], pairing: MessagePairing, byTime: Bool = false) {
+    let ranks = events.compactMap(\.displayRank)
+    guard ranks.count < events.count else {
+      places = ranks.indices.sorted { ranks[$0] < ranks[$1] }
+      return
+    }
     var merge = Merge(events, links: CausalLinks(events, pairing: pairing), byTime: byTime)
     places = merge.run()
+  }
+
+  /// Whether the events are the lines of one file, and not several servers' logs one after the other.
+  static func areInterleaved(_ events: [SelectedEvent]) -> Bool {
+    events.allSatisfy { $0.event.position.file == events.first?.event.position.file }
+      && !Merge.areConcatenatedLogs(events)
   }
 
   /// What decides between events that nothing proves to be ordered.
@@ -77,7 +90,7 @@ private struct Merge {
   }
 
   /// Whether the events have timestamps, and each server's events follow all those of the server before.
-  private static func areConcatenatedLogs(_ events: [SelectedEvent]) -> Bool {
+  static func areConcatenatedLogs(_ events: [SelectedEvent]) -> Bool {
     let changes = zip(events, events.dropFirst()).count { $0.event.server != $1.event.server }
     return events.allSatisfy { $0.event.time.isKnown } && changes < Set(events.map(\.event.server)).count
   }

@@ -19,6 +19,9 @@ struct EventLabels {
 
   /// What the event did, to follow its server's name; of a mere observation, what it shows that was not known.
   func label(_ selected: SelectedEvent) -> String {
+    if selected.isContinuation, selected.event.kind == .start { return "is still starting" }
+    if selected.isContinuation, selected.event.kind == .stop { return "is still shutting down" }
+    if selected.event.kind == .start, !selected.isFirst { return "restarts" }
     guard selected.event.kind == .observed else { return label(selected.event, term: selected.term) }
     let news = StateColumn.allCases.compactMap { column -> String? in
       guard let text = selected.after.text(column, self) else { return nil }

@@ -4,7 +4,7 @@ import TraceFormat
 /// Keeps, in bounded memory, the events among which a diagram chooses.
 ///
 /// A short trace is kept whole. Of a long one it keeps both ends, the surroundings of the marked lines, the events of the story's terms
-/// and indices, and the first and last elections and changes of role.
+/// and indices, and the first and last elections and changes of role, each change with the state of the other servers.
 struct EventPool {
   /// The number of events that are kept before a marked line, and after it.
   private static let windowSize = 300
@@ -18,6 +18,9 @@ struct EventPool {
   private var related = EndsBuffer<SelectedEvent>(capacity: endSize)
   private var elections = EndsBuffer<SelectedEvent>(capacity: endSize)
   private var turns = EndsBuffer<SelectedEvent>(capacity: endSize)
+  /// The other servers' latest events at each turn, and where the filter begins to admit events.
+  private var bystanders = EndsBuffer<SelectedEvent>(capacity: 2 * endSize)
+  private var wasAdmitted = true
   private var windows: [SelectedEvent] = []
   private var recent: [SelectedEvent] = []
   private var remainingInWindow = 0
@@ -33,7 +36,9 @@ struct EventPool {
   }
 
   /// The number of events in memory.
-  var held: Int { ends.held + related.held + elections.held + turns.held + windows.count + recent.count }
+  var held: Int {
+    ends.held + related.held + elections.held + turns.held + bystanders.held + windows.count + recent.count
+  }
 
   /// Follows the event's server through the event.
   func advance(_ event: TraceEvent, ordinal: Int) -> SelectedEvent {
@@ -44,12 +49,14 @@ struct EventPool {
   mutating func add(_ selected: SelectedEvent) {
     let server = Int(selected.event.server.rawValue)
     while latest.count <= server { latest.append(nil) }
-    if selected.event.kind == .start, var last = latest[server] {
+    if selected.event.kind == .start, !selected.isFirst, !selected.isContinuation, var last = latest[server] {
       last.sequel = .restart
       turns.append(last)
     }
     latest[server] = selected
     if selected.isTurn { turns.append(selected) }
+    if selected.isTurn || (selected.isAdmitted && !wasAdmitted) { addBystanders(of: selected) }
+    wasAdmitted = selected.isAdmitted
     guard selected.isAdmitted else { return }
     ends.append(selected)
     if selected.event.kind.isElectionStep { elections.append(selected) }
@@ -70,7 +77,33 @@ struct EventPool {
     where selected.sequel != .more || byOrdinal[selected.ordinal] == nil {
       byOrdinal[selected.ordinal] = selected
     }
-    return byOrdinal.keys.sorted().compactMap { byOrdinal[$0] }
+    for bystander in bystanders.all {
+      byOrdinal[bystander.ordinal, default: bystander].knownUntil = bystander.knownUntil
+    }
+    return Self.markingGaps(byOrdinal.keys.sorted().compactMap { byOrdinal[$0] })
+  }
+
+  /// Sets `knownUntil` in exactly those events whose server's next event was not kept.
+  private static func markingGaps(_ events: [SelectedEvent]) -> [SelectedEvent] {
+    var events = events
+    var following: [ServerID: Int] = [:]
+    for place in events.indices.reversed() {
+      let selected = events[place]
+      let next = following.updateValue(selected.earlierEvents, forKey: selected.event.server)
+      let hasGap = next.map { $0 > selected.earlierEvents + 1 } ?? false
+      events[place].knownUntil = hasGap ? selected.knownUntil ?? selected.ordinal : nil
+    }
+    return events
+  }
+
+  /// Keeps the state of the other servers of the same file, without offering their events for drawing.
+  private mutating func addBystanders(of selected: SelectedEvent) {
+    for case var other? in latest
+    where other.ordinal != selected.ordinal && other.event.position.file == selected.event.position.file {
+      other.isAdmitted = false
+      other.knownUntil = selected.ordinal
+      bystanders.append(other)
+    }
   }
 
   private func isRelated(_ selected: SelectedEvent) -> Bool {

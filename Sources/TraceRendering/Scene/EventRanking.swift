@@ -9,6 +9,10 @@ struct EventRanking {
 
   /// The events that the filter admits, in the order of reading and with their marks.
   let events: [SelectedEvent]
+  /// All events of the pool, in the order of reading.
+  let pool: [SelectedEvent]
+  /// The story's marks, with warnings numbered in the order of display.
+  let marks: StoryMarks
   /// The events that change a server's role or end its log, whether the filter admits them or not.
   private let turns: [SelectedEvent]
   /// The places of the marked events, the numbered ones first.
@@ -16,11 +20,20 @@ struct EventRanking {
   private let exchanges: [(places: [Int], relevance: Relevance)]
 
   init(_ pool: [SelectedEvent], marks: StoryMarks) {
+    let pool = Self.ordered(pool)
+    var marks = marks
     var events = pool.filter { selected in
       let isRepeat = selected.event.kind == .observed && selected.after == selected.before
       return selected.isAdmitted && (!isRepeat || marks.mark(at: selected.event.position) != nil)
     }
     let marked = Self.attach(marks, to: &events)
+    if !marks.isViolation {
+      let order = marked.sorted { events[$0].displayKey < events[$1].displayKey }
+      marks.renumber(startingWith: order.map { events[$0].event.position })
+      for place in marked { events[place].mark = marks.mark(at: events[place].event.position) }
+    }
+    self.pool = pool
+    self.marks = marks
     self.events = events
     self.marked = marked
     turns = pool.filter { $0.isTurn || $0.sequel != .more }
@@ -58,6 +71,16 @@ struct EventRanking {
       if ![.lifecycle, .roles].contains(selected.event.kind.category) { selected.event.kind = .observed }
       return selected
     }
+  }
+
+  /// Gives each event its place in the order of display, while the messages that prove this order are at hand.
+  private static func ordered(_ pool: [SelectedEvent]) -> [SelectedEvent] {
+    // The lines of one file are a better order than messages that are paired across a gap.
+    if pool.contains(where: { $0.knownUntil != nil }), DisplayOrder.areInterleaved(pool) { return pool }
+    var pool = pool
+    let order = DisplayOrder(pool, pairing: MessagePairing(pool.map(\.event)), byTime: true).places
+    for (rank, place) in order.enumerated() { pool[place].displayRank = rank }
+    return pool
   }
 
   /// Gives each mark to the event of its line that fits it best, and returns their places.

@@ -42,6 +42,8 @@ struct MessageIndex {
   }
 
   private var sendings: [(message: Message, place: Int, hasArrived: Bool)] = []
+  /// The servers that a request for votes without a destination has reached, by its number; it is sent to all of them.
+  private var receivers: [Int: Set<ServerID>] = [:]
   private var byContent: [Message: Queue] = [:]
   private var byRoute: [Route: Queue] = [:]
 
@@ -55,7 +57,14 @@ struct MessageIndex {
   /// Returns the place of the earliest sending that may be of this message, and marks it as arrived.
   mutating func receive(_ message: Message) -> Int? {
     guard let number = takeEqual(message) ?? takeAgreeing(message) else { return nil }
-    sendings[number].hasArrived = true
+    let sent = sendings[number].message
+    let isBroadcast =
+      !sent.destination.isKnown && [.requestVoteRequest, .preVoteRequest].contains(sent.body.type)
+    if isBroadcast, let receiver = message.destination.value {
+      receivers[number, default: []].insert(receiver)
+    } else {
+      sendings[number].hasArrived = true
+    }
     return sendings[number].place
   }
 
@@ -72,6 +81,9 @@ struct MessageIndex {
       let near = max(0, queue.cursor - Self.reach)..<min(queue.numbers.count, queue.cursor + Self.reach)
       let offset = near.first {
         let number = queue.numbers[$0]
+        if let receiver = message.destination.value, receivers[number]?.contains(receiver) == true {
+          return false
+        }
         return !sendings[number].hasArrived && sendings[number].message.agrees(with: message)
       }
       return offset.map { (route, $0, queue.numbers[$0]) }

@@ -31,13 +31,14 @@ extension EventLabels {
     "\(index)" + (term.value.map { "@\($0)" } ?? "")
   }
 
-  /// The entries of a batch as `5@4` or `5–7`, or their number.
+  /// The entries of a batch as `5@4`, `5–7@4` or `5@3–7@4`, or their number.
   func words(_ batch: EntryBatch) -> String {
     guard let first = batch.entries.first, let last = batch.entries.last else {
       return batch.count.value.map { Numerals.count($0, "entry", "entries") } ?? "entries"
     }
-    return first.index == last.index
-      ? entry(last.index, last.term) : "\(first.index)–\(entry(last.index, last.term))"
+    guard first.index != last.index else { return entry(last.index, last.term) }
+    let start = entry(first.index, first.term == last.term ? .unknown : first.term)
+    return "\(start)–\(entry(last.index, last.term))"
   }
 
   private func label(_ request: AppendEntriesRequest, _ term: String) -> String {

@@ -7,7 +7,7 @@ import TraceFormat
 struct MessagePairing {
   /// Where the message that arrives with an event was sent, by the event's place; nil where it was not seen.
   private(set) var departures: [Int?]
-  /// Where the message that an event sends arrives, by the event's place.
+  /// Where the message that an event sends arrives, by the event's place; for a broadcast, one of its arrivals.
   private(set) var arrivals: [Int?]
   /// Where the message that the network duplicates with an event was sent, by the event's place.
   private(set) var originals: [Int: Int] = [:]

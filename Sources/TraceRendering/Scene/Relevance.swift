@@ -7,7 +7,7 @@ enum Relevance: Int, Comparable {
   case cited
   /// An election or fault that the story rests on.
   case landmark
-  /// A candidacy, the end of a leader's term, or a leader's step on an entry that the story is about.
+  /// A candidacy, a follower's fault, the end of a leader's term, or a leader's step on an entry that the story is about.
   case turn
   /// A vote or entry that leads to a landmark, with its messages.
   case support
@@ -67,7 +67,8 @@ struct RelevanceRating {
     if selected.becomes(.leader) { return isOfElection ? .landmark : isDuring ? .surrounding : .routine }
     if selected.becomes(.candidate) { return isOfElection ? .turn : isViolation ? .routine : .surrounding }
     if selected.event.kind.category == .lifecycle {
-      return !isViolation ? .landmark : isDuring ? .surrounding : .routine
+      let endsLeadership = selected.before.role == .known(.leader)
+      return !isViolation ? (endsLeadership ? .landmark : .turn) : isDuring ? .surrounding : .routine
     }
     if selected.before.role == .known(.leader), selected.after.role == .known(.follower), isDuring {
       return isViolation ? .surrounding : .turn
@@ -126,8 +127,8 @@ extension SelectedEvent {
     if becomes(.leader) || becomes(.candidate) { return false }
     if before.role == .known(.leader), after.role == .known(.follower) { return false }
     switch event.kind {
-    case .start: return isFirst
-    case .stop, .crash: return before.isUp == .known(false)
+    case .start: return isFirst || isContinuation
+    case .stop, .crash: return isContinuation || before.isUp == .known(false)
     case .roleChanged(let role): return role == .follower || before.role == after.role
     case .voteDecided(let vote): return vote.candidate == event.server
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),

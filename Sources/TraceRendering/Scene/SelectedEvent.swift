@@ -20,14 +20,25 @@ struct SelectedEvent: Sendable {
   var mark: StoryMark?
   /// Whether the filter admits the event.
   var isAdmitted = true
-  /// Whether this is the server's first event.
+  /// Whether no earlier event shows that the server has run.
   var isFirst = false
+  /// Whether the event is a further line about the start or shutdown that the server's previous event reported.
+  var isContinuation = false
+  /// The number of the server's earlier events.
+  var earlierEvents = 0
   /// The number of the server's earlier events for which `isTurn` holds; a jump between two events means that some were left out.
   var earlierTurns = 0
   var sequel = Sequel.more
+  /// The place in the display order of all pooled events, which include the messages that a diagram omits.
+  var displayRank: Int?
+  /// If the pool lacks the server's next event, the ordinal up to which `after` is known to hold.
+  var knownUntil: Int?
 
   /// The term that the event is about, or else the server's own as far as it is known.
   var term: Observed<Term> { event.ownTerm.or(after.term) }
+
+  /// Sorts the events of one pool into the order of display.
+  var displayKey: Int { displayRank ?? ordinal }
 
   /// Whether the server starts, stops or changes its role.
   var isTurn: Bool {
@@ -36,19 +47,41 @@ struct SelectedEvent: Sendable {
 }
 
 extension SelectedEvent {
+  /// The longest time between two lines about one start, in nanoseconds.
+  private static let startDuration: Int64 = 250_000_000
+
   /// Follows a server through an event.
   ///
   /// - Parameter previous: the server's previous event.
   init(_ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?) {
     let view = previous?.after ?? ServerView()
     self.init(event: event, ordinal: ordinal, before: view, after: view.after(event))
-    isFirst = previous == nil
+    isFirst = previous.map { $0.isFirst && $0.mayPrecedeFirstStart } ?? true
     if let previous {
+      isContinuation = Self.continues(previous.event, with: event)
+      earlierEvents = previous.earlierEvents + 1
       logBefore = previous.logAfter
       earlierTurns = previous.earlierTurns + (previous.isTurn ? 1 : 0)
     }
     logAfter = logBefore
     logAfter.follow(event)
+  }
+
+  /// Whether a server can log the event while it is set up.
+  private var mayPrecedeFirstStart: Bool {
+    switch event.kind {
+    case .serverNamed, .configurationProposed, .configurationInUse, .observed: after == ServerView()
+    case .troubleReported(let report): report.trouble == .memberAdded && after == ServerView()
+    default: false
+    }
+  }
+
+  private static func continues(_ previous: TraceEvent, with event: TraceEvent) -> Bool {
+    if previous.kind == .stop, event.kind == .stop { return true }
+    guard previous.kind == .start, event.kind == .start, let earlier = previous.time.value,
+      let later = event.time.value
+    else { return false }
+    return (0...startDuration).contains(later.nanoseconds &- earlier.nanoseconds)
   }
 }
 

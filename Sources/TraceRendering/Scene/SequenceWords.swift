@@ -64,8 +64,8 @@ struct SequenceWords {
     case .start:
       var recovered = Recovered(event.observation)
       recovered.commitIndex = .unknown
-      return (selected.isFirst ? "starts" : "restarts") + sentences.phrase(recovered, of: event.server)
-    case .stop: return "shuts down"
+      return labels.label(selected) + sentences.phrase(recovered, of: event.server)
+    case .stop: return selected.isContinuation ? labels.label(selected) : "shuts down"
     case .roleChanged(.follower) where selected.before.role == .known(.leader):
       return "steps down to follower" + term
     case .roleChanged(let role): return role.word + term

@@ -52,15 +52,32 @@ struct ServerView: Hashable, Sendable, BitwiseCopyable {
     case .stop, .crash:
       isUp = .known(false)
       role = .unknown
-    case .roleChanged(let role): self.role = .known(role)
-    case .voteDecided(let vote): decide(vote)
+    case .roleChanged(let role):
+      self.role = .known(role)
+      // A candidacy begins a new term, so the last term and vote are out of date.
+      if role == .candidate, !event.observation.currentTerm.isKnown {
+        term = .unknown
+        votedFor = .unknown
+      }
+    case .voteDecided(let vote): decide(vote, as: event.server)
     case .entriesAppended(let batch): append(batch)
     case .logTruncated(let index): endLog(at: .known(index.previous), term: .unknown)
     case .committed(let advance): commitIndex = .known(advance.index)
     case .snapshotInstalled(let snapshot):
       endLog(at: .known(snapshot.lastIncludedIndex), term: snapshot.lastIncludedTerm)
-    case .messageSent(let message): overtake(with: message)
-    case .serverNamed, .campaignStarted, .leaderObserved, .messageReceived, .messageDropped,
+    case .messageSent(let message):
+      overtake(with: message)
+      if message.body.type == .requestVoteRequest, !event.observation.currentTerm.isKnown {
+        campaign(in: message.term)
+      }
+    case .messageReceived(let message):
+      // A vote is granted in the candidate's own term, but it can arrive late, so it only corrects an older term.
+      if case .requestVoteResponse(let response) = message.body, response.voteGranted == .known(true),
+        !event.observation.currentTerm.isKnown, term.isKnown
+      {
+        campaign(in: message.term)
+      }
+    case .serverNamed, .campaignStarted, .leaderObserved, .messageDropped,
       .messageDuplicated, .persisted, .applied, .snapshotTaken, .configurationProposed, .configurationInUse,
       .clientCalled, .clientReturned, .leaseHeld, .troubleReported, .observed:
       break
@@ -77,8 +94,17 @@ struct ServerView: Hashable, Sendable, BitwiseCopyable {
     term = newTerm
   }
 
-  private mutating func decide(_ vote: VoteDecision) {
+  /// Enters a later term in which the server is seen to campaign; a candidate remains one.
+  private mutating func campaign(in newTerm: Observed<Term>) {
+    guard let new = newTerm.value, term.value.map({ $0 < new }) ?? true else { return }
+    let wasCandidate = role == .known(.candidate)
+    enter(newTerm)
+    if wasCandidate { role = .known(.candidate) }
+  }
+
+  private mutating func decide(_ vote: VoteDecision, as voter: ServerID) {
     guard vote.isGranted, !vote.isPreVote else { return }
+    if vote.candidate == voter { campaign(in: vote.term) }
     enter(vote.term)
     votedFor = .known(vote.candidate)
   }

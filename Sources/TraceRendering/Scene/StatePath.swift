@@ -59,6 +59,7 @@ struct StatePath {
     var servers = initial
     var hasMoved: Set<Int> = []
     var taken: [SelectedEvent] = []
+    var latest = [SelectedEvent?](repeating: nil, count: servers.count)
     for (selected, row, isDrawn) in events {
       // What a server did before the first step belongs to the initial state, whether it is drawn or not.
       if steps.isEmpty {
@@ -66,6 +67,7 @@ struct StatePath {
         initial = servers
       }
       servers[row].show(selected.after, log: selected.logAfter, labels: labels)
+      latest[row] = selected
       if !selection.isComplete { selected.update(&servers[row].outdated) }
       let step = isDrawn ? self.step(selected, number: opening.count + steps.count + 1, isOneFile) : nil
       let isCited = step?.mark != nil || selected.mark != nil
@@ -74,9 +76,13 @@ struct StatePath {
         if let step { opening.append(step) }
       } else if let step {
         hasMoved.insert(row)
+        var shown = servers
+        for other in shown.indices where other != row {
+          shown[other].outdated.formUnion(latest[other]?.columnsLost(before: selected) ?? [])
+        }
         steps.append(
           Step(
-            step: step, row: row, servers: servers, isCrash: selected.event.kind == .crash,
+            step: step, row: row, servers: shown, isCrash: selected.event.kind == .crash,
             onlyReveals: selected.onlyReveals))
         taken.append(selected)
       }
@@ -156,7 +162,7 @@ extension EventRanking {
     let ordinals = Set(kept.map(\.ordinal))
     var result: [SelectedEvent] = []
     var pending: [SelectedEvent] = []
-    for var selected in events {
+    for var selected in pool.sorted(by: { $0.displayKey < $1.displayKey }) {
       pending.removeAll { $0.event.server == selected.event.server }
       if ordinals.contains(selected.ordinal) {
         result += pending
@@ -188,10 +194,18 @@ extension SelectedEvent {
     }
   }
 
+  /// The columns that may have changed, by the time of another server's event, in events that the pool did not keep.
+  fileprivate func columnsLost(before other: SelectedEvent) -> Set<StateColumn> {
+    guard let knownUntil, after.isUp != .known(false),
+      other.event.position.file != event.position.file || other.ordinal > knownUntil
+    else { return [] }
+    return after.role == .known(.leader) ? [.log, .commit] : [.term, .log, .commit]
+  }
+
   /// Whether the event shows something about a server that need not have happened just then.
   fileprivate var onlyReveals: Bool {
     switch event.kind {
-    case .start: before == ServerView()
+    case .start: before == ServerView() || isContinuation
     case .serverNamed, .roleChanged(.follower), .roleChanged(.learner), .configurationInUse, .observed:
       after.agrees(with: before)
     default: false
@@ -201,7 +215,7 @@ extension SelectedEvent {
   fileprivate var importance: StateGraph.Importance {
     if becomes(.leader) { return .election }
     switch event.kind {
-    case .start, .stop, .crash: return .fault
+    case .start, .stop, .crash: return isContinuation ? .minor : .fault
     case _ where mark != nil: return .cited
     case .logTruncated, .snapshotInstalled: return .loss
     case _ where before.role == .known(.leader) && after.role != before.role: return .loss

@@ -19,7 +19,7 @@ struct StoryMark: Sendable {
   /// Nil if a warning is about no particular server.
   var server: ServerID?
   var part: Part
-  /// Counted from 1 in the order of the report; nil for context and consequences.
+  /// Counted from 1 in the order of the report, or for warnings of the diagram; nil for context and consequences.
   var number: Int?
   /// The report's word for the part: "proof", "cause", "suspect", "warning", or "violates" with a property.
   var word: String

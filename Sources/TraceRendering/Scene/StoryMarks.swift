@@ -45,7 +45,17 @@ struct StoryMarks: Sendable {
   func mark(at position: SourcePosition) -> StoryMark? { places[position].map { all[$0] } }
 
   /// The marks that have a number, in the order of their numbers.
-  var numbered: [StoryMark] { all.filter { $0.number != nil } }
+  var numbered: [StoryMark] {
+    all.filter { $0.number != nil }.sorted { ($0.number ?? 0) < ($1.number ?? 0) }
+  }
+
+  /// Numbers the marks of these lines first, in the given order.
+  mutating func renumber(startingWith lines: [SourcePosition]) {
+    let order = (lines.compactMap { places[$0] } + Array(all.indices)).uniqued.filter {
+      all[$0].number != nil
+    }
+    for (number, place) in zip(1..., order) { all[place].number = number }
+  }
 
   var isViolation: Bool { property != nil }
 

@@ -98,7 +98,7 @@ package struct StorySelector {
   private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {
     let kept = places.sorted().map { ranking.events[$0] }
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
-    selection.marks = marks
+    selection.marks = ranking.marks
     selection.isComplete = isComplete
     selection.isExhaustive = extent == .all
     selection.background = ranking.background(besides: kept)

@@ -89,6 +89,7 @@ struct SpaceTimeArrows {
     var content = sent ?? message
     content.destination = message.destination
     guard add(content, start == nil ? .onlyReceived : .delivered, from: start, to: place) else { return }
+    arrows[arrows.count - 1].isArrivalImplied = events[place].event.kind.message == nil
     if isDuplicate {
       arrows[arrows.count - 1].isDuplicate = true
       arrows[arrows.count - 1].label = "duplicate: " + words.label(content)

@@ -125,19 +125,26 @@ struct SpaceTimeLayout {
     broadcast = []
   }
 
-  /// Ends the arrows that would cross a new text, if they are about to arrive and no event of their lanes comes first.
+  /// Ends the arrows that would cross a new text, if they are about to arrive.
+  ///
+  /// An arrival stays below the receiver's earlier events, and below the sender's notes and changes of role.
   private mutating func clear(_ column: Int, for lane: Int) {
     guard flightsPerColumn[column] > 0 else { return }
-    var busy: Set<Int> = [lane]
+    var noted: Set<Int> = [lane]
+    var changed: Set<Int> = []
+    var busy: Set<Int> = []
     for item in scene.items[(index + 1)...].prefix(Self.lookahead) {
       switch item {
       case .pause: return
-      case .note(let note): busy.insert(note.lane)
-      case .band(let lane, _, _): busy.insert(lane)
+      case .note(let note): noted.insert(note.lane)
+      case .band(let lane, _, _): changed.insert(lane)
       case .departure(let number): busy.insert(scene.arrows[number].source)
       case .arrival(let number):
         let arrow = scene.arrows[number]
-        let isFree = !busy.contains(arrow.source) && !busy.contains(arrow.destination)
+        let ends = [arrow.source, arrow.destination]
+        let isFree =
+          !busy.contains(arrow.destination) && noted.isDisjoint(with: ends)
+          && (arrow.isArrivalImplied || changed.isDisjoint(with: ends))
         if isFree, flights[number] != nil, arrow.columns.contains(column) {
           arrive(number)
         } else {

@@ -50,6 +50,8 @@ struct SpaceTimeScene {
     var isResponse: Bool
     /// Whether this is a second delivery, which leaves where the original did.
     var isDuplicate = false
+    /// Whether the trace shows only the vote, so that the request may have arrived earlier.
+    var isArrivalImplied = false
   }
 
   enum Item {

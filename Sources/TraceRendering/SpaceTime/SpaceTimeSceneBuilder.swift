@@ -138,6 +138,7 @@ struct SpaceTimeSceneBuilder {
 
   private static func symbol(of selected: SelectedEvent) -> DiagramSymbol {
     if let mark = selected.mark, mark.part != .context { return .mark(mark.number, mark.part) }
+    if selected.isContinuation { return .event }
     switch selected.event.kind {
     case .start: return .restart
     case .stop: return .stop

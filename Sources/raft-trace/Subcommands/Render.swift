@@ -31,7 +31,7 @@ struct Render: ParsableCommand {
     help: "Output format, overriding the extension. Required with -o - (standard output).")
   var pictureFile: PictureFile?
 
-  @Option(help: "The diagram to draw. (default: sequence for .mmd, otherwise state)")
+  @Option(help: "The diagram to draw. (default: sequence for .mmd and for a client history, otherwise state)")
   var view: DiagramView?
 
   @OptionGroup var filter: FilterOptions
@@ -82,7 +82,9 @@ struct Render: ParsableCommand {
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let drawing: (bytes: [UInt8], summary: String)
-    switch view ?? (format == .mmd ? .sequence : .state) {
+    // A client history has no servers, and so no states.
+    let isHistory = format == .svg && result.report.servers.isEmpty
+    switch view ?? (format == .mmd || isHistory ? .sequence : .state) {
     case .state:
       let selection = try select(.stateGraph, result, input, files)
       drawing = try stateGraph(selection, result.symbols, as: format)
