@@ -32,7 +32,7 @@ struct Participants {
     let named =
       Self.sorted(servers.sorted().map { (.server($0), sentences.name($0)) })
       + Self.sorted(
-        clients.sorted { $0.rawValue < $1.rawValue }.map { (.client($0), "client " + sentences.phrase($0)) })
+        clients.sorted { $0.rawValue < $1.rawValue }.map { (.client($0), sentences.client($0)) })
     self.symbols = symbols
     serverCount = servers.count
     names = named.map(\.name)

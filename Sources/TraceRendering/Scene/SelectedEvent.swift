@@ -76,7 +76,8 @@ extension SelectedEvent {
     }
   }
 
-  private static func continues(_ previous: TraceEvent, with event: TraceEvent) -> Bool {
+  /// Whether both events are lines about the same start or shutdown.
+  static func continues(_ previous: TraceEvent, with event: TraceEvent) -> Bool {
     if previous.kind == .stop, event.kind == .stop { return true }
     guard previous.kind == .start, event.kind == .start, let earlier = previous.time.value,
       let later = event.time.value

@@ -89,7 +89,7 @@ struct SequenceWords {
   }
 
   private func result(_ operation: ClientOperation, of event: TraceEvent) -> String {
-    let client = "client \(sentences.phrase(operation.client))"
+    let client = sentences.client(operation.client)
     let text =
       switch operation.outcome.value {
       case .indefinite?: "\(client) does not learn the outcome"
@@ -102,7 +102,7 @@ struct SequenceWords {
 
   /// Drops the subject if the client has a lane of its own.
   private func withoutClient(_ text: String, _ operation: ClientOperation, of event: TraceEvent) -> String {
-    let client = "client \(sentences.phrase(operation.client))"
+    let client = sentences.client(operation.client)
     guard labels.symbols.areClients(event.server), text.hasPrefix(client) else { return text }
     let rest = text.dropFirst(client.count)
     let clause = String(rest.dropFirst(rest.hasPrefix("'s ") ? 3 : 1))

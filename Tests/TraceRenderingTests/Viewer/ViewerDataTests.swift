@@ -37,6 +37,14 @@ struct ViewerDataTests {
     #expect(Set(placed.story).isSuperset(of: placed.marks.map(\.step)) && placed.story.count < 20)
   }
 
+  @Test("Two lines about one start are one restart")
+  func repeatedStart() throws {
+    let starts = ["00.000", "05.000", "05.010"].map {
+      #"{"event":"start","server":"n1","time":"2026-01-01T00:00:\#($0)Z"}"#
+    }
+    #expect(try ViewedTrace(starts).recording().records.map(\.isRestart) == [false, true, false])
+  }
+
   @Test("Every dependency and every departure comes before its step")
   func order() throws {
     let run = ViewerTrace(try ViewedTrace(paths: Self.twoLeaders).recording(), title: "").runs[0]

@@ -1,9 +1,15 @@
 import TraceFormat
 
 extension Sentences {
+  /// A client's name with the word "client", which is not repeated if the name begins with it.
+  func client(_ name: NameID) -> String {
+    let text = phrase(name)
+    return text.hasPrefix("client") ? text : "client \(text)"
+  }
+
   /// Describes a call, with the client as the subject.
   func asks(_ operation: ClientOperation) -> String {
-    let client = "client \(phrase(operation.client))"
+    let client = self.client(operation.client)
     return switch operation.action.value {
     case .read: "\(client) asks to read \(object(operation))"
     case .write: "\(client) asks to write \(value(operation)) to \(object(operation))"
@@ -15,7 +21,7 @@ extension Sentences {
 
   /// Describes a return, with the client as the subject.
   func isAnswered(_ operation: ClientOperation) -> String {
-    let client = "client \(phrase(operation.client))"
+    let client = self.client(operation.client)
     let place = operation.index.value.map { " at index \($0)" } ?? ""
     let outcome = operation.outcome == .known(.failed) ? "fails" : "is acknowledged" + place
     return switch operation.action.value {

@@ -17,8 +17,8 @@ struct StepSentences {
     var inTerm: String { sentences.phrase(record.term, after: "in") }
     switch record.event.kind {
     case .start:
-      return "\(name) \(record.isRestart ? "restarts" : "starts")"
-        + sentences.phrase(Recovered(record.event.observation), of: server)
+      let verb = record.isContinuation ? "is still starting" : record.isRestart ? "restarts" : "starts"
+      return "\(name) \(verb)" + sentences.phrase(Recovered(record.event.observation), of: server)
     case .roleChanged(let role): return "\(name) becomes \(sentences.phrase(role))\(inTerm)"
     case .campaignStarted: return "\(name) starts an election"
     case .voteDecided(let vote):
@@ -63,7 +63,7 @@ struct StepSentences {
   }
 
   private func answer(_ operation: ClientOperation) -> String {
-    let client = "client \(sentences.phrase(operation.client))"
+    let client = sentences.client(operation.client)
     if operation.outcome == .known(.indefinite) { return "\(client)'s request has an unknown outcome" }
     if operation.outcome == .known(.failed), operation.action.value ?? .read == .read, !operation.isAppend {
       return "\(client)'s request fails"

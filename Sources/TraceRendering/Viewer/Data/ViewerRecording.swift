@@ -17,6 +17,7 @@ package struct ViewerRecording {
     var eventCount = 0
     var view = ServerView()
     var log = KnownLog()
+    var latest: TraceEvent?
     /// The values that may have changed since the trace showed them.
     var outdated: Set<StateColumn> = []
   }
@@ -41,6 +42,8 @@ package struct ViewerRecording {
     var showsArrivals: Bool
     /// Whether the source lists every cause before its effect.
     var isOrdered: Bool
+    /// Whether the event is a further line about the start or shutdown that the lane's previous event reported.
+    var isContinuation: Bool
   }
 
   private struct Block {
@@ -115,6 +118,7 @@ package struct ViewerRecording {
     let before = states[lane] ?? LaneState()
     var after = before
     after.eventCount += 1
+    after.latest = event
     after.view = before.view.after(event)
     after.log.follow(event)
     if !dialect.isComplete {
@@ -140,7 +144,8 @@ package struct ViewerRecording {
         before: before.view, after: after.view, outdated: (before.outdated, after.outdated),
         logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, ordinal: ordinal,
         isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages,
-        isOrdered: dialect.isOrdered))
+        isOrdered: dialect.isOrdered,
+        isContinuation: before.latest.map { SelectedEvent.continues($0, with: event) } ?? false))
     if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
     groupCounts[event.group, default: 0] += 1
     keptCount += 1

@@ -145,11 +145,13 @@ extension ViewerRecording.Record {
     after.role == .known(.leader) && selected.becomes(.leader)
   }
 
-  var isRestart: Bool { event.kind == .start && (before.isUp.isKnown || before.term.isKnown) }
+  var isRestart: Bool {
+    event.kind == .start && !isContinuation && (before.isUp.isKnown || before.term.isKnown)
+  }
 
   var isFault: Bool {
     switch event.kind {
-    case .stop, .crash, .logTruncated: true
+    case .stop, .crash, .logTruncated: !isContinuation
     case .troubleReported(let report): report.trouble == .panic
     default: isRestart
     }
