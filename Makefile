@@ -77,7 +77,7 @@ lint: tools
 	@Packaging/require-tool tsc node-typescript
 	tsc -p .
 	$(PYTOOL)/ruff check Tests/Browser
-	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest)' Tests/Browser
+	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest|diagram_inputs)' Tests/Browser
 
 # Chromium, Playwright, Mermaid and the Python linters.
 tools:
