@@ -69,7 +69,13 @@ extension SteppableModel {
   func action(named name: String, in state: System.State) throws(WhiteboardError) -> NamedAction<
     System.Action
   > {
-    let offered = namedActions(in: state, verb: String(name.prefix { $0 != "." }))
+    let words = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
+    let (wanted, rest) = (words[0], Array(words.dropFirst()))
+    // Every request resolves all steps of its run, so a full name is found without naming the other actions.
+    for action in actions(in: state) where verb(of: action) == wanted && arguments(of: action) == rest {
+      return NamedAction(name: name, action: action)
+    }
+    let offered = namedActions(in: state, verb: wanted)
     if let exact = offered.first(where: { $0.name == name }) { return exact }
     let matches = offered.filter { $0.name.hasPrefix(name + ".") }
     guard let match = matches.first else { throw WhiteboardError("the model offers no such step here") }
