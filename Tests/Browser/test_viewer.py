@@ -357,9 +357,18 @@ def test_a_page_is_written_only_under_a_name_for_html(raft_trace, tmp_path):
 
 def test_view_replaces_its_own_page_in_the_input_folder(binary, tmp_path):
     write_trace(tmp_path / "trace.ndjson", [elected("n1", 1)])
-    (tmp_path / "raft-trace.html").write_text("<!DOCTYPE html>")
     subprocess.run([binary, "view", "--no-open", "."], cwd=tmp_path, capture_output=True, check=True)
-    assert "n1 becomes leader" in (tmp_path / "raft-trace.html").read_text()
+    write_trace(tmp_path / "trace.ndjson", [elected("n2", 1)])
+    subprocess.run([binary, "view", "--no-open", "."], cwd=tmp_path, capture_output=True, check=True)
+    assert "n2 becomes leader" in (tmp_path / "raft-trace.html").read_text()
+
+
+def test_view_keeps_another_file_with_the_default_name(binary, root, tmp_path):
+    (tmp_path / "raft-trace.html").write_text("my notes")
+    result = subprocess.run([binary, "view", "--no-open", root / FORGOTTEN], cwd=tmp_path, capture_output=True, check=False)
+    assert result.returncode == 64
+    assert b"was not written by raft-trace" in result.stderr
+    assert (tmp_path / "raft-trace.html").read_text() == "my notes"
 
 
 def test_view_opens_the_file_with_the_chosen_browser(binary, root, tmp_path):

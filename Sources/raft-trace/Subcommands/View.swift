@@ -44,7 +44,18 @@ struct View: ParsableCommand {
     [".html", ".htm"].contains { path.lowercased().hasSuffix($0) }
   }
 
+  /// Refuses to replace a file at the default name, which the user did not choose, unless it is an earlier page.
+  private static func requireReplaceableDefault() throws {
+    guard Platform.status(of: defaultOutput)?.kind == .regular else { return }
+    let head = (try? ByteSource(path: defaultOutput))?.prefix(1 << 16) ?? []
+    if String(decoding: head, as: UTF8.self).contains("raft-trace</title>") { return }
+    throw Console.fail(
+      "\(defaultOutput) exists and was not written by raft-trace; move it, or choose another name with -o",
+      .usage)
+  }
+
   func run() throws {
+    if output == Self.defaultOutput { try Self.requireReplaceableDefault() }
     let mappings = self.input.mapping
     let input = try self.input.resolved()
     // `view .` may replace its own earlier page, although that is in an input folder.
