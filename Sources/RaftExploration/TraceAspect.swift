@@ -39,6 +39,17 @@ extension Set<TraceAspect> {
     return event
   }
 
+  /// The steps that always have a line if these aspects are shown.
+  package var loggedSteps: LoggedSteps {
+    var steps: [LoggedStep] = []
+    if contains(.roles) { steps += [.becomeCandidate, .becomeLeader, .becomeFollower] }
+    if contains(.roles), contains(.terms) { steps.append(.termChange) }
+    if contains(.votes) { steps.append(.vote) }
+    if contains(.messages) { steps += [.voteRequest, .voteResponse] }
+    if contains(.configurations) { steps.append(.configuration) }
+    return LoggedSteps(steps)
+  }
+
   private func aspect(of kind: EventKind) -> TraceAspect? {
     switch kind {
     case .start, .serverNamed, .troubleReported, .observed: nil

@@ -9,6 +9,7 @@ public struct TraceChecker {
   /// The two layers; nil if one was not asked for.
   private var properties: PropertySet?
   private var replay: Replay?
+  private var partialReplay: PartialReplay?
   private var slots: ServerSlots
   private var lives = SlotArray<ServerIncarnation>(ServerIncarnation())
   private var identity = ClusterIdentity()
@@ -23,6 +24,7 @@ public struct TraceChecker {
     slots = ServerSlots(symbols: symbols)
     properties = layers.contains(.facts) ? PropertySet() : nil
     replay = layers.contains(.conformance) ? Replay(symbols: symbols) : nil
+    partialReplay = layers.contains(.conformance) ? PartialReplay(symbols: symbols) : nil
   }
 
   /// What every property says of itself, in the order of `PropertyName`.
@@ -56,12 +58,16 @@ public struct TraceChecker {
     let kind = event.kind
     identity.consider(asRead: stamped)
     suspicions.consider(asRead: stamped)
-    guard var event = Self.judged(stamped) else { return }
+    guard var event = Self.judged(stamped) else { return takeDiagnostic(stamped, dialect, input) }
     if clients.accepts(&event, dialect: dialect, input: input, symbols) { takeClients(event, dialect, input) }
     suspicions.consider(ofServerOrClient: event)
     // Clients are not servers, and nothing about a server follows from their lines.
     if event.clientOperation != nil, symbols.areClients(event.server) { return }
-    take(event, dialect, input)
+    let slot = take(event, dialect, input)
+    guard dialect.isComplete else {
+      partialReplay?.consider(event, slot: slot, dialect: dialect, input: input)
+      return
+    }
     // A diagnostic may be logged while a message is being handled.
     if case .troubleReported = kind { event.kind = kind }
     replay?.consider(event, dialect: dialect, input: input)
@@ -76,6 +82,15 @@ public struct TraceChecker {
     return event
   }
 
+  /// Takes in a diagnostic without state, which whole logs may turn from a suspected vote into a proven one.
+  private mutating func takeDiagnostic(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+    guard !dialect.isComplete else { return }
+    let slot = slots.knownSlot(of: event, input: input)
+    guard let vote = partialReplay?.consider(diagnostic: event, slot: slot, dialect: dialect, input: input)
+    else { return }
+    take(vote, dialect, input)
+  }
+
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let context = EventContext(
       slot: 0, life: ServerIncarnation(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols
@@ -83,7 +98,9 @@ public struct TraceChecker {
     properties?.considerClients(event, context, followsGap: clients.hasGap(input: input))
   }
 
-  private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+  /// Passes an event to the properties, and returns the slot of its server.
+  @discardableResult
+  private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) -> Int {
     let slot = slots.slot(of: event, input: input)
     // A server that logs after its end has restarted, whether or not a line says so.
     if lives[slot].hasEnded, !event.isStart {
@@ -98,6 +115,8 @@ public struct TraceChecker {
     if let vote = voteTerms.confirmed(by: event, slot) { properties?.consider(vote, context) }
     properties?.consider(event, context)
     lives[slot].advance(past: event)
+    if event.isStart { partialReplay?.restart(slot: slot) }
+    return slot
   }
 
   /// Takes in that a line of an input could not be read: whatever its servers were doing, they may have restarted there.
@@ -111,6 +130,7 @@ public struct TraceChecker {
       take(unseenStart, dialect, input)
     }
     replay?.noteGap(dialect: dialect, input: input)
+    partialReplay?.noteGap(input: input)
   }
 
   /// Ends the check and draws the conclusions.
@@ -118,12 +138,13 @@ public struct TraceChecker {
     let names = identity.finish(symbols)
     let findings = properties?.finish(names) ?? []
     let results = findings.map { PropertyResult($0, $1) }
-    let conformance = replay?.finish()
+    let ofCompleteSources = replay?.finish()
+    let conformance = ofCompleteSources.map { partialReplay?.result(with: $0) ?? $0 }
     var report = CheckReport(
       verdict: Verdict(results, conformance), events: events, servers: slots.servers,
       groups: slots.groupCount,
       properties: results, violations: findings.flatMap { $1.violations }, conformance: conformance)
-    if replay?.isInOrder == false { report.leadWithLowestTerm() }
+    if replay?.isInOrder == false || conformance?.partial != nil { report.leadWithLowestTerm() }
     if conformance?.refutations.isEmpty ?? true { report.leadWithLoss() }
     report.doubtfulServers = report.servers.filter(symbols.isDoubtful)
     report.serversInSeveralFiles = slots.serversInSeveralFiles

@@ -177,7 +177,8 @@ extension TextLogReader {
     draft.settleMoment()
     if matcher.mapping.rules[number].showsStateBefore { draft.observation.moment = .before }
     draft.completeVote()
-    guard let made = try? draft.finish(at: position) else { return }
+    guard var made = try? draft.finish(at: position) else { return }
+    made.alwaysLogs = matcher.mapping.rules[number].alwaysLogs
     if killed?.areShown(by: made) ?? false { return }
     whose.subject.consider(made, symbols)
     if case .serverNamed(let name) = made.kind { symbols.setDisplayName(name, of: owner.server) }

@@ -3,7 +3,12 @@
 /// Lines that are not of the mapping's shape, or follow none of its rules, are lines without events. A line that begins
 /// as a JSON object and is none is a bad line. A last line without a newline tells nothing where a value may be cut.
 public struct TextLogReader: TraceReader {
-  public var dialect: SourceDialect { matcher.mapping.dialect }
+  /// The mapping's dialect; after a line about Raft was skipped, it says that lines are missing.
+  public var dialect: SourceDialect {
+    var dialect = matcher.mapping.dialect
+    if tally.linesWithoutServer > 0 || skippedLinesOfOlderFile { dialect.coverage = .partial }
+    return dialect
+  }
   public internal(set) var tally = ReadingTally()
 
   /// What the latest line was.
@@ -31,6 +36,7 @@ public struct TextLogReader: TraceReader {
   package var seam: RotationSeam?
   /// How many lines the older files of the log have.
   var lineOffset = 0
+  var skippedLinesOfOlderFile = false
   /// Whether the first lines are still to be looked at together, for what no single line shows.
   var looksAhead = true
   /// Whether the first lines show that the file's were taken from a page.

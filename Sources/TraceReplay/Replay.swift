@@ -17,7 +17,6 @@ package struct Replay {
 
   private var slots: [SlotKey: Int] = [:]
   private var lastSlot: (key: SlotKey, slot: Int)?
-  private var incompleteEvents = 0
   /// Whether the lines of all servers come in one order, cause before effect.
   package private(set) var isInOrder = true
 
@@ -31,14 +30,8 @@ package struct Replay {
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
 
-  /// Takes in the next event of a server.
-  ///
-  /// An event of a source that may leave out lines says nothing: anything may have happened before it.
+  /// Takes in the next event of a server whose source is complete; `PartialReplay` takes the others.
   package mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int) {
-    guard dialect.isComplete else {
-      incompleteEvents += 1
-      return
-    }
     findings.begin(event)
     if !dialect.isOrdered || input != servers.first?.input ?? input { isInOrder = false }
     let slot = slot(of: event, input)
@@ -100,7 +93,7 @@ package struct Replay {
 
   /// Ends the replay.
   package mutating func finish() -> ConformanceResult? {
-    findings.result(incompleteEvents: incompleteEvents)
+    findings.result
   }
 
   private mutating func slot(of event: TraceEvent, _ input: Int) -> Int {

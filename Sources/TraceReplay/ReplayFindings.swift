@@ -46,8 +46,7 @@ struct ReplayFindings {
     return result
   }
 
-  /// - Parameter incompleteEvents: those that were not replayed.
-  func result(incompleteEvents: Int) -> ConformanceResult {
+  var result: ConformanceResult {
     let status: ConformanceStatus =
       refutationCount > 0 ? .violates : replayedEvents > 0 && facts > 0 ? .conforms : .inconclusive
     var result = ConformanceResult(status: status)
@@ -55,7 +54,6 @@ struct ReplayFindings {
     result.facts = facts
     result.refutations = refutations
     result.refutationCount = refutationCount
-    if incompleteEvents > 0 { result.limits.append(.incompleteSource(events: incompleteEvents)) }
     return result
   }
 }

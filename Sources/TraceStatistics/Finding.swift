@@ -1,4 +1,5 @@
 public import TraceCore
+public import TraceEvidence
 
 /// One fact of an answer, as data: its kind says what the other members mean.
 public struct Finding: Hashable, Sendable {
@@ -49,6 +50,10 @@ public struct Finding: Hashable, Sendable {
   public var configuration: ConfigurationID?
   public var file: FileID?
   public var evidence: [SourcePosition] = []
+  /// For `linesDropped` that the replay inferred, the step that has no line.
+  public var missingStep: MissingStep?
+  /// What the line shows that needs the missing step.
+  public var statement: Statement?
 
   package init(_ kind: FindingKind, _ change: (inout Finding) -> Void = { _ in }) {
     self.kind = kind

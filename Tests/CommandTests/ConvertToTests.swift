@@ -59,7 +59,7 @@ struct ConvertToTests {
     }
   }
 
-  @Test("States of a trace with gaps are not replayed", arguments: ["itf", "tlc-json"])
+  @Test("States of a trace with gaps prove nothing new", arguments: ["itf", "tlc-json"])
   func gaps(format: String) throws {
     let sandbox = try Sandbox()
     for file in Samples.traces where file.contains("minimized") {

@@ -112,7 +112,11 @@ rules:
     event: configurationInUse
 
   # Roles and terms. The line is printed before the term is raised, and nobody prints a candidate's own new term.
-  - line: ["old_state:{_:int} new_state:{role:roles}", "old_state: {_:word} new_state: {role:roles}"]
+  - line: "old_state:{_:int} new_state:{role:roles}"
+    event: roleChanged
+    # The trace has every change of state, but the line of a candidate yields no event.
+    alwaysLogs: [becomeLeader, becomeFollower]
+  - line: "old_state: {_:word} new_state: {role:roles}"
     event: roleChanged
   # The library is closed, or has met an error: it takes part no more.
   - line: ["old_state:{_:int} new_state:0", "old_state: {_:word} new_state: UNAVAILABLE"]

@@ -116,6 +116,13 @@ rules:
       - event: troubleReported
         set: {trouble: panic, index: $commit, count: $commit-$last}
       - event: crash
+  # From 3.4 on, which the JSON logger and the configuration lines reveal, these steps are logged at level info.
+  - line: "{server} became follower at term {$ownTerm}"
+    keys: {level: info}
+    event: roleChanged
+    set: {currentTerm: $ownTerm, role: follower}
+    mayPrecedeStart: true
+    alwaysLogs: &steps [becomeCandidate, becomeLeader, becomeFollower, termChange, vote, voteResponse, configuration]
   - line: "{server} became follower at term {$ownTerm}"
     event: roleChanged
     set: {currentTerm: $ownTerm, role: follower}
@@ -130,6 +137,7 @@ rules:
       - "{server} switched to configuration voters=({voters:[decimalAsHex]})&&({outgoingVoters:[decimalAsHex]}) learners_next=({_}"
     event: configurationInUse
     mayPrecedeStart: true
+    alwaysLogs: *steps
 
   # Up to 3.3 the members are told one at a time, by hexadecimal names; so are those of the log that a restart reads again.
   - line:

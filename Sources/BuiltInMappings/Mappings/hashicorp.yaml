@@ -319,6 +319,8 @@ rules:
     keys: {leader-address: "{after.leader.alias:word}", leader-id: "{after.leader:word}", follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
+    # From 1.1 on, level info has a line for each role that a server enters. Terms and votes change without one.
+    alwaysLogs: &roles [becomeCandidate, becomeLeader, becomeFollower]
     keep: {leads: 0}
     forget: [term, vote, tally, needed]
   # A leader of an older version has no id here.
@@ -326,18 +328,21 @@ rules:
     keys: {leader-address: "{after.leader:word?}", follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
+    alwaysLogs: *roles
     keep: {leads: 0}
     forget: [term, vote, tally, needed]
   - line: "entering follower state"
     keys: {leader: "{after.leader:word}", follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
+    alwaysLogs: *roles
     keep: {leads: 0}
     forget: [term, vote, tally, needed]
   - line: "entering follower state"
     keys: {follower: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: follower}
+    alwaysLogs: *roles
     keep: {leads: 0}
     forget: [term, vote, tally, needed]
   # The versions that write the key "last-leader" are older than pre-vote, so every candidate starts a real election.
@@ -386,6 +391,7 @@ rules:
     keys: {leader: "Node at {server} [{_}]"}
     event: roleChanged
     set: {role: leader, currentTerm: $term}
+    alwaysLogs: *roles
     keep: {leads: 1}
     forget: [term, vote, tally, needed]
   - line: "newer term discovered, fallback to follower"

@@ -145,6 +145,7 @@ rules:
   - line: "Received a voteRequest &{{term:{$asked} lastTerm:{message.lastLogTerm} lastIndex:{message.lastLogIndex} candidate:{$asker:word} reply:{$inbox:word}}"
     event: messageReceived
     set: {message.type: RequestVoteRequest, message.term: $asked, message.from: $asker}
+    alwaysLogs: [voteRequest]
     forget: [campaign]
   # The answer goes to the inbox that the request names; but a candidate has one inbox for all its requests, and the line of a later
   # one may be missing. So the terms must agree too. In older versions the answer has the voter's term before the request, and only
@@ -170,6 +171,8 @@ rules:
       - "Started"
       - "Started (cluster size {_:int}, quorum {_:int})"
     event: start
+    # Only -D prints this line, and with it every election that the server starts or wins.
+    alwaysLogs: &roles [becomeCandidate, becomeLeader]
   # Up to 2.12 a stream or a consumer that is scaled to one replica and back may get a new group under the old name.
   - line: "Deleted"
     where: {group: "*-R*"}
@@ -198,6 +201,7 @@ rules:
   - line: "Switching to follower"
     event: roleChanged
     set: {role: follower}
+    alwaysLogs: *roles
     forget: [campaign]
 
   # Who leads, as others see it. Only the line on the old term has one, that of the leader it names.

@@ -30,6 +30,7 @@ tables:
   # Those at which servers of OVN listen for each other; clients have others.
   ports: {"6643": true, "6644": true}
 
+# No rule declares alwaysLogs, because OVSDB limits the rate of its lines and drops the excess.
 rules:
   # An entry that differs from the leader's is cut off with all behind it. What shows that the log has gone on since forgets it.
   - line: "rejecting append_request because previous entry {_:int},{$mismatch} not in local log (term mismatch)"

@@ -73,10 +73,13 @@ rules:
   - line: "state changed from {_:word} to FOLLOWER in term {currentTerm}"
     event: roleChanged
     set: {role: follower}
+    # The callback reports every change of state. Another thread may log a leader's status before it, so wins are not declared.
+    alwaysLogs: [becomeCandidate]
     forget: fresh
   # A candidate's line has the term before its own.
   - line: "state changed from {_:word} to CANDIDATE in term {before.currentTerm}"
     event: campaignStarted
+    alwaysLogs: [becomeCandidate]
     forget: fresh
   - line: "applied put #{_:int} {payload:text} at index {index}"
     event: applied

@@ -45,9 +45,12 @@ rules:
       - "{{{_:text},{server:text}}: follower request_vote_rpc for {_}"
 
   # The group is what stands before the colon, whole: two virtual hosts may have a queue of one name.
-  - line:
-      - "{group:text}: ra_log:init recovered last_index_term {{{after.lastLogIndex},{after.lastLogTerm}} first index {_:int}"
-      - "{group:text}: ra_log:init recovered last_index_term {{{after.lastLogIndex},{after.lastLogTerm}} snapshot_index_term {_}"
+  - line: "{group:text}: ra_log:init recovered last_index_term {{{after.lastLogIndex},{after.lastLogTerm}} first index {_:int}"
+    event: start
+    keep: {knowsLast: 1}
+    # Only level debug prints this line, and with it every change of state. A leader may step down through a state that is no role.
+    alwaysLogs: [becomeCandidate, becomeLeader]
+  - line: "{group:text}: ra_log:init recovered last_index_term {{{after.lastLogIndex},{after.lastLogTerm}} snapshot_index_term {_}"
     event: start
     keep: {knowsLast: 1}
   # A member whose data is gone.

@@ -126,9 +126,9 @@ struct CauseSearch {
 
   /// Each server's last restart between the beginning of the proof and its decisive election.
   ///
-  /// There are none in a trace that was replayed, because the replay would have found state that was lost.
+  /// There are none in a complete trace, because the replay would have found state that was lost.
   private var suspectRestarts: [Witness] {
-    guard report.conformance?.replayedEvents ?? 0 == 0,
+    guard report.conformance?.completeEvents ?? 0 == 0,
       let election = elections.max(by: { !$1.position.isNotAfter($0.position) })
     else { return [] }
     let restarts = events.filter { event in

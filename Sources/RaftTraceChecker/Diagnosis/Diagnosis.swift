@@ -34,7 +34,32 @@ public struct Diagnosis: Sendable {
         warnings.append(suspicion)
       }
     }
-    self.warnings = warnings.sorted { $0.name < $1.name }
+    let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
+    warnings.removeAll { $0.name == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
+    self.warnings = (warnings + Self.missingSteps(report)).sorted { $0.name < $1.name }
+  }
+
+  /// One warning for each group with lines that need a step without a line, unless the report covers them otherwise.
+  private static func missingSteps(_ report: CheckReport) -> [ClusterWarning] {
+    var warnings: [ClusterWarning] = []
+    for line in report.conformance?.partial?.unexplained ?? [] {
+      // The properties assume that no restart is missing, so they report these lines as violations.
+      let isViolation = report.violations.contains {
+        $0.firstUnexplained == line.position || $0.group == line.group && line.missingStep?.step == .restart
+      }
+      guard !isViolation, !report.troubles.secondVotes.contains(line.position) else { continue }
+      let finding = Finding(.troubled) {
+        ($0.trouble, $0.server) = (.linesDropped, line.server)
+        ($0.missingStep, $0.statement) = (line.missingStep, line.shown)
+        $0.evidence = [line.position] + line.causes.map(\.position)
+      }
+      if let i = warnings.firstIndex(where: { $0.group == line.group }) {
+        warnings[i].findings.append(finding)
+      } else {
+        warnings.append(ClusterWarning(.missingStep, group: line.group, findings: [finding]))
+      }
+    }
+    return warnings
   }
 
   /// What the checker could neither prove nor rule out, one warning for each instance.

@@ -38,6 +38,11 @@ struct ServerSlots {
     }
   }
 
+  /// The slot of an event's server; nil if it has none yet.
+  func knownSlot(of event: TraceEvent, input: Int) -> Int? {
+    slots[Key(input: input, group: event.group, server: event.server, file: event.position.file)]
+  }
+
   mutating func slot(of event: TraceEvent, input: Int) -> Int {
     let key = Key(input: input, group: event.group, server: event.server, file: event.position.file)
     if let latest, latest.key == key { return latest.slot }

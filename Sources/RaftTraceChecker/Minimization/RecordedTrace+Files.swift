@@ -19,7 +19,9 @@ extension RecordedTrace {
         whole.dialects.append(batch.dialect)
       }
       if let number = numbers[batch.source] {
-        if prefix == nil, whole.dialects[number].isComplete, !batch.dialect.isComplete { prefix = whole }
+        if prefix == nil, whole.dialects[number].rulesOutMissingLines, !batch.dialect.rulesOutMissingLines {
+          prefix = whole
+        }
         whole.dialects[number] = batch.dialect
         whole.lines += events.map { Line($0, input: number) }
       }

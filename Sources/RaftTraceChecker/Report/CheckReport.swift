@@ -64,7 +64,7 @@ public struct CheckReport: Sendable {
   /// What clients were told is no server's to show: those properties count where they are asked for by name.
   public var decidesAll: Bool {
     !properties.contains { $0.status == .notObservable && (isRestricted || !$0.name.isAboutClients) }
-      && (conformance.map { $0.status == .violates || $0.decidesConformity } ?? true)
+      && (conformance.map { $0.status == .violates || $0.decidesConformity && !$0.isPartial } ?? true)
   }
 
   /// How many properties ended so.
@@ -87,6 +87,9 @@ public enum Verdict: String, Sendable {
       self = .violates
     } else if results.contains(where: { $0.status == .held }) {
       self = .conforms
+    } else if !results.isEmpty, conformance?.isPartial == true {
+      // A replay of some steps does not make up for properties that were asked for and stayed undecided.
+      self = .inconclusive
     } else {
       self = conformance?.decidesConformity ?? false ? .conforms : .inconclusive
     }

@@ -28,6 +28,8 @@ struct MappingRule: Sendable {
   let group: String?
   /// What the line is of a membership that is printed in several.
   let membership: MembershipBlocks.Part?
+  /// The steps that a process logs without exception if it writes such a line.
+  let alwaysLogs: LoggedSteps
 
   /// Whether not all lines of the rule's form follow it.
   var isConditional: Bool {

@@ -47,6 +47,7 @@ extension TextLogReader {
     reader.seam?.firstTime = seam.firstTime
     reader.seam?.lastTime = seam.lastTime
     reader.lineOffset += tally.lines
+    reader.skippedLinesOfOlderFile = dialect.coverage == .partial
     symbols.note(
       TraceSymbols.Sequel(file: symbols.file(seam.next.name), offset: UInt32(clamping: reader.lineOffset)),
       of: file)

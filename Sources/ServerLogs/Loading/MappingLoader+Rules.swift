@@ -2,6 +2,7 @@ extension MappingLoader {
   private static let ruleKeys = [
     "line", "keys", "where", "event", "set", "events", "keep", "forget", "needsLife", "ownerFollows",
     "mayPrecedeStart", "beginsCluster", "beginsProcess", "showsStateBefore", "group", "membership",
+    "alwaysLogs",
   ]
 
   /// Reads a rule and adds its patterns, each checked against all before it.
@@ -21,7 +22,8 @@ extension MappingLoader {
       beginsCluster: try beginsCluster(fields["beginsCluster"], events),
       beginsProcess: try fields["beginsProcess"]?.boolean() ?? false,
       showsStateBefore: try fields["showsStateBefore"]?.boolean() ?? false,
-      group: try fields["group"]?.text(), membership: try membership(fields["membership"])
+      group: try fields["group"]?.text(), membership: try membership(fields["membership"]),
+      alwaysLogs: try loggedSteps(fields["alwaysLogs"], events)
     )
     for (line, template) in lines {
       if !isChecked {
@@ -163,6 +165,25 @@ extension MappingLoader {
       keeps.append((number, source))
     }
     return keeps
+  }
+
+  /// Reads `alwaysLogs: [becomeLeader, vote]`.
+  private func loggedSteps(_ node: MappingNode?, _ events: [EventRule]) throws(MappingError) -> LoggedSteps {
+    guard let node else { return LoggedSteps() }
+    guard events.contains(where: { $0.name != .troubleReported }) else {
+      throw node.error(
+        found: "alwaysLogs in a rule without a Raft event", expected: "an event other than troubleReported")
+    }
+    var steps: [LoggedStep] = []
+    for name in try node.list() {
+      let text = try name.text()
+      guard let step = LoggedStep(rawValue: text) else {
+        let known = LoggedStep.allCases.map(\.rawValue).joined(separator: ", ")
+        throw name.error(found: "the step \"\(text)\"", expected: "one of \(known)")
+      }
+      steps.append(step)
+    }
+    return LoggedSteps(steps)
   }
 
   private func needsLife(_ node: MappingNode?) throws(MappingError) -> Bool {

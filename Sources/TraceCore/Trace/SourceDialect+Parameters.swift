@@ -4,7 +4,7 @@ extension SourceDialect {
     [
       "durability=onEvidence|atOnce", "configurationUse=onAppend|onApply", "isComplete=true|false",
       "reusesIdentities=true|false", "mixesClusters=true|false", "isOrdered=true|false",
-      "showsMessages=true|false",
+      "showsMessages=true|false", "coverage=unknown|whole|partial",
     ] + Divergence.allCases.map { "\($0.rawValue)=true|false" }
 
   /// Sets a parameter by its name.
@@ -15,6 +15,7 @@ extension SourceDialect {
     case "durability": return Self.assign(Durability(rawValue: value), to: &durability)
     case "configurationUse": return Self.assign(ConfigurationUse(rawValue: value), to: &configurationUse)
     case "isComplete": return Self.assign(Bool(value), to: &isComplete)
+    case "coverage": return Self.assign(Coverage(rawValue: value), to: &coverage)
     case "reusesIdentities": return Self.assign(Bool(value), to: &reusesIdentities)
     case "mixesClusters": return Self.assign(Bool(value), to: &mixesClusters)
     case "isOrdered": return Self.assign(Bool(value), to: &isOrdered)
@@ -38,6 +39,8 @@ extension SourceDialect {
     durability = dialects.allSatisfy { $0.durability == .atOnce } ? .atOnce : .onEvidence
     configurationUse = first.configurationUse
     isComplete = dialects.allSatisfy(\.isComplete)
+    coverage = dialects.allSatisfy { $0.coverage == .whole } ? .whole : .unknown
+    if dialects.contains(where: { $0.coverage == .partial }) { coverage = .partial }
     reusesIdentities = dialects.contains(where: \.reusesIdentities)
     mixesClusters = dialects.contains(where: \.mixesClusters)
     isOrdered = dialects.count == 1 && first.isOrdered

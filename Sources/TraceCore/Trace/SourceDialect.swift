@@ -18,10 +18,22 @@ public struct SourceDialect: Hashable, Sendable {
     case onApply
   }
 
+  /// Whether the input has all lines that its program wrote.
+  public enum Coverage: String, CaseIterable, Sendable {
+    /// Lines may have been filtered out or lost.
+    case unknown
+    /// No line is missing between the first and the last line of a server.
+    case whole
+    /// The reader skipped lines.
+    case partial
+  }
+
   public var durability: Durability = .onEvidence
   public var configurationUse: ConfigurationUse = .onAppend
   /// True when no event of the shown kinds is missing between two lines of a server; otherwise any may be but a start.
   public var isComplete = false
+  /// If `whole`, a step that the program always logs did not happen unless it has a line.
+  public var coverage: Coverage = .unknown
   /// True when an operator may bring a server's identity back with a blank disk; then a blank start is a new server.
   public var reusesIdentities = false
   /// True when the lines may be of several clusters whose servers have different names; servers are then of one cluster only

@@ -7,6 +7,10 @@ public struct TraceEvent: Hashable, Sendable {
   public var observation: Observation
   public var time: Observed<WallTime>
   public var clock: Observed<VectorClock>
+  /// The steps that the process logs without exception, from this line until it ends.
+  ///
+  /// The declaration belongs to a line because a line reveals the log level and the version of its process.
+  public var alwaysLogs = LoggedSteps()
 
   public init(
     group: GroupID = GroupID(0), server: ServerID, position: SourcePosition, kind: EventKind,

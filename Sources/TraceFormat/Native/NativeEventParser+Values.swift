@@ -60,6 +60,13 @@ extension NativeEventParser {
     return lines
   }
 
+  mutating func loggedSteps(_ line: Span<UInt8>) throws(ReadingError) -> LoggedSteps {
+    var steps: [LoggedStep] = []
+    try scanner.enterArray(line)
+    while try scanner.nextElement(line) { steps.append(try scanner.word(of: vocabularies.steps, line)) }
+    return LoggedSteps(steps)
+  }
+
   /// Reads `file:line` or `file:line#state`.
   private func position(from text: Span<UInt8>) -> SourcePosition? {
     guard let last = Self.number(atEndOf: text) else { return nil }

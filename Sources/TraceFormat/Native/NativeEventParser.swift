@@ -20,6 +20,7 @@ struct NativeEventParser {
   private var origin: SourcePosition?
   private var joinedOrigin: SourcePosition?
   private var context = ContextLines()
+  private var alwaysLogs = LoggedSteps()
   private var shape: EventShape?
   private var batch = NativeBatch()
 
@@ -51,7 +52,9 @@ struct NativeEventParser {
     var position = origin ?? SourcePosition(file: file, line: UInt32(clamping: number))
     if part > 0 { position.file = self.part(of: position.file) }
     do throws(MissingField) {
-      return try draft.finish(at: position)
+      var event = try draft.finish(at: position)
+      event.alwaysLogs = alwaysLogs
+      return event
     } catch {
       throw missing(error.field, seen)
     }
@@ -72,6 +75,7 @@ struct NativeEventParser {
     origin = nil
     joinedOrigin = nil
     context = ContextLines()
+    alwaysLogs = LoggedSteps()
     shape = nil
   }
 
@@ -119,6 +123,7 @@ struct NativeEventParser {
     case .at: origin = try position(line)
     case .joinedAt: joinedOrigin = try position(line)
     case .contextLines: context = try contextLines(line)
+    case .alwaysLogs: alwaysLogs = try loggedSteps(line)
     case .part: part = try scanner.smallNumber(line)
     case .source: source = try scanner.smallNumber(line)
     }

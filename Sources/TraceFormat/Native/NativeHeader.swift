@@ -127,6 +127,7 @@ struct NativeHeader: Hashable {
       case .durability: dialect.durability = try scanner.word(of: Self.durabilities, line)
       case .configurationUse: dialect.configurationUse = try scanner.word(of: Self.configurationUses, line)
       case .isComplete: dialect.isComplete = try scanner.boolean(line)
+      case .coverage: dialect.coverage = try scanner.word(of: Self.coverages, line)
       case .reusesIdentities: dialect.reusesIdentities = try scanner.boolean(line)
       case .mixesClusters: dialect.mixesClusters = try scanner.boolean(line)
       case .isOrdered: dialect.isOrdered = try scanner.boolean(line)
@@ -150,6 +151,10 @@ struct NativeHeader: Hashable {
 
   /// What only a replay needs is written where it departs from the cautious reading.
   private func writeReplayKeys(to json: inout JSONWriter) {
+    if dialect.coverage != .unknown {
+      json.key("coverage")
+      json.value(dialect.coverage.rawValue)
+    }
     if dialect.isOrdered {
       json.key("isOrdered")
       json.value(true)
@@ -170,6 +175,8 @@ struct NativeHeader: Hashable {
     "a value of durability", SourceDialect.Durability.allCases.map { ($0.rawValue, $0) })
   private static let configurationUses = NativeVocabulary(
     "a value of configurationUse", SourceDialect.ConfigurationUse.allCases.map { ($0.rawValue, $0) })
+  private static let coverages = NativeVocabulary(
+    "a value of coverage", SourceDialect.Coverage.allCases.map { ($0.rawValue, $0) })
   private static let divergences = NativeVocabulary(
     "a divergence", Divergence.allCases.map { ($0.rawValue, $0) })
 }

@@ -20,7 +20,7 @@ enum EventKey: UInt8, NativeKey {
   case client, request, action, key, value, valueText, expected, expectedText, outcome, begin, end
   case trouble, peer, duration, detail
   case message, before, after
-  case clock, time, at, joinedAt, contextLines, part, source
+  case clock, time, at, joinedAt, contextLines, part, source, alwaysLogs
 
   static var title: String { "a key of an event" }
 }
@@ -76,7 +76,7 @@ enum DirectiveKey: UInt8, NativeKey {
 /// The keys of the header's dialect.
 enum DialectKey: UInt8, NativeKey {
   case durability, configurationUse, isComplete, reusesIdentities, mixesClusters, isOrdered, showsMessages
-  case divergences
+  case divergences, coverage
 
   static var title: String { "a key of the dialect" }
 }

@@ -13,6 +13,7 @@ struct EventShape: Sendable {
 
   private static let common: KeySet<EventKey> = [
     .event, .server, .group, .before, .after, .clock, .time, .at, .joinedAt, .contextLines, .part, .source,
+    .alwaysLogs,
   ]
 
   private static func details(_ name: EventName) -> KeySet<EventKey> {

@@ -31,6 +31,7 @@ public struct NativeTraceWriter {
     file = fileName.map { symbols.file($0) }
     recorder = DirectiveRecorder(symbols: symbols, headerDialect: dialect)
     NativeHeader(dialect: dialect, producer: producer).write(to: &json)
+    if dialect.coverage != .unknown { requireLatestVersion() }
   }
 
   /// How many bytes wait to be taken.
@@ -62,6 +63,7 @@ public struct NativeTraceWriter {
     write("time", event.time)
     if needsOrigin(event.position) { writeOrigin(event.position) }
     if source != 0 { write("source", number: source) }
+    if !event.alwaysLogs.isEmpty { write(event.alwaysLogs) }
     json.endObject()
     json.newline()
     line &+= 1
@@ -122,6 +124,14 @@ public struct NativeTraceWriter {
     requireLatestVersion()
     directive.write(to: &json)
     line &+= 1
+  }
+
+  private mutating func write(_ steps: LoggedSteps) {
+    requireLatestVersion()
+    json.key("alwaysLogs")
+    json.beginArray()
+    for step in steps.all { json.value(step.rawValue) }
+    json.endArray()
   }
 
   private mutating func writeOrigin(_ position: SourcePosition) {

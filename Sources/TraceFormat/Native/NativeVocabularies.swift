@@ -15,5 +15,6 @@ struct NativeVocabularies: Sendable {
   let actions = NativeVocabulary<Observed<ClientOperation.Action>>(
     "an action", ClientOperation.Action.allCases.map { ($0.word, .known($0)) } + [("append", .unknown)])
   let outcomes = NativeVocabulary("an outcome", ClientOperation.Outcome.allCases.map { ($0.word, $0) })
+  let steps = NativeVocabulary("a kind of step", LoggedStep.allCases.map { ($0.rawValue, $0) })
   let troubles = NativeVocabulary("a trouble name", TroubleReport.Trouble.allCases.map { ($0.word, $0) })
 }

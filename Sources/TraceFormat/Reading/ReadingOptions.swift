@@ -8,6 +8,10 @@ public struct ReadingOptions: Sendable {
   ///
   /// Such lines of server logs are always skipped.
   public var skipsBadLines: Bool
+  /// Whether the caller vouches that no line of the logs is missing, as `--complete` does.
+  ///
+  /// It does not apply to a file in which the reader skipped lines.
+  public var assumesWholeLogs = false
 
   private var overrides: [(parameter: String, value: String)] = []
 
@@ -30,6 +34,7 @@ public struct ReadingOptions: Sendable {
   /// A file's dialect with the overrides applied.
   func overriding(_ dialect: SourceDialect) -> SourceDialect {
     var dialect = dialect
+    if assumesWholeLogs, dialect.coverage == .unknown { dialect.coverage = .whole }
     for (parameter, value) in overrides { _ = dialect.set(parameter, to: value) }
     return dialect
   }

@@ -226,7 +226,7 @@ public struct TraceInput {
       }
     }
     if let fault { take(fault, of: next, into: &batch) }
-    batch.dialect = currentDialect(of: file)
+    batch.dialect = currentDialect(of: next)
     files[next].tally = sources[next].reader.tally
     for event in events[start...] { sources[next].progress.advance(past: event) }
     symbols.logOwners.note(events[start...])

@@ -57,6 +57,7 @@ struct DiagnosisJSON {
       for finding in warning.findings {
         list.object { element in
           element.member("kind", finding.kind.rawValue)
+          if let missing = finding.missingStep { element.member("missingStep", missing.step.rawValue) }
           element.member("says", words.sentence(finding))
           element.array("evidence") { lines in
             for line in finding.evidence { lines.object { write(line, to: &$0) } }

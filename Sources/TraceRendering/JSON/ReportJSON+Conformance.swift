@@ -16,7 +16,16 @@ extension ReportJSON {
     for refutation in conformance.refutations { write(refutation, to: &writer) }
     writer.endArray()
     writer.member("limits", conformance.limits.map { sentences.sentence($0) })
+    if let partial = conformance.partial { writer.object("partial") { write(partial, to: &$0) } }
     writer.endObject()
+  }
+
+  private func write(_ partial: PartialReplayResult, to writer: inout JSONWriter) {
+    writer.member("events", partial.events)
+    writer.member("scope", sentences.scope(of: partial, ofLogs: context.isOfLogs))
+    writer.member("alwaysLogged", partial.loggedSteps.all.map(\.rawValue))
+    writer.member("unexplainedCount", partial.unexplainedCount)
+    writer.array("unexplained") { list in for line in partial.unexplained { write(line, to: &list) } }
   }
 
   /// Writes a refutation as a violation like those of the properties.
@@ -47,6 +56,7 @@ extension ReportJSON {
     for nearMiss in refutation.nearMisses { write(nearMiss, to: &writer) }
     writer.endArray()
     write(refutation.causes, as: "because", to: &writer)
+    if let missing = refutation.missingStep { writer.member("missingStep", missing.step.rawValue) }
     writer.endObject()
   }
 

@@ -63,6 +63,9 @@ public struct ReportContext {
     return Diagnosis(report, assumedStarts: assumedStarts)
   }
 
+  /// Whether all inputs are server logs of a built-in format.
+  var isOfLogs: Bool { inputs.allSatisfy { LogMappings.isBuiltIn($0.format) } }
+
   /// The sum over all files.
   var tally: ReadingTally {
     inputs.reduce(into: ReadingTally()) { sum, input in

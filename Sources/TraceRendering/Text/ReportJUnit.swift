@@ -107,7 +107,8 @@ public struct ReportJUnit {
     switch conformance.status {
     case .conforms where conformance.facts > 0: break
     case .conforms, .inconclusive:
-      let limits = conformance.limits.map { sentences.sentence($0) }
+      let limits =
+        conformance.limits.map { sentences.sentence($0) } + [conformance.whyInconclusive].compactMap { $0 }
       testCase.outcome = (
         "skipped", limits.isEmpty ? "no event had enough detail to check" : limits.joined(separator: "; "), []
       )

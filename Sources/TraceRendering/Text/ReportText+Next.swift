@@ -20,7 +20,7 @@ extension ReportText {
       onInput(["minimize", "-o", "small.ndjson"]) + onInput(["render", "-o", "trace.svg"]) + explainViolation
     case .conforms: stats + onInput(["render", "-o", "trace.svg"]) + explain(.notObservable)
     case .inconclusive where report.events == 0:
-      [ShellCommand(["raft-trace", "formats"])] + (isOfLogs ? onInput(["formats", "--draft"]) : [])
+      [ShellCommand(["raft-trace", "formats"])] + (context.isOfLogs ? onInput(["formats", "--draft"]) : [])
     case .inconclusive:
       stats + onInput(["convert", "-o", "trace.ndjson"]) + explain(.notObservable) + [
         ShellCommand(["raft-trace", "formats"])
@@ -29,12 +29,7 @@ extension ReportText {
   }
 
   /// Who has logs and no violation still wants to know what happened.
-  private var stats: [ShellCommand] { isOfLogs && !context.inputs.isEmpty ? onInput(["stats"]) : [] }
-
-  /// Whether all that was read is text that a mapping of one's own could tell more of.
-  private var isOfLogs: Bool {
-    context.inputs.allSatisfy { LogMappings.isBuiltIn($0.format) }
-  }
+  private var stats: [ShellCommand] { context.isOfLogs && !context.inputs.isEmpty ? onInput(["stats"]) : [] }
 
   /// A command on the same input; none where some of it came from standard input, which cannot be read again.
   private func onInput(_ words: [String]) -> [ShellCommand] {

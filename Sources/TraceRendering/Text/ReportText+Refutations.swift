@@ -70,6 +70,7 @@ extension ReportText {
           TextSpan("(\(nearMiss.requirement.reference))", .remark, isUnbroken: true),
         ])
     }
+    if refutation.missingStep != nil { page.flow([TextSpan(sentences.absence(in: refutation))], indent: 2) }
   }
 
   private func writeCauses(

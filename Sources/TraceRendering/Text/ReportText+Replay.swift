@@ -7,6 +7,7 @@ extension ReportText {
     guard let conformance = report.conformance else { return }
     if conformance.replayedEvents > 0 || conformance.limits.isEmpty {
       writeOutcome(of: conformance, to: &page)
+      if let partial = conformance.partial { write(partial, of: conformance, to: &page) }
       writeLimits("Not checked:", conformance.limits, indent: 2, to: &page)
     } else {
       writeLimits("Not replayed:", conformance.limits, indent: 0, to: &page)
@@ -25,6 +26,18 @@ extension ReportText {
       ], hanging: 4)
   }
 
+  /// Writes what the replay covered of the sources that log only some steps.
+  private func write(
+    _ partial: PartialReplayResult, of conformance: ConformanceResult, to page: inout TextPage
+  ) {
+    let part = conformance.isPartial ? "" : " of \(Numerals.count(partial.events, "event"))"
+    let scope = sentences.scope(of: partial, ofLogs: context.isOfLogs)
+    page.flow([TextSpan("Scope\(part): \(scope).")], indent: 2, hanging: 4)
+    guard !partial.loggedSteps.isEmpty else { return }
+    let steps = partial.loggedSteps.all.map(\.rawValue).joined(separator: ", ")
+    page.flow([TextSpan("Always logged: \(steps)")], indent: 2, hanging: 4)
+  }
+
   private func writeLimits(_ label: String, _ limits: [ReplayLimit], indent: Int, to page: inout TextPage) {
     for limit in limits {
       let sentence = TextSpan(sentences.sentence(limit))
@@ -36,11 +49,21 @@ extension ReportText {
     switch conformance.status {
     case .conforms where conformance.facts == 0: TextSpan("no event had enough detail to check;", .undecided)
     case .conforms where report.verdict == .violates: TextSpan("no single line breaks a rule;")
+    case .conforms where conformance.isPartial: TextSpan("every logged step follows Raft's rules;", .held)
     case .conforms: TextSpan("every step follows Raft's rules;", .held)
     case .violates:
       TextSpan(
         "no step of Raft explains \(Numerals.count(conformance.refutationCount, "line"));", .violated)
-    case .inconclusive: TextSpan("inconclusive;", .undecided)
+    case .inconclusive: TextSpan("\(conformance.whyInconclusive ?? "inconclusive");", .undecided)
     }
+  }
+}
+
+extension ConformanceResult {
+  /// Why the replay of sources that log only some steps decided nothing; nil if there are no such sources.
+  var whyInconclusive: String? {
+    guard let count = partial?.unexplainedCount else { return nil }
+    guard count > 0 else { return "no event had enough detail to check" }
+    return "the logged steps do not explain \(Numerals.count(count, "line"))"
   }
 }

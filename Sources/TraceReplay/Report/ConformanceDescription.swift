@@ -11,12 +11,15 @@ public enum ConformanceDescription {
     consequences such as two leaders or a lost entry come later.
     The replay allows any value for a field that is not shown, and any events where lines may be missing. It rejects an \
     event only if no execution of Raft is consistent with the trace.
+    A server log shows only some steps. Its terms, roles and votes are replayed, and any other steps may lie between two \
+    lines. If a line needs a step that the program always logs, and that step has no line, the result is the warning \
+    MissingStep. With --complete it is a violation.
     """
   /// What must be shown for much to be decided, each to follow a dot.
   public static let needs = [
     "a server's state at each event: term, role, vote, last log entry, commit index",
     "the messages that the server receives and sends",
-    "a declaration that no event of the recorded kinds is missing (the dialect's isComplete)",
+    "a declaration that no event of the recorded kinds is missing (the dialect's isComplete), or of the steps that are always logged (alwaysLogs)",
   ]
   /// The folder that holds the replay, from the package's root.
   public static let sourceFolder = "Sources/TraceReplay"

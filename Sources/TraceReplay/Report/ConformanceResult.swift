@@ -12,11 +12,19 @@ public struct ConformanceResult: Sendable {
   public var refutationCount = 0
   /// Where the replay lost sight of something, and why.
   public var limits: [ReplayLimit] = []
+  /// The replay of the sources that log only some of their steps; nil if there are none.
+  public var partial: PartialReplayResult?
 
   /// The most refutations that are kept.
   public static let refutationMaximum = 20
 
   public init(status: ConformanceStatus) { self.status = status }
+
+  /// The number of events from sources that log every step.
+  package var completeEvents: Int { replayedEvents - (partial?.events ?? 0) }
+
+  /// Whether all events come from sources that log only some of their steps.
+  package var isPartial: Bool { partial != nil && completeEvents == 0 }
 
   /// Whether it found nothing that refutes after it had put something to the test.
   package var decidesConformity: Bool { status == .conforms && facts > 0 }
@@ -28,13 +36,15 @@ public enum ConformanceStatus: String, Sendable {
   case conforms
   /// No behavior of Raft shows what the trace shows.
   case violates
-  /// A bound was reached, or the source does not say that it shows every step.
+  /// No requirement could be tested, or an event is explained only if a line is missing.
   case inconclusive
 }
 
 /// Why a part of the trace was not judged by the replay.
 public enum ReplayLimit: Hashable, Sendable {
   /// So many events come from sources that may leave out lines.
+  ///
+  /// The checker does not report this limit, because it replays such sources too: see `ConformanceResult.partial`.
   case incompleteSource(events: Int)
   /// A server's log has more changes of term than are kept; the oldest were forgotten.
   case logRuns(maximum: Int)

@@ -11,6 +11,8 @@ public struct Refutation: Hashable, Sendable {
   public var nearMisses: [NearMiss]
   /// The lines on which the conclusion rests, in the order in which a person should read them; without the line itself.
   public var causes: [Witness]
+  /// For a source that logs only some steps, the step that would explain the event if it had a line.
+  public var missingStep: MissingStep?
 
   public init(
     group: GroupID, server: ServerID, position: SourcePosition, shown: Statement, nearMisses: [NearMiss],

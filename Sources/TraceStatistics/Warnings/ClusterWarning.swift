@@ -59,6 +59,8 @@ public enum WarningName: String, CaseIterable, Comparable, Sendable {
   case leaderCrashes = "LeaderCrashes"
   case leaderChurn = "LeaderChurn"
 
+  /// It is a suspected violation, but ranks here because a filtered log is its most common cause.
+  case missingStep = "MissingStep"
   case clockSkew = "ClockSkew"
   case unloggedRestart = "UnloggedRestart"
 
@@ -73,7 +75,7 @@ public enum WarningName: String, CaseIterable, Comparable, Sendable {
   }
 
   public var category: Category {
-    if self <= .panic { return .suspectedViolation }
+    if self <= .panic || self == .missingStep { return .suspectedViolation }
     if self <= .clusterMismatch { return .guaranteesSuspended }
     if self <= .leaderless { return .noLeader }
     if self <= .applyStalled { return .noProgress }

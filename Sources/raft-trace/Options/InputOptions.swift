@@ -20,9 +20,15 @@ struct InputOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Override an assumption about the input, such as whether it is complete. May be repeated. See 'raft-trace help dialect'.",
+      "Override an assumption about the input, such as when its state is durable. May be repeated. See 'raft-trace help dialect'.",
       valueName: "parameter=value"))
   var dialect: [String] = []
+
+  @Flag(
+    help:
+      "Declare that no line of the logs was filtered out or lost. A missing line for a step that the program always logs is then a violation instead of a warning."
+  )
+  var complete = false
 
   @Flag(help: "Skip lines that cannot be parsed, and report how many.")
   var keepGoing = false
@@ -30,7 +36,11 @@ struct InputOptions: ParsableArguments {
   /// The options that say how the files are to be read, as they were given.
   var readingOptions: [String] {
     (format.map { ["--format", $0] } ?? []) + mapping.flatMap { ["--mapping", $0] }
-      + dialect.flatMap { ["--dialect", $0] } + (keepGoing ? ["--keep-going"] : [])
+      + dialect.flatMap { ["--dialect", $0] } + flags
+  }
+
+  private var flags: [String] {
+    (complete ? ["--complete"] : []) + (keepGoing ? ["--keep-going"] : [])
   }
 
   /// Loads the mappings and lists the files.
@@ -38,6 +48,7 @@ struct InputOptions: ParsableArguments {
     let table = try Self.formatTable(mappings: mapping)
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
+    options.assumesWholeLogs = complete
     for text in dialect {
       let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
       guard parts.count == 2, options.overrideDialect(parts[0], with: parts[1]) else {

@@ -78,6 +78,7 @@ struct Simulate: ParsableCommand {
       for event in trace.events {
         guard var shown = aspects.shown(of: event) else { continue }
         shown.position.line = 0
+        if shown.kind == .start, !dialect.isComplete { shown.alwaysLogs = aspects.loggedSteps }
         writer.write(shown)
         count += 1
       }

@@ -28,6 +28,8 @@ public struct KillMatrix: Sendable {
     public var blame: Refuted
     /// In the words of etcd's raft library; nil where those cannot tell the run.
     public var blameInEtcd: Refuted?
+    /// What `check --complete` finds in the logs that etcd would write.
+    public var inEtcdLogs = ""
     public var distinctCount: Int
 
     /// How a layer or an invariant sees it.
@@ -62,6 +64,7 @@ extension KillMatrix.Row {
       if !steps.isEmpty { runs.append(steps) }
     }
     blame = KillMatrix.Refuted(runs.map { Blame($0, of: mutation.model) })
+    inEtcdLogs = KillMatrix.cellOfEtcdLogs(runs, of: mutation.model)
     guard mutation.model.rules.options.membershipChange == .none else { return }
     blameInEtcd = KillMatrix.Refuted(runs.map { Blame($0, of: mutation.model, as: .etcd) })
   }
@@ -110,8 +113,8 @@ extension KillMatrix {
 
   private func markdown(notes: [String: String]) -> String {
     var lines = [
-      "| mutation | conformance | accounting | Figure 3 | blame | blame, etcd | expected: here (published) | note |",
-      "|---|---|---|---|---|---|---|---|",
+      "| mutation | conformance | accounting | Figure 3 | blame | blame, etcd | etcd logs | expected: here (published) | note |",
+      "|---|---|---|---|---|---|---|---|---|",
     ]
     for row in rows {
       var cells = [row.mutation.name, row.kill(.conformance)?.depthText ?? "?"]
@@ -122,6 +125,7 @@ extension KillMatrix {
       }
       cells.append(row.blame.text)
       cells.append(row.blameInEtcd?.text ?? "")
+      cells.append(row.inEtcdLogs)
       let expected = row.mutation.description.expected.map { expectation in
         let here = row.kill(.invariant(expectation.invariant))?.depthText ?? "?"
         return "\(expectation.invariant) \(here)" + (expectation.depth.map { " (\($0))" } ?? "")

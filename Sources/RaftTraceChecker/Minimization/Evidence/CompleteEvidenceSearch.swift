@@ -30,7 +30,9 @@ struct CompleteEvidenceSearch {
   private let slotCount: Int
   private let sendings: [Int?]
   private let classes: [EvidenceClass]
-  /// Whether the replay shows the violation.
+  /// Whether the sources are whole logs, whose servers are replayed independently and from any line on.
+  private let isOfLogs: Bool
+  /// Whether the replay of a complete trace shows the violation.
   private let isReplayed: Bool
   /// The place of the first line, where all before it are cut: what was under way then arrives without a sending.
   private var beginning = 0
@@ -41,7 +43,8 @@ struct CompleteEvidenceSearch {
   init(_ oracle: EvidenceOracle, symbols: TraceSymbols, target: ViolationTarget) {
     self.oracle = oracle
     self.target = target
-    isReplayed = target.layer == .conformance
+    isOfLogs = !oracle.trace.dialects.contains(where: \.isComplete)
+    isReplayed = target.layer == .conformance && !isOfLogs
     trace = oracle.trace
     let needs = EvidenceNeeds(trace, symbols: symbols)
     (slots, slotCount) = (needs.slots, needs.slotCount)
@@ -166,7 +169,8 @@ struct CompleteEvidenceSearch {
   }
 
   private func mayGo(_ one: EvidenceClass) -> Bool {
-    isReplayed ? one.isNoStep : one.isOptional && !(keepsMessages && one.isMessage)
+    if isOfLogs { return false }
+    return isReplayed ? one.isNoStep : one.isOptional && !(keepsMessages && one.isMessage)
   }
 
   private mutating func withoutEnds(ofServersIn start: [Int]) -> [Int] {

@@ -56,7 +56,14 @@ extension RecordedTrace {
     var result = self
     for i in result.dialects.indices {
       if claims.contains(.isComplete) { result.dialects[i].isComplete = false }
+      if claims.contains(.isComplete), result.dialects[i].coverage == .whole {
+        result.dialects[i].coverage = .unknown
+      }
       if claims.contains(.showsMessages) { result.dialects[i].showsMessages = false }
+    }
+    guard claims.contains(.isComplete) else { return result }
+    for i in lines.indices where !lines[i].event.alwaysLogs.isEmpty {
+      result.lines[i].event.alwaysLogs = LoggedSteps()
     }
     return result
   }
@@ -67,10 +74,15 @@ extension RecordedTrace {
   /// What any of the sources claims of the lines that it does not have.
   var claims: TraceClaims {
     var claims: TraceClaims = []
-    if dialects.contains(where: \.isComplete) { claims.insert(.isComplete) }
+    if dialects.contains(where: \.rulesOutMissingLines) { claims.insert(.isComplete) }
     if dialects.contains(where: \.showsMessages) { claims.insert(.showsMessages) }
     return claims
   }
+}
+
+extension SourceDialect {
+  /// Whether a violation may rest on the absence of a line.
+  var rulesOutMissingLines: Bool { isComplete || coverage == .whole }
 }
 
 /// What a dialect says of lines that are not there: that nothing happened that they would have told.

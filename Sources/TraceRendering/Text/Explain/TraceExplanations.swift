@@ -57,6 +57,7 @@ enum TraceExplanations {
     ("durability", "whether logged state is on disk at once (atOnce) or only when proven (onEvidence)"),
     ("configurationUse", "whether a configuration takes effect on append (onAppend) or on apply (onApply)"),
     ("isComplete", "no event is missing, for each kind of event that the trace records"),
+    ("coverage", "whether the input has every line that its program wrote; --complete declares it whole"),
     ("reusesIdentities", "a server's name may be reused by a new server with an empty disk"),
     ("mixesClusters", "the input may contain several clusters with different server names"),
     ("isOrdered", "the lines of all servers are in one causal order"),

@@ -37,8 +37,9 @@ extension WarningWords {
         summary: "a server may have voted twice in one term",
         meaning:
           "A server granted a vote, and the last term in its log is one in which it had already voted.",
-        causes: "This violates OneVotePerTerm, unless a later vote request is missing from the log.",
-        remedy: "Check the complete log at debug level. Look for a restart between the two votes.")
+        causes:
+          "This violates OneVotePerTerm, unless a later vote request is missing from the log. If the logs are whole, --complete decides it.",
+        remedy: "Get the unfiltered log at debug level, and check it with --complete.")
     case .suspectedLostWrites:
       self.init(
         summary: "acknowledged writes may have been lost",
@@ -258,6 +259,16 @@ extension WarningWords {
           "The leader changed three times within an hour, or ten times in all, and no crash, lost quorum or planned action explains it.",
         causes: "Usually heartbeats are lost or delayed by the network, the disk or an overloaded host.",
         remedy: "Compare the times of the changes with the metrics of hosts and network.")
+    case .missingStep:
+      self.init(
+        summary: "a log lacks a step that Raft requires",
+        meaning:
+          "A line is possible only after a step that this program always logs, and the log has no line for that step.",
+        causes:
+          "Either lines were filtered out or lost, or the server violated Raft. If the logs are whole, --complete makes this a violation.",
+        remedy:
+          "Get the unfiltered log, including its rotated files, and check it with --complete. Do not use --complete if the log level changed while the server ran."
+      )
     case .clockSkew:
       self.init(
         summary: "the servers' clocks differ",

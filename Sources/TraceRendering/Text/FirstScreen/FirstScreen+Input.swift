@@ -116,7 +116,14 @@ extension FirstScreen {
     if conformance.refutationCount > 1 {
       return "Replayed \(events), of which \(Numerals.grouped(conformance.refutationCount)) break a rule."
     }
-    guard conformance.facts > 0 else { return "No event could be replayed against Raft's rules." }
+    guard conformance.facts > 0 else { return "No event had enough detail for the replay." }
+    if let partial = conformance.partial, conformance.isPartial {
+      return "Replayed \(sentences.scope(of: partial, ofLogs: context.isOfLogs))."
+    }
+    if conformance.partial != nil {
+      let complete = Numerals.grouped(conformance.completeEvents)
+      return "Replayed \(events), \(complete) of them against all of Raft's rules."
+    }
     return conformance.status == .inconclusive
       ? "The replay was inconclusive." : "Replayed \(events) against Raft's rules."
   }
@@ -160,7 +167,7 @@ extension FirstScreen {
       guard !files.isEmpty, !files.contains(ByteSource.standardInputName) else { return nil }
       return ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)
     }
-    let areLogs = context.inputs.allSatisfy { LogMappings.isBuiltIn($0.format) }
+    let areLogs = context.isOfLogs
     guard report.verdict != .violates else {
       let isSmall = areLogs || report.events <= Self.drawableEvents
       return run(isSmall ? ["render", "-o", "trace.svg"] : ["minimize", "-o", "small.ndjson"])

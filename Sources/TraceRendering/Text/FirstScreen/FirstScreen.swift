@@ -67,7 +67,7 @@ struct FirstScreen {
       let count = report.properties.count
       let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
       let scope = report.isRestricted && count > 0 ? "no violation of \(chosen)" : "no safety violation"
-      let isSuspected = diagnosis.warnings.first?.name.category == .suspectedViolation
+      let isSuspected = diagnosis.warnings.contains { $0.name.category == .suspectedViolation }
       let claim = isSuspected ? scope.replacing("no ", with: "no proven ", maxReplacements: 1) : scope
       heading = [TextSpan("CONFORMS", .held), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))")]
     case .inconclusive:

@@ -70,6 +70,8 @@ struct StorySections {
           [TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.rawValue)]", .remark)],
           indent: 4, maximum: max(room.textLines, 3))
       }
+      guard refutation.missingStep != nil else { return }
+      page.flow([TextSpan(sentences.absence(in: refutation))], indent: 2, maximum: max(room.textLines, 2))
     }
   }
 

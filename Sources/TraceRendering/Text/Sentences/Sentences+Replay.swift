@@ -13,7 +13,8 @@ extension Sentences {
   public func sentence(_ refutation: Refutation) -> String {
     let shown = sentence(refutation.shown, of: refutation.server)
     guard let nearest = refutation.nearMisses.first else { return "\(shown), which no step of Raft explains" }
-    return "\(shown), but \(nearest.requirement.step.rawValue) \(sentence(nearest))"
+    let missing = refutation.missingStep.map { "; \(absence(of: $0))" } ?? ""
+    return "\(shown), but \(nearest.requirement.step.rawValue) \(sentence(nearest))\(missing)"
   }
 
   /// What the replay could not judge, and why.

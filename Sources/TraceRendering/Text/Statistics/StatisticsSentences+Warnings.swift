@@ -23,6 +23,9 @@ extension StatisticsSentences {
       return "\(stuck) \(first.kind == .troubled ? "failed to" : "does not") catch up"
     case .disruptiveServer:
       return "\(few(warning.findings.compactMap(\.by).uniqued)) forced a leader to step down"
+    case .missingStep:
+      return
+        "the \(servers.count == 1 ? "log of" : "logs of") \(few(servers)) \(servers.count == 1 ? "lacks" : "lack") a step that Raft requires"
     case .commitStalled: return "the commit index of leader \(server(first)) stopped advancing"
     default:
       let summary = WarningWords(warning.name).summary

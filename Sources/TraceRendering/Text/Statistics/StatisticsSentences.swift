@@ -9,6 +9,13 @@ struct StatisticsSentences {
 
   /// One or more complete sentences.
   func sentence(_ finding: Finding) -> String {
+    guard let missing = finding.missingStep, let shown = finding.statement, let server = finding.server else {
+      return sentence(byKind: finding)
+    }
+    return "\(sentences.sentence(shown, of: server)), but \(sentences.absence(of: missing))."
+  }
+
+  private func sentence(byKind finding: Finding) -> String {
     switch finding.kind {
     case .noLeaderUntil, .noLeaderSince, .noLeaderEver, .knewNoLeader, .noLeaderAtEnd: noLeader(finding)
     case .ledBefore: ledBefore(finding)

@@ -1,0 +1,107 @@
+import TraceCore
+
+/// One process of a server whose source logs only some of its steps.
+///
+/// Between two lines the server may take any steps, except those that it always logs. A fact therefore lasts until a line
+/// changes it only if every step that could change it was being logged when the fact was shown.
+struct PartialServer {
+  /// A value that a line showed.
+  struct Fact<Value> {
+    var value: Value
+    var witness: Witness
+    /// The steps that have had a line, without exception, since the value was shown.
+    var logged: LoggedSteps
+  }
+
+  /// A vote, or a request for one.
+  struct Ballot {
+    var term: Term
+    /// Nil if the server has not voted.
+    var candidate: ServerID?
+  }
+
+  /// The steps that the process is known to log.
+  var logged = LoggedSteps()
+  /// The term that was shown last; the current term is not lower.
+  var term: Fact<Term>?
+  var role: Fact<Role>?
+  var vote: Fact<Ballot>?
+  /// The vote request that arrived last.
+  var request: Fact<Ballot>?
+  /// The term of the election that the server has started, and the lines in which its votes arrived.
+  var election: Fact<Term>?
+  var votes: [Backing] = []
+  var configuration: Fact<ConfigurationID>?
+  /// The start of the process, as long as it cannot have been leader.
+  var startWithoutLeadership: Witness?
+
+  /// The current term, if no step without a line can have changed it.
+  var exactTerm: Term? { term?.logged.contains(.termChange) == true ? term?.value : nil }
+
+  /// Takes in the next event of the server.
+  mutating func replay(_ event: TraceEvent, _ check: inout LineCheck) {
+    logged.formUnion(event.alwaysLogs)
+    if event.observation.moment == .before { observe(event, &check) }
+    carryOut(event, &check)
+    if event.observation.moment == .after { observe(event, &check) }
+  }
+
+  /// Rejects a line, and forgets what the missing step may have changed so that one gap is reported once.
+  mutating func reject(
+    _ shown: Statement, _ nearMiss: NearMiss, lacking step: MissingStep, because causes: [Witness],
+    _ check: inout LineCheck
+  ) {
+    if check.rejection == nil { check.rejection = (shown, nearMiss, step, causes) }
+    term?.logged = LoggedSteps()
+    vote?.logged = LoggedSteps()
+    (role, election, startWithoutLeadership) = (nil, nil, nil)
+  }
+
+  func fact<Value>(_ value: Value, _ statement: Statement, _ event: TraceEvent) -> Fact<Value> {
+    Fact(value: value, witness: event.witness(statement), logged: logged)
+  }
+
+  private mutating func observe(_ event: TraceEvent, _ check: inout LineCheck) {
+    // A change of role takes in its own new term.
+    if let term = event.observation.currentTerm.value, !event.isRoleChange || event.termAfter == nil {
+      observe(term: term, event, &check)
+    }
+    if let role = event.observation.role.value { observe(role: role, event, &check) }
+    if case .known(let candidate) = event.observation.votedFor { observe(vote: candidate, event, &check) }
+    if let shown = event.observation.configuration.value { use(shown, event) }
+  }
+
+  private mutating func carryOut(_ event: TraceEvent, _ check: inout LineCheck) {
+    switch event.kind {
+    case .start: start(event)
+    case .roleChanged(let role): change(to: role, event, &check)
+    case .campaignStarted: startCampaign(event, &check)
+    case .voteDecided(let decision): decide(decision, event, &check)
+    case .leaderObserved(let leader): follow(leader, event, &check)
+    case .messageSent(let message): send(message, event, &check)
+    case .messageReceived(let message): receive(message, event)
+    case .logTruncated(let index): truncate(from: index, event, &check)
+    case .configurationInUse(let change): use(change.configuration, event)
+    case .stop, .crash, .serverNamed, .messageDropped, .messageDuplicated, .entriesAppended, .persisted,
+      .committed, .applied, .snapshotTaken, .snapshotInstalled, .configurationProposed, .clientCalled,
+      .clientReturned, .leaseHeld, .troubleReported, .observed:
+      break
+    }
+  }
+
+  private mutating func use(_ shown: ConfigurationID, _ event: TraceEvent) {
+    configuration = fact(shown, .configurationIs(shown), event)
+  }
+}
+
+/// The context and the outcome of replaying one event.
+struct LineCheck {
+  let symbols: TraceSymbols
+  let divergences: DivergenceSet
+  /// The number of requirements that were tested.
+  var facts = 0
+  /// The first requirement that failed.
+  var rejection: (shown: Statement, nearMiss: NearMiss, step: MissingStep, causes: [Witness])?
+
+  func areOne(_ a: ServerID, _ b: ServerID) -> Bool { symbols.canonical(a) == symbols.canonical(b) }
+}
