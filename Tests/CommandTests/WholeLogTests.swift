@@ -19,6 +19,7 @@ struct WholeLogTests {
       let outcome = try sandbox.run(command)
       #expect(outcome.status == 1, "\(command)")
       #expect(outcome.output.contains("n2.log:19") && outcome.output.contains("OneVotePerTerm"), "\(command)")
+      #expect(outcome.output.contains("n2 voted for both n1 and n3"), "\(command)")
       #expect(!outcome.output.contains("SuspectedSecondVote"), "\(command)")
       #expect(outcome.output.count { $0 == "\n" } <= 24, "\(command)")
     }

@@ -19,6 +19,8 @@ import TraceFormat
 /// of lines that are no step and no cause of one, and, where the lines of all servers are in order, what comes before some line:
 /// the trace then begins while servers run.
 ///
+/// Whole server logs keep an unbroken range of lines of each server, or none.
+///
 /// Where even the claim is needed that every message has its line, no kind of message is left out, and a message that
 /// arrives keeps its sending. On top of that the violation must be, to the last number, one that the whole trace shows.
 struct CompleteEvidenceSearch {
@@ -64,9 +66,26 @@ struct CompleteEvidenceSearch {
       kept = withoutServers(kept)
       kept = withoutClasses(kept)
       if !isReplayed { kept = withoutEnds(ofServersIn: kept) }
-      if oracle.isStopped { return (kept, oracle, false) }
-      if kept.count == size { return (kept, oracle, needsEach(of: kept)) }
+      if oracle.isStopped { return (withNames(kept), oracle, false) }
+      if kept.count == size { return (withNames(kept), oracle, needsEach(of: kept)) }
     }
+  }
+
+  /// Adds the first line that gives each server of the logs its display name.
+  private func withNames(_ kept: [Int]) -> [Int] {
+    guard isOfLogs else { return kept }
+    var mentioned: Set<ServerID> = []
+    for place in kept {
+      let event = trace.lines[place].event
+      mentioned.insert(event.server)
+      guard let message = event.message else { continue }
+      mentioned.formUnion([message.source, message.destination.value ?? message.source])
+    }
+    let names = trace.lines.indices.filter { place in
+      guard case .serverNamed = trace.lines[place].event.kind else { return false }
+      return mentioned.remove(trace.lines[place].event.server) != nil
+    }
+    return Set(kept + names).sorted()
   }
 
   /// The calls and answers that the report names, where the answers of clients are the violation and these alone are evidence.

@@ -118,6 +118,8 @@ extension FirstScreen {
     }
     guard conformance.facts > 0 else { return "No event had enough detail for the replay." }
     if let partial = conformance.partial, conformance.isPartial {
+      // The proof of a violation needs the room more than the limits of the check do.
+      if report.verdict == .violates { return "Replayed \(sentences.subject(of: partial))." }
       return "Replayed \(sentences.scope(of: partial, ofLogs: context.isOfLogs))."
     }
     if conformance.partial != nil {
