@@ -9,6 +9,8 @@ public import TraceCore
 public struct BehaviorTrace {
   /// What was told so far; a caller may take events out.
   public var events: [TraceEvent] = []
+  /// Whether events show the volatile state of leaders and candidates, and how reads are served.
+  package var showsVolatileState = true
 
   private let model: RaftModel
   private let words: ModelWords
@@ -79,13 +81,19 @@ public struct BehaviorTrace {
     let i = step.action.server ?? step.loser
     guard let i else { return }
     var story = StepStory(of: i, as: step.before[i], memories[Int(i.rawValue)], words)
+    story.describesReads = showsVolatileState
     if case .lose(let packet) = step.action {
       story.tell(.messageDropped(words.message(packet)))
     } else {
       story.tell(step, sent: packets ?? sent(in: step))
     }
     memories[Int(i.rawValue)] = story.memory
+    let first = events.count
     add(story, clock)
+    guard showsVolatileState, let state = story.volatileState(in: step),
+      let last = events[first...].lastIndex(where: { $0.kind.name != .messageDropped })
+    else { return }
+    events[last].volatileState = state
   }
 
   private mutating func add(_ story: StepStory, _ clock: SimulatedClock?) {

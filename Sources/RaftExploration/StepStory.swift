@@ -13,6 +13,8 @@ struct StepStory {
   private(set) var told: [(kind: EventKind, observation: Observation)] = []
   /// False between two entries applied in one step: the digest of the state machine is known only at the end.
   var showsMachine = true
+  /// Whether a read shows its method and its read index.
+  var describesReads = true
 
   init(
     of server: ServerID, as state: ServerState, _ memory: BehaviorTrace.ServerMemory, _ words: ModelWords
@@ -52,6 +54,15 @@ struct StepStory {
     tellRest(after)
     tellSent(sent.filter { !asks.contains($0) }, step)
     tellReadServed(step)
+    showIgnoredTerm(step.action.received, after)
+  }
+
+  /// Shows the state after a message whose later term had no effect; the state before it would leave the outcome open.
+  private mutating func showIgnoredTerm(_ received: Packet?, _ after: ServerState) {
+    guard let received, received.bindsReceiver, received.term > after.currentTerm,
+      case .messageReceived? = told.last?.kind
+    else { return }
+    told[told.count - 1].observation.moment = .after
   }
 
   private mutating func tellCause(_ step: Step) {
@@ -63,7 +74,12 @@ struct StepStory {
     case .restart: tellRestart(step)
     case .requestRead:
       memory.read += 1
-      tell(.clientCalled(words.read(memory.read)))
+      var operation = words.read(memory.read)
+      if describesReads {
+        operation.readMethod = .known(.readIndex)
+        operation.index = .known(view.commitIndex)
+      }
+      tell(.clientCalled(operation))
     case .changeMembership, .leaveJointMembership: tellProposal(step.after[server])
     case .clientAppend, .sendAppendEntries, .sendHeartbeat, .lose, .stepDown, .apply, .takeSnapshot,
       .sendInstallSnapshot, .transferLeadership, .abortTransfer:

@@ -36,6 +36,7 @@ extension Set<TraceAspect> {
     var event = event
     event.observation = shown(of: event.observation)
     event.kind = shown(of: event.kind)
+    if !contains(.messages) { event.volatileState = nil }
     return event
   }
 

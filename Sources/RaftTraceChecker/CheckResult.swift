@@ -43,7 +43,7 @@ public struct CheckResult {
     let ofSteps = report.ownRefutations.map { refutation in
       let line = Witness(
         position: refutation.position, server: refutation.server, statement: refutation.shown)
-      let name = refutation.nearMisses.first?.requirement.rawValue ?? ConformanceDescription.name
+      let name = refutation.nearMisses.first?.rule.name ?? ConformanceDescription.name
       return named(name, refutation.group, refutation.causes + [line])
     }
     return ofProperties + ofSteps

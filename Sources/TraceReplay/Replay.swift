@@ -86,6 +86,7 @@ package struct Replay {
       if case .messageSent(let message) = event.kind { send(message, line) }
     }
     followConfiguration(line)
+    followVolatileState(line)
     end(line)
   }
 

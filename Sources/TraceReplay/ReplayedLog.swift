@@ -57,7 +57,9 @@ struct ReplayedLog: Hashable {
     if index == .zero { return true }
     if let last, index > last { return false }
     guard let term else { return nil }
-    if let own = self.term(at: index) { return own == term }
+    if let own = self.term(at: index) {
+      return RaftCondition.previousEntryMatches(prevLogTerm: term, termInLog: own)
+    }
     return neighbour(contradicting: term, at: index) == nil ? nil : false
   }
 

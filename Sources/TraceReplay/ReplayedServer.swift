@@ -60,6 +60,10 @@ struct ReplayedServer {
   ///
   /// What was sent in a higher term was sent behind that line.
   var seenSince: Term?
+  /// Whether a TimeoutNow request has arrived that was not known to be from an earlier term.
+  var mayBeTransferTarget = false
+  /// The highest commit index in a heartbeat for which its sender was blamed; committing it is not this server's fault.
+  var misreportedCommit = LogIndex.zero
 
   var election = ReplayedElection()
   var leadership = ReplayedLeadership()
@@ -142,6 +146,9 @@ struct ReplayedLeadership {
   var isWhole = false
   /// What each follower has acknowledged.
   var acknowledgements: [Backing] = []
+  /// The `matchIndex` that the trace showed last for each follower.
+  var shownMatches: [Backing] = []
+  var reads: [ReplayedRead] = []
 
   /// The highest index that a server has acknowledged; nil where none has arrived.
   func match(of server: ServerID) -> LogIndex? {
@@ -202,6 +209,8 @@ struct ReplayedLines {
   var role: Witness?
   var commit: Witness?
   var log: Witness?
+  /// The line in which the leader proposed its latest configuration.
+  var proposal: Witness?
   /// The line in which the answer arrives that acknowledges most entries.
   var heard: Witness?
 }

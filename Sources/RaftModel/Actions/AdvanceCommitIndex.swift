@@ -20,7 +20,7 @@ extension RaftRules {
   ///
   /// Raft Figure 2 (Leaders, last rule) · §6: a leader that is not a member does not count itself.
   public func isCommitted(_ index: LogIndex, by i: ServerID, in state: ClusterState) -> Bool {
-    state[i].log.term(at: index) == state[i].currentTerm
+    RaftCondition.isOfCurrentTerm(entryTerm: state[i].log.term(at: index), currentTerm: state[i].currentTerm)
       && membershipInUse(by: i, in: state).hasQuorum(holders(of: index, knownTo: i, in: state))
   }
 

@@ -61,6 +61,8 @@ extension RaftRules {
   ///
   /// Raft Figure 2 (AppendEntries RPC, receiver implementation 5).
   public func followCommitIndex(_ i: ServerID, of request: Packet, in state: inout ClusterState) {
-    state[i].commitIndex = max(state[i].commitIndex, min(request.leaderCommit, request.lastNewIndex))
+    let bound = RaftCondition.followerCommitBound(
+      leaderCommit: request.leaderCommit, verified: request.lastNewIndex)
+    state[i].commitIndex = max(state[i].commitIndex, bound)
   }
 }

@@ -20,7 +20,7 @@ extension RaftRules {
   /// Raft Figure 2 (RequestVote RPC, receiver implementation 1 and 2).
   public func grantsVote(_ i: ServerID, to request: Packet, in state: ClusterState) -> Bool {
     request.term == state[i].currentTerm
-      && (state[i].votedFor == nil || state[i].votedFor == request.source)
+      && RaftCondition.mayVote(for: request.source, votedFor: state[i].votedFor)
       && isUpToDate(request.lastLog, comparedWith: state[i].lastLog)
   }
 
@@ -28,6 +28,6 @@ extension RaftRules {
   ///
   /// Raft §5.4.1: the later last term wins; with equal terms, the longer log.
   public func isUpToDate(_ candidate: LogPosition, comparedWith voter: LogPosition) -> Bool {
-    candidate >= voter
+    RaftCondition.isUpToDate(candidate, comparedWith: voter)
   }
 }

@@ -52,7 +52,8 @@ public struct ServerLog: Sendable, BitwiseCopyable {
   ///
   /// A snapshot covers committed entries only, so every position in front of its end counts as held (§7).
   public func contains(_ position: LogPosition) -> Bool {
-    position.index < snapshot.position.index || term(at: position.index) == position.term
+    position.index < snapshot.position.index
+      || RaftCondition.previousEntryMatches(prevLogTerm: position.term, termInLog: term(at: position.index))
   }
 
   /// Adds an entry behind the last one.

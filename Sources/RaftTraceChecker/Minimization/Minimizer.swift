@@ -195,7 +195,8 @@ public struct Minimizer {
     let schedule = search.schedule
     let names = CanonicalNames(outcome.executed, servers: outcome.problem.rerun.servers)
     let result = RerunTrace(
-      outcome.executed, of: outcome.problem.rerun, symbols: symbols, names: names
+      outcome.executed, of: outcome.problem.rerun, showing: outcome.problem.shape, symbols: symbols,
+      names: names
     ).trace
     let finalReport = result.check(symbols: symbols)
     guard target.isShown(by: finalReport), search.keptRules.areKept(in: finalReport) else { return nil }

@@ -9,7 +9,7 @@ struct RefutationShape: Hashable {
     case lowerTerm, higherTerm, lowerIndex, higherIndex, missingEntry, other
   }
 
-  private var requirement: ReplayRequirement?
+  private var rule: ReplayRule?
   private var difference: Difference
   /// The kind of message that the line sends, or else of the one that its server got last; nil where that is not compared.
   private var message: MessageType?
@@ -18,7 +18,7 @@ struct RefutationShape: Hashable {
 
   /// - Parameter comparesMessages: whether the trace shows what servers are told.
   init(_ refutation: Refutation, comparesMessages: Bool) {
-    requirement = refutation.nearMisses.first?.requirement
+    rule = refutation.nearMisses.first?.rule
     difference = Self.difference(refutation.nearMisses.first)
     guard comparesMessages else { return }
     if case .sent(let sent) = refutation.shown {
@@ -29,6 +29,9 @@ struct RefutationShape: Hashable {
       if let own = terms.max(), let term = received.term.value { isOutdated = term < own }
     }
   }
+
+  /// Whether a trace may need its volatile state to show this.
+  var needsVolatileState: Bool { rule?.isExtended ?? false }
 
   private static func difference(_ miss: NearMiss?) -> Difference {
     switch (miss?.expected, miss?.found) {

@@ -75,6 +75,16 @@ public enum ViolationTarget: Hashable, Sendable {
     return .step(nearest.requirement)
   }
 
+  /// The name of the property, or the exact name of the requirement that a report shows to fail.
+  package func name(in report: CheckReport) -> String {
+    switch self {
+    case .property(let name, _): name.rawValue
+    case .step(let requirement):
+      (report.conformance?.refutations ?? []).compactMap(\.nearMisses.first)
+        .first(where: { $0.requirement == requirement })?.rule.name ?? requirement.rawValue
+    }
+  }
+
   /// Whether a report shows it.
   public func isShown(by report: CheckReport) -> Bool {
     switch self {

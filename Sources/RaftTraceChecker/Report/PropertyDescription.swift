@@ -1,3 +1,5 @@
+import RaftModel
+
 /// What a property says, why, and where that is written.
 public struct PropertyDescription: Sendable {
   public var name: PropertyName
@@ -17,6 +19,18 @@ public struct PropertyDescription: Sendable {
     self.why = why
     self.needs = needs
   }
+
+  /// Describes a property that is also an invariant of the model, which states its sentence and its reference.
+  init(invariant name: PropertyName, why: String, needs: [String]) {
+    guard let invariant = Self.invariants[name.rawValue] else {
+      preconditionFailure("the model has no invariant \(name.rawValue)")
+    }
+    self.init(
+      name: name, sentence: invariant.sentence, reference: invariant.reference, why: why, needs: needs)
+  }
+
+  private static let invariants: [String: any Invariant.Type] = Dictionary(
+    uniqueKeysWithValues: InvariantCatalogue.all.map { ($0.name, $0) })
 
   /// The file that holds the property, from the package's root.
   public var sourceFile: String { "Sources/RaftTraceChecker/Facts/Properties/\(name.rawValue).swift" }

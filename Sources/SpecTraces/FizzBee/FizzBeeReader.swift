@@ -47,6 +47,7 @@ public struct FizzBeeReader: TraceReader {
     let mapping = mapping.forFizzBee
     termNames = (mapping.variables[.currentTerm] ?? []).map { SpecWord($0) }
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
+    interpreter.readsProgress = false
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {

@@ -38,7 +38,7 @@ extension SpecMapping {
     .log: ["log", "logs", "entries"],
     .commitIndex: [
       "commitIndex", "commitIdx", "commitIndices", "committedIndex", "commit", "highWatermark", "commitLen",
-      "commitLength",
+      "commitLength", "committed",
     ],
     .lastApplied: ["lastApplied", "appliedIndex", "lastAppliedIndex", "applied", "appliedIdx", "applyIndex"],
     .snapshotIndex: [
@@ -52,8 +52,13 @@ extension SpecMapping {
       "votesGranted", "votesReceived", "votesCount", "voteGranted", "grantedVotes", "voteCount",
     ],
     .votesResponded: ["votesResponded", "votesRequested"],
-    .nextIndex: ["nextIndex", "nextIdx"],
-    .matchIndex: ["matchIndex", "matchIdx"],
+    .nextIndex: [
+      "nextIndex", "nextIdx", "nextIndices", "nextIndexes", "nextLogIndex", "next", "progress", "prs",
+    ],
+    .matchIndex: [
+      "matchIndex", "matchIdx", "matchIndices", "matchIndexes", "matchedIndex", "match", "matched",
+      "progress", "prs",
+    ],
     .messages: [
       "messages", "msgs", "network", "net", "msg", "messagesInFlight", "inflight", "channels", "queues",
       "messageBag", "channel", "mailbox", "inbox", "packets", "rpcs",

@@ -5,6 +5,9 @@ struct SpecMessage {
   /// Whether an acknowledgement tells where the follower's log ends.
   private(set) var showsLastIndexAsMatch = false
 
+  /// Whether its fields are named as in raft.tla and the specifications derived from it.
+  private(set) var hasFieldsOfRaftTLA = false
+
   /// Whether it was understood; a request without its entries, but with fields of unknown names, was not.
   var isKnown: Bool {
     guard case .appendEntriesRequest? = message?.body else { return message != nil }
@@ -33,6 +36,7 @@ struct SpecMessage {
   private mutating func gather(_ pairs: [SpecValue.Pair]) {
     for pair in pairs {
       guard case .text(let name) = pair.key else { continue }
+      if name == "mterm" { hasFieldsOfRaftTLA = true }
       guard let field = reading.vocabulary.messageField(SpecWord(name)) else {
         hasUnknownField = true
         continue

@@ -22,6 +22,8 @@ struct SpecNetwork {
   private(set) var showsLastIndexAsMatch = false
   /// Whether a server sends messages to itself.
   private(set) var asksItself = false
+  /// Whether the fields of messages are named as in raft.tla and the specifications derived from it.
+  private(set) var hasFieldsOfRaftTLA = false
 
   init() {}
 
@@ -78,6 +80,7 @@ struct SpecNetwork {
   private mutating func add(_ draft: SpecMessage, _ value: SpecValue, _ path: [ServerID], _ count: Int) {
     if !draft.isKnown { isUnderstood = false }
     if draft.showsLastIndexAsMatch { showsLastIndexAsMatch = true }
+    if draft.hasFieldsOfRaftTLA { hasFieldsOfRaftTLA = true }
     var key = value.canonical
     for server in path { key += [UInt8(ascii: "@")] + String(server.rawValue).utf8 }
     if packets[key] == nil {

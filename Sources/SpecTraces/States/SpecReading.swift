@@ -71,10 +71,19 @@ struct SpecReading {
     server.snapshot = try snapshot(of: name, in: state)
     server.log = try log(of: name, server.snapshot, in: state)
     server.configuration = configuration(of: name, in: state)
-    server.volatile = [SpecConcept.votesGranted, .votesResponded, .nextIndex, .matchIndex].map {
-      layout.value($0, of: name, in: state)
-    }
+    server.volatile = [
+      layout.value(.votesGranted, of: name, in: state), layout.value(.votesResponded, of: name, in: state),
+      indices(.nextIndex, of: name, in: state), indices(.matchIndex, of: name, in: state),
+    ]
     return server
+  }
+
+  /// A leader's index for each follower, also if one record per follower holds both indices, as in etcd.
+  private func indices(_ concept: SpecConcept, of name: String, in state: SpecState) -> SpecValue? {
+    guard let value = layout.value(concept, of: name, in: state) else { return nil }
+    guard let pairs = value.pairs, pairs.contains(where: { $0.value.pairs != nil }) else { return value }
+    let fields = vocabulary.variables[concept] ?? []
+    return .function(pairs.map { SpecValue.Pair($0.key, $0.value.field(fields) ?? $0.value) })
   }
 
   private func term(_ name: String, in state: SpecState) throws(StateError) -> Term {

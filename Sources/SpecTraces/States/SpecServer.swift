@@ -14,6 +14,9 @@ struct SpecServer: Equatable {
   /// What a restart forgets and no observation shows: votes and indexes of other servers, as the state writes them.
   var volatile: [SpecValue?] = []
 
+  var nextIndices: SpecValue? { volatile.count > 3 ? volatile[2] : nil }
+  var matchIndices: SpecValue? { volatile.count > 3 ? volatile[3] : nil }
+
   var observation: Observation {
     var observation = Observation()
     observation.currentTerm = currentTerm

@@ -7,6 +7,9 @@ public struct StateInterpreter {
   /// How the specification departs from the plainest reading, as far as its states have shown.
   public private(set) var dialect: SourceDialect
 
+  /// Whether `nextIndex` and `matchIndex` are read; false for a tool whose states may be in the middle of a step.
+  var readsProgress = true
+
   private let vocabulary: SpecVocabulary
   private let symbols: TraceSymbols
   private var behavior: Behavior?
@@ -21,6 +24,8 @@ public struct StateInterpreter {
     var initial: [String: SpecServer] = [:]
     var servers: [(name: String, server: SpecServer)] = []
     var network = SpecNetwork()
+    var progress: SpecProgress?
+    var commitHistory: SpecCommitHistory?
     /// By server, the vote of an older term that the state still shows.
     var oldVotes: [String: Observed<ServerID?>] = [:]
   }
@@ -72,12 +77,36 @@ public struct StateInterpreter {
     if step.hidesReception { noteHiddenReception() }
     if tellsMessages, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
     step.tellsMessages = tellsMessages
+    step.volatileStates = progressChanges(&last, next.servers, next.network)
     step.tell(to: &events)
+    tellCommitHistory(&last, next.servers, state, &events)
     noteConfigurations(last.servers, next.servers)
     last.servers = next.servers
     last.network = next.network
     for (name, server) in next.servers where last.initial[name] == nil { last.initial[name] = server }
     behavior = last
+  }
+
+  private func progressChanges(
+    _ last: inout Behavior, _ servers: [(name: String, server: SpecServer)], _ network: SpecNetwork
+  ) -> [String: VolatileState] {
+    guard var progress = last.progress else { return [:] }
+    progress.note(last.network)
+    progress.note(network)
+    let changes = progress.changes(from: last.servers, to: servers, last.reading)
+    last.progress = progress
+    return changes
+  }
+
+  private func tellCommitHistory(
+    _ last: inout Behavior, _ servers: [(name: String, server: SpecServer)], _ state: SpecState,
+    _ events: inout [TraceEvent]
+  ) {
+    let reading = last.reading
+    for (name, server, entry) in last.commitHistory?.newCommits(in: state, servers, reading) ?? [] {
+      StateStory(of: symbols.server(name), as: server, group, state.position)
+        .tell(.committed(CommitAdvance(index: entry.index, entryTerm: .known(entry.term))), &events)
+    }
   }
 
   /// Removes votes of older terms: some specifications leave the variable as it is where it means nothing.
@@ -126,6 +155,10 @@ public struct StateInterpreter {
     note(first.network, in: new.reading)
     new.servers = first.servers
     new.network = first.network
+    if readsProgress {
+      new.progress = SpecProgress(first: state, first.servers.map { $0.server }, new.reading)
+    }
+    new.commitHistory = SpecCommitHistory(first: state, new.reading)
     for (name, server) in first.servers {
       new.initial[name] = server
       StateStory(of: symbols.server(name), as: server, group, state.position).start(&events)

@@ -12,6 +12,8 @@ struct StepInterpreter {
   let symbols: TraceSymbols
   let group: GroupID
   var tellsMessages = true
+  /// By server, the volatile state that its last event of the step shows.
+  var volatileStates: [String: VolatileState] = [:]
 
   /// What becomes of messages in the step.
   private struct Traffic {
@@ -52,6 +54,7 @@ struct StepInterpreter {
       return StateStory(of: id, as: server, group, state.position).start(&events)
     }
     var story = StateStory(of: id, as: earlier, group, state.position)
+    let first = events.count
     let received = traffic.received.filter { $0.destination == .known(id) }
     let sent = traffic.sent.filter { $0.source == id }
     if restarts(name, from: earlier, to: server, received, sent) {
@@ -64,6 +67,9 @@ struct StepInterpreter {
       story.tellChanges(to: server, received: received, &events)
     }
     for message in sent where tellsMessages { story.tell(.messageSent(message), &events) }
+    guard let volatileState = volatileStates[name] else { return }
+    if events.count == first { story.tell(.observed, &events) }
+    events[events.count - 1].volatileState = volatileState
   }
 
   /// The message that a server acts upon and leaves in the network, to act upon it again.

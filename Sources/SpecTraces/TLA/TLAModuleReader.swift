@@ -2,7 +2,7 @@
 /// writes.
 ///
 /// The first defines `trace == <<state, …>>`, without the names of the steps; the second `CounterExample == [action |-> {<<<<1, state>>,
-/// [name |-> …], <<2, state>>>>, …}, state |-> {<<1, state>>, …}]`.
+/// [name |-> …], <<2, state>>>>, …}, state |-> {<<1, state>>, …}]`. It also reads the Toolbox's export of an error trace.
 public struct TLAModuleReader: TraceReader {
   public private(set) var tally = ReadingTally()
   public var dialect: SourceDialect { interpreter.dialect }
@@ -21,9 +21,16 @@ public struct TLAModuleReader: TraceReader {
 
   /// Whether the bytes begin a module in which TLC leaves a counterexample.
   package static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    guard StateFormatRecognition.begins(prefix, with: "---- MODULE ") else { return false }
+    guard StateFormatRecognition.begins(prefix, with: "---- MODULE ") else { return isExport(prefix) }
     let text = prefix.withUnsafeBufferPointer { String(decoding: $0.prefix(4096), as: UTF8.self) }
-    return text.contains("\nCounterExample ==") || text.contains("_TETrace")
+    return text.contains("\nCounterExample ==") || text.contains("_TETrace") || isExport(prefix)
+  }
+
+  /// Whether the Toolbox's export begins within the first bytes; a log for ShiViz has a regular expression before it.
+  private static func isExport(_ prefix: Span<UInt8>) -> Bool {
+    let head = prefix.extracting(first: 8192)
+    guard let start = ToolboxExport.start(in: head) else { return false }
+    return !head.withUnsafeBufferPointer { String(decoding: $0.prefix(start), as: UTF8.self) }.contains("(?<")
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -45,7 +52,7 @@ public struct TLAModuleReader: TraceReader {
 
   private mutating func states(_ document: StateDocument) throws(ReadingError) -> [SpecState] {
     let bytes = document.bytes.span
-    guard let start = Self.definition(in: bytes) else {
+    guard let start = Self.definition(in: bytes) ?? ToolboxExport.start(in: bytes) else {
       tally.badLines += 1
       throw ReadingError(
         file: lines.name,
@@ -59,7 +66,15 @@ public struct TLAModuleReader: TraceReader {
       tally.badLines += 1
       throw ReadingError(file: lines.name, line: document.line(at: error.offset), kind: error.kind)
     }
-    return numbered(value, line: document.line(at: start))
+    var states = numbered(value, line: document.line(at: start))
+    let offsets = ToolboxExport.stateOffsets(in: bytes, from: start)
+    for k in states.indices {
+      guard let step = states[k].variables.removeValue(forKey: ToolboxExport.actionField) else { continue }
+      if k > 0 { states[k].action = step["name"]?.name }
+      guard offsets.count >= states.count else { continue }
+      states[k].position = SourcePosition(file: file, line: UInt32(clamping: document.line(at: offsets[k])))
+    }
+    return states
   }
 
   /// Where the value of the definition begins that holds the states.

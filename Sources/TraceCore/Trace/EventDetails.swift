@@ -82,13 +82,23 @@ public struct ClientOperation: Hashable, Sendable, BitwiseCopyable {
     case indefinite
   }
 
+  /// How a leader makes a read linearizable without a log entry.
+  ///
+  /// Dissertation §6.4, §6.4.1.
+  public enum ReadMethod: String, Hashable, CaseIterable, Sendable, BitwiseCopyable {
+    /// A quorum confirms the leadership after the read has arrived.
+    case readIndex
+    /// A lease replaces that confirmation.
+    case lease
+  }
+
   public var client: NameID
   public var request: UInt64
   public var action: Observed<Action>
   public var key: Observed<NameID>
   public var value: Observed<PayloadHash>
   public var outcome: Observed<Outcome>
-  /// The log index (or revision) that the answer names.
+  /// The log index (or revision) in the response; on a call with a `readMethod`, the read index.
   public var index: Observed<LogIndex>
   /// The value that a compare-and-swap asks for.
   public var expected: Observed<PayloadHash> = .unknown
@@ -98,6 +108,8 @@ public struct ClientOperation: Hashable, Sendable, BitwiseCopyable {
   ///
   /// Its `action` is then unknown.
   public var isAppend = false
+  /// How the server serves this read; unknown for a read that may be stale.
+  public var readMethod: Observed<ReadMethod> = .unknown
 
   public init(
     client: NameID, request: UInt64, action: Observed<Action> = .unknown,

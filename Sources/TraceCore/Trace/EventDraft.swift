@@ -27,6 +27,7 @@ public struct EventDraft: Sendable {
   public var request: Observed<UInt64> = .unknown
   public var action: Observed<ClientOperation.Action> = .unknown
   public var isAppend = false
+  public var readMethod: Observed<ClientOperation.ReadMethod> = .unknown
   public var key: Observed<NameID> = .unknown
   public var expected: Observed<PayloadHash> = .unknown
   public var outcome: Observed<ClientOperation.Outcome> = .unknown
@@ -129,6 +130,7 @@ public struct EventDraft: Sendable {
       key: key, value: payload, outcome: outcome, index: index)
     operation.expected = expected
     operation.isAppend = isAppend
+    operation.readMethod = readMethod
     return operation
   }
 }

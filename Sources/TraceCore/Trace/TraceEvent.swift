@@ -7,6 +7,18 @@ public struct TraceEvent: Hashable, Sendable {
   public var observation: Observation
   public var time: Observed<WallTime>
   public var clock: Observed<VectorClock>
+  private var boxedState: Box?
+
+  /// Keeps a rare, large value out of line, because every event is copied many times.
+  private enum Box: Hashable, Sendable {
+    indirect case state(VolatileState)
+  }
+
+  /// What a leader or a candidate knows about the other servers after the event; nil if the event does not show it.
+  public var volatileState: VolatileState? {
+    get { if case .state(let state)? = boxedState { state } else { nil } }
+    set { boxedState = newValue.map { Box.state($0) } }
+  }
 
   public init(
     group: GroupID = GroupID(0), server: ServerID, position: SourcePosition, kind: EventKind,

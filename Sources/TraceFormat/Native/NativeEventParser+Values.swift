@@ -162,7 +162,7 @@ extension NativeEventParser {
       Configuration(voters: voters, outgoingVoters: outgoingVoters, learners: learners))
   }
 
-  private mutating func servers(_ line: Span<UInt8>) throws(ReadingError) -> [ServerID] {
+  mutating func servers(_ line: Span<UInt8>) throws(ReadingError) -> [ServerID] {
     var servers: [ServerID] = []
     try scanner.enterArray(line)
     while try scanner.nextElement(line) { servers.append(try server(line)) }

@@ -20,6 +20,7 @@ struct NativeEventParser {
   private var origin: SourcePosition?
   private var joinedOrigin: SourcePosition?
   private var context = ContextLines()
+  private var shownState: VolatileState?
   private var shape: EventShape?
   private var batch = NativeBatch()
 
@@ -51,7 +52,9 @@ struct NativeEventParser {
     var position = origin ?? SourcePosition(file: file, line: UInt32(clamping: number))
     if part > 0 { position.file = self.part(of: position.file) }
     do throws(MissingField) {
-      return try draft.finish(at: position)
+      var event = try draft.finish(at: position)
+      if seen.contains(.volatile) { event.volatileState = shownState }
+      return event
     } catch {
       throw missing(error.field, seen)
     }
@@ -105,6 +108,7 @@ struct NativeEventParser {
       draft.isAppend = !draft.action.isKnown
     case .key: draft.key = .known(try name(line))
     case .outcome: draft.outcome = .known(try scanner.word(of: vocabularies.outcomes, line))
+    case .readMethod: draft.readMethod = .known(try scanner.word(of: vocabularies.readMethods, line))
     case .begin: draft.leaseBegin = .known(try scanner.time(line))
     case .end: draft.leaseEnd = .known(try scanner.time(line))
     case .trouble: draft.trouble = .known(try scanner.word(of: vocabularies.troubles, line))
@@ -114,6 +118,7 @@ struct NativeEventParser {
     case .message: try readMessage(line)
     case .before: try readObservation(.before, line)
     case .after: try readObservation(.after, line)
+    case .volatile: shownState = try volatileState(line)
     case .clock: draft.clock = .known(try clock(line))
     case .time: draft.time = .known(try scanner.time(line))
     case .at: origin = try position(line)

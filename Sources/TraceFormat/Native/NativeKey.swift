@@ -17,9 +17,10 @@ enum EventKey: UInt8, NativeKey {
   case role, candidate, leader, name, term, index, lastLogIndex, lastLogTerm, payload, payloadText,
     termAndVote
   case entries, count, isPartial, configuration
-  case client, request, action, key, value, valueText, expected, expectedText, outcome, begin, end
+  case client, request, action, key, value, valueText, expected, expectedText, outcome, readMethod
+  case begin, end
   case trouble, peer, duration, detail
-  case message, before, after
+  case message, before, after, volatile
   case clock, time, at, joinedAt, contextLines, part, source
 
   static var title: String { "a key of an event" }
@@ -43,6 +44,13 @@ enum ObservationKey: UInt8, NativeKey {
   case durableIndex, snapshotIndex, stateHash, configuration
 
   static var title: String { "a key of an observation" }
+}
+
+/// The keys of the volatile state of a leader or a candidate.
+enum VolatileKey: UInt8, NativeKey {
+  case nextIndex, matchIndex, transferTarget, votesGranted
+
+  static var title: String { "a key of the volatile state" }
 }
 
 /// The keys of an entry of the log.

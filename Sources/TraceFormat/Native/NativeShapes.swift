@@ -12,7 +12,8 @@ struct EventShape: Sendable {
   }
 
   private static let common: KeySet<EventKey> = [
-    .event, .server, .group, .before, .after, .clock, .time, .at, .joinedAt, .contextLines, .part, .source,
+    .event, .server, .group, .before, .after, .volatile, .clock, .time, .at, .joinedAt, .contextLines, .part,
+    .source,
   ]
 
   private static func details(_ name: EventName) -> KeySet<EventKey> {
@@ -32,7 +33,10 @@ struct EventShape: Sendable {
     case .snapshotTaken, .snapshotInstalled: [.index, .term, .configuration, .payload, .payloadText]
     case .configurationProposed, .configurationInUse: [.configuration, .index]
     case .clientCalled, .clientReturned:
-      [.client, .request, .action, .key, .value, .valueText, .expected, .expectedText, .outcome, .index]
+      [
+        .client, .request, .action, .key, .value, .valueText, .expected, .expectedText, .outcome, .index,
+        .readMethod,
+      ]
     case .leaseHeld: [.begin, .end]
     case .troubleReported: [.trouble, .peer, .duration, .count, .index, .detail]
     }

@@ -89,6 +89,11 @@ extension NativeTraceWriter {
       json.value(outcome.word)
     }
     write("index", operation.index)
+    if let method = operation.readMethod.value {
+      requireLatestVersion()
+      json.key("readMethod")
+      json.value(method.rawValue)
+    }
   }
 
   /// The keys `count`, `entries` and `isPartial`, as few as say it.

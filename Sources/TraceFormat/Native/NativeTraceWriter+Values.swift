@@ -89,7 +89,7 @@ extension NativeTraceWriter {
     json.endObject()
   }
 
-  private mutating func write(_ key: StaticString, _ servers: [ServerID]) {
+  mutating func write(_ key: StaticString, _ servers: [ServerID]) {
     mentionedServers?.formUnion(servers)
     json.key(key)
     json.beginArray()

@@ -58,6 +58,7 @@ public struct NativeTraceWriter {
     if event.group != TraceSymbols.defaultGroup { write("group", event.group) }
     writeDetails(of: event.kind)
     writeObservation(event.observation)
+    if let state = event.volatileState { write(state) }
     if case .known(let clock) = event.clock { write("clock", clock) }
     write("time", event.time)
     if needsOrigin(event.position) { writeOrigin(event.position) }

@@ -3,6 +3,7 @@ struct NativeVocabularies: Sendable {
   let eventKeys = EventKey.vocabulary
   let messageKeys = MessageKey.vocabulary
   let observationKeys = ObservationKey.vocabulary
+  let volatileKeys = VolatileKey.vocabulary
   let entryKeys = EntryKey.vocabulary
   let configurationKeys = ConfigurationKey.vocabulary
 
@@ -15,5 +16,7 @@ struct NativeVocabularies: Sendable {
   let actions = NativeVocabulary<Observed<ClientOperation.Action>>(
     "an action", ClientOperation.Action.allCases.map { ($0.word, .known($0)) } + [("append", .unknown)])
   let outcomes = NativeVocabulary("an outcome", ClientOperation.Outcome.allCases.map { ($0.word, $0) })
+  let readMethods = NativeVocabulary(
+    "a read method", ClientOperation.ReadMethod.allCases.map { ($0.rawValue, $0) })
   let troubles = NativeVocabulary("a trouble name", TroubleReport.Trouble.allCases.map { ($0.word, $0) })
 }

@@ -40,9 +40,9 @@ public struct MinimizationJSON {
     case .property(let name, let kind):
       writer.member("property", name.rawValue)
       writer.member("kind", kind.rawValue)
-    case .step(let requirement):
+    case .step:
       writer.member("property", ConformanceDescription.name)
-      writer.member("kind", requirement.rawValue)
+      writer.member("kind", minimization.target.name(in: summary.report))
     }
     writer.endObject()
   }

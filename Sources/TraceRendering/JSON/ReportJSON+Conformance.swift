@@ -23,7 +23,7 @@ extension ReportJSON {
   func writeViolation(_ refutation: Refutation, to writer: inout JSONWriter) {
     let line = Witness(
       position: refutation.position, server: refutation.server, statement: refutation.shown)
-    let nearest = refutation.nearMisses.first?.requirement
+    let nearest = refutation.nearMisses.first?.rule
     writer.beginObject()
     writer.member("property", ConformanceDescription.name)
     writer.member("layer", CheckLayer.conformance.rawValue)
@@ -51,14 +51,14 @@ extension ReportJSON {
   }
 
   private func write(_ nearMiss: NearMiss, to writer: inout JSONWriter) {
-    let requirement = nearMiss.requirement
+    let rule = nearMiss.rule
     writer.beginObject()
-    writer.member("step", requirement.step.rawValue)
-    writer.member("name", requirement.rawValue)
-    writer.member("requirement", requirement.formula)
-    writer.member("reference", requirement.reference)
+    writer.member("step", rule.stepName)
+    writer.member("name", rule.name)
+    writer.member("requirement", rule.formula)
+    writer.member("reference", rule.reference)
     if let expected = sentences.expectation(nearMiss) { writer.member("expected", expected) }
-    if let found = nearMiss.found { writer.member("found", sentences.phrase(found)) }
+    if let found = sentences.finding(nearMiss) { writer.member("found", found) }
     writer.endObject()
   }
 }

@@ -18,37 +18,48 @@ extension ExplainText {
   }
 
   /// One requirement of a step.
-  public func text(_ requirement: ReplayRequirement) -> String {
+  public func text(_ requirement: ReplayRequirement) -> String { text(rule: ReplayRule(requirement)) }
+
+  /// One requirement of a step, with the code that tests it.
+  public func text(rule: ReplayRule) -> String {
     var page = TextPage(width: options.width)
     page.flow(
       [
-        TextSpan(requirement.rawValue, .heading), TextSpan("– \(requirement.sentence)"),
-        TextSpan("(\(requirement.reference))", isUnbroken: true),
+        TextSpan(rule.name, .heading), TextSpan("– \(rule.sentence)"),
+        TextSpan("(\(rule.reference))", isUnbroken: true),
       ], hanging: 4)
     page.blank()
     page.flow(
-      [TextSpan(requirement.step.rawValue, .heading), TextSpan("requires \(requirement.formula)")], indent: 2,
-      hanging: 4)
-    page.flow([TextSpan("i is the server, and ′ marks a value after the step.", .remark)], indent: 2)
+      [TextSpan(rule.stepName, .heading), TextSpan("requires \(rule.formula)")], indent: 2, hanging: 4)
+    let follower = rule.formula.contains("(j)") ? " j is a follower," : ""
+    page.flow(
+      [TextSpan("i is the server,\(follower) and ′ marks a value after the step.", .remark)], indent: 2)
     page.blank()
-    for file in requirement.sourceFiles {
+    for file in rule.sourceFiles {
       page.flow([TextSpan("Checked in", .heading), TextSpan(file, .location)])
+    }
+    if let shared = rule.sharedCondition {
+      page.flow(
+        [
+          TextSpan("Both check and the model call", .heading), TextSpan("\(shared.function) in"),
+          TextSpan(shared.file, .location),
+        ], hanging: 2)
     }
     page.flow(
       [
         TextSpan("The model's version of the step, which check does not run:", .heading),
-        TextSpan(requirement.step.sourceFile, .location),
+        TextSpan(rule.stepFile, .location),
       ], hanging: 2)
     return page.text(options.colour)
   }
 
   private func writeRequirements(to page: inout TextPage) {
     page.flow([TextSpan("Requirements", .heading), TextSpan("(raft-trace explain NAME describes each one)")])
-    let column = 4 + (ReplayStep.allCases.map(\.rawValue.count).max() ?? 0)
-    for step in ReplayStep.allCases {
-      let requirements = ReplayRequirement.allCases.filter { $0.step == step }.map(\.rawValue)
-      guard !requirements.isEmpty else { continue }
-      page.entry(TextSpan(step.rawValue), column: column, [TextSpan(requirements.joined(separator: ", "))])
+    let steps = ReplayRule.stepNames
+    let column = 4 + (steps.map(\.count).max() ?? 0)
+    for step in steps {
+      let names = ReplayRule.all.filter { $0.stepName == step }.map(\.name)
+      page.entry(TextSpan(step), column: column, [TextSpan(names.joined(separator: ", "))])
     }
     page.blank()
   }

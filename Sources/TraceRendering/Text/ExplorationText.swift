@@ -9,6 +9,7 @@ public struct ExplorationText {
   private let options: TextOptions
   /// The files that were written, by the command that shows them.
   private let next: [[String]]
+  package var note: CounterexampleNote?
 
   /// - Parameter next: commands to run next, each in its words.
   public init(_ report: ExplorationReport, next: [[String]] = [], options: TextOptions = TextOptions()) {
@@ -24,6 +25,7 @@ public struct ExplorationText {
     writeExtent(to: &page)
     writeProperties(to: &page)
     writeSometimes(to: &page)
+    note?.write(to: &page)
     page.next(next)
     return page.text(options.colour)
   }

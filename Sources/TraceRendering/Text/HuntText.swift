@@ -8,6 +8,7 @@ public struct HuntText {
   private let seed: UInt64
   private let next: [[String]]
   private let options: TextOptions
+  package var note: CounterexampleNote?
 
   /// - Parameters:
   ///   - model: what was hunted: "Raft, 4 servers".
@@ -40,7 +41,8 @@ public struct HuntText {
     }
     page.flow([TextSpan("Searched", .heading), TextSpan(model)], hanging: 4)
     page.flow([TextSpan(extent)], indent: 2, hanging: 4)
-    if !next.isEmpty { page.blank() }
+    if !next.isEmpty || note != nil { page.blank() }
+    note?.write(to: &page)
     page.next(next)
     return page.text(options.colour)
   }

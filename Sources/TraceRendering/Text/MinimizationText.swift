@@ -167,8 +167,8 @@ public struct MinimizationText {
       page.append(story.cause)
       page.append(story.steps)
     }
-    let others = ViolationTarget.all(of: summary.report).map(\.name)
-      .filter { $0 != minimization.target.name }
+    let others = ViolationTarget.all(of: summary.report).map { $0.name(in: summary.report) }
+      .filter { $0 != minimization.target.name(in: summary.report) }
     if !others.isEmpty {
       page.flow(
         [TextSpan("Also violated:", .heading), TextSpan(others.joined(separator: ", "))], hanging: 4,

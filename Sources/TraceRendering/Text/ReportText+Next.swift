@@ -53,7 +53,7 @@ extension ReportText {
   /// The explanation of the first violated property, or else of the requirement that the nearest step makes.
   private var explainViolation: [ShellCommand] {
     let violated = report.properties.first { $0.status == .violated }?.name.rawValue
-    let requirement = report.conformance?.refutations.first?.nearMisses.first?.requirement.rawValue
+    let requirement = report.conformance?.refutations.first?.nearMisses.first?.rule.name
     return [explain(violated ?? requirement ?? ConformanceDescription.name)]
   }
 

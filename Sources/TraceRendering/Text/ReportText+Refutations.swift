@@ -61,13 +61,13 @@ extension ReportText {
 
   private func writeNearMisses(_ refutation: Refutation, to page: inout TextPage) {
     let nearMisses = refutation.nearMisses
-    let column = 4 + (nearMisses.map { $0.requirement.step.rawValue.count }.max() ?? 0)
+    let column = 4 + (nearMisses.map { $0.rule.stepName.count }.max() ?? 0)
     for nearMiss in nearMisses {
       page.entry(
-        TextSpan(nearMiss.requirement.step.rawValue), column: column,
+        TextSpan(nearMiss.rule.stepName), column: column,
         [
           TextSpan(sentences.sentence(nearMiss)),
-          TextSpan("(\(nearMiss.requirement.reference))", .remark, isUnbroken: true),
+          TextSpan("(\(nearMiss.rule.reference))", .remark, isUnbroken: true),
         ])
     }
   }

@@ -11,11 +11,14 @@ public enum ConformanceDescription {
     consequences such as two leaders or a lost entry come later.
     The replay allows any value for a field that is not shown, and any events where lines may be missing. It rejects an \
     event only if no execution of Raft is consistent with the trace.
+    The replay does not run the model. It tracks what is known about each server, and calls the same functions as the \
+    model for the conditions that both evaluate.
     """
   /// What must be shown for much to be decided, each to follow a dot.
   public static let needs = [
     "a server's state at each event: term, role, vote, last log entry, commit index",
     "the messages that the server receives and sends",
+    "optionally a leader's nextIndex and matchIndex, and how it serves reads",
     "a declaration that no event of the recorded kinds is missing (the dialect's isComplete)",
   ]
   /// The folder that holds the replay, from the package's root.

@@ -27,16 +27,32 @@ public struct Refutation: Hashable, Sendable {
 
 /// A step of Raft that would have explained an event, had its requirement been met.
 public struct NearMiss: Hashable, Sendable {
-  public var requirement: ReplayRequirement
+  /// The requirement that failed.
+  public private(set) var rule: ReplayRule
   /// What the requirement asks for, where that is a value.
   public var expected: ReplayValue?
   /// What the trace shows instead.
   public var found: ReplayValue?
+  /// The follower that the requirement's formula calls j, if it has one.
+  public var follower: ServerID?
+
+  /// The requirement as a case of the closed list, or the most similar case; `rule` is always exact.
+  public var requirement: ReplayRequirement {
+    get { rule.requirement }
+    set { rule = ReplayRule(newValue) }
+  }
 
   public init(_ requirement: ReplayRequirement, expected: ReplayValue? = nil, found: ReplayValue? = nil) {
-    self.requirement = requirement
+    rule = ReplayRule(requirement)
     self.expected = expected
     self.found = found
+  }
+
+  init(extended: ExtendedRequirement, expected: ReplayValue, found: ReplayValue, follower: ServerID? = nil) {
+    rule = ReplayRule(extended: extended)
+    self.expected = expected
+    self.found = found
+    self.follower = follower
   }
 }
 

@@ -1,6 +1,6 @@
-/// The requirements of Raft's steps that a replay puts to the test, one name each.
+/// The core requirements of Raft's steps that the replay tests.
 ///
-/// The words for people (step, formula, section of the paper) are in `ReplayRequirement+Description.swift`.
+/// This list is closed, so that a switch over it stays exhaustive. `ReplayRule.all` has every requirement.
 public enum ReplayRequirement: String, CaseIterable, Hashable, Sendable {
   case termDoesNotFall
   case termIsExplained

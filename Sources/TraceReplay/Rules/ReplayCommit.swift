@@ -29,6 +29,7 @@ extension Replay {
     if !line.kinds.tellsCommits, line.termBefore != servers[s].term || line.roleBefore != servers[s].role {
       return
     }
+    if shown <= servers[s].misreportedCommit, servers[s].role != .leader { return }
     if let last = servers[s].log.last, shown > last {
       return refuteCommit(
         shown, [NearMiss(.commitWithinLog, expected: .index(last), found: .index(shown))], line)
@@ -71,7 +72,9 @@ extension Replay {
     let s = line.slot
     guard let term = servers[s].term else { return }
     var misses: [NearMiss] = []
-    if let entry = servers[s].log.term(at: shown), entry != term {
+    if let entry = servers[s].log.term(at: shown),
+      !RaftCondition.isOfCurrentTerm(entryTerm: entry, currentTerm: term)
+    {
       misses.append(NearMiss(.commitNeedsCurrentTerm, expected: .term(term), found: .term(entry)))
     }
     if let voters = votersWithoutQuorum(for: shown, line) {
@@ -130,11 +133,10 @@ extension Replay {
     let following = servers[s].following
     guard line.dialect.showsMessages, following.isWhole else { return }
     findings.tested()
-    if shown <= min(following.leaderCommit, following.verified) || shown <= following.heartbeatCommit {
-      return
-    }
+    let bound = RaftCondition.followerCommitBound(
+      leaderCommit: following.leaderCommit, verified: following.verified)
+    if shown <= bound || shown <= following.heartbeatCommit { return }
     if line.has(.commitsByOwnLog), shown <= following.leaderCommit { return }
-    let bound = min(following.leaderCommit, following.verified)
     let requirement: ReplayRequirement = bound == .zero ? .commitNeedsCause : .followerCommitBound
     refuteCommit(shown, [NearMiss(requirement, expected: .index(bound), found: .index(shown))], line)
   }

@@ -20,6 +20,7 @@ extension Replay {
         because: [servers[s].lines.role, servers[s].lines.commit])
     }
     servers[s].configurationEntry = position
+    servers[s].lines.proposal = line.witness(.configurationIs(change.configuration))
   }
 
   /// Takes the configuration from the log where no line tells which is in use; unknown where the log may hold another.
@@ -62,11 +63,11 @@ extension Replay {
     }
     let committed = commit == .zero ? .zero : servers[s].log.term(at: commit)
     if !new.isJoint, !old.isJoint, old.voters != new.voters, let committed,
-      committed != servers[s].term
+      let term = servers[s].term, !RaftCondition.isOfCurrentTerm(entryTerm: committed, currentTerm: term)
     {
       misses.append(
         NearMiss(
-          .changeNeedsOwnCommit, expected: servers[s].term.map { .term($0) }, found: .term(committed)))
+          .changeNeedsOwnCommit, expected: .term(term), found: .term(committed)))
     }
     return misses
   }
@@ -110,7 +111,6 @@ extension Configuration {
   fileprivate func isOneStep(to new: Configuration) -> Bool {
     if isJoint { return !new.isJoint && new.voters == voters }
     if new.isJoint { return new.outgoingVoters == voters }
-    let moved = voters.count { !new.voters.contains($0) } + new.voters.count { !voters.contains($0) }
-    return moved <= 1
+    return RaftCondition.isSingleServerChange(from: voters, to: new.voters)
   }
 }

@@ -16,7 +16,9 @@ extension Replay {
     case .requestVoteResponse(let response):
       guard response.voteGranted == .known(true), let candidate = message.destination.value else { return }
       return sendVote(to: candidate, message, own, line)
-    case .appendEntriesRequest(let request): misses = missesOf(request, message, own, line)
+    case .appendEntriesRequest(let request):
+      misses = missesOf(request, message, own, line)
+      if misses.isEmpty { checkHeartbeat(request, message, line) }
     case .appendEntriesResponse(let response):
       guard response.success == .known(true), let index = response.matchIndex.value else { return }
       misses = missesOfAcknowledgement(index, message, own, line)
@@ -106,7 +108,7 @@ extension Replay {
     guard case .known(let vote) = servers[s].vote else { return }
     findings.tested()
     if vote == nil { return giveVote(to: candidate, nil, line) }
-    guard vote != candidate else { return }
+    if RaftCondition.mayVote(for: candidate, votedFor: vote) { return }
     findings.refute(
       line, .sent(message), [NearMiss(.grantNeedsVote, expected: .server(vote), found: .server(candidate))],
       because: [servers[s].lines.vote, causeWitness(s)])

@@ -39,7 +39,8 @@ extension Replay {
     }
     findings.tested()
     if vote == nil { return giveVote(to: decision.candidate, decision, line) }
-    if vote != decision.candidate { refuteChange(of: vote, to: decision.candidate, line) }
+    if RaftCondition.mayVote(for: decision.candidate, votedFor: vote) { return }
+    refuteChange(of: vote, to: decision.candidate, line)
   }
 
   private mutating func refuteOldVote(_ decision: VoteDecision, _ asked: Term, _ line: ReplayLine) {
@@ -116,7 +117,8 @@ extension Replay {
 
   /// The candidate's log against the voter's, where both ends are known.
   private func missOfLog(_ candidate: LogPosition?, _ line: ReplayLine) -> NearMiss? {
-    guard let candidate, let own = servers[line.slot].log.end, candidate < own,
+    guard let candidate, let own = servers[line.slot].log.end,
+      !RaftCondition.isUpToDate(candidate, comparedWith: own),
       !line.has(.comparesCommittableLogs)
     else { return nil }
     return NearMiss(.voteLogUpToDate, expected: .position(own), found: .position(candidate))

@@ -33,9 +33,11 @@ extension Explore {
     try explore(
       model, named: "FizzBee's tutorial, \(self.model.rawValue)", tutorial.words(model) + bounds.limits,
       words: \.description, lines: StateWords.lines
-    ) { steps, symbols in
+    ) { steps in
+      let symbols = TraceSymbols()
       let trace = model.trace(of: steps.map(\.action), symbols: symbols)
-      return (trace?.events ?? [], TutorialTrace.dialect)
+      return CounterexampleTrace(
+        events: trace?.events ?? [], dialect: TutorialTrace.dialect, symbols: symbols)
     }
   }
 

@@ -108,17 +108,17 @@ struct Explore: ParsableCommand {
       raft, named: arguments.words(raft), bounds.words(raft.bounds, options), words: ActionWords.words,
       lines: StateWords.lines
     ) {
-      [raft] steps, symbols in
+      [raft] steps in
       var behavior = Behavior(initialState: raft.initialState)
       for step in steps { behavior.append(step.action, step.after) }
-      return (BehaviorTrace(behavior, of: raft, symbols: symbols).events, BehaviorTrace.dialect)
+      return CounterexampleTrace(behavior, of: raft)
     }
   }
 
   /// A counterexample as a trace.
   typealias Telling<System: TransitionSystem> = (
-    [(action: System.Action, after: System.State)], TraceSymbols
-  ) -> (events: [TraceEvent], dialect: SourceDialect)
+    [(action: System.Action, after: System.State)]
+  ) -> CounterexampleTrace
 
   func explore<System: TransitionSystem>(
     _ system: System, named name: String, _ bounds: [String], words: @escaping (System.Action) -> String,
@@ -129,10 +129,11 @@ struct Explore: ParsableCommand {
     let exploration = explore(restricted)
     let report = ExplorationReport(exploration, of: restricted, model: name, bounds: bounds, words: words)
     let shortest = exploration.broken.compactMap(\.counterexample).min { $0.steps.count < $1.steps.count }
+    var output: CounterexampleOutput?
     if let shortest, let counterexample {
-      let symbols = TraceSymbols()
-      try write(tell(shortest.steps, symbols), symbols, to: counterexample)
+      output = CounterexampleOutput(path: counterexample, trace: tell(shortest.steps))
     }
+    try output?.write(producer: "raft-trace explore")
     if let graph, let file = try graphFile {
       let space = StateSpace(of: system, stateMaximum: graphStates)
       let note =
@@ -142,7 +143,9 @@ struct Explore: ParsableCommand {
     }
     var options = colour.textOptions
     options.isDetailed = details
-    try Console.write(ExplorationText(report, next: next(report), options: options).text)
+    var text = ExplorationText(report, next: output?.nextCommands ?? [], options: options)
+    text.note = output.flatMap { CounterexampleNote($0.trace) }
+    try Console.write(text.text)
     if let counterexample, shortest == nil {
       Console.say(
         "raft-trace: \(ReadingError.escape(counterexample)) was not written, because no violation was found")
@@ -162,25 +165,6 @@ struct Explore: ParsableCommand {
       line.show(progress)
       return true
     }
-  }
-
-  private func write(
-    _ trace: (events: [TraceEvent], dialect: SourceDialect), _ symbols: TraceSymbols, to path: String
-  ) throws {
-    var (events, dialect) = trace
-    for i in events.indices { events[i].position.line = 0 }
-    var writer = NativeTraceWriter(symbols: symbols, dialect: dialect, producer: "raft-trace explore")
-    writer.write(events)
-    try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
-  }
-
-  /// What leads on from a counterexample.
-  private func next(_ report: ExplorationReport) -> [[String]] {
-    guard !report.broken.isEmpty, let counterexample, counterexample != "-" else { return [] }
-    return [
-      ["raft-trace", "check", counterexample],
-      ["raft-trace", "render", "-o", "counterexample.svg", counterexample],
-    ]
   }
 
   private var graphFile: PictureFile? {

@@ -59,29 +59,17 @@ struct HuntCommand: ParsableCommand {
     hunt.seed = seed
     hunt.workerCount = workers ?? Platform.processorCount
     let result = hunt.run()
-    if let find = result.find, let counterexample { try write(find.behavior, of: model, to: counterexample) }
-    try Console.write(
-      HuntText(
-        result, model: try arguments.words(model), seed: seed, next: next(result), options: colour.textOptions
-      ).text)
+    var output: CounterexampleOutput?
+    if let find = result.find, let counterexample {
+      output = CounterexampleOutput(
+        path: counterexample, trace: CounterexampleTrace(find.behavior, of: model))
+    }
+    try output?.write(producer: "raft-trace hunt")
+    var text = HuntText(
+      result, model: try arguments.words(model), seed: seed, next: output?.nextCommands ?? [],
+      options: colour.textOptions)
+    text.note = output.flatMap { CounterexampleNote($0.trace) }
+    try Console.write(text.text)
     throw result.find == nil ? ExitStatus.undecided.code : ExitStatus.violates.code
-  }
-
-  private func write(_ behavior: Behavior, of model: RaftModel, to path: String) throws {
-    let symbols = TraceSymbols()
-    var events = BehaviorTrace(behavior, of: model, symbols: symbols).events
-    for i in events.indices { events[i].position.line = 0 }
-    var writer = NativeTraceWriter(
-      symbols: symbols, dialect: BehaviorTrace.dialect, producer: "raft-trace hunt")
-    writer.write(events)
-    try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
-  }
-
-  private func next(_ result: Hunt.Result) -> [[String]] {
-    guard result.find != nil, let counterexample, counterexample != "-" else { return [] }
-    return [
-      ["raft-trace", "check", counterexample],
-      ["raft-trace", "render", "-o", "counterexample.svg", counterexample],
-    ]
   }
 }

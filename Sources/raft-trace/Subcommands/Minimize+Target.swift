@@ -9,20 +9,20 @@ extension Minimize {
     let targets = ViolationTarget.all(of: report)
     guard let property else {
       guard let first = targets.first else { throw Self.nothing(in: report, wasReadToEnd: wasReadToEnd) }
-      say(others: targets, besides: first)
+      say(others: targets, besides: first, report)
       return first
     }
-    let isAskedFor = try Self.named(property, targets)
+    let isAskedFor = try Self.named(property, targets, report)
     if let target = targets.first(where: isAskedFor) { return target }
-    let what = targets.isEmpty ? Self.nothingViolated(report) : "it violates \(Self.names(targets))"
+    let what = targets.isEmpty ? Self.nothingViolated(report) : "it violates \(Self.names(targets, report))"
     throw Console.fail("the trace does not violate \(property): \(what)", .nothingToMinimize)
   }
 
   /// Whether a violation is of that name: a property, Conformance, or a requirement of the replay.
   private static func named(
-    _ name: String, _ targets: [ViolationTarget]
+    _ name: String, _ targets: [ViolationTarget], _ report: CheckReport
   ) throws -> (ViolationTarget) -> Bool {
-    let requirement = ReplayRequirement.allCases.first { $0.rawValue.lowercased() == name.lowercased() }
+    let requirement = ReplayRule.all.first { $0.name.lowercased() == name.lowercased() }?.requirement
     switch CheckName.named(name) {
     // Some requirements are called as the property that they keep.
     case .property(let property):
@@ -31,16 +31,17 @@ extension Minimize {
     case nil: break
     }
     if let requirement { return { $0 == .step(requirement) } }
-    let violated = targets.isEmpty ? "nothing" : names(targets)
+    let violated = targets.isEmpty ? "nothing" : names(targets, report)
     throw ValidationError("Unknown property or requirement '\(name)'. The trace violates \(violated).")
   }
 
   /// Says which violation is kept where there are several.
-  private func say(others targets: [ViolationTarget], besides target: ViolationTarget) {
+  private func say(others targets: [ViolationTarget], besides target: ViolationTarget, _ report: CheckReport)
+  {
     let others = targets.filter { $0.name != target.name }
     guard !others.isEmpty else { return }
     Console.say(
-      "raft-trace: minimizing the violation of \(target.name); use --property to select another: \(Self.names(others))"
+      "raft-trace: minimizing the violation of \(target.name(in: report)); use --property to select another: \(Self.names(others, report))"
     )
   }
 
@@ -56,9 +57,9 @@ extension Minimize {
       + "\(report.count(.notObservable)) not observable"
   }
 
-  private static func names(_ targets: [ViolationTarget]) -> String {
+  private static func names(_ targets: [ViolationTarget], _ report: CheckReport) -> String {
     var names: [String] = []
-    for target in targets where !names.contains(target.name) { names.append(target.name) }
+    for name in targets.map({ $0.name(in: report) }) where !names.contains(name) { names.append(name) }
     return names.joined(separator: ", ")
   }
 }

@@ -108,7 +108,7 @@ struct Minimize: ParsableCommand {
     let (report, context) = try result.check(as: isTraceFile ? counterexample : ResultTrace.nameWithoutFile)
     guard minimization.isConfirmed(by: report) else {
       throw Console.fail(
-        "the result does not show \(target.name) in the same way when it is read back, so nothing was written; this is a bug in raft-trace, please report it",
+        "the result does not show \(target.name(in: whole)) in the same way when it is read back, so nothing was written; this is a bug in raft-trace, please report it",
         .internalError)
     }
     if let files {
@@ -138,8 +138,8 @@ struct Minimize: ParsableCommand {
       let other = work.run(minimizer.keeping(harm)), other.after.events < minimization.after.events / 2
     else { return minimization }
     Console.say(
-      "raft-trace: \(minimization.after.events) lines are needed to show \(minimization.target.name); "
-        + "minimizing the violation of \(harm.name) instead (use --property \(minimization.target.name) to override)"
+      "raft-trace: \(minimization.after.events) lines are needed to show \(minimization.target.name(in: report)); "
+        + "minimizing the violation of \(harm.name) instead (use --property \(minimization.target.name(in: report)) to override)"
     )
     return other
   }

@@ -189,11 +189,13 @@ extension EtcdTwin {
         body("MsgVoteResp", term, message.source, destination, isRejection: isRejection)
       )
     case .appendEntriesRequest(let request):
+      // The library sends a request without entries at index 0 only as a heartbeat, which commits nothing unverified.
+      let isHeartbeat = request.prevLogIndex == .known(.zero) && request.entries.count == .known(0)
       return (
         "AppendEntriesRequest",
         make(
           "MsgApp", request.entries.count.value ?? 0, request.prevLogTerm, number(request.prevLogIndex),
-          request.leaderCommit)
+          isHeartbeat ? .known(.zero) : request.leaderCommit)
       )
     case .appendEntriesResponse(let response):
       let isRejection = response.success != .known(true)

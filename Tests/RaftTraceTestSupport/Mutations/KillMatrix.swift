@@ -18,7 +18,7 @@ public struct KillMatrix: Sendable {
   public struct Refuted: Sendable {
     /// How many steps after the first wrong one; nil where no kept run is refuted.
     public var distance: Int?
-    public var requirement: ReplayRequirement?
+    public var requirement: ReplayRule?
   }
 
   public struct Row: Sendable {
@@ -72,13 +72,13 @@ extension KillMatrix.Refuted {
   init(_ blames: [Blame]) {
     let soonest = blames.filter { $0.distance != nil }.min { $0.distance ?? .max < $1.distance ?? .max }
     distance = soonest?.distance
-    requirement = soonest?.refutation?.nearMisses.first?.requirement
+    requirement = soonest?.refutation?.nearMisses.first?.rule
   }
 
   /// `0` where the first wrong step is refuted, `+2` two steps later, `–` where no kept run is.
   public var text: String {
     guard let distance, let requirement else { return "–" }
-    return (distance == 0 ? "0" : "+\(distance)") + " \(requirement.rawValue)"
+    return (distance == 0 ? "0" : "+\(distance)") + " \(requirement.name)"
   }
 }
 

@@ -23,7 +23,8 @@ extension RaftRules {
   ///
   /// Dissertation §4.1: with one voter's difference, majorities of both configurations have a server in common.
   public func isOneStep(from membership: Membership, to target: Membership) -> Bool {
-    options.membershipChange == .joint || membership.votersChanged(to: target).count <= 1
+    options.membershipChange == .joint
+      || RaftCondition.isSingleServerChange(from: membership.voters, to: target.voters)
   }
 
   /// The configuration that a change begins with: C_old,new where voters change by joint consensus, otherwise the target.

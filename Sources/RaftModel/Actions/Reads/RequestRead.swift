@@ -24,7 +24,8 @@ extension RaftRules {
   ///
   /// Dissertation §6.4 step 1 · the correction of 2015 to §4.1.
   public func hasCommittedInOwnTerm(_ i: ServerID, in state: ClusterState) -> Bool {
-    state[i].log.term(at: state[i].commitIndex) == state[i].currentTerm
+    RaftCondition.isOfCurrentTerm(
+      entryTerm: state[i].log.term(at: state[i].commitIndex), currentTerm: state[i].currentTerm)
   }
 
   /// Whether the answer is to a heartbeat sent after the pending read arrived.

@@ -9,9 +9,7 @@ import TraceFormat
 /// ahead of a commit index that begins at 0 (dissertation §3.8).
 struct AppliedLeCommit: FactProperty {
   static let description = PropertyDescription(
-    name: .appliedLeCommit,
-    sentence: "a server applies only committed entries",
-    reference: "Raft §5.3, Figure 2",
+    invariant: .appliedLeCommit,
     why: """
       Only a committed entry is safe to show to clients. An entry applied too early can still be replaced by a later \
       leader's, and the state machine then reflects a command that was never committed.

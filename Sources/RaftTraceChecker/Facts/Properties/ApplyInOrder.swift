@@ -8,9 +8,7 @@ import TraceFormat
 /// violation: no-ops and configurations need not reach the state machine.
 struct ApplyInOrder: FactProperty {
   static let description = PropertyDescription(
-    name: .applyInOrder,
-    sentence: "a server applies entries in log order, each once between restarts",
-    reference: "Raft §5.3, Figure 2",
+    invariant: .applyInOrder,
     why: """
       State machines agree only if they apply the same commands in the same order. An entry that is applied twice or out of \
       order makes a replica diverge even though its log is correct.

@@ -9,9 +9,7 @@ import TraceFormat
 /// terms say nothing.
 struct CampaignWellFormed: FactProperty {
   static let description = PropertyDescription(
-    name: .campaignWellFormed,
-    sentence: "a candidate campaigns in a new term, votes for itself, and has no entry of that term",
-    reference: "Raft §5.2, Figure 2",
+    invariant: .campaignWellFormed,
     why: """
       A candidate starts an election by incrementing its term and voting for itself. A server that campaigns in a term in \
       which it has already voted or followed a leader can become a second leader of that term.

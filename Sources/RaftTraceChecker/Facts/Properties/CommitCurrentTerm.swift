@@ -9,9 +9,7 @@ import TraceFormat
 /// the first commit index that it shows as leader, for it may be told again, or be shown late.
 struct CommitCurrentTerm: FactProperty {
   static let description = PropertyDescription(
-    name: .commitCurrentTerm,
-    sentence: "a leader advances its commit index only to an entry of its own term",
-    reference: "Raft §5.4.2, Figure 8",
+    invariant: .commitCurrentTerm,
     why: """
       An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
       (Figure 8). It is committed only when a later entry from the leader's current term is committed.

@@ -7,9 +7,7 @@ import TraceFormat
 /// Both must be shown at one moment; between two lines the log may have grown.
 struct CommitLeLast: FactProperty {
   static let description = PropertyDescription(
-    name: .commitLeLast,
-    sentence: "a server's commit index never exceeds its last log index",
-    reference: "Raft Figure 2",
+    invariant: .commitLeLast,
     why: """
       A server can commit only entries that are in its log. A commit index beyond the log means that the server lost entries \
       that it had acknowledged, or that it adopted a commit index without checking its log.

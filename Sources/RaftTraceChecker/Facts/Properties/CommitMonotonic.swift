@@ -7,9 +7,7 @@ import TraceFormat
 /// Over a restart it may: the commit index is volatile in Raft, and implementations that store it do so lazily.
 struct CommitMonotonic: FactProperty {
   static let description = PropertyDescription(
-    name: .commitMonotonic,
-    sentence: "a server's commit index never decreases while it runs",
-    reference: "Raft Figure 2",
+    invariant: .commitMonotonic,
     why: """
       A committed entry stays committed. If the commit index decreases, a server can apply entries again or apply different \
       entries in their place. A restart may reset the commit index, and the server must then learn it again.

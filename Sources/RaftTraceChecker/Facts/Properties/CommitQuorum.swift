@@ -10,9 +10,7 @@ import TraceFormat
 /// does not count: see `UnwrittenCommits`.
 struct CommitQuorum: FactProperty {
   static let description = PropertyDescription(
-    name: .commitQuorum,
-    sentence: "a leader commits an index only once a quorum of its configuration has acknowledged it",
-    reference: "Raft §5.3, Figure 2",
+    invariant: .commitQuorum,
     why: """
       An entry is safe when a majority stores it, because every later leader needs a vote from that majority. A leader that \
       commits earlier acknowledges writes that the next leader may not have.

@@ -8,9 +8,7 @@ import TraceFormat
 /// memory. A leader's binds later lives too: its disk holds a beginning of the log that it committed.
 struct CommittedNeverOverwritten: FactProperty {
   static let description = PropertyDescription(
-    name: .committedNeverOverwritten,
-    sentence: "a server never deletes or overwrites an entry that it knows to be committed",
-    reference: "Raft §5.3, §5.4",
+    invariant: .committedNeverOverwritten,
     why: """
       A committed entry is in every later leader's log, so no leader can ask a server to replace one. A truncation at or \
       below the commit index means that a leader without the entry was elected, or that the entry was never committed.

@@ -8,9 +8,7 @@ import TraceFormat
 /// rival won it too would otherwise be missed.
 struct ElectionSafety: FactProperty {
   static let description = PropertyDescription(
-    name: .electionSafety,
-    sentence: "at most one leader is elected in a given term",
-    reference: "Raft §5.2, Figure 3",
+    invariant: .electionSafety,
     why: """
       A server votes once per term and a leader needs a majority, so a term can have only one leader. With two leaders, \
       two different entries can be committed at the same index. The check covers the whole trace: the two leaders need not \

@@ -9,9 +9,7 @@ import TraceFormat
 /// has shown before.
 struct FollowerCommitBound: FactProperty {
   static let description = PropertyDescription(
-    name: .followerCommitBound,
-    sentence: "a follower commits no further than the entries that its leader has verified in this term",
-    reference: "Raft §5.3, Figure 2",
+    invariant: .followerCommitBound,
     why: """
       After the last entry that the leader has verified, a follower's log may hold uncommitted entries from an earlier leader. \
       A follower that adopts the leader's commit index without this bound applies those entries.

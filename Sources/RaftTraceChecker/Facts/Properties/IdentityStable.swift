@@ -8,9 +8,7 @@ import TraceFormat
 /// servers' answers. An operator may declare that identities are reused.
 struct IdentityStable: FactProperty {
   static let description = PropertyDescription(
-    name: .identityStable,
-    sentence: "a server never loses durable state and restarts under the same identity",
-    reference: "Raft Figure 2, persistent state; dissertation §3.8",
+    invariant: .identityStable,
     why: """
       A server whose disk was wiped or restored from a backup has forgotten votes and acknowledged entries. If it keeps its \
       identity, it can help elect a leader that lacks committed entries. It must rejoin as a new member.

@@ -10,9 +10,7 @@ import TraceFormat
 /// committed when stepping down, the judgement ends there.
 struct LeaderAppendOnly: FactProperty {
   static let description = PropertyDescription(
-    name: .leaderAppendOnly,
-    sentence: "a leader never overwrites or deletes entries in its log; it only appends new ones",
-    reference: "Raft §5.3, Figure 3",
+    invariant: .leaderAppendOnly,
     why: """
       Followers' logs are made to match the leader's log, never the reverse. A leader that deletes entries can delete one \
       that it has already committed.

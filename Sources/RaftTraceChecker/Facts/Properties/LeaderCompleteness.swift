@@ -13,9 +13,7 @@ import TraceFormat
 /// before T, or that leader committed it, and a leader only adds entries of its own term.
 struct LeaderCompleteness: FactProperty {
   static let description = PropertyDescription(
-    name: .leaderCompleteness,
-    sentence: "an entry committed in a term is in the log of every leader of a later term",
-    reference: "Raft §5.4.3, Figure 3",
+    invariant: .leaderCompleteness,
     why: """
       Entries flow only from the leader to its followers. If a leader lacks a committed entry, it overwrites that entry on \
       the other servers, and an acknowledged write is lost.

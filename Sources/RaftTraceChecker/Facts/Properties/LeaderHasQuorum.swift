@@ -9,9 +9,7 @@ import TraceFormat
 /// no line shows may still have been given. The leader's own vote needs no message.
 struct LeaderHasQuorum: FactProperty {
   static let description = PropertyDescription(
-    name: .leaderHasQuorum,
-    sentence: "a server becomes leader only with votes from a quorum of its configuration",
-    reference: "Raft §5.2, Figure 2",
+    invariant: .leaderHasQuorum,
     why: """
       Any two majorities share a server, and that server votes only once, so a term has at most one leader. A joint \
       configuration requires majorities of both the old and the new voters.

@@ -9,9 +9,7 @@ import TraceFormat
 /// behind. Old entries are forgotten, so memory does not grow with the log.
 struct LogMatching: FactProperty {
   static let description = PropertyDescription(
-    name: .logMatching,
-    sentence: "if two logs hold an entry with the same index and term, they are identical up to that entry",
-    reference: "Raft §5.3, Figure 3",
+    invariant: .logMatching,
     why: """
       A leader creates one entry per index in its term, and a follower accepts it only if its log contains the entry \
       that precedes it in the leader's log. Every comparison of logs by their last entry depends on this property.

@@ -8,9 +8,7 @@ import TraceFormat
 /// Between two events of another trace the log may have changed unseen.
 struct LogWellFormed: FactProperty {
   static let description = PropertyDescription(
-    name: .logWellFormed,
-    sentence: "log indices are contiguous, and entry terms never decrease or exceed the server's term",
-    reference: "Raft §5.3, §5.4.1",
+    invariant: .logWellFormed,
     why: """
       Leaders append entries of their own term at the end of a log whose terms are older, so terms never decrease along a log. \
       Comparing logs by their last entry (§5.4.1) depends on this property.

@@ -8,9 +8,7 @@ import TraceFormat
 /// forgotten in a crash, because it was never sent.
 struct OneVotePerTerm: FactProperty {
   static let description = PropertyDescription(
-    name: .oneVotePerTerm,
-    sentence: "a server votes for at most one candidate in a given term",
-    reference: "Raft §5.2, Figure 2",
+    invariant: .oneVotePerTerm,
     why: """
       Majorities overlap, so one vote per server makes the leader unique. A server that votes twice can let two \
       candidates win the same term. A candidate's vote for itself counts; a repeated vote for the same candidate does not.

@@ -9,9 +9,7 @@ import TraceFormat
 /// stale request may be answered.
 struct PrevLogConform: FactProperty {
   static let description = PropertyDescription(
-    name: .prevLogConform,
-    sentence: "a follower acknowledges entries only if it holds the entry before them",
-    reference: "Raft §5.3, Figure 2",
+    invariant: .prevLogConform,
     why: """
       An acknowledgement means that the follower's log matches the leader's up to that index. If a follower accepts entries \
       after a gap or after an entry from a different term, the logs do not match. The leader may then commit an entry that \

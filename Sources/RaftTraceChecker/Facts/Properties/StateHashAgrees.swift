@@ -5,9 +5,7 @@ import TraceFormat
 /// Raft §5.4.3 (State Machine Safety), seen at the state machine · etcd: HashKV.
 struct StateHashAgrees: FactProperty {
   static let description = PropertyDescription(
-    name: .stateHashAgrees,
-    sentence: "state machines that have applied the same entries have the same hash",
-    reference: "Raft §5.4.3, Figure 3",
+    invariant: .stateHashAgrees,
     why: """
       Replicas that applied the same log must be equal. If they differ, an entry was applied twice, skipped or applied \
       differently. This can happen even when the logs agree.

@@ -9,9 +9,7 @@ import TraceFormat
 /// Terms never fall along a log: who commits an entry of a term commits none of a later term before it.
 struct StateMachineSafety: FactProperty {
   static let description = PropertyDescription(
-    name: .stateMachineSafety,
-    sentence: "no two servers ever apply or commit different entries at the same index",
-    reference: "Raft §5.4.3, Figure 3",
+    invariant: .stateMachineSafety,
     why: """
       Raft guarantees to clients that all state machines apply the same commands in the same order. Two different entries \
       at one index mean that an acknowledged write was lost or that replicas have diverged.

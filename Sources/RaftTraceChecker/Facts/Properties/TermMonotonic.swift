@@ -8,9 +8,7 @@ import TraceFormat
 /// another server's yes to what this server asked in that term.
 struct TermMonotonic: FactProperty {
   static let description = PropertyDescription(
-    name: .termMonotonic,
-    sentence: "a server's term never decreases, even across restarts",
-    reference: "Raft §5.1, Figure 2",
+    invariant: .termMonotonic,
     why: """
       Terms are Raft's logical clock. A server that returns to an earlier term can vote in it a second time and accept \
       entries from a deposed leader.

@@ -8,9 +8,7 @@ import TraceFormat
 /// it may legally lose it.
 struct VoteDurable: FactProperty {
   static let description = PropertyDescription(
-    name: .voteDurable,
-    sentence: "a server keeps its vote for the whole term, even across restarts",
-    reference: "Raft Figure 2, persistent state; dissertation §3.8",
+    invariant: .voteDurable,
     why: """
       A voter that forgets its vote in a term can vote again in it, for another candidate, and then the term can have two \
       leaders. The vote must be on disk before the server responds. Stepping down within a term does not clear it.

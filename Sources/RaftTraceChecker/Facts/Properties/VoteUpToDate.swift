@@ -10,9 +10,7 @@ import TraceFormat
 /// which no line shows, the voter's is at least the one that it has committed.
 struct VoteUpToDate: FactProperty {
   static let description = PropertyDescription(
-    name: .voteUpToDate,
-    sentence: "a vote goes only to a candidate whose log is at least as up-to-date as the voter's",
-    reference: "Raft §5.4.1, Figure 2",
+    invariant: .voteUpToDate,
     why: """
       A committed entry is on a majority, and a candidate needs a majority, so some voter of every leader has the entry. \
       That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \

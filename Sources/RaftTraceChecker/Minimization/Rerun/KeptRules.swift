@@ -9,11 +9,11 @@ import TraceFormat
 struct KeptRules {
   private let violated: Set<ViolationTarget>
   /// Every requirement that a line fails, including those of steps other than the closest one.
-  private let unmet: Set<ReplayRequirement>
+  private let unmet: Set<ReplayRule>
 
   init(_ report: CheckReport) {
     violated = Set(ViolationTarget.all(of: report))
-    unmet = Set((report.conformance?.refutations ?? []).flatMap { $0.nearMisses.map(\.requirement) })
+    unmet = Set((report.conformance?.refutations ?? []).flatMap { $0.nearMisses.map(\.rule) })
   }
 
   /// Whether a report shows only violations that the trace has too.

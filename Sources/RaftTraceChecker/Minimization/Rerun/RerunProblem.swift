@@ -52,7 +52,7 @@ struct RerunProblem: ReductionProblem {
   }
 
   private func check(_ executed: [Rerun.Executed]) -> CheckedRun {
-    let trace = RerunTrace(executed, of: rerun, symbols: symbols)
+    let trace = RerunTrace(executed, of: rerun, showing: shape, symbols: symbols)
     return CheckedRun(executed: executed, trace: trace, report: trace.trace.check(symbols: symbols))
   }
 

@@ -7,9 +7,15 @@ struct RerunTrace {
   /// The number of lines up to and with each step.
   private var ends: [Int] = []
 
-  /// - Parameter names: what the servers are called, the order in which they start; as numbered if nil.
-  init(_ executed: [Rerun.Executed], of rerun: Rerun, symbols: TraceSymbols, names: CanonicalNames? = nil) {
+  /// - Parameters:
+  ///   - shape: the violation to show. The trace has volatile state only if that needs it.
+  ///   - names: what the servers are called, the order in which they start; as numbered if nil.
+  init(
+    _ executed: [Rerun.Executed], of rerun: Rerun, showing shape: RefutationShape?, symbols: TraceSymbols,
+    names: CanonicalNames? = nil
+  ) {
     var writer = BehaviorTrace(of: rerun.rules.model, symbols: symbols, names: names?.byNumber)
+    writer.showsVolatileState = shape?.needsVolatileState ?? false
     writer.begin(rerun.initialState, servers: names?.order ?? rerun.servers)
     for step in executed {
       writer.record(step.step, sent: step.sent)

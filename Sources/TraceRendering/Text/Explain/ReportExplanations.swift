@@ -4,7 +4,7 @@ import RaftTraceChecker
 enum ReportExplanations {
   static var all: [Explanation] {
     var result: [Explanation] = []
-    result += ReplayStep.allCases.map(explanation(of:))
+    result += ReplayRule.stepNames.compactMap(explanation(ofStep:))
     result += ClashKind.allCases.map {
       Explanation(
         name: $0.rawValue, sentence: sentence($0),
@@ -34,14 +34,16 @@ enum ReportExplanations {
     ),
   ]
 
-  private static func explanation(of step: ReplayStep) -> Explanation {
-    let requirements = ReplayRequirement.allCases.filter { $0.step == step }
+  private static func explanation(ofStep name: String) -> Explanation? {
+    let rules = ReplayRule.all.filter { $0.stepName == name }
+    guard let first = rules.first,
+      let summary = first.stepSentence ?? ReplayStep(rawValue: name).map({ sentence($0) })
+    else { return nil }
+    var paragraphs = ["A step of Raft. In a complete trace, check tests these requirements of it:"]
+    paragraphs += rules.map { "\($0.name): \($0.sentence)." }
+    paragraphs.append("The model's version of the step, which check does not run, is in \(first.stepFile).")
     return Explanation(
-      name: step.rawValue, sentence: sentence(step),
-      paragraphs: ["A step of Raft. In a complete trace, check tests these requirements of it:"]
-        + requirements.map { "\($0.rawValue): \($0.sentence)." }
-        + ["The model's version of the step, which check does not run, is in \(step.sourceFile)."],
-      source: "Sources/TraceReplay/Rules")
+      name: name, sentence: summary, paragraphs: paragraphs, source: "Sources/TraceReplay/Rules")
   }
 
   private static func sentence(_ step: ReplayStep) -> String {

@@ -56,18 +56,18 @@ struct StorySections {
       page.flow([TextSpan(cause.label, .heading), TextSpan(cause.text)], hanging: 2, maximum: room.textLines)
       guard case .refutation(let refutation) = story.subject else { return }
       for (i, nearMiss) in refutation.nearMisses.prefix(room.nearMisses).enumerated() {
-        let requirement = nearMiss.requirement
+        let requirement = nearMiss.rule
         let server =
           i == 0 && requirement.formula.contains("(i")
           ? ", where i is \(sentences.name(refutation.server))" : ""
         let contrast = sentences.contrast(nearMiss)
         page.flow(
           [
-            TextSpan("\(requirement.step.rawValue) requires \(requirement.formula)\(server)"),
+            TextSpan("\(requirement.stepName) requires \(requirement.formula)\(server)"),
             TextSpan("(\(requirement.reference))" + (contrast.isEmpty ? "." : ":"), isUnbroken: true),
           ], indent: 2, hanging: 4, maximum: max(room.textLines, 2))
         page.flow(
-          [TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.rawValue)]", .remark)],
+          [TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.name)]", .remark)],
           indent: 4, maximum: max(room.textLines, 3))
       }
     }

@@ -6,14 +6,14 @@ extension Sentences {
   /// What a step of Raft requires, and what the trace shows instead.
   public func sentence(_ nearMiss: NearMiss) -> String {
     let contrast = contrast(nearMiss)
-    return "requires \(nearMiss.requirement.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
+    return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
   }
 
   /// Why a refuted line is wrong, on one line and without a full stop.
   public func sentence(_ refutation: Refutation) -> String {
     let shown = sentence(refutation.shown, of: refutation.server)
     guard let nearest = refutation.nearMisses.first else { return "\(shown), which no step of Raft explains" }
-    return "\(shown), but \(nearest.requirement.step.rawValue) \(sentence(nearest))"
+    return "\(shown), but \(nearest.rule.stepName) \(sentence(nearest))"
   }
 
   /// What the replay could not judge, and why.
@@ -47,10 +47,16 @@ extension Sentences {
     guard let expected = nearMiss.expected else { return nil }
     return switch (expected, nearMiss.found) {
     case (.count(let count), .servers):
-      "\(word(nearMiss.requirement.relation))\(Numerals.count(count, "server"))"
+      "\(word(nearMiss.rule.relation))\(Numerals.count(count, "server"))"
     case (.servers(let servers), .server): Numerals.list(servers.map { name($0) }, "or")
-    default: word(nearMiss.requirement.relation) + phrase(expected)
+    default: word(nearMiss.rule.relation) + phrase(expected)
     }
+  }
+
+  /// What the trace shows instead, with the follower that it concerns; nil if that is not a value.
+  func finding(_ nearMiss: NearMiss) -> String? {
+    guard let found = nearMiss.found else { return nil }
+    return phrase(found) + (nearMiss.follower.map { " for j = \(name($0))" } ?? "")
   }
 
   private func word(_ relation: ReplayRelation) -> String {
@@ -65,7 +71,7 @@ extension Sentences {
   /// What a requirement asks for and what the trace shows instead; empty where neither is a value.
   func contrast(_ nearMiss: NearMiss) -> String {
     [
-      expectation(nearMiss).map { "expected \($0)" }, nearMiss.found.map { "found \(phrase($0))" },
+      expectation(nearMiss).map { "expected \($0)" }, finding(nearMiss).map { "found \($0)" },
     ].compactMap { $0 }.joined(separator: ", ")
   }
 }

@@ -7,6 +7,7 @@ extension RecordedTrace {
     for place in lines.indices {
       result.lines[place].event.kind = lines[place].event.kind.condensed(by: scale)
       result.lines[place].event.observation = lines[place].event.observation.condensed(by: scale)
+      result.lines[place].event.volatileState = nil
     }
     return result
   }

@@ -1,0 +1,75 @@
+/// Reads the leaders' `nextIndex` and `matchIndex` from the states of a behavior.
+///
+/// Specifications count these indices in different ways, and some update them in several steps. A value is reported only if the
+/// behavior shows that it has the meaning of Figure 2.
+struct SpecProgress {
+  private let countsMatchAsRaft: Bool
+  private var countsNextAsRaft: Bool
+  /// Whether a late response may overwrite the indices with older values, as in raft.tla; such values are omitted.
+  private var mayRegress = false
+  /// By leader, the highest `matchIndex` of each follower in the leader's term.
+  private var highestMatches: [String: [ServerID: LogIndex]] = [:]
+
+  /// Decides by the first state how the indices count; nil if a state may be in the middle of a step, as in PlusCal.
+  init?(first state: SpecState, _ servers: [SpecServer], _ reading: SpecReading) {
+    guard state.variables["pc"] == nil else { return nil }
+    let matches = servers.flatMap { $0.matchIndices?.pairs ?? [] }.compactMap(\.value.integer)
+    let nexts = servers.flatMap { $0.nextIndices?.pairs ?? [] }.compactMap(\.value.integer)
+    countsMatchAsRaft = reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 }
+    countsNextAsRaft = !nexts.isEmpty && nexts.allSatisfy { reading.index($0) ?? .zero > .zero }
+  }
+
+  mutating func note(_ network: SpecNetwork) {
+    if network.hasFieldsOfRaftTLA { mayRegress = true }
+  }
+
+  /// The state of each leader that was elected in a step, or whose indices changed in it.
+  mutating func changes(
+    from before: [(name: String, server: SpecServer)], to after: [(name: String, server: SpecServer)],
+    _ reading: SpecReading
+  ) -> [String: VolatileState] {
+    var changes: [String: VolatileState] = [:]
+    for (name, server) in after where countsMatchAsRaft && server.role == .known(.leader) {
+      let earlier = before.first { $0.name == name }?.server
+      let isElected = earlier?.role != server.role || earlier?.currentTerm != server.currentTerm
+      guard isElected || earlier?.volatile != server.volatile else { continue }
+      var progress = Self.progress(of: name, server, reading)
+      if isElected {
+        highestMatches[name] = nil
+        if let end = server.log?.lastIndex.next, !progress.isEmpty,
+          progress.allSatisfy({ $0.nextIndex == .known(end) })
+        {
+          countsNextAsRaft = true
+        }
+      }
+      for k in progress.indices { omitUnreliable(&progress[k], of: name) }
+      let state = VolatileState(progress: progress)
+      if !state.progress.isEmpty { changes[name] = state }
+    }
+    return changes
+  }
+
+  private mutating func omitUnreliable(_ progress: inout FollowerProgress, of leader: String) {
+    // Index 0 is a placeholder for a server that the leader does not replicate to.
+    if !countsNextAsRaft || progress.nextIndex == .known(.zero) { progress.nextIndex = .unknown }
+    guard let match = progress.matchIndex.value else { return }
+    let highest = max(match, highestMatches[leader]?[progress.follower] ?? .zero)
+    highestMatches[leader, default: [:]][progress.follower] = highest
+    guard mayRegress else { return }
+    if match < highest { progress.matchIndex = .unknown }
+    if let next = progress.nextIndex.value, next <= match { progress.nextIndex = .unknown }
+  }
+
+  private static func progress(of name: String, _ leader: SpecServer, _ reading: SpecReading)
+    -> [FollowerProgress]
+  {
+    let nexts = leader.nextIndices?.pairs ?? []
+    return (leader.matchIndices?.pairs ?? []).compactMap { pair in
+      guard pair.key.serverName != name, let follower = reading.serverID(pair.key) else { return nil }
+      let next = nexts.first { $0.key == pair.key }?.value.integer
+      return FollowerProgress(
+        follower: follower, nextIndex: Observed(next.flatMap { reading.index($0) }),
+        matchIndex: Observed(pair.value.integer.flatMap { reading.index($0) }))
+    }
+  }
+}

@@ -1,0 +1,42 @@
+/// What a leader or a candidate knows about the other servers, after an event.
+///
+/// Raft Figure 2 (Volatile state on leaders) · dissertation §3.10 for the transfer target.
+///
+/// Few events carry it. A part that is absent is unknown.
+public struct VolatileState: Hashable, Sendable {
+  /// The leader's indices for each follower, sorted by follower.
+  public let progress: [FollowerProgress]
+  /// The server to which the leader is transferring its leadership; `.known(nil)` if there is no transfer.
+  public let transferTarget: Observed<ServerID?>
+  /// The servers whose votes the candidate counts, sorted.
+  public let votesGranted: Observed<[ServerID]>
+
+  public init(
+    progress: [FollowerProgress] = [], transferTarget: Observed<ServerID?> = .unknown,
+    votesGranted: Observed<[ServerID]> = .unknown
+  ) {
+    self.progress = progress.filter { $0.nextIndex.isKnown || $0.matchIndex.isKnown }
+      .sorted { $0.follower < $1.follower }
+    self.transferTarget = transferTarget
+    self.votesGranted = votesGranted.map { $0.sorted() }
+  }
+}
+
+/// How far a leader has replicated its log to one follower.
+///
+/// Raft §5.3 and Figure 2 (Volatile state on leaders).
+public struct FollowerProgress: Hashable, Sendable, BitwiseCopyable {
+  public var follower: ServerID
+  /// The index of the next entry to send to the follower.
+  public var nextIndex: Observed<LogIndex>
+  /// The highest index that is known to be replicated on the follower.
+  public var matchIndex: Observed<LogIndex>
+
+  public init(
+    follower: ServerID, nextIndex: Observed<LogIndex> = .unknown, matchIndex: Observed<LogIndex> = .unknown
+  ) {
+    self.follower = follower
+    self.nextIndex = nextIndex
+    self.matchIndex = matchIndex
+  }
+}

@@ -1,0 +1,26 @@
+package import RaftTraceChecker
+
+/// What `hunt` and `explore` say about a trace that differs from its counterexample, or does not show the fault.
+package struct CounterexampleNote {
+  private let text: String
+
+  /// Nil if the trace is exactly the counterexample and shows its fault.
+  package init?(_ trace: CounterexampleTrace) {
+    if !trace.isRejected {
+      text =
+        "A trace cannot show this fault: a correct server could have written the same events. "
+        + "Only the model's complete state shows it."
+    } else if trace.addedStepCount > 0 {
+      text =
+        "The trace continues for \(Numerals.count(trace.addedStepCount, "step")) after the violation, "
+        + "because its events show the fault only then."
+    } else {
+      return nil
+    }
+  }
+
+  func write(to page: inout TextPage) {
+    page.flow([TextSpan(text)])
+    page.blank()
+  }
+}

@@ -1,0 +1,23 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The file to which `hunt` and `explore` write a counterexample.
+struct CounterexampleOutput {
+  let path: String
+  let trace: CounterexampleTrace
+
+  func write(producer: String) throws {
+    var events = trace.events
+    for i in events.indices { events[i].position.line = 0 }
+    var writer = NativeTraceWriter(symbols: trace.symbols, dialect: trace.dialect, producer: producer)
+    writer.write(events)
+    try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
+  }
+
+  /// The commands to suggest; `check` only if it rejects the trace.
+  var nextCommands: [[String]] {
+    guard path != "-" else { return [] }
+    let render = ["raft-trace", "render", "-o", "counterexample.svg", path]
+    return trace.isRejected ? [["raft-trace", "check", path], render] : [render]
+  }
+}
