@@ -1,5 +1,5 @@
 package import RaftModel
-package import TraceFormat
+import TraceFormat
 
 /// The trace of a model's counterexample, and whether `check` rejects it.
 ///

@@ -56,10 +56,10 @@ struct CodeTests {
     #expect(ReplayRequirement.allCases.contains { $0.step == step })
   }
 
-  @Test("A requirement of the replay stands in the documentation", arguments: ReplayRequirement.allCases)
-  func requirementRow(_ requirement: ReplayRequirement) throws {
-    let step = "[\(requirement.step.rawValue)](../\(requirement.step.sourceFile))"
-    let row = "| `\(requirement.rawValue)` | \(step) | \(requirement.formula) | \(requirement.reference) |"
+  @Test("A requirement of the replay stands in the documentation", arguments: ReplayRule.all)
+  func requirementRow(_ requirement: ReplayRule) throws {
+    let step = "[\(requirement.stepName)](../\(requirement.stepFile))"
+    let row = "| `\(requirement.name)` | \(step) | \(requirement.formula) | \(requirement.reference) |"
     #expect(try PackageFile.text("Documentation/Properties.md").contains("\n\(row)\n"), "\(row)")
   }
 

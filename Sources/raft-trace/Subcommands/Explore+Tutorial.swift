@@ -1,6 +1,7 @@
 import ArgumentParser
 import RaftModel
 import RaftTraceChecker
+import TraceFormat
 import TraceRendering
 
 /// The specifications of FizzBee's tutorial.

@@ -13,6 +13,8 @@ struct KillMatrixTests {
   func matrix() throws {
     var rows: [KillMatrix.Row] = []
     for mutation in MutationCatalogue.all { rows.append(try killMatrixRow(mutation)) }
+    #expect(rows.count(where: { $0.blame.distance != nil }) >= 72)
+    #expect(rows.count(where: { $0.blame.distance == 0 }) >= 68)
     let text = KillMatrix(rows).report(notes: KillMatrixNotes.notes)
     try expectGolden(text, "Tests/Goldens/KillMatrix.txt")
     let documented = try PackageFile.text("Documentation/KillMatrix.md")

@@ -17,7 +17,7 @@ struct ExplainTopicTests {
   }
 
   private static let catalogues: [[String]] = [
-    names(PropertyName.self), names(ReplayRequirement.self), names(ReplayStep.self),
+    names(PropertyName.self), ReplayRule.all.map(\.name), ReplayRule.stepNames,
     names(RaftTraceChecker.ClashKind.self),
     names(CheckLayer.self), InvariantCatalogue.all.map { $0.name }, MutationCatalogue.all.map { $0.name },
     names(SometimesCondition.self), names(ModelFeature.self), names(TutorialProperty.self),
@@ -49,11 +49,12 @@ struct ExplainTopicTests {
     }
   }
 
-  @Test("A requirement names the files that check it", arguments: ReplayRequirement.allCases)
-  func requirementSource(_ requirement: ReplayRequirement) throws {
-    for file in requirement.sourceFiles {
-      #expect(try PackageFile.text(file).contains(".\(requirement.rawValue)"))
-    }
+  @Test("A requirement names the files that check it", arguments: ReplayRule.all)
+  func requirementSource(_ rule: ReplayRule) throws {
+    for file in rule.sourceFiles { #expect(try PackageFile.text(file).contains(".\(rule.name)")) }
+    #expect(try PackageFile.text(rule.stepFile).contains(" func "))
+    guard let shared = rule.sharedCondition else { return }
+    #expect(try PackageFile.text(shared.file).contains(" func \(shared.function)"))
   }
 
   @Test("An invariant is explained with its sentence and the mutants that violate it")

@@ -1,0 +1,86 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("Replication progress and commit histories in specifications")
+struct SpecificationProgressTests {
+  /// The states in the form that the TLA+ Toolbox exports, one per line from line 2.
+  private func check(_ states: [String]) throws -> CheckReport {
+    let records = states.enumerated().map { number, variables in
+      #"[_TEAction |-> [position |-> \#(number + 1), name |-> "Next", location |-> "?"], \#(variables)]"#
+    }
+    let text = "<<\n" + records.joined(separator: ",\n") + "\n>>\n"
+    return try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "trace.txt")]).check()
+  }
+
+  private func rejected(_ states: [String]) throws -> [String] {
+    let refutations = try #require(try check(states).conformance).refutations
+    return refutations.map { "\($0.position.line) \($0.nearMisses[0].rule.name)" }
+  }
+
+  private static let cluster =
+    "currentTerm |-> (a :> 1 @@ b :> 1), state |-> (a :> Leader @@ b :> Follower), "
+    + "log |-> (a :> <<1, 1>> @@ b :> <<1, 1>>), "
+
+  private static func functions(next: Int, match: Int) -> String {
+    "nextIndex |-> (a :> (b :> \(next)) @@ b :> (a :> 1)), matchIndex |-> (a :> (b :> \(match)) @@ b :> (a :> 0))"
+  }
+
+  private static func shape(_ number: Int, next: Int, match: Int) -> String {
+    [
+      functions(next: next, match: match),
+      "next_idx |-> [a |-> [b |-> \(next)], b |-> <<>>], match_idx |-> [a |-> [b |-> \(match)], b |-> <<>>]",
+      "progress |-> (a :> (b :> [next |-> \(next), match |-> \(match)]) @@ b :> <<>>)",
+    ][number]
+  }
+
+  @Test("The indices are read in their common shapes", arguments: 0..<3)
+  func shapes(_ number: Int) throws {
+    func states(_ indices: (Int, Int)...) -> [String] {
+      indices.map { Self.cluster + Self.shape(number, next: $0.0, match: $0.1) }
+    }
+    #expect(try rejected(states((1, 0), (3, 1), (2, 1), (3, 2))) == [])
+    #expect(try rejected(states((1, 0), (3, 2), (3, 1))) == ["4 matchDoesNotFall"])
+    #expect(try rejected(states((1, 0), (2, 2))) == ["3 nextAboveMatch"])
+  }
+
+  @Test(
+    "The indices may regress in raft.tla, and between the labels of PlusCal",
+    arguments: [
+      #"messages |-> ([mtype |-> RequestVoteRequest, mterm |-> 1, msource |-> a, mdest |-> b] :> 0)"#,
+      #"pc |-> (a :> "x" @@ b :> "x")"#,
+    ])
+  func regress(_ variable: String) throws {
+    let indices = [(3, 2), (4, 2), (2, 2), (2, 1)].map { Self.functions(next: $0.0, match: $0.1) }
+    #expect(try rejected(indices.map { Self.cluster + $0 + ", " + variable }) == [])
+    #expect(try rejected(indices.map { Self.cluster + $0 }) == ["4 nextAboveMatch", "5 matchDoesNotFall"])
+  }
+
+  @Test("A nextIndex that counts from 0 is not compared")
+  func zeroBased() throws {
+    let indices = [(0, 0), (2, 2)].map { Self.functions(next: $0.0, match: $0.1) }
+    #expect(try rejected(indices.map { Self.cluster + $0 }) == [])
+  }
+
+  @Test(
+    "A history variable shows commits",
+    arguments: ["<<1, 1>>", "<<1, 1, 1>>", "[index |-> 1, term |-> 1]", "[entry |-> <<1, 1>>, term |-> 1]"])
+  func history(_ element: String) throws {
+    func state(_ terms: String, _ roles: String, _ logs: String, _ committed: String) -> String {
+      "currentTerm |-> <<\(terms)>>, state |-> <<\(roles)>>, log |-> <<\(logs)>>, committed |-> {\(committed)}"
+    }
+    func violated(lastLog: String) throws -> [PropertyName] {
+      let logs = "<<1>>, <<1>>, \(lastLog)"
+      return try check([
+        state("0, 0, 0", "Secondary, Secondary, Secondary", "<<>>, <<>>, <<>>", ""),
+        state("1, 1, 1", "Primary, Secondary, Secondary", "<<>>, <<>>, <<>>", ""),
+        state("1, 1, 1", "Primary, Secondary, Secondary", logs, ""),
+        state("1, 1, 1", "Primary, Secondary, Secondary", logs, element),
+        state("1, 2, 2", "Primary, Secondary, Primary", logs, element),
+      ]).violations.map(\.property)
+    }
+    #expect(try violated(lastLog: "<<>>") == [.leaderCompleteness])
+    #expect(try violated(lastLog: "<<1>>") == [])
+  }
+}
