@@ -11,7 +11,7 @@ struct ModelWords {
   init(symbols: TraceSymbols, serverCount: Int, names: [String]? = nil) {
     self.symbols = symbols
     servers = (0..<serverCount).map { symbols.server(names?[$0] ?? ServerID(UInt32($0)).modelName) }
-    client = symbols.name("client")
+    client = symbols.name("c1")
   }
 
   /// The trace's number of a server of the model.
