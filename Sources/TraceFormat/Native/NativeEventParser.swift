@@ -21,6 +21,7 @@ struct NativeEventParser {
   private var joinedOrigin: SourcePosition?
   private var context = ContextLines()
   private var alwaysLogs = LoggedSteps()
+  private var shownState: VolatileState?
   private var shape: EventShape?
   private var batch = NativeBatch()
 
@@ -54,6 +55,7 @@ struct NativeEventParser {
     do throws(MissingField) {
       var event = try draft.finish(at: position)
       event.alwaysLogs = alwaysLogs
+      if seen.contains(.volatile) { event.volatileState = shownState }
       return event
     } catch {
       throw missing(error.field, seen)
@@ -109,6 +111,7 @@ struct NativeEventParser {
       draft.isAppend = !draft.action.isKnown
     case .key: draft.key = .known(try name(line))
     case .outcome: draft.outcome = .known(try scanner.word(of: vocabularies.outcomes, line))
+    case .readMethod: draft.readMethod = .known(try scanner.word(of: vocabularies.readMethods, line))
     case .begin: draft.leaseBegin = .known(try scanner.time(line))
     case .end: draft.leaseEnd = .known(try scanner.time(line))
     case .trouble: draft.trouble = .known(try scanner.word(of: vocabularies.troubles, line))
@@ -118,6 +121,7 @@ struct NativeEventParser {
     case .message: try readMessage(line)
     case .before: try readObservation(.before, line)
     case .after: try readObservation(.after, line)
+    case .volatile: shownState = try volatileState(line)
     case .clock: draft.clock = .known(try clock(line))
     case .time: draft.time = .known(try scanner.time(line))
     case .at: origin = try position(line)

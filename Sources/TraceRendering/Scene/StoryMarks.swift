@@ -99,9 +99,9 @@ struct StoryMarks: Sendable {
       property = "Raft"
       headline = "no step of Raft explains \(lines.location(refutation.position, isNamed: true))"
       rule = refutation.nearMisses.first.map { nearMiss in
-        let (requirement, contrast) = (nearMiss.requirement, words.sentences.contrast(nearMiss))
+        let (requirement, contrast) = (nearMiss.rule, words.sentences.contrast(nearMiss))
         let server = requirement.formula.contains("(i") ? ", where i is \(words.name(refutation.server))" : ""
-        return "Rule: \(requirement.step.rawValue) requires \(requirement.formula)\(server) "
+        return "Rule: \(requirement.stepName) requires \(requirement.formula)\(server) "
           + "(\(requirement.reference))\(contrast.isEmpty ? "" : ": " + contrast)."
       }
     }

@@ -14,11 +14,14 @@ public enum ConformanceDescription {
     A server log shows only some steps. Its terms, roles and votes are replayed, and any other steps may lie between two \
     lines. If a line needs a step that the program always logs, and that step has no line, the result is the warning \
     MissingStep. With --complete it is a violation.
+    The replay does not run the model. It tracks what is known about each server, and calls the same functions as the \
+    model for the conditions that both evaluate.
     """
   /// What must be shown for much to be decided, each to follow a dot.
   public static let needs = [
     "a server's state at each event: term, role, vote, last log entry, commit index",
     "the messages that the server receives and sends",
+    "optionally a leader's nextIndex and matchIndex, and how it serves reads",
     "a declaration that no event of the recorded kinds is missing (the dialect's isComplete), or of the steps that are always logged (alwaysLogs)",
   ]
   /// The folder that holds the replay, from the package's root.

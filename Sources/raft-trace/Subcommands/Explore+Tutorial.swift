@@ -1,6 +1,7 @@
 import ArgumentParser
 import RaftModel
 import RaftTraceChecker
+import TraceFormat
 import TraceRendering
 
 /// The specifications of FizzBee's tutorial.
@@ -33,9 +34,11 @@ extension Explore {
     try explore(
       model, named: "FizzBee's tutorial, \(self.model.rawValue)", tutorial.words(model) + bounds.limits,
       words: \.description, sketch: StateSketch.init(tutorial:)
-    ) { steps, symbols in
+    ) { steps in
+      let symbols = TraceSymbols()
       let trace = model.trace(of: steps.map(\.action), symbols: symbols)
-      return (trace?.events ?? [], TutorialTrace.dialect)
+      return CounterexampleTrace(
+        events: trace?.events ?? [], dialect: TutorialTrace.dialect, symbols: symbols)
     }
   }
 

@@ -66,13 +66,13 @@ struct ViewerFinding {
       headline =
         sentences.sentence(refutation.shown, of: refutation.server) + ", which Raft does not allow here"
       details = refutation.nearMisses.prefix(2).map { nearMiss in
-        let requirement = nearMiss.requirement
+        let requirement = nearMiss.rule
         let server =
           requirement.formula.contains("(i") ? ", where i is \(sentences.name(refutation.server))" : ""
         let contrast = sentences.contrast(nearMiss)
         return (
           "Rule:",
-          "\(requirement.step.rawValue) requires \(requirement.formula)\(server) (\(requirement.reference))"
+          "\(requirement.stepName) requires \(requirement.formula)\(server) (\(requirement.reference))"
             + (contrast.isEmpty ? "." : ": \(contrast).")
         )
       }
