@@ -20,6 +20,9 @@ extension TraceSymbols {
     sequels[self[log]]?.sort { $0.offset < $1.offset }
   }
 
+  /// Replaces the files of a log, ordered by offset, after a rotation has renamed them.
+  package func setSequels(_ files: [Sequel], of log: FileID) { sequels[self[log]] = files }
+
   /// Whether the file's events have positions in an older file of its log.
   public func isSequel(_ file: FileID) -> Bool { sequels.values.joined().contains { $0.file == file } }
 

@@ -179,6 +179,15 @@ public final class TraceSymbols {
     if displayNames[second] == nil { displayNames[second] = displayNames[first] }
   }
 
+  /// Runs a closure, and then takes back the unions of servers that it made.
+  ///
+  /// Conclusions that are drawn before the input has ended must not affect how the rest is read.
+  package func withProvisionalUnions<Result>(_ body: () -> Result) -> Result {
+    let saved = (unions, united, displayNames, identityChanges)
+    defer { (unions, united, displayNames, identityChanges) = saved }
+    return body()
+  }
+
   /// The others that turned out to be this server, under which earlier events may name it.
   public func namesakes(of server: ServerID) -> [ServerID] { united[server] ?? [] }
 
