@@ -45,6 +45,7 @@ extension SourceDialect {
     mixesClusters = dialects.contains(where: \.mixesClusters)
     isOrdered = dialects.count == 1 && first.isOrdered
     showsMessages = dialects.allSatisfy(\.showsMessages)
+    isGuess = dialects.contains(where: \.isGuess)
     divergences = dialects.reduce([]) { $0.union($1.divergences) }
   }
 }

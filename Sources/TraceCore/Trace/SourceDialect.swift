@@ -44,6 +44,10 @@ public struct SourceDialect: Hashable, Sendable {
   public var isOrdered = false
   /// True when every message about votes, entries and snapshots that a server sends or gets has its line.
   public var showsMessages = false
+  /// True when the events were guessed from the wording of a log that no mapping describes.
+  ///
+  /// Such events can lead to warnings, but no verdict rests on them.
+  public var isGuess = false
   /// What the source's implementation does differently from Figure 2.
   public var divergences: DivergenceSet = []
 

@@ -16,6 +16,8 @@ public final class TraceSymbols {
   package var logOwners = LogOwners()
   /// Whether a timestamp had no time zone, so that times are shown as written and not as UTC.
   package var hasLocalTimes = false
+  /// Whether any source's events are guesses, so that every output must say so.
+  package var hasGuesses = false
   private var turnedFiles: Set<FileID> = []
   private var parts: Set<FileID> = []
   private var partsOfSources: [FileID: [Int: FileID]] = [:]

@@ -74,6 +74,10 @@ struct NativeHeader: Hashable {
       json.key("mixesClusters")
       json.value(true)
     }
+    if dialect.isGuess {
+      json.key("isGuess")
+      json.value(true)
+    }
     writeReplayKeys(to: &json)
     json.endObject()
   }
@@ -130,6 +134,7 @@ struct NativeHeader: Hashable {
       case .coverage: dialect.coverage = try scanner.word(of: Self.coverages, line)
       case .reusesIdentities: dialect.reusesIdentities = try scanner.boolean(line)
       case .mixesClusters: dialect.mixesClusters = try scanner.boolean(line)
+      case .isGuess: dialect.isGuess = try scanner.boolean(line)
       case .isOrdered: dialect.isOrdered = try scanner.boolean(line)
       case .showsMessages: dialect.showsMessages = try scanner.boolean(line)
       case .divergences: dialect.divergences = try divergenceSet(&scanner, line)

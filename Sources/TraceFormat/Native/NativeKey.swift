@@ -84,7 +84,7 @@ enum DirectiveKey: UInt8, NativeKey {
 /// The keys of the header's dialect.
 enum DialectKey: UInt8, NativeKey {
   case durability, configurationUse, isComplete, reusesIdentities, mixesClusters, isOrdered, showsMessages
-  case divergences, coverage
+  case divergences, coverage, isGuess
 
   static var title: String { "a key of the dialect" }
 }
