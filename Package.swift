@@ -49,6 +49,7 @@ let package = Package(
   ],
   // In the order of Documentation/Architecture.md: a target depends only on those before it.
   targets: [
+    .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
     .systemLibrary(name: "CGraphviz", providers: [.apt(["libgraphviz-dev"])]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     .systemLibrary(name: "CZstd", providers: [.apt(["libzstd-dev"])]),
@@ -58,7 +59,7 @@ let package = Package(
     library("TraceCore", settings: inlinable),
     library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
-    library("TraceIO", ["TraceCore", "CZlib", "CZstd"], settings: inlinable),
+    library("TraceIO", ["TraceCore", "CArchive", "CZlib", "CZstd"], settings: inlinable),
     library("RaftModel", ["TraceCore"]),
     library("TraceEvidence", ["TraceCore"], settings: inlinable),
     library("TraceComparison", ["TraceCore"]),
@@ -98,7 +99,8 @@ let package = Package(
       swiftSettings: strict),
 
     .target(
-      name: "RaftTraceTestSupport", dependencies: ["TraceFormat", "RaftModel", "RaftTraceChecker"],
+      name: "RaftTraceTestSupport",
+      dependencies: ["CArchive", "TraceFormat", "RaftModel", "RaftTraceChecker"],
       path: "Tests/RaftTraceTestSupport", swiftSettings: strict),
     tests("TraceFormatTests", ["TraceFormat", "RaftTraceTestSupport"]),
     tests("RaftModelTests", ["TraceFormat", "RaftModel", "RaftTraceTestSupport"], exclude: ["Scenarios"]),

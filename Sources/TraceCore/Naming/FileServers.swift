@@ -1,7 +1,7 @@
 /// The servers that files are the logs of where no line says so, named by their files.
 ///
-/// `n1.log.gz` and `n1.log.2` of one folder are the log of one server, `n1.log`. Two files of one name in different
-/// folders are told apart by as many folders as it takes.
+/// `n1.log.gz` and `n1.log.2` of one folder are the log of one server, `n1.log`. Where several folders hold a file of
+/// the same name, the folder names the server.
 package struct FileServers {
   /// How the identity of such a server begins, so that it stays one in a trace that is written: `file:n1.log`.
   package static let prefix = "file:"
@@ -13,23 +13,33 @@ package struct FileServers {
     return place + (source.program.isEmpty ? "" : "?" + source.programName)
   }
 
-  /// The parts of the path of each log, in the order of appearance, without what rotation and compression add.
-  private var logs: [[String]] = []
+  /// The path components of each log, without what rotation and compression add.
+  private var logs: Set<[String]> = []
+  /// The number of logs whose path ends in the components.
+  private var suffixCounts: [[String]: Int] = [:]
+  /// The number of logs whose path has the component.
+  private var componentCounts: [String: Int] = [:]
 
   /// Takes note of a file; to be called for all files before the first name is asked for.
   mutating func add(_ path: String) {
     let log = Self.log(path)
-    if !logs.contains(log) { logs.append(log) }
+    guard logs.insert(log).inserted else { return }
+    for count in 1...log.count { suffixCounts[Array(log.suffix(count)), default: 0] += 1 }
+    for component in Set(log) { componentCounts[component, default: 0] += 1 }
   }
 
-  /// The shortest name of the log that no other log has.
+  /// The shortest name of the log that no other log has: its file name, a folder of its own, or the end of its path.
   func name(of path: String) -> String {
     let log = Self.log(path)
-    for count in 1...log.count {
-      let isShared = logs.contains { $0 != log && $0.suffix(count) == log.suffix(count) }
-      if !isShared || count == log.count { return log.suffix(count).joined(separator: "/") }
+    let own = logs.contains(log) ? 1 : 0
+    let unshared = (1...log.count).first { suffixCounts[Array(log.suffix($0)), default: 0] == own }
+    if unshared != 1,
+      let folder = log.dropLast().last(where: { componentCounts[$0, default: 0] == own && !$0.hasPrefix(".") }
+      )
+    {
+      return folder
     }
-    return path
+    return log.suffix(unshared ?? log.count).joined(separator: "/")
   }
 
   /// The name for people of a server's identity: `n1` of `file:n1.log`; any other is its own.
@@ -45,6 +55,18 @@ package struct FileServers {
     var parts = path.split(separator: "/").map(String.init)
     guard let last = parts.popLast() else { return [path] }
     let name = RotatedName(last)
-    return parts + [name.keepsStem ? name.log : last]
+    return parts + [pod(of: name.log, in: parts) ?? (name.keepsStem ? name.log : last)]
+  }
+
+  /// The pod in kubelet's `NAMESPACE_POD_UID/CONTAINER/0.log`, where the number counts the restarts of the container.
+  private static func pod(of file: String, in folders: [String]) -> String? {
+    guard file.hasSuffix(".log"), UInt32(file.dropLast(4)) != nil, let folder = folders.dropLast().last else {
+      return nil
+    }
+    let words = folder.split(separator: "_")
+    guard words.count == 3, words[2].count >= 32, words[2].allSatisfy({ $0.isHexDigit || $0 == "-" }) else {
+      return nil
+    }
+    return String(words[1])
   }
 }

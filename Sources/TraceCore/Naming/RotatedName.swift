@@ -16,6 +16,8 @@ public struct RotatedName {
     }
   }
 
+  /// The endings of the names of compressed files.
+  package static let compressionEndings = [".gz", ".zst", ".xz", ".bz2"]
   static let endings = [".log", ".txt", ".json", ".out", ".err"]
   /// The lengths of the runs of digits in dates and times; other numbers may tell a server or a port.
   private static let dateShapes: Set<[Int]> = [
@@ -31,7 +33,7 @@ public struct RotatedName {
 
   public init(_ path: String) {
     var name = path[...]
-    for suffix in [".gz", ".zst"] where name.hasSuffix(suffix) { name = name.dropLast(suffix.count) }
+    for suffix in Self.compressionEndings where name.hasSuffix(suffix) { name = name.dropLast(suffix.count) }
     let ending = Self.endings.first(where: name.hasSuffix) ?? ""
     let stem = name.dropLast(ending.count)
     let tail = stem.suffix(stem.reversed().prefix { "0123456789-_.:TZ".contains($0) }.count)

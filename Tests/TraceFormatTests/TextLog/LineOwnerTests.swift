@@ -82,7 +82,7 @@ import Testing
     let log = "leads in 1"
     #expect(
       try Self.servers([("a/vault.log", log), ("b/vault.log", log), ("b/vault.log.1.gz", log)])
-        == [["file:a/vault.log"], ["file:b/vault.log"], ["file:b/vault.log"]])
+        == [["file:a"], ["file:b"], ["file:b"]])
     #expect(
       try Self.servers([("10.0.0.1.log", log), ("10.0.0.2.log", log)]) == [
         ["file:10.0.0.1.log"], ["file:10.0.0.2.log"],
