@@ -13,7 +13,7 @@ struct ApplyInOrder: FactProperty {
       State machines agree only if they apply the same commands in the same order. An entry that is applied twice or out of \
       order makes a replica diverge even though its log is correct.
       """,
-    needs: ["every applied entry, in a trace declared complete"])
+    needs: ["every applied entry, in a trace of every step"])
 
   private var last = SlotArray<(index: LogIndex, witness: Witness)?>(nil)
 

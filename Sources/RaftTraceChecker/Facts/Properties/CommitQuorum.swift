@@ -15,7 +15,7 @@ struct CommitQuorum: FactProperty {
       An entry is safe when a majority stores it, because every later leader needs a vote from that majority. A leader that \
       commits earlier acknowledges writes that the next leader may not have.
       """,
-    needs: ["acknowledgements and members, in a trace declared complete"])
+    needs: ["acknowledgements and members, in a trace of every step"])
 
   private struct Leadership {
     /// The term, and the line that shows the election in it; the first line need not show it.

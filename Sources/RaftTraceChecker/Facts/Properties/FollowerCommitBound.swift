@@ -14,7 +14,7 @@ struct FollowerCommitBound: FactProperty {
       After the last entry that the leader has verified, a follower's log may hold uncommitted entries from an earlier leader. \
       A follower that adopts the leader's commit index without this bound applies those entries.
       """,
-    needs: ["a follower's requests and commits, in a trace declared complete"])
+    needs: ["a follower's requests and commits, in a trace of every step"])
 
   private struct Follower {
     var term: Term?

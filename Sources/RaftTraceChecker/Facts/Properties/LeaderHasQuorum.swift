@@ -14,7 +14,7 @@ struct LeaderHasQuorum: FactProperty {
       Any two majorities share a server, and that server votes only once, so a term has at most one leader. A joint \
       configuration requires majorities of both the old and the new voters.
       """,
-    needs: ["votes and members, in a trace declared complete"])
+    needs: ["votes and members, in a trace of every step"])
 
   private struct Candidate {
     var votes = ResponseTally()

@@ -15,7 +15,7 @@ struct PrevLogConform: FactProperty {
       after a gap or after an entry from a different term, the logs do not match. The leader may then commit an entry that \
       no majority stores.
       """,
-    needs: ["a request, its response and the follower's log, in a trace declared complete"])
+    needs: ["a request, its response and the follower's log, in a trace of every step"])
 
   /// A request of the present term, by the index that accepting it would acknowledge.
   private struct Request {
