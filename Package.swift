@@ -13,6 +13,11 @@ let strict: [SwiftSetting] = [
 /// Lets other targets inline and specialize the small and generic functions that run once for each line or event.
 let inlinable: [SwiftSetting] = [.unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))]
 
+/// The tests spend most of their time in a few targets, so a debug build optimizes those, unless RAFT_TRACE_UNOPTIMIZED is set.
+let hot: [SwiftSetting] =
+  Context.environment["RAFT_TRACE_UNOPTIMIZED"] != nil
+  ? [] : [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
 
 func library(
@@ -56,20 +61,20 @@ let package = Package(
     .target(name: "BuiltInMappings", exclude: ["Mappings"]),
     .target(name: "ViewerAssets", exclude: ["Page"]),
     .target(name: "WhiteboardAssets", exclude: ["Page"]),
-    library("TraceCore", settings: inlinable),
+    library("TraceCore", settings: inlinable + hot),
     library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
     library("TraceIO", ["TraceCore", "CArchive", "CZlib", "CZstd"], settings: inlinable),
-    library("RaftModel", ["TraceCore"]),
+    library("RaftModel", ["TraceCore"], settings: hot),
     library("TraceEvidence", ["TraceCore"], settings: inlinable),
     library("TraceComparison", ["TraceCore"]),
     library("MappingSyntax", ["TraceIO", .product(name: "Yams", package: "Yams")]),
 
-    library("ServerLogs", ["TraceIO", "MappingSyntax", "BuiltInMappings"]),
+    library("ServerLogs", ["TraceIO", "MappingSyntax", "BuiltInMappings"], settings: hot),
     library(
       "SpecTraces", ["TraceIO", "MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"]),
     library("SystemTraces", ["TraceIO", "ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
-    library("RaftExploration", ["TraceCore", "RaftModel"]),
+    library("RaftExploration", ["TraceCore", "RaftModel"], settings: hot),
     library("TraceStatistics", ["TraceCore", "TraceEvidence"]),
     library("TraceReplay", ["TraceCore", "TraceEvidence"]),
 
