@@ -8,13 +8,15 @@ IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders
 LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
 
+FUZZ_SECONDS ?= 600
+
 PREFIX  ?= /usr/local
 RELEASE = .build/release/raft-trace
 # zsh and sh do not expand the tilde in `make install PREFIX=~/.local`.
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-swift test-browser images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-swift test-browser fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -34,6 +36,16 @@ test-swift: dependencies
 
 test-browser: build tools
 	$(PYTOOL)/pytest -q Tests/Browser
+
+# Coverage-guided fuzzing, with an instrumented build of its own. A failing input is saved as crash-*, timeout-* or oom-*.
+fuzz: dependencies
+	$(BUILD) --configuration release -Xswiftc -sanitize=fuzzer --scratch-path .build-fuzz --target RaftTraceChecker
+	Tests/fuzz .build-fuzz/release -max_total_time=$(FUZZ_SECONDS) $(FUZZ_FLAGS)
+
+# After `make test`: the same target on the debug build, which gives no coverage feedback.
+fuzz-briefly:
+	rm -rf .build/debug/fuzzing
+	STEP=8 Tests/fuzz .build/debug -seed=1 -keep_seed=1 -max_total_time=20
 
 # The diagrams and screenshots of the README and the manual.
 images: build tools
@@ -92,4 +104,4 @@ protobuf:
 	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-without-graphviz .build-client .build-browser dist raft-trace-demo*
+	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser dist raft-trace-demo*
