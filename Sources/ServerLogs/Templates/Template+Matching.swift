@@ -49,7 +49,7 @@ extension Template {
         }
       return end.map { Capture(start: start, end: $0) }
     case .rest: return Capture(start: start, end: text.count)
-    case .date: return TimeText.date(in: text, at: start)
+    case .date: return TimeText.date(in: text, at: start, endsText: next == parts.count)
     case .other: return capture(holes[Int(part.hole)].type, in: text, at: start, before: next)
     }
   }

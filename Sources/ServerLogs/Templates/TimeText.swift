@@ -26,8 +26,25 @@ enum TimeText {
     return Capture(start: start, end: scanner.position, number: UInt64(bitPattern: scaled &+ Int64(fraction)))
   }
 
+  /// What a `date` placeholder takes: one of the forms above, or else any other spelling of a `Timestamp` with a date.
+  ///
+  /// Within a line, other spellings must begin with a digit, so that the date in a collector's prefix is not taken for the program's.
+  static func date(in text: Span<UInt8>, at start: Int, endsText: Bool) -> Capture? {
+    if let date = date(in: text, at: start), !endsText || date.end == text.count { return date }
+    guard endsText || text.endOfDigits(from: start) > start, let time = Timestamp.read(text, at: start),
+      time.hasDate, time.hasSeconds
+    else { return nil }
+    return Capture(start: start, end: time.end, number: UInt64(bitPattern: time.nanoseconds))
+  }
+
   /// Whether a text that `date` accepted is a moment in UTC: it ends with a zone, or it counts seconds since 1970.
   static func hasZone(_ text: Span<UInt8>) -> Bool {
+    if endsInOffset(text) { return true }
+    guard !text[text.count - 1].isDigit else { return text.endOfDigits(from: 0) > 10 }
+    return Timestamp.read(text)?.hasZone ?? false
+  }
+
+  private static func endsInOffset(_ text: Span<UInt8>) -> Bool {
     guard text.count > 10, text.endOfDigits(from: 0) != 10 else { return true }
     let (last, signs) = (text[text.count - 1], (text[text.count - 6], text[text.count - 5]))
     func isSign(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "+") || byte == UInt8(ascii: "-") }

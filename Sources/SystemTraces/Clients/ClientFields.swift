@@ -16,6 +16,10 @@ struct ClientFields {
   var index: Observed<LogIndex> = .unknown
   var group = TraceSymbols.defaultGroup
   var time: Moment?
+  /// The quoted text of a call or return time that could not be read.
+  var unreadableTime: String?
+  /// A call or return time that was written as a number with a fraction, in the scanner's scale.
+  var timeWithFraction: Int64?
 
   /// A moment by the clock of who wrote the history.
   struct Moment {

@@ -53,6 +53,7 @@ extension ClientHistoryReader {
 
   private static func isOperation(_ fields: ClientFields) -> Bool {
     fields.client != nil && fields.hasFunction
-      && (fields.type != nil || fields.called != nil && fields.outcome != nil)
+      && (fields.type != nil
+        || (fields.called != nil || fields.unreadableTime != nil) && fields.outcome != nil)
   }
 }

@@ -23,7 +23,7 @@ public struct ClientHistoryReader: TraceReader {
   private let syntax: Syntax
   private let symbols: TraceSymbols
   private let file: FileID
-  private let json: ClientJSONScanner
+  private var json: ClientJSONScanner
   private let edn: ClientEDNFields
   private var history = ClientHistory()
   private var unfinished = EDNText()
@@ -54,6 +54,7 @@ public struct ClientHistoryReader: TraceReader {
     if isConsole == nil {
       let prefix = lines.prefix(LineReader.probeLength)
       isConsole = syntax == .edn && !Self.recognizesMaps(prefix.span) && Self.recognizesConsole(prefix.span)
+      if syntax == .json { json.setClock(from: prefix) }
     }
     do throws(ReadingError) {
       for _ in 0..<Self.batchLineCount {
@@ -178,6 +179,14 @@ public struct ClientHistoryReader: TraceReader {
 
   private mutating func take(_ fields: ClientFields?, _ line: Int) throws(ReadingError) {
     let position = SourcePosition(file: file, line: UInt32(clamping: line))
+    if let fields, let time = fields.unreadableTime, fields.type == nil, fields.hasFunction,
+      !fields.isNoClient
+    {
+      let expected =
+        "a number, or a timestamp with an unambiguous date and seconds, such as 2026-11-23T06:55:54Z"
+      throw ReadingError(
+        file: lines.name, line: line, kind: .malformed(found: "the time \(time)", expected: expected))
+    }
     let record: ClientRecord?
     do {
       record = try fields?.record(at: position)

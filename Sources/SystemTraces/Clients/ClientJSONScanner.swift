@@ -2,8 +2,18 @@
 struct ClientJSONScanner {
   private let symbols: TraceSymbols
   private let words = ClientVocabulary()
+  private var clock = ClientClock()
 
   init(symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// Chooses the scale of numeric times from the first lines of a history.
+  mutating func setClock(from prefix: [UInt8]) {
+    for line in prefix.split(separator: UInt8(ascii: "\n"), maxSplits: 100).prefix(100) {
+      guard let number = (try? scan(line.span))?.timeWithFraction else { continue }
+      clock = ClientClock(firstNumber: number)
+      return
+    }
+  }
 
   /// Scans a line; nil where it is no JSON object.
   func scan(_ bytes: Span<UInt8>) throws(JSONError) -> ClientFields? {
@@ -38,9 +48,12 @@ struct ClientJSONScanner {
     case .key: fields.key = Observed(try name(&json, bytes))
     case .value: fields.value = try value(&json, bytes)
     case .expected: fields.expected = try value(&json, bytes)
-    case .called: fields.called = try moment(&json, bytes)
-    case .returned: fields.returned = try moment(&json, bytes)
-    case .time: fields.time = try moment(&json, bytes)
+    case .called: fields.called = try moment(&json, bytes, roundsUp: false, &fields)
+    case .returned: fields.returned = try moment(&json, bytes, roundsUp: true, &fields)
+    case .time:
+      // This time is only displayed, so an unknown spelling is no error.
+      var ignored = ClientFields()
+      fields.time = try moment(&json, bytes, roundsUp: false, &ignored)
     case .isAcknowledged:
       guard try json.kind(bytes) == .boolean else { return try json.skipValue(bytes) }
       // A refusal is told apart from a loss on the way by few clients: what was not acknowledged may have happened.
@@ -97,21 +110,26 @@ struct ClientJSONScanner {
     return start..<json.position
   }
 
-  /// A time as ISO 8601, or a whole number.
+  /// A timestamp or a number; `fields` takes note of a text that is neither.
   private func moment(
-    _ json: inout JSONScanner, _ bytes: Span<UInt8>
+    _ json: inout JSONScanner, _ bytes: Span<UInt8>, roundsUp: Bool, _ fields: inout ClientFields
   ) throws(JSONError) -> ClientFields.Moment? {
+    var text: [UInt8] = []
     switch try json.kind(bytes) {
-    case .string:
-      let text = try json.string(bytes).text(in: bytes)
-      return WallTime(iso8601: text).map { ClientFields.Moment(order: $0.nanoseconds, time: .known($0)) }
+    case .string: try json.string(bytes).append(to: &text, from: bytes)
     case .number:
-      let text = bytes.extracting(try raw(&json, bytes))
-      return Int64(ClientText.string(text)).map { ClientFields.Moment(order: $0, time: .unknown) }
+      let range = try raw(&json, bytes)
+      text = range.map { bytes[$0] }
     case .null, .boolean, .array, .object:
       try json.skipValue(bytes)
       return nil
     }
+    guard let moment = clock.moment(text.span, roundsUp: roundsUp) else {
+      if !text.isEmpty { fields.unreadableTime = ReadingError.quote(text.span) }
+      return nil
+    }
+    if moment.time == .unknown, text.contains(UInt8(ascii: ".")) { fields.timeWithFraction = moment.order }
+    return moment
   }
 
   /// A whole number, also in quotation marks.
