@@ -10,7 +10,8 @@ package struct MappingNode {
   /// The root of a file.
   package static func root(of text: String, file: String) throws(MappingError) -> MappingNode {
     do {
-      guard let node = try Parser(yaml: text).singleRoot() else {
+      // All scalars are used as text. The default resolver would run regular expressions on each to guess its type.
+      guard let node = try Parser(yaml: text, resolver: .basic).singleRoot() else {
         throw MappingError(file: file, line: 1, found: "nothing", expected: "a mapping")
       }
       return MappingNode(node: node, file: file)
@@ -41,8 +42,9 @@ package struct MappingNode {
 
   /// A text for a whole line: the blanks at its end are left out, as they are of lines.
   package func textOfLine() throws(MappingError) -> String {
-    let text = try text()
-    return String(text.prefix(text.count - text.reversed().prefix { $0 == " " }.count))
+    var text = try text()
+    while text.last == " " { text.removeLast() }
+    return text
   }
 
   package func boolean() throws(MappingError) -> Bool {

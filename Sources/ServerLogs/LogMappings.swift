@@ -1,11 +1,12 @@
 import BuiltInMappings
+import Synchronization
 
 /// The mappings that come with the library.
 public enum LogMappings {
   /// In the order in which they are tried.
   ///
   /// A file that is no mapping is a mistake of the programmer: the tests load them all, with every check.
-  public static let builtIn: [LogMapping] = files.map { load($0.yaml, $0.name) }
+  public static let builtIn: [LogMapping] = files.indices.map(mapping(at:))
 
   /// The files that the mappings are read from.
   static let files: [(name: String, yaml: [UInt8])] = (0..<rt_mapping_file_count()).map { index in
@@ -13,10 +14,32 @@ public enum LogMappings {
     return (String(cString: file.name), Array(UnsafeBufferPointer(start: file.bytes, count: file.count)))
   }
 
+  /// The names of the mappings; each is named after its file, so none has to be parsed for this.
+  static let names = files.map { String($0.name.dropLast(".yaml".count)) }
+
+  /// Holds a mapping once it has been parsed.
+  private final class Slot: Sendable {
+    let mapping = Mutex<LogMapping?>(nil)
+  }
+
+  private static let slots = files.map { _ in Slot() }
+
+  /// The mapping of one of the files, which is parsed on first use.
+  static func mapping(at number: Int) -> LogMapping {
+    slots[number].mapping.withLock { slot in
+      let mapping = slot ?? load(files[number].yaml, files[number].name)
+      slot = mapping
+      return mapping
+    }
+  }
+
+  /// The mapping of that name; no other one is parsed.
+  package static func mapping(named name: String) -> LogMapping? {
+    names.firstIndex(of: name).map(mapping(at:))
+  }
+
   /// Whether a format is one of these mappings.
-  ///
-  /// Each is named after its file, so none has to be parsed for this.
-  package static func isBuiltIn(_ format: String) -> Bool { files.contains { $0.name == format + ".yaml" } }
+  package static func isBuiltIn(_ format: String) -> Bool { names.contains(format) }
 
   /// The mapping that most of the first lines follow; nil where none follows any.
   public static func guess(_ prefix: [UInt8], among mappings: [LogMapping] = builtIn) -> LogMapping? {
@@ -26,20 +49,6 @@ public enum LogMappings {
       if lines > best?.lines ?? 0 { best = (mapping, lines) }
     }
     return best?.mapping
-  }
-
-  /// The only mapping whose rules some lines follow as they stand; nil where there is none, or another one.
-  ///
-  /// A quick look, which most logs need no more than.
-  package static func plainGuess(_ prefix: [UInt8], among mappings: [LogMapping]) -> LogMapping? {
-    var only: LogMapping?
-    for mapping in mappings {
-      let lines = mapping.recognizedLines(in: prefix, searches: 0)
-      if lines == 0 { continue }
-      guard lines > 2, only == nil else { return nil }
-      only = mapping
-    }
-    return only
   }
 
   private static func load(_ yaml: [UInt8], _ file: String) -> LogMapping {
@@ -80,7 +89,7 @@ extension LogMapping {
 
 extension LineMatcher {
   /// Whether a line follows a rule, and is not one that any program may print.
-  fileprivate mutating func follows(_ line: Span<UInt8>) -> Bool {
+  mutating func follows(_ line: Span<UInt8>) -> Bool {
     guard case .rule(let shape, _)? = try? matchContents(of: line).outcome else { return false }
     return !mapping.shapes[shape].isOfAnyProgram
   }

@@ -15,10 +15,14 @@ package enum PageText {
     let isOfPage = occurs(in: prefix)
     var text: [UInt8] = []
     text.reserveCapacity(prefix.count)
-    for line in prefix.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
-      if !text.isEmpty || line.startIndex > 0 { text.append(UInt8(ascii: "\n")) }
-      let own = isOfPage ? Self.line(line.span) : Array(line)
-      text += own[..<end(of: own.span)]
+    var start = 0
+    while start <= prefix.count {
+      let length = prefix[start...].withUnsafeBytes { Platform.firstOffset(of: UInt8(ascii: "\n"), in: $0) }
+      let line = prefix[start..<(length.map { start + $0 } ?? prefix.count)]
+      if start > 0 { text.append(UInt8(ascii: "\n")) }
+      let own = isOfPage ? Self.line(line.span)[...] : line
+      text += own.prefix(end(of: own.span))
+      start = line.endIndex + 1
     }
     return text
   }

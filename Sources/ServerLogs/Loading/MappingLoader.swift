@@ -14,6 +14,7 @@ struct MappingLoader {
 
   init(text: String, file: String, isChecked: Bool) throws(MappingError) {
     self.isChecked = isChecked
+    parser.isChecked = isChecked
     root = try MappingNode.root(of: text, file: file)
     fields = try root.fields(Self.keys)
   }

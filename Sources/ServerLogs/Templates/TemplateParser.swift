@@ -8,6 +8,8 @@ struct TemplateParser {
   var tables: [String: [(word: String, means: String)]] = [:]
   /// The forms in which a list shows the members of a cluster.
   var members: [Template] = []
+  /// Whether the templates are known to be able to match, as those of the built-in mappings are.
+  var isChecked = false
   /// The names of variables in the order of their first hole.
   private(set) var variables: [String] = []
   /// What each variable holds: `number` or `server`.
@@ -31,27 +33,27 @@ struct TemplateParser {
   mutating func template(_ text: String, at place: Place = .rule) throws(MappingFault) -> Template {
     var template = Template()
     var literal: [UInt8] = []
-    var rest = Substring(text)
-    while let brace = rest.firstIndex(of: "{") {
-      literal += rest[..<brace].utf8
-      rest = rest[rest.index(after: brace)...]
-      if rest.first == "{" {
+    var rest = Array(text.utf8)[...]
+    while let brace = rest.firstIndex(of: UInt8(ascii: "{")) {
+      literal += rest[..<brace]
+      rest = rest[(brace + 1)...]
+      if rest.first == UInt8(ascii: "{") {
         literal.append(UInt8(ascii: "{"))
         rest = rest.dropFirst()
         continue
       }
-      guard let end = rest.firstIndex(of: "}") else {
+      guard let end = rest.firstIndex(of: UInt8(ascii: "}")) else {
         throw MappingFault(
-          found: "\"{\(rest.prefix(30))\"",
+          found: "\"{\(String(decoding: rest, as: UTF8.self).prefix(30))\"",
           expected: "a placeholder that ends with }, or {{ for a literal brace")
       }
       template.append(literal: literal)
       literal = []
-      template.append(try hole(String(rest[..<end]), place))
-      rest = rest[rest.index(after: end)...]
+      template.append(try hole(String(decoding: rest[..<end], as: UTF8.self), place))
+      rest = rest[(end + 1)...]
     }
-    template.append(literal: literal + rest.utf8)
-    try template.checkThatItCanMatch()
+    template.append(literal: literal + rest)
+    if !isChecked { try template.checkThatItCanMatch() }
     return template
   }
 

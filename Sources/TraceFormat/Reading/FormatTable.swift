@@ -32,7 +32,9 @@ public struct FormatTable: Sendable {
   func isOwn(_ format: InputFormat) -> Bool { own.contains { $0.name == format.name } }
 
   /// The format of that name, as `--format` gives it.
-  public subscript(name: String) -> InputFormat? { formats.first { $0.name == name } }
+  public subscript(name: String) -> InputFormat? {
+    (marked + own).first { $0.name == name } ?? LogMappings.mapping(named: name).map { .mapped($0) }
+  }
 
   /// The format that fits the first bytes best, one of the user's own before all others; of equals the first in the table.
   ///
@@ -44,10 +46,10 @@ public struct FormatTable: Sendable {
         file: file,
         kind: .unknownFormat(found: "a ZIP archive", expected: "a trace or a log; extract the archive first"))
     }
-    let text = PageText.plain(prefix)
-    if let format = Self.best(of: own, for: text) ?? Self.best(of: marked, for: prefix) { return format }
-    if let mapping = LogMappings.plainGuess(text, among: builtIn) { return .mapped(mapping) }
-    if let format = Self.best(of: builtIn.map { .mapped($0) }, for: text) { return format }
+    if !own.isEmpty, let format = Self.best(of: own, for: PageText.plain(prefix)) { return format }
+    if let format = Self.best(of: marked, for: prefix) { return format }
+    let detection = MappingDetection(PageText.plain(prefix), excluding: Set(own.map(\.name)))
+    if let mapping = detection.mapping { return .mapped(mapping) }
     let expected =
       own.isEmpty
       ? "a trace or a log in a format listed by `raft-trace formats`; for other logs, "

@@ -42,7 +42,7 @@ struct Formats: ParsableCommand {
   func run() throws {
     if draft { return try writeDraft() }
     guard let test, let log = log.first else { return try list() }
-    let mapping = try LogMappings.builtIn.first { $0.name == test } ?? Self.logMapping(test)
+    let mapping = try LogMappings.mapping(named: test) ?? Self.logMapping(test)
     try show(mapping, on: log)
   }
 
