@@ -29,7 +29,11 @@ public final class LogMapping: Sendable {
   /// Whether the mapping comes with the library, for a system that is in use.
   package let isOfKnownSystem: Bool
 
-  init(_ parts: MappingParts, isOfKnownSystem: Bool) {
+  /// What may be removed from the text that it reads: a user's templates can contain colour codes.
+  package let cleaning: TextCleaning
+
+  init(_ parts: MappingParts, isOfKnownSystem: Bool, cleaning: TextCleaning = .full) {
+    self.cleaning = cleaning
     self.isOfKnownSystem = isOfKnownSystem
     name = parts.name
     title = parts.title

@@ -119,7 +119,7 @@ struct LineExcerpts {
   static func baseName(_ path: String) -> String {
     if path == ByteSource.standardInputName { return "standard-input" }
     let name = path.split(separator: "/").last.map(String.init) ?? path
-    let ending = [".gz", ".zst"].first { name.hasSuffix($0) && name.count > $0.count }
+    let ending = RotatedName.compressionEndings.first { name.hasSuffix($0) && name.count > $0.count }
     return ending.map { String(name.dropLast($0.count)) } ?? name
   }
 

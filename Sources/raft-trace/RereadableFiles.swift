@@ -8,8 +8,8 @@ final class RereadableFiles {
   private var copies: [Int: CInt] = [:]
 
   init(_ paths: [String]) throws {
-    names = paths.map { $0 == "-" ? ByteSource.standardInputName : $0 }
-    for (number, path) in paths.enumerated() where path == "-" || Platform.status(of: path)?.kind == .other {
+    names = paths.map(InputPath.name(of:))
+    for (number, path) in paths.enumerated() where InputPath.isPipe(path) {
       try copy(path, as: number)
     }
   }
@@ -36,22 +36,15 @@ final class RereadableFiles {
   /// Copies all bytes to a file without a name, which disappears with the process.
   private func copy(_ path: String, as number: Int) throws {
     let folder = Platform.environment("TMPDIR") ?? "/tmp"
-    func reading<Result>(_ call: () throws(Platform.Failure) -> Result) throws -> Result {
-      do { return try call() } catch { throw ReadingError(error, file: names[number]) }
-    }
     func writing<Result>(_ call: () throws(Platform.Failure) -> Result) throws -> Result {
       do { return try call() } catch { throw OutputError(error, path: folder) }
     }
-    let source =
-      path == "-"
-      ? Platform.standardInput
-      : try reading { () throws(Platform.Failure) in try Platform.openForReading(path) }
-    defer { if path != "-" { try? Platform.close(source) } }
+    let source = try InputPath.open(path)
     let target = try writing { () throws(Platform.Failure) in try Platform.createUnnamed(in: folder) }
     copies[number] = target
     var buffer = [UInt8](repeating: 0, count: 1 << 20)
     while true {
-      let count = try reading { () throws(Platform.Failure) in try Platform.read(source, into: &buffer) }
+      let count = try source.read(into: &buffer, from: 0)
       if count == 0 { return }
       try writing { () throws(Platform.Failure) in try Platform.write(Array(buffer[..<count]), to: target) }
     }

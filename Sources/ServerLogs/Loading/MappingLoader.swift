@@ -187,6 +187,8 @@ extension LogMapping {
       throw MappingError(file: file, line: nil, found: "invalid UTF-8", expected: "UTF-8 text")
     }
     var loader = try MappingLoader(text: text, file: file, isChecked: isChecked)
-    self.init(try loader.load(), isOfKnownSystem: isChecked)
+    let hasColours =
+      !isChecked && ["\u{1b}", #"\e["#, #"\x1b"#, #"\u001b"#].contains { text.lowercased().contains($0) }
+    self.init(try loader.load(), isOfKnownSystem: isChecked, cleaning: hasColours ? .keepingColours : .full)
   }
 }

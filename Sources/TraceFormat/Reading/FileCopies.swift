@@ -1,29 +1,60 @@
 /// Finds files that are copies of others, as a browser or a mail program makes them: `n1 (1).log`.
+///
+/// Content is compared after decompression. A file is read beyond its start only if another one starts alike.
 struct FileCopies {
-  private var pathsByLength: [Int: [String]] = [:]
+  private static let startLength = 16 << 10
 
-  /// The earlier file with the same bytes; nil if there is none, or if the path is not a regular file.
+  /// By the hash of a start, the first file that has it; nil once that file is in `pathsByContent`.
+  private var pathsByStart: [Int: String?] = [:]
+  private var pathsByContent: [Int: [String]] = [:]
+
+  /// The earlier file with the same content; nil if there is none, or if the file is empty, damaged or a pipe.
   mutating func original(of path: String) -> String? {
-    guard let status = Platform.status(of: path), status.kind == .regular, status.length > 0 else {
+    guard !InputPath.isPipe(path), let start = Self.hash(of: path, isWhole: false) else { return nil }
+    guard let earlier = pathsByStart[start] else {
+      pathsByStart[start] = path
       return nil
     }
-    if let known = pathsByLength[status.length]?.first(where: { Self.areEqual($0, path) }) { return known }
-    pathsByLength[status.length, default: []].append(path)
+    if let earlier {
+      pathsByStart[start] = .some(nil)
+      if let content = Self.hash(of: earlier, isWhole: true) {
+        pathsByContent[content, default: []].append(earlier)
+      }
+    }
+    guard let content = Self.hash(of: path, isWhole: true) else { return nil }
+    if let known = pathsByContent[content]?.first(where: { Self.areEqual($0, path) }) { return known }
+    pathsByContent[content, default: []].append(path)
     return nil
   }
 
+  private static func hash(of path: String, isWhole: Bool) -> Int? {
+    guard let source = try? ByteSource(path: path), !source.prefix(1).isEmpty else { return nil }
+    var hasher = Hasher()
+    repeat {
+      guard let block = nextBlock(of: source) else { return nil }
+      if block.isEmpty { break }
+      block.withUnsafeBytes { hasher.combine(bytes: $0) }
+    } while isWhole
+    return hasher.finalize()
+  }
+
   private static func areEqual(_ a: String, _ b: String) -> Bool {
-    guard let first = try? Platform.openForReading(a) else { return false }
-    defer { try? Platform.close(first) }
-    guard let second = try? Platform.openForReading(b) else { return false }
-    defer { try? Platform.close(second) }
-    var (own, other) = ([UInt8](repeating: 0, count: 1 << 16), [UInt8](repeating: 0, count: 1 << 16))
-    while true {
-      guard let count = try? Platform.read(first, into: &own),
-        (try? Platform.read(second, into: &other)) == count,
-        own[..<count] == other[..<count]
-      else { return false }
-      if count == 0 { return true }
+    guard let first = try? ByteSource(path: a), let second = try? ByteSource(path: b) else { return false }
+    while let block = nextBlock(of: first), let other = nextBlock(of: second), block == other {
+      if block.isEmpty { return true }
     }
+    return false
+  }
+
+  /// The next `startLength` bytes, or fewer at the end; nil after an error.
+  private static func nextBlock(of source: ByteSource) -> [UInt8]? {
+    var block = [UInt8](repeating: 0, count: startLength)
+    var length = 0
+    while length < block.count {
+      guard let count = try? source.read(into: &block, from: length) else { return nil }
+      if count == 0 { break }
+      length += count
+    }
+    return Array(block[..<length])
   }
 }

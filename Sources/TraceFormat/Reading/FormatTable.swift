@@ -77,10 +77,12 @@ public struct FormatTable: Sendable {
     do throws(ReadingError) {
       return try guess(prefix, file: lines.name)
     } catch {
-      guard prefix.count >= Self.prefixLength, let source = try? ByteSource(path: lines.name) else {
-        throw error
-      }
-      let telling = RaftWords.lines(of: LineReader(source), lengthMaximum: Self.prefixLength)
+      if let fault = lines.faultBehind { throw fault }
+      guard prefix.count >= Self.prefixLength, !BinaryContent.begins(prefix[...]),
+        !InputPath.isPipe(lines.name),
+        let source = try? ByteSource(path: lines.name)
+      else { throw error }
+      let telling = RaftWords.lines(of: self.lines(of: source), lengthMaximum: Self.prefixLength)
       guard !telling.isEmpty, let format = try? guess(telling, file: lines.name) else { throw error }
       return format
     }
@@ -89,12 +91,22 @@ public struct FormatTable: Sendable {
   /// The files that some format recognizes, and those that rotation has cut from one of them.
   public func traces(among paths: [String]) -> [String] {
     let known = paths.filter { path in
-      guard let lines = try? LineReader(ByteSource(path: path)) else { return false }
+      guard let lines = try? self.lines(of: ByteSource(path: path)) else { return false }
       lines.skipHole()
       return (try? guess(lines)) != nil
     }
     let logs = Set(known.map { RotatedName($0).log })
     return paths.filter { logs.contains(RotatedName($0).log) }
+  }
+
+  /// The lines of a source, cleaned as far as the user's mappings allow.
+  func lines(of source: ByteSource, as format: InputFormat? = nil) -> LineReader {
+    if source.cleaning == .full,
+      (own + [format]).contains(where: { $0?.mapping?.cleaning == .keepingColours })
+    {
+      source.cleaning = .keepingColours
+    }
+    return LineReader(source)
   }
 
   /// Whether the input has the marks of a trace, and so is no log.

@@ -1,8 +1,10 @@
-/// The files that a list of paths stands for: folders are replaced by the traces in them, and duplicates are dropped.
+/// The files that a list of paths stands for: the traces in its folders and archives, without duplicates.
+///
+/// A member of an archive has a path such as `bundle.tgz/n1/etcd.log`. `ByteSource` opens it cheaply while this value lives.
 public struct InputFiles: Sendable {
   /// A file that is not read, and why.
   public enum Omission: Equatable, Sendable {
-    /// Files of a folder that no format recognizes, such as notes beside the logs.
+    /// Files of a folder or an archive that no format recognizes, such as notes beside the logs.
     case unrecognized(names: [String], folder: String)
     case namedTwice(String)
     /// A file with the same content as an earlier one, such as `n1 (1).log`.
@@ -13,18 +15,30 @@ public struct InputFiles: Sendable {
   public private(set) var paths: [String] = []
   public private(set) var omissions: [Omission] = []
 
-  /// - Throws: `unreadable` for a folder that holds no trace.
+  /// Keeps the members of archives readable by their paths.
+  private var tree: InputTree
+
+  /// - Throws: `unreadable` for a folder or an archive that holds no trace.
   public init(_ paths: [String], options: ReadingOptions = ReadingOptions()) throws(ReadingError) {
+    try self.init(paths, options: options, limits: InputLimits())
+  }
+
+  package init(_ paths: [String], options: ReadingOptions, limits: InputLimits) throws(ReadingError) {
+    tree = try InputTree(of: paths, limits: limits)
     var expanded: [String] = []
     for path in paths {
-      expanded += path != "-" && Platform.isFolder(path) ? try traces(in: path, options) : [path]
+      if let files = try tree.files(below: path) {
+        expanded += try traces(among: files, below: path, options)
+      } else {
+        expanded.append(path)
+      }
     }
     var seen: Set<String> = []
     var copies = FileCopies()
     for path in expanded {
       if !seen.insert(path).inserted {
         omissions.append(.namedTwice(path))
-      } else if !path.hasSuffix(".snap"), let original = copies.original(of: path) {
+      } else if expanded.count > 1, !path.hasSuffix(".snap"), let original = copies.original(of: path) {
         // Two etcd servers may have written the same snapshot; its folder says whose it is.
         omissions.append(.copy(path, of: original))
       } else {
@@ -38,38 +52,28 @@ public struct InputFiles: Sendable {
     try paths.map { (path) throws(ReadingError) in try ByteSource(path: path) }
   }
 
-  private mutating func traces(in folder: String, _ options: ReadingOptions) throws(ReadingError) -> [String]
+  private mutating func traces(among files: [String], below root: String, _ options: ReadingOptions)
+    throws(ReadingError) -> [String]
   {
-    let prefix = folder.hasSuffix("/") ? folder : folder + "/"
-    let names =
-      Folder.names(in: folder).filter { !$0.hasPrefix(".") && !Platform.isFolder(prefix + $0) }
-      + Self.etcdFiles(in: prefix)
-    let all = names.map { prefix + $0 }
-    let traces = options.format == nil ? options.table.traces(among: all) : all
-    guard !traces.isEmpty else {
+    let name = InputPath.name(of: root)
+    let selection = FileSelection(files, below: name, options: options)
+    guard !selection.traces.isEmpty else {
+      let kind = Platform.isFolder(root) ? "directory" : "archive"
       throw ReadingError(
-        file: folder, kind: .unreadable(reason: "the directory contains no file in a known format"))
+        file: name, kind: .unreadable(reason: "the \(kind) contains no file in a known format"))
     }
-    let known = Set(traces)
-    let others = names.filter { !known.contains(prefix + $0) }
-    if !others.isEmpty { omissions.append(.unrecognized(names: others, folder: folder)) }
-    return traces
-  }
-
-  /// The segments of the write-ahead log and the snapshots, where etcd keeps them below its data directory.
-  private static func etcdFiles(in prefix: String) -> [String] {
-    ["wal", "snap"].flatMap { kind in
-      ["", "member/"].filter { Platform.isFolder(prefix + $0 + "wal") }.map { "\($0)\(kind)/" }.flatMap {
-        folder in
-        Folder.names(in: prefix + folder).filter { $0.hasSuffix(".\(kind)") }.sorted().map { folder + $0 }
-      }
+    if !selection.skippedNames.isEmpty {
+      omissions.append(.unrecognized(names: selection.skippedNames, folder: name))
     }
+    return selection.traces
   }
 }
 
 extension InputFiles.Omission: CustomStringConvertible {
   public var description: String {
     switch self {
+    case .unrecognized(let names, let folder) where names.count > 5:
+      "\(ReadingError.escape(folder)): skipped \(names.count) files in no known format, such as \(ReadingError.escape(names[0]))"
     case .unrecognized(let names, let folder):
       "\(ReadingError.escape(folder)): skipped files in no known format: \(names.map { ReadingError.escape($0) }.joined(separator: ", "))"
     case .namedTwice(let path): "\(ReadingError.escape(path)) was given twice; it is read only once"

@@ -23,6 +23,7 @@ extension TraceInput {
   mutating func goOn(from file: Int) {
     guard let next = sources[file].successor else { return }
     sources[next].awaitsPredecessor = false
+    queue.add(next, at: RaftProgress())
     let seam = (sources[next].reader as? TextLogReader)?.seam
     guard !sources[file].isStopped,
       let reader = (sources[file].reader as? TextLogReader)?.continued(upTo: seam)

@@ -24,6 +24,8 @@ public struct TraceInput {
   /// Why files are left out that are empty or of no known format, beside others that are read.
   public private(set) var refusals: [ReadingError] = []
   var sources: [Source] = []
+  /// The files that have more to give, except one that is being read.
+  var queue = FileQueue()
   private let options: ReadingOptions
   private let symbols: TraceSymbols
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
@@ -34,7 +36,7 @@ public struct TraceInput {
     var reader: any TraceReader
     /// Reading stops at a fault; what the reader kept back is still to come.
     var isStopped = false
-    fileprivate var progress = Progress()
+    fileprivate var progress = RaftProgress()
     var hasEnded = false
     /// The file that follows this one in a rotated log, by their names.
     var successor: Int?
@@ -80,7 +82,7 @@ public struct TraceInput {
     self.symbols = symbols
     let (format, table) = (options.format, options.table)
     let aliases = ServerAliases(symbols: symbols)
-    let readers = sources.map { LineReader($0) }
+    let readers = sources.map { table.lines(of: $0, as: format) }
     let guesses = readers.map { lines in
       Result { () throws(ReadingError) in
         if let format {
@@ -124,6 +126,9 @@ public struct TraceInput {
       if case .etcdWAL = file.format { try EtcdWALReader.verifyCompletedSegment(at: file.name) }
     }
     linkRotatedFiles()
+    for file in files.indices where !self.sources[file].awaitsPredecessor {
+      queue.add(file, at: RaftProgress())
+    }
   }
 
   /// The mapping of all logs that were recognized; nil where there are none, or several.
@@ -204,8 +209,7 @@ public struct TraceInput {
   ///
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
-    guard let next = nextSource else { return nil }
-    defer { if sources[next].hasEnded { goOn(from: next) } }
+    guard let next = queue.takeFirst() else { return nil }
     let start = events.count
     let isStopped = sources[next].isStopped
     var fault: ReadingError?
@@ -230,7 +234,8 @@ public struct TraceInput {
     files[next].tally = sources[next].reader.tally
     for event in events[start...] { sources[next].progress.advance(past: event) }
     symbols.logOwners.note(events[start...])
-    if nextSource == nil { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
+    if sources[next].hasEnded { goOn(from: next) } else { queue.add(next, at: sources[next].progress) }
+    if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
     return batch
   }
 
@@ -289,42 +294,5 @@ public struct TraceInput {
     }
     sources[file].isStopped = true
     files[file].wasReadToEnd = false
-  }
-
-  /// The file that has come the least far and has more to give.
-  private var nextSource: Int? {
-    var next: Int?
-    for i in sources.indices where !sources[i].hasEnded && !sources[i].awaitsPredecessor {
-      if let chosen = next, !(sources[i].progress < sources[chosen].progress) { continue }
-      next = i
-    }
-    return next
-  }
-}
-
-/// How far a file has come in Raft's own time.
-private struct Progress: Comparable {
-  private var term = Term.zero
-  private var index = LogIndex.zero
-
-  static func < (a: Progress, b: Progress) -> Bool {
-    a.term != b.term ? a.term < b.term : a.index < b.index
-  }
-
-  mutating func advance(past event: TraceEvent) {
-    if let term = event.observation.currentTerm.value, term > self.term { self.term = term }
-    if let index = event.shownIndex, index > self.index { self.index = index }
-  }
-}
-
-extension TraceEvent {
-  /// The highest index that the event shows of its own server's log.
-  fileprivate var shownIndex: LogIndex? {
-    switch kind {
-    case .applied(let entry): entry.index
-    case .committed(let commit): commit.index
-    case .entriesAppended(let batch): batch.entries.last?.index ?? observation.commitIndex.value
-    default: observation.commitIndex.value
-    }
   }
 }

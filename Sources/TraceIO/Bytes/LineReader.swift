@@ -1,6 +1,7 @@
 /// The lines of a source, numbered from 1, in bounded memory.
 ///
-/// A line ends with `\n` or `\r\n`; what follows the last of them is a line too.
+/// A line ends with `\n` or `\r\n`; what follows the last of them is a line too. The source's text is cleaned first: byte
+/// order marks, colour codes, and the fences and prompts of a paste are removed without changing any line's number.
 public final class LineReader {
   /// A place in the reader's buffer, valid until the next line is asked for.
   public struct Line: Equatable, Sendable {
@@ -29,6 +30,8 @@ public final class LineReader {
   private let source: ByteSource
   private let lineLengthMaximum: Int
   private var buffer: [UInt8]
+  /// The length to which the buffer grows as more is read; a small file never needs it.
+  private let readLength: Int
   /// The bytes of the buffer that belong to no line yet.
   private var unread = 0..<0
   private var number = 0
@@ -46,7 +49,9 @@ public final class LineReader {
     precondition(lineLengthMaximum >= 0 && bufferLength > 0, "lengths are positive")
     self.source = source
     self.lineLengthMaximum = lineLengthMaximum
-    buffer = [UInt8](repeating: 0, count: bufferLength)
+    readLength = bufferLength
+    buffer = [UInt8](repeating: 0, count: min(bufferLength, 8 << 10))
+    source.startCleaning()
   }
 
   /// Moves to the next line; nil at the end.
@@ -218,6 +223,7 @@ public final class LineReader {
   /// Moves the unread bytes to the front and doubles the buffer where they fill more than half of it.
   private func makeRoom() {
     let count = unread.count
+    let used = buffer.count < readLength ? unread.upperBound : count
     if unread.lowerBound > 0 {
       buffer.withUnsafeMutableBytes { bytes in
         guard let base = bytes.baseAddress else { return }
@@ -225,6 +231,6 @@ public final class LineReader {
       }
       unread = 0..<count
     }
-    if count > buffer.count / 2 { buffer += [UInt8](repeating: 0, count: buffer.count) }
+    if used > buffer.count / 2 { buffer += [UInt8](repeating: 0, count: buffer.count) }
   }
 }

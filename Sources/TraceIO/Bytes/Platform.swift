@@ -142,6 +142,15 @@ package enum Platform {
     try retrying(descriptor, awaiting: POLLIN) { systemRead(descriptor, &buffer, buffer.count) }
   }
 
+  /// Reads from an offset of a regular file, without moving the descriptor's position; returns 0 at the end.
+  package static func read(_ descriptor: CInt, at offset: Int, into buffer: UnsafeMutableRawBufferPointer)
+    throws(Failure) -> Int
+  {
+    try retrying(descriptor, awaiting: POLLIN) {
+      pread(descriptor, buffer.baseAddress, buffer.count, off_t(offset))
+    }
+  }
+
   /// Writes all the bytes.
   package static func write(_ bytes: [UInt8], to descriptor: CInt) throws(Failure) {
     var written = 0
@@ -163,6 +172,12 @@ package enum Platform {
   package static func firstOffset(of byte: UInt8, in bytes: UnsafeRawBufferPointer) -> Int? {
     guard let base = bytes.baseAddress, let found = memchr(base, Int32(byte), bytes.count) else { return nil }
     return UnsafeRawPointer(found) - base
+  }
+
+  /// Whether there are bytes and all are zero, found by the C library's vectorized comparison.
+  package static func isAllZero(_ bytes: UnsafeRawBufferPointer) -> Bool {
+    guard let base = bytes.baseAddress, bytes.first == 0 else { return false }
+    return memcmp(base, base + 1, bytes.count - 1) == 0
   }
 
   /// Whether a text matches a pattern of the shell, such as `S-R3F-*`.

@@ -13,14 +13,15 @@ package struct ProtectedFiles {
   /// For commands that read no file.
   package static var none: ProtectedFiles { ProtectedFiles(inputs: []) }
 
-  /// Protects files, and the files that exist in folders; `-` is standard input.
+  /// Protects files, the archives of members, and the files that exist in folders; `-` is standard input.
   package init(inputs: [String]) {
     for input in inputs {
       guard input != "-" else {
         protect(Platform.status(of: Platform.standardInput), .input(ByteSource.standardInputName))
         continue
       }
-      protect(Platform.status(of: input), .input(input))
+      let file = InputPath.file(holding: input)
+      protect(Platform.status(of: file), .input(file))
       for name in Platform.names(in: input) where !Self.diagramExtensions.contains(where: name.hasSuffix) {
         protect(Platform.status(of: "\(input)/\(name)"), .inFolder(input))
       }

@@ -34,7 +34,7 @@ extension ReportText {
   /// A command on the same input; none where some of it came from standard input, which cannot be read again.
   private func onInput(_ words: [String]) -> [ShellCommand] {
     let files = context.inputs.map(\.file)
-    return files.contains(ByteSource.standardInputName)
+    return files.contains(where: InputPath.isOfStandardInput)
       ? [] : [ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)]
   }
 

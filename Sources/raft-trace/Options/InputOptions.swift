@@ -5,7 +5,7 @@ import TraceFormat
 struct InputOptions: ParsableArguments {
   @Argument(
     help:
-      "Trace files, log files (one per server) or directories. Together they form one trace. Use - for standard input. Files may be compressed with gzip or zstd.",
+      "Trace files, log files (one per server), directories, or tar and zip archives. Together they form one trace. Use - for standard input. Files may be compressed with gzip, zstd, xz or bzip2.",
     completion: .file())
   var files: [String]
 

@@ -101,7 +101,9 @@ struct Formats: ParsableCommand {
   }
 
   private func show(_ mapping: LogMapping, on log: String) throws {
-    var run = MappingTest(LineReader(try ByteSource(path: log)), mapping: mapping)
+    let source = try ByteSource(path: log)
+    source.cleaning = mapping.cleaning
+    var run = MappingTest(LineReader(source), mapping: mapping)
     var badLines = 0
     while true {
       do {

@@ -6,8 +6,9 @@ import TraceFormat
   static func lines(
     _ bytes: [UInt8], lineLengthMaximum: Int = 1000, bufferLength: Int = 16
   ) -> [String] {
-    let reader = LineReader(
-      ByteSource(bytes: bytes, name: "t"), lineLengthMaximum: lineLengthMaximum, bufferLength: bufferLength)
+    let source = ByteSource(bytes: bytes, name: "t")
+    source.cleaning = .none
+    let reader = LineReader(source, lineLengthMaximum: lineLengthMaximum, bufferLength: bufferLength)
     var lines: [String] = []
     while true {
       do throws(ReadingError) {

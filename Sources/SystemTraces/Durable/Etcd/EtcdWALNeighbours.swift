@@ -46,7 +46,7 @@ struct EtcdWALNeighbours {
 
   private static func sequence(of name: Substring) -> UInt64? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false)
-    guard [["wal"], ["wal", "gz"], ["wal", "zst"]].contains(Array(parts.dropFirst())) else { return nil }
+    guard parts.count > 1, RotatedName(String(name)).log == parts[0] + ".wal" else { return nil }
     let numbers = parts[0].split(separator: "-")
     guard numbers.count == 2, numbers.allSatisfy({ $0.count == 16 }) else { return nil }
     return UInt64(numbers[0], radix: 16)

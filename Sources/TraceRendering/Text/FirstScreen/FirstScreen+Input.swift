@@ -166,7 +166,7 @@ extension FirstScreen {
     func explain(_ name: String) -> ShellCommand { ShellCommand(["raft-trace", "explain", name]) }
     func run(_ words: [String]) -> ShellCommand? {
       // Standard input cannot be read again.
-      guard !files.isEmpty, !files.contains(ByteSource.standardInputName) else { return nil }
+      guard !files.isEmpty, !files.contains(where: InputPath.isOfStandardInput) else { return nil }
       return ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)
     }
     let areLogs = context.isOfLogs

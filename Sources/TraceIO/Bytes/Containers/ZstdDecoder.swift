@@ -4,7 +4,7 @@ private import CZstd
 ///
 /// The library forgets what it has decoded in a call that fails. So it is given one block at a time, without the
 /// header of the next, and all blocks before a corrupt one are delivered.
-final class ZstdDecoder {
+final class ZstdDecoder: StreamDecoder {
   private let stream: OpaquePointer
   /// The size of a block's header (RFC 8878 §3.1.1.2).
   private static let headerLength = 3
@@ -17,33 +17,34 @@ final class ZstdDecoder {
   init() {
     guard let stream = ZSTD_createDStream() else { preconditionFailure("zstd cannot be initialized") }
     self.stream = stream
+    // The library accepts windows above 128 MiB, which `zstd --long` writes, only on request.
+    ZSTD_DCtx_setParameter(stream, ZSTD_d_windowLogMax, 31)
   }
+
+  var hasLargeWindow: Bool { ZSTD_sizeof_DStream(stream) > InputLimits.ordinaryWindowLength + (1 << 20) }
 
   deinit {
     ZSTD_freeDStream(stream)
   }
 
-  /// Adds decompressed bytes to the output from `count` on; adds none at the end.
-  ///
-  /// What `count` says is valid also when an error is thrown.
   func decode(
-    _ input: inout StoredInput, into output: UnsafeMutableRawBufferPointer, count: inout Int
+    _ input: BufferedStream, into output: UnsafeMutableRawBufferPointer, count: inout Int
   ) throws(ReadingError) {
     while count < output.count {
       if input.unreadCount == 0, !outputWasFilled {
         if count > 0 { return }
         guard try input.refill() else { return try finish(input) }
       }
-      try decompress(&input, into: output, count: &count)
+      try decompress(input, into: output, count: &count)
     }
   }
 
-  private func finish(_ input: StoredInput) throws(ReadingError) {
+  private func finish(_ input: BufferedStream) throws(ReadingError) {
     if wantedCount > 0 { throw ReadingError(file: input.name, kind: .truncatedCompression(.zstd)) }
   }
 
   private func decompress(
-    _ input: inout StoredInput, into output: UnsafeMutableRawBufferPointer, count: inout Int
+    _ input: BufferedStream, into output: UnsafeMutableRawBufferPointer, count: inout Int
   ) throws(ReadingError) {
     var status = 0
     var decoded = ZSTD_outBuffer(dst: output.baseAddress, size: output.count, pos: count)

@@ -1,7 +1,7 @@
 private import CZlib
 
 /// Decompression of gzip members that follow each other (RFC 1952 §2.2).
-final class GzipDecoder {
+final class GzipDecoder: StreamDecoder {
   /// Allocated, because zlib keeps the stream's address.
   private let stream: UnsafeMutablePointer<z_stream>
   private var memberIsOpen = true
@@ -20,11 +20,8 @@ final class GzipDecoder {
     stream.deallocate()
   }
 
-  /// Adds decompressed bytes to the output from `count` on; adds none at the end.
-  ///
-  /// What `count` says is valid also when an error is thrown.
   func decode(
-    _ input: inout StoredInput, into output: UnsafeMutableRawBufferPointer, count: inout Int
+    _ input: BufferedStream, into output: UnsafeMutableRawBufferPointer, count: inout Int
   ) throws(ReadingError) {
     while count < output.count {
       if input.unreadCount == 0, !outputWasFilled {
@@ -32,20 +29,20 @@ final class GzipDecoder {
         guard try input.refill() else { return try finish(input) }
       }
       if !memberIsOpen {
-        guard try openMember(&input) else { continue }
+        guard try openMember(input) else { continue }
       }
-      try inflate(&input, into: output, count: &count)
+      try inflate(input, into: output, count: &count)
     }
   }
 
-  private func finish(_ input: StoredInput) throws(ReadingError) {
+  private func finish(_ input: BufferedStream) throws(ReadingError) {
     if memberIsOpen { throw ReadingError(file: input.name, kind: .truncatedCompression(.gzip)) }
   }
 
   /// Begins the next member; false where only padding was in the window.
   ///
   /// Zeros behind the last member are padding to a block's length, which gzip(1) ignores too.
-  private func openMember(_ input: inout StoredInput) throws(ReadingError) -> Bool {
+  private func openMember(_ input: BufferedStream) throws(ReadingError) -> Bool {
     input.consume { bytes in bytes.firstIndex { $0 != 0 } ?? bytes.count }
     guard input.unreadCount > 0 else { return false }
     guard input.peek(0) == Compression.gzip.magic[0] else {
@@ -57,7 +54,7 @@ final class GzipDecoder {
   }
 
   private func inflate(
-    _ input: inout StoredInput, into output: UnsafeMutableRawBufferPointer, count: inout Int
+    _ input: BufferedStream, into output: UnsafeMutableRawBufferPointer, count: inout Int
   ) throws(ReadingError) {
     var status = Z_OK
     let room = UInt32(clamping: output.count - count)
@@ -79,7 +76,7 @@ final class GzipDecoder {
     }
   }
 
-  private func corrupt(_ input: StoredInput, _ reason: String) -> ReadingError {
+  private func corrupt(_ input: BufferedStream, _ reason: String) -> ReadingError {
     ReadingError(file: input.name, kind: .corruptCompression(.gzip, reason: reason))
   }
 }

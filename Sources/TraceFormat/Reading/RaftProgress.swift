@@ -1,0 +1,26 @@
+/// How far a file has come in Raft's own time.
+struct RaftProgress: Comparable {
+  private var term = Term.zero
+  private var index = LogIndex.zero
+
+  static func < (a: RaftProgress, b: RaftProgress) -> Bool {
+    a.term != b.term ? a.term < b.term : a.index < b.index
+  }
+
+  mutating func advance(past event: TraceEvent) {
+    if let term = event.observation.currentTerm.value, term > self.term { self.term = term }
+    if let index = event.shownIndex, index > self.index { self.index = index }
+  }
+}
+
+extension TraceEvent {
+  /// The highest index that the event shows of its own server's log.
+  fileprivate var shownIndex: LogIndex? {
+    switch kind {
+    case .applied(let entry): entry.index
+    case .committed(let commit): commit.index
+    case .entriesAppended(let batch): batch.entries.last?.index ?? observation.commitIndex.value
+    default: observation.commitIndex.value
+    }
+  }
+}

@@ -1,0 +1,175 @@
+import Synchronization
+
+/// The members of a tar or zip archive, which can be read in any order and any number of times.
+///
+/// A compressed archive can only be read from its start, but the logs in it are read side by side. One pass therefore lists
+/// the members and recompresses them into memory. A member that is too large for that is read by a pass of its own. The
+/// number of such passes at a time is limited, and one that has ended continues to the next member, so time stays linear.
+package final class Archive: @unchecked Sendable {
+  private struct Member {
+    /// The cursor's position before the member.
+    let position: Int
+    /// Nil if the member is too large to keep.
+    let content: PackedBytes?
+  }
+
+  /// The passes over the archive; a cursor has one user at a time, and only an idle one is in here.
+  private struct Cursors: @unchecked Sendable {
+    var idle: ArchiveCursor?
+    var busyCount = 0
+  }
+
+  /// The name of the archive in messages.
+  let name: String
+  /// The paths of the members in their stored order; an empty path stands for an error of the archive itself.
+  private(set) var paths: [String] = []
+
+  private let limits: InputLimits
+  private let isPipe: Bool
+  /// Changes only during initialization, as do `paths`, `children` and `packedLength`.
+  private var members: [String: Member] = [:]
+  /// The names in each folder, by the folder's path.
+  private var children: [String: Set<String>] = [:]
+  private var packedLength = 0
+  private let cursors = Mutex(Cursors())
+
+  private static let totalPackedLength = Atomic(0)
+
+  /// Reads the archive once; nil if the stored bytes are not an archive.
+  ///
+  /// - Parameter name: the path by which a regular file can be opened again, or the name of a pipe.
+  init?(_ stored: any ByteStream, name: String, limits: InputLimits) {
+    guard let cursor = ArchiveCursor(stored, name: name, limits: limits) else { return nil }
+    self.name = name
+    self.limits = limits
+    isPipe = !(stored is FileStream)
+    let packer = PackedBytes.Packer()
+    do throws(ReadingError) {
+      while let item = try cursor.next() {
+        add(Member(position: cursor.position - 1, content: keep(item, with: packer)), at: item.path)
+      }
+    } catch {
+      var content = PackedBytes()
+      content.failure = error
+      (paths, members, children) = ([""], ["": Member(position: 0, content: content)], [:])
+    }
+  }
+
+  deinit { Self.totalPackedLength.subtract(packedLength, ordering: .relaxed) }
+
+  /// The path by which a member is opened and cited.
+  func fullPath(_ path: String) -> String { path.isEmpty ? name : "\(name)/\(path)" }
+
+  /// The names in a folder of the archive, in no particular order.
+  func names(in folder: String) -> [String] { Array(children[folder] ?? []) }
+
+  /// The decompressed content of a member; nil if there is none at that path.
+  func open(_ path: String) -> (any ByteStream)? {
+    members[path].map {
+      $0.content?.stream() ?? LargeMember(self, position: $0.position, name: fullPath(path))
+    }
+  }
+
+  /// A later member replaces an earlier one of the same path, as it does when the archive is extracted.
+  private func add(_ member: Member, at path: String) {
+    guard members.updateValue(member, forKey: path) == nil else { return }
+    paths.append(path)
+    var components = path.split(separator: "/")
+    while let last = components.popLast(),
+      children[components.joined(separator: "/"), default: []].insert(String(last)).inserted
+    {}
+  }
+
+  /// Packs a member, unless it can be read again and would take more than an eighth of the memory that is left.
+  private func keep(_ item: ArchiveCursor.Item, with packer: PackedBytes.Packer) -> PackedBytes? {
+    let left = max(limits.packedLength - Self.totalPackedLength.load(ordering: .relaxed), 0)
+    let lengthMaximum = isPipe ? left : left / 8
+    var content = packer.pack(item.content, lengthMaximum: lengthMaximum)
+    if content.length > lengthMaximum {
+      guard isPipe else { return nil }
+      content.keepOnlyStart()
+      if content.length > left { content = PackedBytes() }
+      content.failure = ReadingError(
+        file: name,
+        kind: .malformed(
+          found: "a member that does not fit in memory",
+          expected: "a smaller archive on a pipe; pass the archive as a file"))
+    }
+    content.failure?.file = fullPath(item.path)
+    packedLength += content.length
+    Self.totalPackedLength.add(content.length, ordering: .relaxed)
+    return content
+  }
+
+  /// A cursor that has not passed a position; it must be given back.
+  private func takeCursor(before position: Int) throws(ReadingError) -> ArchiveCursor {
+    let taken: Cursors? = cursors.withLock { cursors in
+      guard cursors.busyCount < limits.cursorCount else { return nil }
+      cursors.busyCount += 1
+      defer { cursors.idle = nil }
+      return cursors
+    }
+    guard let taken else {
+      throw ReadingError(
+        file: name,
+        kind: .malformed(
+          found: "more than \(limits.cursorCount) logs that are too large to keep in memory",
+          expected: "at most \(limits.cursorCount) in one archive; unpack it first"))
+    }
+    if let idle = taken.idle, idle.position <= position { return idle }
+    guard let status = Platform.status(of: name), let file = try? FileStream(path: name, status: status),
+      let cursor = ArchiveCursor(file, name: name, limits: limits)
+    else {
+      giveBack(nil)
+      throw changed
+    }
+    return cursor
+  }
+
+  private func giveBack(_ cursor: ArchiveCursor?) {
+    let returned = Cursors(idle: cursor)
+    cursors.withLock { cursors in
+      cursors.busyCount -= 1
+      cursors.idle = returned.idle
+    }
+  }
+
+  private var changed: ReadingError {
+    ReadingError(file: name, kind: .unreadable(reason: "the archive changed while it was being read"))
+  }
+
+  /// A member that is read from the archive's file, by a cursor that it holds from its first read on.
+  private final class LargeMember: ByteStream {
+    private let archive: Archive
+    private let position: Int
+    private let name: String
+    private var cursor: ArchiveCursor?
+    private var content: (any ByteStream)?
+
+    init(_ archive: Archive, position: Int, name: String) {
+      self.archive = archive
+      self.position = position
+      self.name = name
+    }
+
+    deinit { if let cursor { archive.giveBack(cursor) } }
+
+    func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
+      do throws(ReadingError) {
+        if content == nil { try advance() }
+        return try content?.read(into: output) ?? 0
+      } catch {
+        throw ReadingError(file: name, kind: error.kind)
+      }
+    }
+
+    private func advance() throws(ReadingError) {
+      let cursor = try archive.takeCursor(before: position)
+      self.cursor = cursor
+      while cursor.position <= position {
+        guard let item = try cursor.next() else { throw archive.changed }
+        content = item.content
+      }
+    }
+  }
+}

@@ -1,0 +1,24 @@
+/// One stage between stored bytes and a reader: a file, a decompressor, a member of an archive, a text filter.
+package protocol ByteStream: AnyObject {
+  /// Moves the next bytes into a buffer that is not empty, and returns their number; 0 means the end.
+  func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int
+}
+
+extension ByteStream {
+  /// Reads into an array from an offset on, which must be below its count.
+  package func read(into buffer: inout [UInt8], from offset: Int) throws(ReadingError) -> Int {
+    precondition(buffer.indices.contains(offset), "the buffer ends before \(offset)")
+    return try buffer.withUnsafeMutableBufferPointer { (buffer) throws(ReadingError) in
+      try read(into: UnsafeMutableRawBufferPointer(UnsafeMutableBufferPointer(rebasing: buffer[offset...])))
+    }
+  }
+}
+
+/// A stream that has no bytes, only an error.
+final class FailingStream: ByteStream {
+  private let error: ReadingError
+
+  init(_ error: ReadingError) { self.error = error }
+
+  func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int { throw error }
+}

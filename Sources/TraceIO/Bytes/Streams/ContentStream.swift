@@ -1,0 +1,32 @@
+/// The content of one stored file: decompressed, and as UTF-8 if it is UTF-16.
+///
+/// The layers are recognized at the first read, so that opening a pipe does not wait for its writer.
+final class ContentStream: ByteStream {
+  private var stream: BufferedStream
+  /// Nil once the layers are recognized.
+  private var expansion: Expansion?
+
+  init(_ stored: any ByteStream, name: String, windowLength: Int, limits: InputLimits) {
+    let expansion = Expansion(of: name, limits: limits)
+    self.expansion = expansion
+    stream = BufferedStream(expansion.counting(stored), name: name, windowLength: windowLength)
+  }
+
+  func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
+    if let expansion = expansion.take() {
+      let content = Decompressed(stream, expansion: expansion, waitsForTar: false)
+      if let archive = content.archive {
+        throw ReadingError(
+          file: stream.name,
+          kind: .malformed(
+            found: "a \(archive.rawValue) archive",
+            expected: "a single file; specify a member, as in ARCHIVE/n1/server.log"))
+      }
+      stream = content.stream
+      if let decoder = UTF16Decoder(recognizing: stream) {
+        stream = BufferedStream(DecodedStream(stream, decoder), name: stream.name)
+      }
+    }
+    return try stream.read(into: output)
+  }
+}
