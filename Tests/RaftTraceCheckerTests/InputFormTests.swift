@@ -1,0 +1,42 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+
+@Suite("The form of an input changes neither the verdict nor the witnesses")
+struct InputFormTests {
+  /// The outcome of each sample without any form.
+  private static let clean = InputSample.all.map { try? WrappedSample($0, in: []).check() }
+
+  private func expectCleanOutcome(ofSample number: Int, in forms: [InputForm]) throws {
+    let sample = InputSample.all[number]
+    var expected = try #require(Self.clean[number])
+    var outcome = try WrappedSample(sample, in: forms).check()
+    if !forms.allSatisfy(\.citesLines) {
+      (expected, outcome) = (expected.withoutWitnesses, outcome.withoutWitnesses)
+    }
+    #expect(outcome == expected, "\(sample) as \(forms)")
+  }
+
+  @Test(arguments: InputSample.all.indices)
+  func `A clean sample has its known verdict`(number: Int) throws {
+    let (sample, outcome) = (InputSample.all[number], try #require(Self.clean[number]))
+    #expect(outcome.verdict == (sample.violates ? .violates : .conforms))
+    #expect(outcome.readErrors.isEmpty)
+    #expect(sample.violates ? outcome.violations.allSatisfy { $0.count > 1 } : outcome.warnings.isEmpty)
+  }
+
+  @Test(arguments: InputForm.all)
+  func `One form`(form: InputForm) throws {
+    for (number, sample) in InputSample.all.enumerated() where form.kinds.contains(sample.kind) {
+      try expectCleanOutcome(ofSample: number, in: [form])
+    }
+  }
+
+  @Test(arguments: 0..<36)
+  func `A random combination of forms`(seed: Int) throws {
+    var random = SeededRandom(seed: UInt64(seed))
+    let number = seed % InputSample.all.count
+    try expectCleanOutcome(
+      ofSample: number, in: InputForm.combination(for: InputSample.all[number].kind, using: &random))
+  }
+}

@@ -1,0 +1,64 @@
+/// One way in which people bring a log, as a change to a clean sample.
+///
+/// To add forms, define a list in a file of its own and name it in `all`. `InputFormTests` tries each form alone, and in
+/// random combinations that take at most one form from each stage.
+public struct InputForm: Sendable, CustomStringConvertible {
+  /// The order in which forms are applied, from the program's logger to the file that arrives.
+  public enum Stage: CaseIterable, Comparable, Sendable {
+    case frame, collector, terminal, paste
+    case lineEnds, encoding, compression, layout, archive, outerArchive
+  }
+
+  enum Change: Sendable {
+    case text(@Sendable ([LogText]) -> [LogText])
+    case stored(@Sendable ([StoredFile]) -> [StoredFile])
+  }
+
+  public static let all: [InputForm] = [
+    textForms,
+    containerForms,
+  ].flatMap { $0 }
+
+  public let description: String
+  public let stage: Stage
+  /// The samples that can come in this form.
+  public var kinds = InputSample.Kind.allCases
+  /// The stages that never occur together with this form.
+  public var excludedStages: [Stage] = []
+  /// False if a report cannot cite the line of the file, as in a JSON document on one line.
+  public var citesLines = true
+  let change: Change
+
+  /// A form that rewrites lines, at a stage up to `paste`.
+  public init(
+    _ name: String, _ stage: Stage, kinds: [InputSample.Kind] = InputSample.Kind.allCases,
+    excluding excludedStages: [Stage] = [], citesLines: Bool = true,
+    logs change: @escaping @Sendable ([LogText]) -> [LogText]
+  ) {
+    precondition(stage <= .paste, "later stages change stored files")
+    (description, self.stage, self.change) = (name, stage, .text(change))
+    (self.kinds, self.excludedStages, self.citesLines) = (kinds, excludedStages, citesLines)
+  }
+
+  /// A form that changes the stored files, at a stage from `lineEnds` on.
+  public init(
+    _ name: String, _ stage: Stage, files change: @escaping @Sendable ([StoredFile]) -> [StoredFile]
+  ) {
+    precondition(stage > .paste, "earlier stages change lines")
+    (description, self.stage, self.change) = (name, stage, .stored(change))
+  }
+
+  /// Chooses a form for about half of the stages.
+  public static func combination(for kind: InputSample.Kind, using random: inout SeededRandom) -> [InputForm]
+  {
+    var chosen: [InputForm] = []
+    for stage in Stage.allCases where !chosen.contains(where: { $0.excludedStages.contains(stage) }) {
+      let forms = all.filter { form in
+        form.stage == stage && form.kinds.contains(kind)
+          && !chosen.contains { form.excludedStages.contains($0.stage) }
+      }
+      if !forms.isEmpty, random.isOnce(in: 2) { chosen.append(random.element(of: forms)) }
+    }
+    return chosen
+  }
+}
