@@ -80,7 +80,7 @@ public struct ReportSARIF {
 
   private func write(invocation: inout JSONWriter) {
     invocation.key("executionSuccessful")
-    invocation.value(context.inputs.allSatisfy(\.wasReadToEnd))
+    invocation.value(context.unfinishedCount == 0)
     invocation.array("toolExecutionNotifications") { notifications in
       for property in report.properties where property.status == .notObservable {
         notifications.object { notification in

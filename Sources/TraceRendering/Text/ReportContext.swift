@@ -34,6 +34,8 @@ public struct ReportContext {
   public var diagnosis: Diagnosis?
   /// Whether a warning counts as a failure in the JUnit and SARIF reports.
   public var failsOnWarning = false
+  /// The number of files that were not read at all, such as a damaged archive or a log in an unknown format.
+  var refusedCount = 0
   /// Tells a property's words, which live beside the property.
   public var describe: (PropertyName) -> PropertyDescription
 
@@ -50,7 +52,11 @@ public struct ReportContext {
   public init(_ result: CheckResult) {
     self.init(symbols: result.symbols, inputs: result.files.map(Input.init))
     diagnosis = result.diagnosis
+    refusedCount = result.refusals.count
   }
+
+  /// The number of files that were not read, or not to their end.
+  var unfinishedCount: Int { refusedCount + inputs.count { !$0.wasReadToEnd } }
 
   /// The diagnosis, or as much of one as the report alone gives.
   func diagnosis(of report: CheckReport) -> Diagnosis {

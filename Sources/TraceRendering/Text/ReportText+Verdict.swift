@@ -4,7 +4,7 @@ import TraceFormat
 extension ReportText {
   /// Says that nothing was found, and how far that reaches.
   func writeConformity(to page: inout TextPage) {
-    let cut = context.inputs.count { !$0.wasReadToEnd }
+    let cut = context.unfinishedCount
     let extent = cut > 0 ? "in the part that was read " : ""
     page.flow(
       [TextSpan("CONFORMS", .held), TextSpan("\(extent)– nothing in the trace contradicts \(scope)")],
