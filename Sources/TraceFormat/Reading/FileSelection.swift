@@ -17,11 +17,12 @@ struct FileSelection {
     ".tla", ".fizz",
   ]
 
-  init(_ files: [String], below root: String, options: ReadingOptions) {
+  init(_ files: [String], below root: String, of tree: InputTree, options: ReadingOptions) {
     let prefixLength = root.utf8.count + (root.hasSuffix("/") ? 0 : 1)
     func name(_ path: String) -> String { String(decoding: path.utf8.dropFirst(prefixLength), as: UTF8.self) }
     let (others, stored) = Self.separatingEtcdData(files, below: root)
-    let candidates = others + stored
+    let listed = others + stored
+    let candidates = tree.inStoredOrder(listed)
     var chosen: Set<String>
     if let format = options.format {
       // The format is forced on the files of the folder itself. Further down it selects files.
@@ -34,8 +35,8 @@ struct FileSelection {
       chosen = Set(options.table.traces(among: candidates))
     }
     chosen.formUnion(candidates.filter { !chosen.contains($0) && Self.needsReport($0, options) })
-    traces = candidates.filter(chosen.contains)
-    skippedNames = candidates.filter { !chosen.contains($0) }.map(name)
+    traces = listed.filter(chosen.contains)
+    skippedNames = listed.filter { !chosen.contains($0) }.map(name)
   }
 
   /// Takes the segments and snapshots out of etcd's data directories, and drops the other files of `wal` and `snap`.

@@ -33,6 +33,7 @@ public struct InputFiles: Sendable {
         expanded.append(path)
       }
     }
+    try tree.requireReadableTogether(expanded)
     var seen: Set<String> = []
     var copies = FileCopies()
     for path in expanded {
@@ -56,7 +57,7 @@ public struct InputFiles: Sendable {
     throws(ReadingError) -> [String]
   {
     let name = InputPath.name(of: root)
-    let selection = FileSelection(files, below: name, options: options)
+    let selection = FileSelection(files, below: name, of: tree, options: options)
     guard !selection.traces.isEmpty else {
       let kind = Platform.isFolder(root) ? "directory" : "archive"
       throw ReadingError(

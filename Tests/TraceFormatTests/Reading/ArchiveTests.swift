@@ -120,7 +120,8 @@ import Testing
     limits.packedLength = 0
     #expect(try Listing(archive, limits: limits).contents.elementsEqual(members.map(\.bytes)))
     limits.cursorCount = 2
-    #expect(try Listing(archive, limits: limits).errors.map { $0.contains("more than 2 logs") } == [true])
+    let error = #expect(throws: ReadingError.self) { try Listing(archive, limits: limits) }
+    #expect(error?.description.contains("found 3 logs that are too large to keep in memory") == true)
   }
 
   @Test func `Nesting is limited`() throws {

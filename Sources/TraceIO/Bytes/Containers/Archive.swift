@@ -13,10 +13,9 @@ package final class Archive: @unchecked Sendable {
     let content: PackedBytes?
   }
 
-  /// The passes over the archive; a cursor has one user at a time, and only an idle one is in here.
-  private struct Cursors: @unchecked Sendable {
-    var idle: ArchiveCursor?
-    var busyCount = 0
+  /// A cursor that no member holds, so that no thread uses it.
+  private struct IdleCursor: @unchecked Sendable {
+    let cursor: ArchiveCursor
   }
 
   /// The name of the archive in messages.
@@ -31,7 +30,7 @@ package final class Archive: @unchecked Sendable {
   /// The names in each folder, by the folder's path.
   private var children: [String: Set<String>] = [:]
   private var packedLength = 0
-  private let cursors = Mutex(Cursors())
+  private let idleCursors = Mutex<[IdleCursor]>([])
 
   private static let totalPackedLength = Atomic(0)
 
@@ -59,6 +58,11 @@ package final class Archive: @unchecked Sendable {
 
   /// The path by which a member is opened and cited.
   func fullPath(_ path: String) -> String { path.isEmpty ? name : "\(name)/\(path)" }
+
+  /// The members that are read from the archive's file, in their stored order.
+  var largePaths: [String] {
+    members.filter { $0.value.content == nil }.sorted { $0.value.position < $1.value.position }.map(\.key)
+  }
 
   /// The names in a folder of the archive, in no particular order.
   func names(in folder: String) -> [String] { Array(children[folder] ?? []) }
@@ -101,37 +105,23 @@ package final class Archive: @unchecked Sendable {
     return content
   }
 
-  /// A cursor that has not passed a position; it must be given back.
+  /// The idle cursor that is closest before a position, or a new one.
   private func takeCursor(before position: Int) throws(ReadingError) -> ArchiveCursor {
-    let taken: Cursors? = cursors.withLock { cursors in
-      guard cursors.busyCount < limits.cursorCount else { return nil }
-      cursors.busyCount += 1
-      defer { cursors.idle = nil }
-      return cursors
+    let idle: IdleCursor? = idleCursors.withLock { idle in
+      let usable = idle.indices.filter { idle[$0].cursor.position <= position }
+      return usable.max { idle[$0].cursor.position < idle[$1].cursor.position }.map { idle.remove(at: $0) }
     }
-    guard let taken else {
-      throw ReadingError(
-        file: name,
-        kind: .malformed(
-          found: "more than \(limits.cursorCount) logs that are too large to keep in memory",
-          expected: "at most \(limits.cursorCount) in one archive; unpack it first"))
-    }
-    if let idle = taken.idle, idle.position <= position { return idle }
+    if let idle { return idle.cursor }
     guard let status = Platform.status(of: name), let file = try? FileStream(path: name, status: status),
       let cursor = ArchiveCursor(file, name: name, limits: limits)
-    else {
-      giveBack(nil)
-      throw changed
-    }
+    else { throw changed }
     return cursor
   }
 
-  private func giveBack(_ cursor: ArchiveCursor?) {
-    let returned = Cursors(idle: cursor)
-    cursors.withLock { cursors in
-      cursors.busyCount -= 1
-      cursors.idle = returned.idle
-    }
+  /// Keeps the latest two cursors, because the detection of a format can open a member twice.
+  private func giveBack(_ cursor: ArchiveCursor) {
+    let returned = IdleCursor(cursor: cursor)
+    idleCursors.withLock { $0 = $0.suffix(1) + [returned] }
   }
 
   private var changed: ReadingError {

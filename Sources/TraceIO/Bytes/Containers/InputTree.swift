@@ -2,6 +2,7 @@
 package struct InputTree: Sendable {
   private let limits: InputLimits
   private var archives: [Archive] = []
+  private var keptArchives: Set<ObjectIdentifier> = []
 
   /// Opens the pipes among the paths, because their writer may open them all before it writes to any.
   package init(of paths: [String], limits: InputLimits = InputLimits()) throws(ReadingError) {
@@ -21,12 +22,38 @@ package struct InputTree: Sendable {
       return members(of: archive)
     }
     guard let (archive, inner) = InputPath.member(at: path, limits: limits) else { return nil }
-    archives.append(archive)
+    keep(archive)
     return archive.names(in: inner).isEmpty ? nil : members(of: archive, below: inner)
   }
 
+  /// The same paths in the order that is cheapest for reading one after another.
+  package func inStoredOrder(_ paths: [String]) -> [String] {
+    let large = archives.flatMap { $0.largePaths.map($0.fullPath) }
+    var wanted = Set(paths)
+    let ordered = large.filter { wanted.remove($0) != nil }
+    return paths.filter(wanted.contains) + ordered
+  }
+
+  /// Throws if reading the paths side by side would take too many passes over one archive.
+  package func requireReadableTogether(_ paths: [String]) throws(ReadingError) {
+    let wanted = Set(paths)
+    for archive in archives {
+      let count = archive.largePaths.count { wanted.contains(archive.fullPath($0)) }
+      guard count > limits.cursorCount else { continue }
+      throw ReadingError(
+        file: archive.name,
+        kind: .malformed(
+          found: "\(count) logs that are too large to keep in memory",
+          expected: "at most \(limits.cursorCount) in one archive; unpack it first"))
+    }
+  }
+
+  private mutating func keep(_ archive: Archive) {
+    if keptArchives.insert(ObjectIdentifier(archive)).inserted { archives.append(archive) }
+  }
+
   private mutating func members(of archive: Archive, below folder: String = "") -> [String] {
-    archives.append(archive)
+    keep(archive)
     return archive.paths.filter { folder.isEmpty || $0.isEmpty || $0 == folder || $0.hasPrefix(folder + "/") }
       .sorted(by: NaturalOrder.isBefore).map(archive.fullPath)
   }
