@@ -49,6 +49,9 @@ static const unsigned char nats[] = {
 static const unsigned char nuraft[] = {
 #embed "Mappings/nuraft.yaml"
 };
+static const unsigned char openraft[] = {
+#embed "Mappings/openraft.yaml"
+};
 static const unsigned char ovsdb[] = {
 #embed "Mappings/ovsdb.yaml"
 };
@@ -60,6 +63,9 @@ static const unsigned char ratis[] = {
 };
 static const unsigned char redpanda[] = {
 #embed "Mappings/redpanda.yaml"
+};
+static const unsigned char scylladb[] = {
+#embed "Mappings/scylladb.yaml"
 };
 static const unsigned char tikv[] = {
 #embed "Mappings/tikv.yaml"
@@ -86,10 +92,12 @@ static const rt_mapping_file files[] = {
   MAPPING("logcabin.yaml", logcabin),
   MAPPING("nats.yaml", nats),
   MAPPING("nuraft.yaml", nuraft),
+  MAPPING("openraft.yaml", openraft),
   MAPPING("ovsdb.yaml", ovsdb),
   MAPPING("rabbitmq.yaml", rabbitmq),
   MAPPING("ratis.yaml", ratis),
   MAPPING("redpanda.yaml", redpanda),
+  MAPPING("scylladb.yaml", scylladb),
   MAPPING("tikv.yaml", tikv),
   MAPPING("zeebe.yaml", zeebe),
 };

@@ -125,7 +125,14 @@ extension TextLogReader {
     if let part = matcher.mapping.rules[number].membership { blocks.add(part, facts.members, of: owner) }
     carryHoles(of: owner, line)
     for event in matcher.mapping.rules[number].events.indices {
-      add(event, ofRule: number, owner, line, to: &events)
+      if facts.members.peers.isEmpty || matcher.mapping.rules[number].events[event].name != .troubleReported {
+        add(event, ofRule: number, owner, line, to: &events)
+        continue
+      }
+      for peer in facts.members.peers {
+        facts.setPeer(peer)
+        add(event, ofRule: number, owner, line, to: &events)
+      }
     }
     addMembers(of: owner, line, isStart: matcher.mapping.rules[number].isStart, to: &events)
     keepAndForget(by: number, of: owner, line)

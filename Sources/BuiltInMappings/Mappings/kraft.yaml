@@ -1,5 +1,5 @@
 mapping: kraft
-title: Kafka 3.3 to 4 without ZooKeeper (KRaft), log of a controller or broker
+title: Kafka 3.3 to 4.3 without ZooKeeper (KRaft), log of a controller or broker
 
 lines:
   - text: "[{time:date}] {_:word} {message}"
@@ -10,16 +10,30 @@ lines:
   - text: "{time:date} WARN {message}"
   - text: "{time:date} ERROR {message}"
   - text: "{time:date}  {_:word} {_:int} --- [{_}] {_} : {message}"
+  # The first line of a stack trace.
+  - text: "java.{message:line}"
+
+# The voters of a VoterSet, and those of an election with their answers.
+members:
+  - "{_:int}=VoterNode(voterKey=ReplicaKey(id={voters}, {_}supportedKRaftVersion={_:word} {_:word}])"
+  - "{voters}=VoterState(replicaKey=ReplicaKey(id={peer}, directoryId={_:word} state=UNRECORDED)"
+  - "{voters}=VoterState(replicaKey=ReplicaKey(id={_:int}, directoryId={_:word} state={_:word})"
 
 dialect:
   durability: onEvidence
   configurationUse: onAppend
   isComplete: false
 
-# An epoch is a term. "Attempting durable transition" comes before the state is on disk, "Completed" behind it.
+# An epoch is a term. "Attempting durable transition" comes before the state is on disk, "Completed" after it.
 rules:
   # The first state of a new process, with the vote that it recovered. Before 3.5 a line does not name the previous state.
-  # A hole takes the first match, so "votedKey=" is that of the new state, never that of the state after "from".
+  # A placeholder takes the first match, so "votedKey=" and "voters=" belong to the new state, not to the one after "from".
+  - line:
+      - "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text}votedKey={_:word}(id={after.votedFor}, {_:text}voters=[{voters}]{_:text} from null{_:rest}"
+      - "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text}voters=[{voters}]{_:text} from null{_:rest}"
+    events:
+      - event: start
+      - event: configurationInUse
   - line: "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text}votedKey={_:word}(id={after.votedFor}, {_:text} from null{_:rest}"
     event: start
   - line:
@@ -38,12 +52,18 @@ rules:
       - "[RaftManager nodeId={server}] Completed transition to CandidateState({_:text}epoch={currentTerm}, {_:rest}"
     event: roleChanged
     set: {role: candidate}
-  - line: "[RaftManager id={server}] Completed transition to ProspectiveState(epoch={currentTerm}, leaderId={_:word} {_:text}votedKey={_:word}(id={after.votedFor}, {_:rest}"
-    event: roleChanged
-    set: {role: preCandidate}
-  - line: "[RaftManager id={server}] Completed transition to ProspectiveState({_:text}epoch={currentTerm}, {_:rest}"
-    event: roleChanged
-    set: {role: preCandidate}
+  # Since Kafka 4, a round of pre-votes comes first. A server that votes during its round stays in that round.
+  - line: "[RaftManager id={server}] Completed transition to ProspectiveState(epoch={$epoch}, leaderId={_:word} {_:text}votedKey={_:word}(id={candidate}, {_:text} from ProspectiveState({_:rest}"
+    event: voteGranted
+    set: {term: $epoch, currentTerm: $epoch}
+  - line:
+      - "[RaftManager id={server}] Completed transition to ProspectiveState(epoch={currentTerm}, leaderId={_:word} {_:text}votedKey={_:word}(id={after.votedFor}, {_:rest}"
+      - "[RaftManager id={server}] Completed transition to ProspectiveState({_:text}epoch={currentTerm}, {_:rest}"
+    events:
+      - event: campaignStarted
+      - event: roleChanged
+        set: {role: preCandidate}
+    keep: {inRound: 1}
   # A leader that is stopped names its successors to the others.
   - line: "[RaftManager {_:word}={server}] Beginning {$stops:word} shutdown{_:rest}"
   - line:
@@ -55,7 +75,7 @@ rules:
         set: {message.type: TimeoutNow, message.term: $led}
       - event: roleChanged
         set: {role: follower, currentTerm: $epoch}
-  # What it came from is told too: it has led that epoch, whatever the log shows of it.
+  # The previous state proves that the server led that epoch, even if the log begins later.
   - line:
       - "[RaftManager id={server}] Completed transition to ResignedState({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to ResignedState({_:text}epoch={$epoch}, {_:text} from Leader({_:text}epoch={message.term}, {_:rest}"
@@ -81,18 +101,27 @@ rules:
       - "[RaftManager id={server}] Completed transition to Unattached(epoch={term}, votedKey=ReplicaKey(id={candidate}, {_:rest}"
       - "[RaftManager id={server}] Completed transition to Unattached(epoch={term}, leaderId={_:word} votedKey=Optional[ReplicaKey(id={candidate}, {_:rest}"
     event: voteGranted
-  # Kafka 4 keeps the vote as a field of the unattached, prospective and follower states.
+  # Kafka 4 keeps the vote as a field of the unattached, prospective and follower states. After a failed round it is not new.
+  - line: "[RaftManager id={server}] Completed transition to UnattachedState(epoch={currentTerm}, leaderId={_:word} votedKey=Optional[ReplicaKey(id={after.votedFor}, {_:text} from ProspectiveState({_:rest}"
+    event: observed
   - line: "[RaftManager id={server}] Completed transition to UnattachedState(epoch={$epoch}, leaderId={_:word} votedKey=Optional[ReplicaKey(id={candidate}, {_:rest}"
     event: voteGranted
     set: {term: $epoch, currentTerm: $epoch}
-  - line: "[RaftManager id={server}] Completed transition to FollowerState(fetchTimeoutMs={_:int}, epoch={currentTerm}, leader={leader}, leaderEndpoints={_:text}), votedKey={_:word}(id={after.votedFor}, {_:rest}"
-    event: leaderObserved
+  - line:
+      - "[RaftManager id={server}] Completed transition to FollowerState(fetchTimeoutMs={_:int}, epoch={currentTerm}, leader={leader}, leaderEndpoints={_:text}), votedKey={_:word}(id={after.votedFor}, {_:text}voters=[{voters}]{_:rest}"
+      - "[RaftManager id={server}] Completed transition to FollowerState(fetchTimeoutMs={_:int}, epoch={currentTerm}, leader={leader}, {_:text}voters=[{voters}]{_:rest}"
+      - "[RaftManager id={server}] Completed transition to FollowerState(fetchTimeoutMs={_:int}, epoch={currentTerm}, leaderId={leader}, voters=[{voters}]{_:rest}"
+    events:
+      - event: leaderObserved
+      - event: configurationInUse
   - line:
       - "[RaftManager {_:word}={server}] Vote request {_:text}candidateEpoch={term}, candidateId={candidate}, {_:text}lastOffsetEpoch={lastLogTerm}, lastOffset={lastLogIndex})]{_:text} is rejected{_:rest}"
       - "[RaftManager {_:word}={server}] Vote request {_:text}replicaEpoch={term}, replicaId={candidate}, {_:text}lastOffsetEpoch={lastLogTerm}, lastOffset={lastLogIndex}, preVote=false)]{_:text} is rejected{_:rest}"
     event: voteRefused
   - line: "[RaftManager {_:word}={server}] Vote request {_:text}replicaEpoch={_:int}, replicaId={candidate}, {_:text}lastOffsetEpoch={lastLogTerm}, lastOffset={lastLogIndex}, preVote=true)]{_:text} is rejected{_:rest}"
     event: preVoteRefused
+  - line: "[RaftManager {_:word}={server}] Vote request {_:text}replicaEpoch={_:int}, replicaId={candidate}, {_:text}lastOffsetEpoch={lastLogTerm}, lastOffset={lastLogIndex}, preVote=true)]{_:text} is granted{_:rest}"
+    event: preVoteGranted
   - line:
       - "[RaftManager id={server}] Completed transition to FollowerState({_:text}epoch={currentTerm}, leaderId={leader}, {_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to FollowerState({_:text}epoch={currentTerm}, leaderId={leader}, {_:rest}"
@@ -100,52 +129,111 @@ rules:
       - "[RaftManager id={server}] Completed transition to FollowerState({_:text}epoch={currentTerm}, leader={leader}, endpoints={_:rest}"
       - "[RaftManager id={server}] Completed transition to FollowerState({_:text}epoch={currentTerm}, leader={_:text} (id: {leader} {_:rest}"
     event: leaderObserved
-  # Brokers are no voters, and their states are those of followers.
+  # Any other state. A broker is not a voter, and has the same states as a follower.
   - line:
       - "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to {_:text}epoch={currentTerm}, {_:rest}"
     event: observed
 
-  # Campaigns that come to nothing; since Kafka 4 a pre-vote round comes first.
-  - line: "[RaftManager {_:word}={server}] Election has timed out, {_:rest}"
+  # Voter sets in the log. A new process first logs the sets that it has stored, before the line of its start.
+  - line: "[RaftManager id={server}] Reading KRaft snapshot and log as part of the initialization{_:rest}"
+    keep: {loading: 1}
+  - line: "[RaftManager id={server}] Latest set of voters is {_:rest}"
+    where: {$loading: 1}
+  - line: "[RaftManager id={server}] Latest set of voters is VoterSet(voters={{{members}}) at offset {_:rest}"
+    event: configurationInUse
+
+  # Failed elections.
+  - line:
+      - "[RaftManager {_:word}={server}] Election has timed out, {_:rest}"
+      - "[RaftManager id={server}] Election was not granted, transitioning to prospective{_:rest}"
     event: observed
     set: {after.role: candidate}
   - line: "[RaftManager {_:word}={server}] Insufficient remaining votes to become leader{_:rest}"
-    event: observed
-    set: {after.role: candidate}
-  - line: "[RaftManager {_:word}={server}] Election timed out before receiving sufficient vote responses to become candidate{_:rest}"
-    events:
-      - event: observed
-        set: {after.role: preCandidate}
-      - event: troubleReported
-        set: {trouble: quorumMissing}
-  - line: "[RaftManager {_:word}={server}] Election timed out before receiving sufficient vote responses to become leader{_:rest}"
     events:
       - event: observed
         set: {after.role: candidate}
       - event: troubleReported
+        set: {trouble: quorumRefused}
+  - line: "[RaftManager id={server}] Insufficient remaining votes to become candidate{_:rest}"
+    events:
+      - event: observed
+        set: {after.role: preCandidate}
+      - event: troubleReported
+        set: {trouble: quorumRefused}
+    forget: [inRound]
+  # This line ends a round of pre-votes, and names the voters that did not answer. An excerpt may lack the round's beginning.
+  - line: "[RaftManager id={server}] Election timed out before receiving sufficient vote responses to become candidate. Current epoch election state: EpochElection(voterStates={{{members}}){_:rest}"
+    where: {$inRound: 1}
+    events:
+      - event: configurationInUse
+        set: {after.role: preCandidate}
+      - event: troubleReported
         set: {trouble: quorumMissing}
+    forget: [inRound]
+  - line: "[RaftManager id={server}] Election timed out before receiving sufficient vote responses to become candidate. Current epoch election state: EpochElection(voterStates={{{members}}){_:rest}"
+    events:
+      - event: configurationInUse
+      - event: campaignStarted
+      - event: roleChanged
+        set: {role: preCandidate}
+      - event: troubleReported
+        set: {trouble: quorumMissing}
+  - line: "[RaftManager id={server}] Election timed out before receiving sufficient vote responses{_:rest}"
+    event: troubleReported
+    set: {trouble: quorumMissing}
   - line: "[RaftManager {_:word}={server}] Did not receive fetch request from the majority of the voters within {_:rest}"
     event: troubleReported
     set: {trouble: quorumLost}
   - line: "[RaftManager {_:word}={server}] Graceful shutdown completed{_:rest}"
     event: stop
 
-  # Connections. A server that it knows by its address only has a number below 0.
-  - line: "[RaftManager {_:word}={server}] Connection to node -{_:int} ({detail}) could not be established.{_:rest}"
+  # Offsets begin at 0, so the entry at offset N has index N + 1.
+  - line: "[RaftManager {_:word}={server}] Truncated to offset {$end} from Fetch response from leader {_:rest}"
+    event: logTruncated
+    set: {index: $end+1}
+
+  # Connections. A bootstrap server, of which only the address is known, has a negative ID.
+  - line:
+      - "[RaftManager {_:word}={server}] Connection to node -{_:int} ({detail}) {_:rest}"
+      - "[RaftManager {_:word}={server}] Error connecting to node {detail} (id: -{_:rest}"
     event: troubleReported
     set: {trouble: peerUnreachable}
+  - line: "[RaftManager {_:word}={server}] Disconnecting from node -{_:rest}"
   - line:
       - "[RaftManager {_:word}={server}] Connection to node {peer} ({_}) could not be established.{_:rest}"
       - "[RaftManager {_:word}={server}] Connection to node {peer} ({_}) failed authentication due to: {detail} (org.apache{_:rest}"
-      - "[RaftManager {_:word}={server}] Disconnecting from node {peer} due to {detail}. {_:rest}"
+      - "[RaftManager {_:word}={server}] Connection to node {peer} ({_}) failed authentication due to: {detail}"
+      - "[RaftManager {_:word}={server}] Connection to node {peer} ({_:word}) {detail}. This may happen {_:rest}"
+      - "[RaftManager {_:word}={server}] Disconnecting from node {peer} due to {detail}.{_:rest}"
     event: troubleReported
     set: {trouble: peerUnreachable}
-  - line: "Encountered fatal fault: {detail} (org.apache.kafka.server.fault.{_:rest}"
+  # The exception on the next line gives the cause.
+  - line: "[RaftManager {_:word}={server}] Error connecting to node {_:word} (id: {$unreachable:word} {_:rest}"
+    event: troubleReported
+    set: {trouble: peerUnreachable, peer: $unreachable}
+  - line: "java.net.{detail}"
+    where: {$unreachable: $unreachable}
+    event: troubleReported
+    set: {trouble: peerUnreachable, peer: $unreachable}
+    forget: [unreachable]
+  - line: "java.{_:rest}"
+    forget: [unreachable]
+  - line:
+      - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_}, source={detail} (id: -{_:rest}"
+      - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_}, source={_:word} (id: {peer} {_:rest}"
+      - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_:rest}"
+      - "[RaftManager id={server}] A replica {peer} sent a voter key ({_} doesn't match the local key {_:rest}"
+      - "[RaftManager id={server}] {_:word} sent a voter key ({_} doesn't match the local key {_:rest}"
+    event: troubleReported
+    set: {trouble: misdirected}
+  - line:
+      - "Encountered fatal fault: {detail} (org.apache.kafka.server.fault.{_:rest}"
+      - "Encountered fatal fault: {detail}"
     event: troubleReported
     set: {trouble: panic}
 
-  # Known, and no events: they tell that a log is Kafka's.
+  # Lines that identify the log, and produce no event.
   - line:
       - "[RaftManager id={_:int}] {_:rest}"
       - "[RaftManager nodeId={_:int}] {_:rest}"

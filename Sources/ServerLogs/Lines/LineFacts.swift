@@ -52,6 +52,12 @@ struct LineFacts {
     if let time { assignments.append(Assignment(field: .time, value: time)) }
   }
 
+  /// Makes a server the peer of the line's next diagnostic.
+  mutating func setPeer(_ peer: ServerID) {
+    assignments.removeAll { $0.field == .event(.peer) }
+    assignments.append(Assignment(field: .event(.peer), value: UInt64(peer.rawValue)))
+  }
+
   /// Adds what the holes of a template took from a text.
   ///
   /// Throws for a number past 64 bits.

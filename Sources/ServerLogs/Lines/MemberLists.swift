@@ -3,6 +3,8 @@ struct MemberLists {
   private(set) var voters: [ServerID] = []
   private(set) var outgoingVoters: [ServerID] = []
   private(set) var learners: [ServerID] = []
+  /// The members that a diagnostic on the line is about.
+  private(set) var peers: [ServerID] = []
   /// Other names that the list gives its members.
   private(set) var aliases: [(name: Int, server: ServerID)] = []
 
@@ -23,7 +25,7 @@ struct MemberLists {
   }
 
   mutating func clear() {
-    if !isEmpty { self = MemberLists() }
+    if !isEmpty || !peers.isEmpty { self = MemberLists() }
   }
 
   mutating func set(_ field: MappingField, to servers: [ServerID]) {
@@ -77,6 +79,7 @@ struct MemberLists {
         switch field {
         case .event(.outgoingVoters): outgoingVoters.append(member)
         case .event(.learners): learners.append(member)
+        case .event(.peer): peers.append(member)
         default: voters.append(member)
         }
       case .alias: name = names.number(of: capture, hole.type, in: text)

@@ -114,8 +114,8 @@ struct TemplateParser {
     }
     let field = try self.field(name)
     if place == .member {
-      guard field.kind == .servers else {
-        throw MappingFault(found: "{\(name)}", expected: "voters, outgoingVoters, learners or _")
+      guard field.kind == .servers || field == .event(.peer) else {
+        throw MappingFault(found: "{\(name)}", expected: "voters, outgoingVoters, learners, peer or _")
       }
       return Template.Hole(target: .field(field), type: try type(typeName, for: .server, of: name))
     }

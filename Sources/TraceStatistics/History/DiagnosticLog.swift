@@ -36,6 +36,12 @@ struct TroubleSpell {
     }
   }
 
+  /// Whether a line belongs to the last report, as an exception does: it is the next line and has no time of its own.
+  func isContinued(by stamp: Stamp) -> Bool {
+    last.time.isKnown && !stamp.time.isKnown && stamp.position.file == last.position.file
+      && stamp.position.line == last.position.line &+ 1
+  }
+
   mutating func extend(by later: TroubleSpell) {
     last = later.last
     reports += later.reports
@@ -73,6 +79,9 @@ struct DiagnosticLog {
         spells[place].detail = spells[place].detail ?? spell.detail
         return
       }
+    } else if let place = latest[key], spells[place].isContinued(by: stamp) {
+      spells[place].detail = spell.detail ?? spells[place].detail
+      return
     } else if spell.trouble != .electionTimeout, let place = latest[key],
       spells[place].last.duration(to: stamp).value ?? .max <= Self.pause
     {

@@ -8,8 +8,8 @@ import Testing
 @Suite struct MappingFixtureTests {
   private static let names = [
     "braft", "cockroachdb", "dgraph", "dqlite", "dragonboat", "etcd", "hashicorp", "hashicorp-json",
-    "jraft", "kraft", "kudu", "logcabin", "nats", "nuraft", "ovsdb", "pysyncobj", "rabbitmq",
-    "ratis", "redpanda", "tikv", "zeebe",
+    "jraft", "kraft", "kudu", "logcabin", "nats", "nuraft", "openraft", "ovsdb", "pysyncobj", "rabbitmq",
+    "ratis", "redpanda", "scylladb", "tikv", "zeebe",
   ]
 
   @Test("Each line of a mapping's log is read as written down beside it", arguments: names)

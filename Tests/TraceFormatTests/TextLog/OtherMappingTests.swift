@@ -16,7 +16,8 @@ import Testing
       (
         "kraft",
         "2031-06-09 07:41:17,551 INFO [RaftManager id=7] Completed transition to Unattached(epoch=7, voters=[7, 8]) from null",
-        "start server=7 after.currentTerm=7"
+        "start server=7 after.currentTerm=7 voters=(7 8); "
+          + "configurationInUse server=7 after.currentTerm=7 voters=(7 8)"
       ),
       (
         "etcd", "2031/06/09 07:41:17 raft: a1b2 became follower at term 7",
@@ -59,10 +60,12 @@ import Testing
     let read = try lines(log, "kraft")
     #expect(
       read.enumerated().filter { $0.offset != 1 }.map(\.element) == [
-        "1: start server=7 after.currentTerm=3",
+        "1: start server=7 after.currentTerm=3 voters=(7 8 9); "
+          + "configurationInUse server=7 after.currentTerm=3 voters=(7 8 9)",
         "3: roleChanged server=7 after.currentTerm=4 role=candidate",
         "4: roleChanged server=7 after.currentTerm=4 role=leader",
-        "5: leaderObserved server=7 after.currentTerm=5 leader=8",
+        "5: leaderObserved server=7 after.currentTerm=5 leader=8 voters=(7 8 9); "
+          + "configurationInUse server=7 after.currentTerm=5 voters=(7 8 9)",
         "6: voteGranted server=7 term=6 candidate=9",
         "7: observed server=7 after.currentTerm=7",
         "8: messageSent server=7 message.term=8 message.type=AppendEntriesRequest; "
