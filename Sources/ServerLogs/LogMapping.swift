@@ -13,7 +13,14 @@ public final class LogMapping: Sendable {
   let fileIsOfOneServer: Bool
   /// The members that all servers have, where no line tells.
   let voters: [String]
+  /// The formats of whole lines, then those of the library's messages.
   let shapes: [LineShape]
+  let lineShapeCount: Int
+  /// Nil if the mapping has no `messages`, and so reads only its own line formats.
+  let library: LibraryMessages?
+  let filter: LineFilter?
+  /// The most bytes in a server's ID; lines with a longer one are another program's.
+  let serverLengthMaximum: Int?
   /// The bytes that a line of the dialect can begin with.
   let openings: ByteSet
   /// The keys whose values are asked for, in the order of their slots.
@@ -40,7 +47,11 @@ public final class LogMapping: Sendable {
     dialect = parts.dialect
     fileIsOfOneServer = parts.fileIsOfOneServer
     voters = parts.voters
-    shapes = parts.shapes
+    shapes = parts.shapes + parts.libraryShapes
+    lineShapeCount = parts.shapes.count
+    library = parts.libraryShapes.isEmpty ? nil : LibraryMessages(parts)
+    filter = LineFilter(shapes: parts.shapes, patterns: parts.patterns, rules: parts.rules, keys: parts.keys)
+    serverLengthMaximum = parts.serverLengthMaximum
     openings = parts.shapes.reduce(into: ByteSet()) { $0.formUnion($1.openings) }
     keys = parts.keys
     rules = parts.rules
@@ -60,6 +71,8 @@ struct MappingParts {
   var fileIsOfOneServer = false
   var voters: [String] = []
   var shapes: [LineShape] = []
+  var libraryShapes: [LineShape] = []
+  var serverLengthMaximum: Int?
   var keys: [String] = []
   var rules: [MappingRule] = []
   var patterns: [MappingPattern] = []

@@ -63,6 +63,7 @@ public enum LogMappings {
 extension LogMapping {
   /// Whether any whole line of a log's first bytes has one of the mapping's shapes, and not one that any text has.
   package func hasLines(in prefix: [UInt8]) -> Bool {
+    if FrameSurvey(self, of: prefix).framedLines > 0 { return true }
     var matcher = LineMatcher(self)
     var wrapped = WrappedLines()
     return prefix.nonEmptyLines.contains { line in
@@ -90,7 +91,15 @@ extension LogMapping {
 extension LineMatcher {
   /// Whether a line follows a rule, and is not one that any program may print.
   mutating func follows(_ line: Span<UInt8>) -> Bool {
-    guard case .rule(let shape, _)? = try? matchContents(of: line).outcome else { return false }
+    guard case .rule(let shape, let pattern)? = try? matchContents(of: line).outcome else { return false }
+    if let maximum = mapping.serverLengthMaximum {
+      for (hole, capture) in zip(mapping.patterns[pattern].template.holes, captures)
+      where hole.target == .field(.event(.server)) && hole.type.element == .hex
+        && capture.range.count > maximum
+      {
+        return false
+      }
+    }
     return !mapping.shapes[shape].isOfAnyProgram
   }
 }

@@ -41,10 +41,13 @@ extension TextLogReader {
     facts.clear()
     try facts.add(ofShape: shape, bytes, matcher, names)
     if let pattern { try facts.add(ofPattern: pattern, shape, bytes, matcher, names) }
+    if let pattern { addFrame(to: &facts, rule: matcher.mapping.patterns[pattern].rule) }
     if hasCollectorTimes == nil, facts.value(of: .time) != nil || collectorTime != nil {
       hasCollectorTimes = facts.value(of: .time) == nil
     }
-    if hasCollectorTimes == true { facts.replaceTime(by: collectorTime) }
+    if hasCollectorTimes == true, collectorTime != nil || frames.frame?.time == nil {
+      facts.replaceTime(by: collectorTime)
+    }
   }
 
   private mutating func addEvents(

@@ -113,10 +113,11 @@ extension TextLogReader {
   ///
   /// The file is then a merge of logs, or holds excerpts of several, and lines that name no server could be anybody's from the
   /// first on.
-  static func isMerge(_ prefix: [UInt8], _ mapping: LogMapping) -> Bool {
+  static func isMerge(_ prefix: [UInt8], _ mapping: LogMapping, _ frames: FrameReading) -> Bool {
     var reader = TextLogReader(
       LineReader(ByteSource(bytes: prefix)), mapping: mapping, symbols: TraceSymbols())
     reader.looksAhead = false
+    reader.frames = frames
     var events: [TraceEvent] = []
     while true {
       let isBeginning = reader.whose.waiting.isTold

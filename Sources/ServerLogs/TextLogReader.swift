@@ -52,6 +52,7 @@ public struct TextLogReader: TraceReader {
   var matcher: LineMatcher
   private var wrapped = WrappedLines()
   var facts = LineFacts()
+  var frames = FrameReading()
   /// The time that a log collector put before the latest line.
   var collectorTime: UInt64?
   /// Whether the collector's times are taken, as the first line has no other: the two may differ by a zone or by years, so that one
@@ -105,11 +106,13 @@ public struct TextLogReader: TraceReader {
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    let enough = events.count + 256
-    while events.count < enough {
-      guard try readLine(into: &events) else { return false }
+    let start = events.count
+    var result = Result<Bool, ReadingError>.success(true)
+    while events.count < start + 256, case .success(true) = result {
+      result = Result { () throws(ReadingError) in try readLine(into: &events) }
     }
-    return true
+    try refuseHiddenOwners(in: &events, from: start)
+    return try result.get()
   }
 
   public mutating func release(into events: inout [TraceEvent]) {
@@ -125,6 +128,7 @@ public struct TextLogReader: TraceReader {
     do throws(ReadingError) {
       if looksAhead { try lookAhead() }
       guard let line = try lines.next() else {
+        if let (bytes, line) = frames.folds?.finish() { try readJoined(bytes, line, into: &events) }
         if let seam, seam.fits { try settleDoubt(before: seam.next.prefix(1024).span, into: &events) }
         if doubtful != nil { tally.cutLines += 1 }
         doubtful = nil
@@ -138,7 +142,11 @@ public struct TextLogReader: TraceReader {
         seam?.consider(bytes)
         tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
-        if isOfPage {
+        if frames.folds != nil {
+          if let (joined, first) = frames.folds?.add(bytes, line) {
+            try readJoined(joined, first, into: &events)
+          }
+        } else if isOfPage {
           try read(PageText.line(bytes).span, line, into: &events)
         } else {
           try read(bytes, line, into: &events)
@@ -171,9 +179,17 @@ public struct TextLogReader: TraceReader {
       seam = nil
       parts.instantsAreUnordered = true
     }
-    if matcher.mapping.fileIsOfOneServer, Self.isMerge(prefix, matcher.mapping) {
+    frames = FrameReading(matcher.mapping, prefix: prefix)
+    if matcher.mapping.fileIsOfOneServer, Self.isMerge(prefix, matcher.mapping, frames) {
       whose.subject.showSeveral()
     }
+  }
+
+  private mutating func readJoined(
+    _ bytes: [UInt8], _ line: LineReader.Line, into events: inout [TraceEvent]
+  ) throws(ReadingError) {
+    let text = isOfPage ? PageText.line(bytes.span) : bytes
+    try read(text.span, line, isCertain: true, into: &events)
   }
 
   /// Reads the line that was doubtful, unless what follows shows that it was cut.
@@ -211,16 +227,37 @@ public struct TextLogReader: TraceReader {
       }
       return leaveCut(whole, .otherShape)
     }
+    if let framed = matchFrame(whole, outcome, contents) {
+      let start = LineEnvelope.contents(of: whole)?.lowerBound ?? 0
+      let collector = LineEnvelope.source(of: whole, before: start).flatMap {
+        $0.kind == .collector ? $0 : nil
+      }
+      enterSource(collector ?? wrapperSource ?? sourceOfFrame ?? heading, framed.text.span, framed.outcome)
+      collectorTime = nil
+      return try read(
+        framed.text.span, of: whole, line, framed.outcome, isCertain: isCertain, isWhole: framed.isEnclosed,
+        into: &events)
+    }
     let bytes = whole.extracting(contents)
     if hasCollectorTimes != false {
       collectorTime = contents.lowerBound == 0 ? nil : LineEnvelope.time(of: whole)
     }
-    if let named = LineEnvelope.heading(whole) {
+    if let named = LineEnvelope.heading(whole) ?? LineEnvelope.serverInComment(whole) {
       heading = named
     } else if outcome != .otherShape {
-      enterSource(source(of: whole, before: contents.lowerBound, outcome), bytes, outcome)
+      enterSource(source(of: whole, before: contents.lowerBound, outcome) ?? sourceOfFrame, bytes, outcome)
     }
-    guard line.isTerminated || matcher.isWhole(outcome) else { return leaveCut(bytes, outcome) }
+    try read(bytes, of: whole, line, outcome, isCertain: isCertain, isWhole: false, into: &events)
+  }
+
+  /// Reads the matched part of a line, unless a value in it may have been cut.
+  private mutating func read(
+    _ bytes: Span<UInt8>, of whole: Span<UInt8>, _ line: LineReader.Line, _ outcome: LineMatcher.Outcome,
+    isCertain: Bool, isWhole: Bool, into events: inout [TraceEvent]
+  ) throws(ReadingError) {
+    guard line.isTerminated || isWhole || matcher.isWhole(outcome, bytes) else {
+      return leaveCut(bytes, outcome)
+    }
     if !isCertain, !recordsEvents, outcome.isRule {
       switch ends.consider(whole.extracting(0..<PageText.end(of: whole))) {
       case .whole: break

@@ -78,11 +78,11 @@ struct BadInputTests {
     arguments: [
       ("head -c 4000 /dev/urandom > bad.bin; raft-trace check bad.bin", 65, "bad.bin: found"),
       (": > empty.log; raft-trace check empty.log", 65, "empty.log: found nothing, expected a trace"),
-      ("echo hello > x.log; raft-trace check x.log", 65, "Documentation/Mappings.md"),
+      ("echo hello > x.log; raft-trace check x.log", 65, "text without any line about Raft"),
       (
         "printf 'mapping: m\\ntitle: t\\nservers: {file: one}\\nlines: [{text: \"{message}\"}]\\nrules: [{line: never, event: start}]\\n' > m.yaml; "
           + "echo hello > x.log; raft-trace check --mapping m.yaml x.log", 65,
-        "a line that matches the mapping m"
+        "no line matches the mapping m"
       ),
       ("raft-trace check missing.log", 66, "missing.log: no such file"),
       (

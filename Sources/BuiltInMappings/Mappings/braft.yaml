@@ -6,6 +6,9 @@ lines:
   - text: "node {group}:{server} {message}"
   - text: "{_:levels}{time:date} {_}] {message}"
 
+messages:
+  - text: "node {group}:{server} {message}"
+
 # Whoever is removed from a group may come back to it under its address, with an empty disk.
 dialect:
   durability: onEvidence

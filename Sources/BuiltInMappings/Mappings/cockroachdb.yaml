@@ -8,6 +8,10 @@ lines:
   # What the runtime of Go prints behind such a line.
   - text: "panic: tocommit({message}"
 
+messages:
+  - text: "[{_},s{_:int},{group}/{server:decimalAsHex}:{_}] {_:int}  {message}"
+  - text: "[{_},s{_:int},{group}/{server:decimalAsHex}:{_}] {message}"
+
 # Replicas have small numbers: decimal behind the range, hexadecimal in the Raft library's lines.
 servers:
   type: hex

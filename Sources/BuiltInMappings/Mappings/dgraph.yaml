@@ -9,6 +9,8 @@ lines:
 
 servers:
   type: hex
+  # Dgraph numbers its servers from 1. With 64-bit IDs, the same lines are etcd's library in another program.
+  lengthMaximum: 8
   file: one
 
 # A Zero and an Alpha may both be called 1, and older versions run many groups in one process. No line says of which group it is,

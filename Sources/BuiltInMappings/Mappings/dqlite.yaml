@@ -22,6 +22,11 @@ lines:
   # The library's own example, and what it is built into, have the source behind the message.
   - text: "{message} ({_:word}.c:{_:int})"
 
+# The wording is too common to be recognized without the source file.
+messages:
+  - text: "{_:word}.c:{_:int}  {message}"
+  - text: "{_:word}.c:{_:int} {message}"
+
 # Most lines name no server, also the first of a process.
 servers:
   file: one

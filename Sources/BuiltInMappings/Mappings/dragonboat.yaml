@@ -13,6 +13,11 @@ lines:
   - text: "[f:{_:int},l:{after.lastLogIndex},t:0,c:{_:int},a:{_:int}] [{group}:{server}] t{after.currentTerm} {message}"
   - text: "[f:{_:int},l:{after.lastLogIndex},t:{after.lastLogTerm},c:{_:int},a:{_:int}] [{group}:{server}] t{after.currentTerm} {message}"
 
+messages:
+  - text: "[f:{_:int},l:{after.lastLogIndex},t:0,c:{_:int},a:{_:int}] [{group}:{server}] t{after.currentTerm} {message}"
+  - text: "[f:{_:int},l:{after.lastLogIndex},t:{after.lastLogTerm},c:{_:int},a:{_:int}] [{group}:{server}] t{after.currentTerm} {message}"
+  - text: "[{group}:{server}] {message}"
+
 dialect:
   durability: onEvidence
   configurationUse: onAppend

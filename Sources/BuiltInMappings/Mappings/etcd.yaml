@@ -58,6 +58,10 @@ lines:
   # The journal has the messages of 3.3 and before only.
   - text: "{message}"
 
+messages:
+  - text: "{message}"
+    keys: {local-member-id: "{server:hex}", error: "{detail}"}
+
 # What is told of a disk or a peer names no server, and a log of warnings alone has nothing else.
 servers:
   type: hex

@@ -15,6 +15,10 @@ lines:
   - text: "panic: {message:line}"
   - text: "fatal error: {message:line}"
 
+messages:
+  - text: "{message}"
+    keys: {error: "{detail}"}
+
 # In JSON the library's lines do not say whose they are.
 servers:
   file: one

@@ -39,6 +39,12 @@ lines:
   - text: "panic: {message:line}"
   - text: "fatal error: {message:line}"
 
+messages:
+  - text: "{message}: {pairs}"
+    keys: {error: "{detail}"}
+  - text: "{message}"
+    keys: {error: "{detail}"}
+
 # "initial configuration" comes before the first line that names its server.
 servers:
   file: one

@@ -13,6 +13,10 @@ lines:
   - text: "{time:date} {_:levels} This Raft event changes : {message}"
   - text: "{_}Node <{group:text}/{server:text}> {message}"
 
+messages:
+  - text: "Node <{group:text}/{server:text}> {message}"
+  - text: "Candidate node <{group:text}/{server:text}> {message}"
+
 servers:
   file: one
 

@@ -13,6 +13,9 @@ lines:
   # The first line of a stack trace.
   - text: "java.{message:line}"
 
+messages:
+  - text: "{message}"
+
 # The voters of a VoterSet, and those of an election with their answers.
 members:
   - "{_:int}=VoterNode(voterKey=ReplicaKey(id={voters}, {_}supportedKRaftVersion={_:word} {_:word}])"

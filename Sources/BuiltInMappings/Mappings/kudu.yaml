@@ -5,6 +5,10 @@ lines:
   - text: "{_:levels}{time:date} {_}] T {group} P {server}: {message}"
   - text: "{_:levels}{time:date} {_}] T {group} P {server} {message}"
 
+messages:
+  - text: "T {group} P {server}: {message}"
+  - text: "T {group} P {server} {message}"
+
 # The term in brackets is that before what the line tells. Only lines are read that are written while it cannot change.
 dialect:
   durability: onEvidence

@@ -10,6 +10,11 @@ lines:
   # What the C library prints of a failed assertion.
   - text: "LogCabin: {_}: Assertion `{message}"
 
+messages:
+  - text: "printElectionState() {_:word}[{server}:{message}"
+  - text: "{_:word}[{server}:Peer({peer})]: {message}"
+  - text: "{_:word}[{server}:{_:text}]: {message}"
+
 # A server that follows or leads prints its state once term and vote are on disk, a candidate before.
 dialect:
   durability: onEvidence

@@ -31,6 +31,11 @@ lines:
   - text: "[{_:int}] {time:date} [{_:word}] Starting nats-server{message}"
   - text: "[{_:int}] {time:date} [DBG] Starting {message}"
 
+messages:
+  - text: "RAFT [{server} - {group}] {message}"
+  - text: "Self is new JetStream {message}"
+  - text: "JetStream {message}"
+
 servers:
   file: one
 

@@ -15,6 +15,9 @@ lines:
   # Some messages have several lines, and only the first has a prefix.
   - text: "{message}"
 
+messages:
+  - text: "{message}"
+
 tables:
   levels: {SYS: true, FATL: true, ERRO: true, WARN: true, INFO: true, DEBG: true, TRAC: true}
 

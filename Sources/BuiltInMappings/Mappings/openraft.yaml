@@ -15,6 +15,9 @@ lines:
     keys: {timestamp: "{time:date}"}
   - text: "{message}"
 
+messages:
+  - text: "{message}"
+
 servers:
   file: one
 

@@ -14,6 +14,11 @@ lines:
   - text: "ovsdb-tool: {message}"
   - text: "ovsdb-server: {message}"
 
+messages:
+  - text: "{sequence}|raft|{_:word}|{message}"
+  - text: "{sequence}|vlog|{_:word}|{message}"
+  - text: "{message}"
+
 # Only the first lines of a process name it: a log that was rotated does not.
 servers:
   file: one

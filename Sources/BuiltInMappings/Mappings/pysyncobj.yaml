@@ -6,6 +6,10 @@ lines:
   # The end of the interpreter. A traceback is none: most are of one request, and the process goes on.
   - text: "Fatal Python error: {message:line}"
 
+# The wording is too common to be recognized without the process ID.
+messages:
+  - text: "[{life:int}]: {message}"
+
 # No line names its server but a leader's status.
 servers:
   file: one

@@ -18,6 +18,10 @@ lines:
   - text: "{time:date} [{_:word}] <{group.life}> {message}"
   - text: "[{_:word}] <{group.life}> {message}"
 
+messages:
+  - text: "<{group.life}> {message}"
+  - text: "{message}"
+
 # Only the first lines of a node name it.
 servers:
   file: one

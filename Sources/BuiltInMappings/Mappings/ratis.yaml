@@ -10,6 +10,9 @@ lines:
   - text: "{time:date} {_}JvmPauseMonitor: {message}"
   - text: "[{_}] {_:levels} {_} - {message}"
 
+messages:
+  - text: "{message}"
+
 # A server that leaves a group deletes its data of it, and may come back to the group under its name.
 dialect:
   durability: onEvidence

@@ -5,6 +5,9 @@ lines:
   - text: "{_:word} {time:date} [shard {_}] raft - {message}"
   - text: "{_:word}  {time:date} [shard {_}] raft - {message}"
 
+messages:
+  - text: "{message}"
+
 # No line names its broker.
 servers:
   file: one

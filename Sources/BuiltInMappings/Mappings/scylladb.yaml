@@ -8,6 +8,11 @@ lines:
   - text: "[shard {_}] {message}"
   - text: " [shard {_}] {message}"
 
+# A shard is a processor core here, not a group.
+messages:
+  - text: "[shard {_}] {message}"
+  - text: "{message}"
+
 servers:
   file: one
 

@@ -22,6 +22,9 @@ lines:
   - text: "[{time:date} {_:levels}  qdrant::consensus] {message}"
   - text: "{_:levels} {message}"
 
+messages:
+  - text: "{message}"
+
 # Every line of TiKV names a peer; Qdrant's own lines name none, and its process has one.
 servers:
   file: one

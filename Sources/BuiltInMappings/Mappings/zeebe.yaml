@@ -35,6 +35,10 @@ lines:
   - text: "{$named:word} {_}RaftServer{{{server:decimalAsHex}-partition-{group}}{{role={_}} - {message}"
   - text: "{$named:word} {_}RaftServer{{{server:decimalAsHex}-partition-{group}} - {message}"
 
+messages:
+  - text: "{_:servers}{{{_:groups}-partition-{group}}{{role={_}} - {message}"
+  - text: "{_:servers}{{{_:groups}-partition-{group}} - {message}"
+
 tables:
   groups: {raft-partition: true, raft-atomix: true}
   servers: {RaftServer: true, RaftPartitionServer: true}

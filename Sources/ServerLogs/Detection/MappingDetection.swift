@@ -15,12 +15,17 @@ package struct MappingDetection {
     let bound: Int
   }
 
+  /// The most lines that are searched for frames with one mapping.
+  private static let framedLineMaximum = 300
+  /// Shorter passages, such as " became leader at term ", are in the logs of many programs.
+  private static let passageLengthMinimum = 24
+
   private var lines: [Line] = []
   /// The mappings with any keyword in the log, the most promising first.
   private var candidates: [Candidate] = []
 
   /// Looks at the first bytes of a log; the mappings named in `excluded` are not considered.
-  package init(_ prefix: [UInt8], excluding excluded: Set<String> = []) {
+  private init(_ prefix: [UInt8], excluding excluded: Set<String>) {
     var wrapped = WrappedLines()
     var bounds = [Int](repeating: 0, count: LogMappings.files.count)
     var present: UInt64 = 0
@@ -41,21 +46,73 @@ package struct MappingDetection {
       .sorted { ($0.bound, $1.number) > ($1.bound, $0.number) }
   }
 
-  /// The mapping that recognizes the most lines, and of equals the first; nil if none recognizes any.
-  package var mapping: LogMapping? {
-    var best: (number: Int, lines: Int)?
-    for candidate in candidates {
-      if let best, (candidate.bound, best.number) < (best.lines, candidate.number) { break }
-      let count = recognizedLines(by: candidate.number)
-      guard count > 0 else { continue }
-      if let best, (count, best.number) < (best.lines, candidate.number) { continue }
-      best = (candidate.number, count)
-    }
-    return best.map { LogMappings.mapping(at: $0.number) }
+  /// The built-in mapping for the first bytes of a log; nil if none recognizes a line.
+  package static func mapping(for prefix: [UInt8], excluding excluded: Set<String> = []) -> LogMapping? {
+    let number =
+      MappingDetection(prefix, excluding: excluded).best
+      ?? FoldedLines.joined(prefix).flatMap { MappingDetection($0, excluding: excluded).best }
+    return number.map(LogMappings.mapping(at:))
   }
 
-  private func recognizedLines(by number: Int) -> Int {
+  /// The name of a mapping with a long passage that a line about Raft contains, and that line.
+  package static func resemblance(of prefix: [UInt8]) -> (name: String, line: ArraySlice<UInt8>)? {
+    let detection = MappingDetection(prefix, excluding: [])
+    for candidate in detection.candidates where candidate.bound > 0 {
+      let mapping = LogMappings.mapping(at: candidate.number)
+      var passages = KeywordSearch()
+      for keyword in mapping.patterns.compactMap(\.template.keyword)
+      where keyword.count >= passageLengthMinimum && RaftWords.occur(in: keyword.span) {
+        passages.add(keyword)
+      }
+      if let line = detection.lines.first(where: { passages.occurs(in: $0.bytes.span) }) {
+        return (mapping.name, line.bytes)
+      }
+    }
+    return nil
+  }
+
+  /// The mapping that recognizes the most lines in its own formats, unless another logger's frames hide many more.
+  private var best: Int? {
+    var best: (number: Int, lines: Set<Int>)?
+    for candidate in candidates {
+      if let best, (candidate.bound, best.number) < (best.lines.count, candidate.number) { break }
+      let lines = recognizedLines(by: candidate.number)
+      guard !lines.isEmpty else { continue }
+      if let best, (lines.count, best.number) < (best.lines.count, candidate.number) { continue }
+      best = (candidate.number, lines)
+    }
+    return bestInFrames(against: best?.lines ?? []) ?? best?.number
+  }
+
+  /// The mapping with the most framed messages, if they outnumber the lines that were recognized without frames.
+  ///
+  /// Several systems embed one library. Of equals, the mapping that finds the group of each line wins. A line that is recognized
+  /// both ways counts against the frames, because a system's own format says more than the library's wording.
+  private func bestInFrames(against recognized: Set<Int>) -> Int? {
+    var best: (number: Int, score: Int)?
+    for candidate in candidates where candidate.bound > 2 * recognized.count {
+      var survey = FrameSurvey(LogMappings.mapping(at: candidate.number))
+      var shared = 0
+      let promising = lines.indices.lazy.filter { lines[$0].hits.long >> candidate.number & 1 == 1 }
+      for i in promising.prefix(Self.framedLineMaximum) {
+        let line = lines[i].bytes
+        if survey.add(line.span) == .framed, recognized.contains(i) { shared += 1 }
+      }
+      guard survey.isConvincing, survey.framedLines - 3 * shared > recognized.count else { continue }
+      let score = survey.framedLines + survey.linesWithGroup
+      if let best, (score, best.number) < (best.score, candidate.number) { continue }
+      best = (candidate.number, score)
+    }
+    return best?.number
+  }
+
+  private func recognizedLines(by number: Int) -> Set<Int> {
     var matcher = LineMatcher(LogMappings.mapping(at: number), searches: 300)
-    return lines.count { $0.hits.any >> number & 1 == 1 && matcher.follows($0.bytes.span) }
+    var recognized: Set<Int> = []
+    for (i, line) in lines.enumerated() where line.hits.any >> number & 1 == 1 {
+      let bytes = line.bytes
+      if matcher.follows(bytes.span) { recognized.insert(i) }
+    }
+    return recognized
   }
 }

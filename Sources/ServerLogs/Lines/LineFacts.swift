@@ -46,6 +46,11 @@ struct LineFacts {
   /// The value of a field; nil where no hole gave one.
   func value(of field: MappingField) -> UInt64? { assignments.last { $0.field == field }?.value }
 
+  /// Sets the group of a line that does not name one itself.
+  mutating func setGroup(_ group: GroupID) {
+    assignments.append(Assignment(field: .event(.group), value: UInt64(group.rawValue)))
+  }
+
   /// Makes a time that of the line, whatever its holes gave.
   mutating func replaceTime(by time: UInt64?) {
     assignments.removeAll { $0.field == .time }

@@ -35,6 +35,8 @@ struct LineMatcher {
   /// How many more lines with a shape are taken for a collector's, before the first is one; nil behind it.
   private var collectorSearches: Int? = 1000
   private var mayBeCollected: Bool { collectorSearches != 0 }
+  /// How many more lines are matched in full, so that collectors' prefixes and quotations are found also on lines without a rule.
+  private var unfilteredLines = 2000
 
   /// Begins to match lines; a file that has no line in a quotation among so many `searches` is taken to have none.
   init(_ mapping: LogMapping, searches: Int = 5000) {
@@ -47,11 +49,41 @@ struct LineMatcher {
   mutating func match(_ line: Span<UInt8>) throws(JSONError) -> Outcome {
     let mapping = mapping
     var latest: Int?
-    for shape in mapping.shapes.indices where try hasShape(shape, of: mapping, behind: &latest, line) {
+    for shape in 0..<mapping.lineShapeCount where try hasShape(shape, of: mapping, behind: &latest, line) {
       guard let pattern = pattern(shape, line) else { return .noRule(shape: shape) }
       return .rule(shape: shape, pattern: pattern)
     }
     return .otherShape
+  }
+
+  /// Whether the mapping's filter shows that a line cannot matter.
+  mutating func skips(_ line: Span<UInt8>) -> Bool {
+    if unfilteredLines > 0 { unfilteredLines -= 1 }
+    let isSettled = unfilteredLines == 0 && searches != nil && collectorSearches != nil
+    guard isSettled || mapping.filter?.rejectsOtherShapesOnly == true else { return false }
+    return mapping.filter?.rejects(line) ?? false
+  }
+
+  /// Matches a library's own part of a line; `fields` are the frame's, and supply the keys that the text does not have.
+  ///
+  /// - Returns: the first shape and pattern that match and that `accepts` allows.
+  mutating func match(
+    libraryText text: Span<UInt8>, fields: [FrameField], accepts: (_ shape: Int, _ pattern: Int) -> Bool
+  ) -> (shape: Int, pattern: Int)? {
+    for shape in mapping.lineShapeCount..<mapping.shapes.count
+    where hasPrefix(mapping.shapes[shape].prefix, sharing: 0, text) {
+      // Mappings take a level in JSON as proof of a recent version of the library, which a level in logfmt is not.
+      for field in fields.reversed()
+      where field.key == "level" ? field.isJSON : !mapping.shapes[shape].endsWithPairs {
+        values.supply(field.value, for: field.path)
+      }
+      var last: Int?
+      while let found = pattern(behind: last, shape, text) {
+        if accepts(shape, found) { return (shape, found) }
+        last = found
+      }
+    }
+    return nil
   }
 
   /// Matches a line, or where it has none of the shapes what stands behind a log collector's prefix or in somebody's quotation.
@@ -158,22 +190,24 @@ struct LineMatcher {
     }
   }
 
-  /// Whether a line that was matched and has no newline is all the same not cut inside of a value.
-  func isWhole(_ outcome: Outcome) -> Bool {
+  /// Whether a matched line without a newline cannot have been cut inside a value.
+  func isWhole(_ outcome: Outcome, _ line: Span<UInt8>) -> Bool {
     switch outcome {
     case .otherShape: false
-    case .noRule(let shape): isWhole(shape)
+    case .noRule(let shape): isWhole(shape, line)
     case .rule(let shape, let pattern):
-      isWhole(shape)
-        || (mapping.shapes[shape].endsWithMessage && mapping.patterns[pattern].template.endsInFixedText)
+      isWhole(shape, line)
+        || (mapping.shapes[shape].endsWithMessage && mapping.patterns[pattern].template.delimitsAllValues)
     }
   }
 
-  private func isWhole(_ shape: Int) -> Bool {
+  private func isWhole(_ shape: Int, _ line: Span<UInt8>) -> Bool {
     switch mapping.shapes[shape].layout {
     case .json: true
-    case .logfmt: false
-    case .text: mapping.shapes[shape].prefix.endsInFixedText
+    case .logfmt: line.endsInClosingQuote
+    case .text:
+      mapping.shapes[shape].endsWithPairs
+        ? line.endsInClosingQuote : mapping.shapes[shape].prefix.delimitsAllValues
     }
   }
 
@@ -194,7 +228,7 @@ struct LineMatcher {
   ) throws(JSONError) -> Bool {
     switch mapping.shapes[shape].layout {
     case .json:
-      guard line.firstByteBehindBlanks == UInt8(ascii: "{"), !line.beginsAsErlangTuple else { return false }
+      guard line.firstByteAfterBlanks == UInt8(ascii: "{"), !line.beginsAsErlangTuple else { return false }
       try values.scan(json: line)
       return values.withValue(mapping.shapes[shape].messageSlot, in: line, { _ in true }) ?? false
     case .logfmt:
@@ -264,7 +298,21 @@ struct LineMatcher {
 }
 
 extension Span<UInt8> {
-  fileprivate var firstByteBehindBlanks: UInt8 {
+  /// Whether the last byte closes a quoted value.
+  fileprivate var endsInClosingQuote: Bool {
+    var (isQuoted, closing, i) = (false, 0, 0)
+    while i < count {
+      if self[i] == UInt8(ascii: "\"") {
+        isQuoted.toggle()
+        if !isQuoted { closing = i + 1 }
+      }
+      i += self[i] == UInt8(ascii: "\\") ? 2 : 1
+    }
+    return count > 0 && closing == count
+  }
+
+  /// The first byte that is neither a space nor a tab; 0 if there is none.
+  var firstByteAfterBlanks: UInt8 {
     for i in indices where self[i] != UInt8(ascii: " ") && self[i] != UInt8(ascii: "\t") { return self[i] }
     return 0
   }

@@ -20,6 +20,14 @@ struct LineShape: Sendable {
   let serverKeys: [KeyTemplate]
   /// Whether any line tells which process printed it.
   let tellsLife: Bool
+  /// Whether the format has a placeholder for the time.
+  let hasTime: Bool
+  /// Whether the message is the last part of a line.
+  let endsWithMessage: Bool
+  /// Whether `key=value` pairs are the last part of a line.
+  let endsWithPairs: Bool
+  /// Whether a line of the shape is its message, with nothing before or after it.
+  let isBare: Bool
 
   init(layout: Layout, messageSlot: Int = 0, prefix: Template = Template(), keys: [KeyTemplate]) {
     self.layout = layout
@@ -30,19 +38,15 @@ struct LineShape: Sendable {
     tellsLife = (keys.flatMap(\.template.holes) + prefix.holes).contains {
       $0.target == .life(isOfGroup: false)
     }
-  }
-
-  /// Whether the message is the last of a line.
-  var endsWithMessage: Bool {
-    guard let last = prefix.parts.last, last.isHole else { return false }
-    let target = prefix.holes[Int(last.hole)].target
-    return target == .message || target == .line
+    hasTime = (keys.flatMap(\.template.holes) + prefix.holes).contains { $0.target == .field(.time) }
+    let last = prefix.parts.last?.isHole == true ? prefix.holes.last?.target : nil
+    endsWithMessage = last == .message || last == .line
+    endsWithPairs = last == .pairs
+    isBare = layout == .text && prefix.parts.count == 1
   }
 
   /// Whether a line of the shape may be one of any program, as the last words of a runtime.
   var isOfAnyProgram: Bool { prefix.holes.contains { $0.target == .line } }
-  /// Whether a line of the shape is its message, with nothing before or behind it.
-  var isBare: Bool { layout == .text && prefix.parts.count == 1 }
 
   /// The bytes that a line of the shape can begin with.
   var openings: ByteSet {

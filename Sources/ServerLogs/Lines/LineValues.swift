@@ -99,6 +99,14 @@ struct LineValues {
     return hasPairs
   }
 
+  /// Sets a key's value unless the line has one; `key` is any name, also one that the mapping does not ask for.
+  mutating func supply(_ value: [UInt8], for key: String) {
+    let name = Array(key.utf8)
+    guard let slot = keys.value(name.span, name.indices), !hasValue(slot) else { return }
+    slots[slot] = Slot(start: decoded.count, end: decoded.count + value.count, place: .decoded)
+    decoded += value
+  }
+
   /// Takes note of what stands behind the message.
   mutating func setRest(_ range: Range<Int>) {
     if let restSlot {

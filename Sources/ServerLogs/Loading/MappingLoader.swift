@@ -1,7 +1,7 @@
 /// Reads a mapping's file from top to bottom.
 struct MappingLoader {
   private static let keys = [
-    "mapping", "title", "lines", "servers", "members", "dialect", "tables", "rules",
+    "mapping", "title", "lines", "messages", "servers", "members", "dialect", "tables", "rules",
   ]
 
   private let root: MappingNode
@@ -29,6 +29,9 @@ struct MappingLoader {
     try loadMembers()
     for line in try required("lines").list() { parts.shapes.append(try shape(line)) }
     for rule in try required("rules").list() { try addRule(rule) }
+    for message in try fields["messages"]?.list() ?? [] {
+      parts.libraryShapes.append(try libraryShape(message))
+    }
     try checkThatServersAreNamed()
     try checkThatComparedVariablesAreFilled()
     parts.variables = parser.variables
@@ -65,7 +68,14 @@ struct MappingLoader {
 
   private mutating func loadServers() throws(MappingError) {
     guard let node = fields["servers"] else { return }
-    let servers = try node.fields(["type", "file", "voters"])
+    let servers = try node.fields(["type", "file", "voters", "lengthMaximum"])
+    if let node = servers["lengthMaximum"] {
+      let text = try node.text()
+      guard let length = Int(text), length > 0 else {
+        throw node.error(found: "\"\(text)\"", expected: "a positive number")
+      }
+      parts.serverLengthMaximum = length
+    }
     for voter in try servers["voters"]?.list() ?? [] { parts.voters.append(try voter.text()) }
     if let type = servers["type"] {
       let name = try type.text()
@@ -139,6 +149,15 @@ struct MappingLoader {
       return LineShape(layout: .logfmt, messageSlot: parts.slot(ofKey: try message.text()), keys: keys)
     }
     return LineShape(layout: .text, prefix: try prefix(layouts[0]), keys: keys)
+  }
+
+  private mutating func libraryShape(_ node: MappingNode) throws(MappingError) -> LineShape {
+    let shape = try shape(node)
+    guard shape.layout == .text else {
+      throw node.error(
+        found: "json or logfmt under messages", expected: "text, because any frame may surround it")
+    }
+    return shape
   }
 
   private mutating func prefix(_ node: MappingNode) throws(MappingError) -> Template {

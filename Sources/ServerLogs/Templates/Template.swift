@@ -77,6 +77,11 @@ struct Template: Hashable, Sendable {
       || (holes[Int(last.hole)].type.element == .quoted && !holes[Int(last.hole)].type.isList)
   }
 
+  /// Whether every value that is used is followed by fixed text, so that only ignored text can be missing at the end.
+  var delimitsAllValues: Bool {
+    endsInFixedText || parts.count > 1 && holes.last?.target == .ignored && !parts[parts.count - 2].isHole
+  }
+
   mutating func append(literal: [UInt8]) {
     guard !literal.isEmpty else { return }
     parts.append(

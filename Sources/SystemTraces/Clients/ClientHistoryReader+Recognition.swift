@@ -17,6 +17,18 @@ extension ClientHistoryReader {
     return false
   }
 
+  /// What a JSON record lacks to be an operation, if it has all other parts of one; nil otherwise.
+  package static func problem(ofRecord line: Span<UInt8>) -> String? {
+    guard let fields = try? ClientJSONScanner(symbols: TraceSymbols()).scan(line) else { return nil }
+    let isTyped = fields.type != nil
+    let missing = [
+      (fields.client != nil, "client"), (fields.hasFunction, "f"),
+      (isTyped || fields.called != nil || fields.unreadableTime != nil, "invoke"),
+      (isTyped || fields.outcome != nil, "ok"),
+    ].filter { !$0.0 }
+    return missing.count == 1 ? "without a valid \"\(missing[0].1)\"" : nil
+  }
+
   /// Guesses from the first bytes whether they are a Jepsen history, as EDN or as console output.
   public static func recognizesEDN(_ prefix: Span<UInt8>) -> Bool {
     recognizesMaps(prefix) || recognizesConsole(prefix)

@@ -38,35 +38,15 @@ public struct FormatTable: Sendable {
 
   /// The format that fits the first bytes best, one of the user's own before all others; of equals the first in the table.
   ///
-  /// - Throws: `emptyInput`, or `unknownFormat` with what the input begins with.
+  /// - Throws: `emptyInput`, or `unknownFormat` with what the input looks like and what to do.
   public func guess(_ prefix: [UInt8], file: String) throws(ReadingError) -> InputFormat {
     guard !prefix.isEmpty else { throw ReadingError(file: file, kind: .emptyInput) }
-    if prefix.starts(with: [0x50, 0x4b, 3, 4]) {
-      throw ReadingError(
-        file: file,
-        kind: .unknownFormat(found: "a ZIP archive", expected: "a trace or a log; extract the archive first"))
-    }
     if !own.isEmpty, let format = Self.best(of: own, for: PageText.plain(prefix)) { return format }
     if let format = Self.best(of: marked, for: prefix) { return format }
-    let detection = MappingDetection(PageText.plain(prefix), excluding: Set(own.map(\.name)))
-    if let mapping = detection.mapping { return .mapped(mapping) }
-    let expected =
-      own.isEmpty
-      ? "a trace or a log in a format listed by `raft-trace formats`; for other logs, "
-        + "draft a mapping with `raft-trace formats --draft LOG` (see Documentation/Mappings.md)"
-      : "a line that matches the mapping \(own.map { $0.name }.joined(separator: ", ")), or a trace in a "
-        + "known format; `raft-trace formats --test MAPPING LOG` shows how each line is read"
-    throw ReadingError(
-      file: file,
-      kind: .unknownFormat(found: ReadingError.quote(Self.tellingLine(of: prefix).span), expected: expected))
-  }
-
-  /// The first line on Raft; where there is none the first that is more than the mark at which a quotation of code begins.
-  private static func tellingLine(of prefix: [UInt8]) -> [UInt8] {
-    let lines = prefix.split(separator: UInt8(ascii: "\n"))
-    let line =
-      lines.first { RaftWords.occur(in: $0.span) } ?? lines.first { !$0.starts(with: Array("```".utf8)) }
-    return Array(line ?? prefix[...])
+    if let mapping = MappingDetection.mapping(for: PageText.plain(prefix), excluding: Set(own.map(\.name))) {
+      return .mapped(mapping)
+    }
+    throw Refusal(prefix, ownMappings: own.map(\.name)).error(file: file)
   }
 
   /// The format of a file: by its first bytes, or else by its first lines that have words of Raft.
@@ -83,8 +63,12 @@ public struct FormatTable: Sendable {
         let source = try? ByteSource(path: lines.name)
       else { throw error }
       let telling = RaftWords.lines(of: self.lines(of: source), lengthMaximum: Self.prefixLength)
-      guard !telling.isEmpty, let format = try? guess(telling, file: lines.name) else { throw error }
-      return format
+      guard !telling.isEmpty else { throw error }
+      do throws(ReadingError) {
+        return try guess(telling, file: lines.name)
+      } catch let later {
+        throw ForeignInput(prefix, lines: prefix.split(separator: UInt8(ascii: "\n"))) == nil ? later : error
+      }
     }
   }
 

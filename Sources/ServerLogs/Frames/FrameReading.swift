@@ -1,0 +1,46 @@
+/// The state of reading one file whose messages may be inside another logger's frame.
+struct FrameReading {
+  /// The search for frames ends after this many lines in the mapping's own formats, unless a framed message was found.
+  private static let plainLineLimit = 20
+
+  /// Nil while no frames are searched.
+  private(set) var library: LibraryMessages?
+  /// Whether JSON and logfmt lines have fields that the mapping does not know, but that matter.
+  private(set) var hasForeignFields = false
+  private var plainLines = 0
+  private var framedLines = 0
+  /// The frame of the latest line; nil if it is in one of the mapping's own formats.
+  var frame: LineFrame?
+  /// Nil as long as every framed line has named both its server and its group.
+  var owners: HiddenOwners?
+  /// Nil unless the file has folded lines.
+  var folds: FoldedLines?
+
+  /// Whether the file has framed messages.
+  var wereFound: Bool { framedLines > 0 }
+
+  init() {}
+
+  /// Decides from the first bytes of a file how its lines are read.
+  init(_ mapping: LogMapping, prefix: [UInt8]) {
+    guard mapping.library != nil else { return }
+    if FoldedLines.occur(in: prefix, mapping) { folds = FoldedLines() }
+    let survey = FrameSurvey(mapping, of: folds == nil ? prefix : FoldedLines.joined(prefix) ?? prefix)
+    (plainLines, framedLines, hasForeignFields) = (
+      survey.plainLines, survey.framedLines, survey.hasForeignFields
+    )
+    if framedLines > 0 || plainLines == 0 { library = mapping.library }
+  }
+
+  /// Takes note of a line in one of the mapping's own formats.
+  mutating func notePlainLine() {
+    plainLines += 1
+    if framedLines == 0, plainLines >= Self.plainLineLimit, library != nil { library = nil }
+  }
+
+  /// Whether to read a message: one that any program might print counts only in a file that consists of framed messages.
+  mutating func accepts(_ message: FramedMessage) -> Bool {
+    if message.evidence > 0 { framedLines += 1 }
+    return message.evidence > 0 || framedLines > plainLines
+  }
+}

@@ -1,0 +1,57 @@
+/// Rejects lines that cannot matter to a mapping by searching for its fixed words, before any format or timestamp is parsed.
+final class LineFilter: Sendable {
+  private let keywords: KeywordSearch
+  /// Whether a rejected line has none of the mapping's formats; otherwise it is only known to match no rule.
+  let rejectsOtherShapesOnly: Bool
+
+  /// Nil if a line without any fixed word could matter.
+  init?(shapes: [LineShape], patterns: [MappingPattern], rules: [MappingRule], keys: [String]) {
+    // A line that matches no rule may still show its process or its server.
+    let serverKeys = shapes.flatMap(\.serverKeys).map { Array(keys[$0.slot].utf8)[...] }
+    let words: [ArraySlice<UInt8>]
+    if !shapes.contains(where: \.tellsLife), serverKeys.allSatisfy(Self.isSearchable),
+      let ruleWords = Self.words(of: patterns, rules, keys)
+    {
+      (words, rejectsOtherShapesOnly) = (ruleWords + serverKeys, false)
+    } else {
+      (words, rejectsOtherShapesOnly) = (shapes.compactMap(\.prefix.keyword), true)
+      guard words.count == shapes.count else { return nil }
+    }
+    var (keywords, seen) = (KeywordSearch(), Set<ArraySlice<UInt8>>())
+    for word in words where seen.insert(word).inserted { keywords.add(word) }
+    self.keywords = keywords
+  }
+
+  /// Whether the line can be skipped.
+  ///
+  /// A JSON object that may have been cut short, or overwritten by the next one, is not skipped, because that must be reported.
+  func rejects(_ line: Span<UInt8>) -> Bool {
+    if !rejectsOtherShapesOnly, line.firstByteAfterBlanks == UInt8(ascii: "{") {
+      guard line.count > 1, line[line.count - 1] == UInt8(ascii: "}"),
+        line.firstIndex(of: UInt8(ascii: "{"), in: 1...line.count - 1) == nil
+      else { return false }
+    }
+    return !keywords.occurs(in: line)
+  }
+
+  /// For each pattern, a word of its text, of the values that its rule requires, or of their keys.
+  private static func words(
+    of patterns: [MappingPattern], _ rules: [MappingRule], _ keys: [String]
+  ) -> [ArraySlice<UInt8>]? {
+    var words: [ArraySlice<UInt8>] = []
+    for pattern in patterns {
+      let required = rules[pattern.rule].keys
+      guard
+        let word = pattern.template.keyword ?? required.lazy.compactMap(\.template.keyword).first
+          ?? required.lazy.map({ Array(keys[$0.slot].utf8)[...] }).first(where: Self.isSearchable)
+      else { return nil }
+      words.append(word)
+    }
+    return words
+  }
+
+  private static func isSearchable(_ key: ArraySlice<UInt8>) -> Bool {
+    key.count >= KeywordSearch.lengthMinimum
+      && key.allSatisfy { $0.isNeverEscaped && $0 != UInt8(ascii: ".") }
+  }
+}

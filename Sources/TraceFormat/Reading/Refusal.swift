@@ -1,0 +1,103 @@
+/// Why an input has no known format: what it looks like, and what the user can do.
+struct Refusal {
+  let found: String
+  let advice: String
+
+  private static let draft =
+    "`raft-trace formats` lists the known formats; for another program's log, draft a mapping with "
+    + "`raft-trace formats --draft LOG` (see Documentation/Mappings.md)"
+  private static let giveLogs = "pass the log files of the servers"
+
+  /// Describes the first bytes of an input; `ownMappings` are the names of the user's mappings.
+  init(_ prefix: [UInt8], ownMappings: [String]) {
+    let lines = prefix.split(separator: UInt8(ascii: "\n")).filter { !$0.starts(with: "```".utf8) }
+    if let kind = ForeignInput(prefix, lines: lines) {
+      (found, advice) = (kind.name, kind.advice ?? Self.giveLogs)
+    } else if !ownMappings.isEmpty {
+      let line = lines.first { RaftWords.occur(in: $0.span) } ?? lines.first ?? []
+      found = ReadingError.quote(line.span)
+      advice =
+        "no line matches the mapping \(ownMappings.joined(separator: ", ")); "
+        + "`raft-trace formats --test MAPPING LOG` shows how each line is read"
+    } else {
+      (found, advice) = Self.nearMiss(lines) ?? Self.unknownLog(prefix, lines)
+    }
+  }
+
+  func error(file: String) -> ReadingError {
+    ReadingError(file: file, kind: .unknownFormat(found: found, expected: "a trace or a log; \(advice)"))
+  }
+
+  /// Records that have most of the keys of one of the JSON formats.
+  private static func nearMiss(_ lines: [ArraySlice<UInt8>]) -> (found: String, advice: String)? {
+    guard let line = lines.first, line.first == UInt8(ascii: "{") else { return nil }
+    let quoted = ReadingError.quote(line.span)
+    if let problem = ClientHistoryReader.problem(ofRecord: line.span) {
+      return (
+        "what looks like a client history, but \(problem): \(quoted)",
+        "Documentation/Formats.md lists its keys"
+      )
+    }
+    var keys: [String] = []
+    var scanner = JSONScanner()
+    do throws(JSONError) {
+      try scanner.enterObject(line.span)
+      while let key = try scanner.nextKey(line.span) {
+        keys.append(key.text(in: line.span))
+        try scanner.skipValue(line.span)
+      }
+    } catch {
+      return nil
+    }
+    let (hasServer, hasEvent) = (keys.contains("server"), keys.contains("event"))
+    let hasState = keys.contains("after") || keys.contains("before")
+    guard [hasServer, hasEvent, hasState].count(where: { $0 }) > 1, !keys.contains("msg") else { return nil }
+    let problem = hasEvent ? "with an unknown event" : "without the key \"event\""
+    return (
+      "what looks like a native trace, but \(problem): \(quoted)",
+      "Documentation/TraceFormat.md lists its events"
+    )
+  }
+
+  private static func unknownLog(_ prefix: [UInt8], _ lines: [ArraySlice<UInt8>]) -> (
+    found: String, advice: String
+  ) {
+    if let (name, line) = MappingDetection.resemblance(of: prefix) {
+      return (
+        "a line that resembles a message of \(name), but is incomplete or changed: \(ReadingError.quote(line.span))",
+        "pass the original log, or see how each line is read with `raft-trace formats --test \(name) LOG`"
+      )
+    }
+    if let line = lines.first(where: { RaftWords.occur(in: $0.span) || $0.hasTerm }) {
+      return (ReadingError.quote(line.span), draft)
+    }
+    let firstLine = lines.first ?? []
+    let first = ReadingError.quote(firstLine.span)
+    let extent =
+      prefix.count >= FormatTable.prefixLength ? " in its first \(FormatTable.prefixLength >> 10) KiB" : ""
+    guard lines.prefix(20).contains(where: \.hasTimestamp) else {
+      return ("text without any line about Raft\(extent), beginning with \(first)", giveLogs)
+    }
+    return (
+      "a log without any line about Raft\(extent), beginning with \(first)",
+      "pass a log that covers a start or an election, at level info or lower"
+    )
+  }
+}
+
+extension ArraySlice<UInt8> {
+  /// Whether a timestamp begins among the first bytes of a line.
+  var hasTimestamp: Bool {
+    (0..<Swift.min(count, 80)).contains { offset in
+      let isInNumber = offset > 0 && self[startIndex + offset - 1] &- UInt8(ascii: "0") <= 9
+      return !isInNumber && Timestamp.read(span, at: offset) != nil
+    }
+  }
+
+  /// Whether a line has the word "term".
+  fileprivate var hasTerm: Bool {
+    split { ($0 | 0x20) &- UInt8(ascii: "a") >= 26 }.contains {
+      $0.lazy.map { $0 | 0x20 }.elementsEqual("term".utf8)
+    }
+  }
+}
