@@ -10,6 +10,9 @@ struct SpecNetwork {
     var count: Int
   }
 
+  /// The most messages that a bag may count besides the first copy of each, because every copy becomes an event.
+  static let copyMaximum = 100_000
+
   /// By the message's value in canonical bytes.
   private(set) var packets: [[UInt8]: Packet] = [:]
   /// The keys in the order in which the state has them.
@@ -24,11 +27,17 @@ struct SpecNetwork {
   private(set) var asksItself = false
   /// Whether the fields of messages are named as in raft.tla and the specifications derived from it.
   private(set) var hasFieldsOfRaftTLA = false
+  private var copies = 0
 
   init() {}
 
-  init(_ value: SpecValue, _ reading: SpecReading) {
+  init(_ value: SpecValue, _ reading: SpecReading) throws(StateError) {
     collect(value, from: [], reading)
+    guard copies <= Self.copyMaximum else {
+      throw StateError(
+        found: "a bag with more than \(Self.copyMaximum) duplicate messages",
+        expected: "a function from each message to the number of its copies in flight")
+    }
   }
 
   func count(_ key: [UInt8]) -> Int { packets[key]?.count ?? 0 }
@@ -64,7 +73,9 @@ struct SpecNetwork {
       isUnderstood = false
       return
     }
-    add(draft, pair.key, path, Int(clamping: max(count, 0)))
+    let bounded = min(Int(clamping: max(count, 0)), 2 * Self.copyMaximum)
+    copies += max(bounded - 1, 0)
+    add(draft, pair.key, path, bounded)
   }
 
   /// Whether a sequence is a function from servers that are called by numbers from 1 on.

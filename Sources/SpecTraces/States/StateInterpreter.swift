@@ -208,7 +208,7 @@ public struct StateInterpreter {
     guard let path = reading.layout.messages, let value = SpecLayout.value(at: path, in: state) else {
       return (servers, SpecNetwork())
     }
-    return (servers, SpecNetwork(value, reading))
+    return (servers, try SpecNetwork(value, reading))
   }
 
   /// Whether a snapshot was taken and the log is as long as it was: this specification does not cut logs.

@@ -18,6 +18,20 @@ struct ExtremeStateTests {
     #expect(events.count { $0.kind.name == .applied } == 1)
   }
 
+  @Test("A bag with billions of copies of a message is an error", arguments: [2, 1 << 32, Int64.max])
+  func copies(count: Int64) throws {
+    let message = "[mtype |-> RequestVoteRequest, mterm |-> 1, msource |-> n1, mdest |-> n2]"
+    let bag = Array("(\(message) :> \(count))".utf8)
+    let states = [.sequence([]), try TLAValueScanner.value(bag.span)].map {
+      StateFixtures.state(terms: [1, 1], messages: $0)
+    }
+    if count == 2 {
+      #expect(try StateFixtures.tell(states).events.count { $0.kind.name == .messageSent } == 2)
+    } else {
+      #expect(throws: StateError.self) { try StateFixtures.tell(states) }
+    }
+  }
+
   @Test("A log that would continue beyond the largest integer is an error")
   func logOffset() {
     #expect(throws: StateError.self) { try StateFixtures.tell([state("logOffset", .max)]) }
