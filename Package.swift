@@ -70,7 +70,7 @@ let package = Package(
     library("TraceComparison", ["TraceCore"]),
     library("MappingSyntax", ["TraceIO", .product(name: "Yams", package: "Yams")]),
 
-    library("ServerLogs", ["TraceIO", "MappingSyntax", "BuiltInMappings"], settings: hot),
+    library("ServerLogs", ["TraceIO", "MappingSyntax", "BuiltInMappings"]),
     library(
       "SpecTraces", ["TraceIO", "MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"]),
     library("SystemTraces", ["TraceIO", "ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
