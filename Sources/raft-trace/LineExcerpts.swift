@@ -110,9 +110,16 @@ struct LineExcerpts {
       let own = logs.indices.filter { logs[$0] == logs[number] }
       let isUnique = logs.count { Self.baseName($0) == Self.baseName(logs[number]) } == own.count
       let isCopy = own.contains { $0 < number && names[$0] == names[number] }
-      let name = isUnique && !isCopy ? names[number] : "\((isCopy ? number : own[0]) + 1)-\(names[number])"
-      return (folder + name, excerpt.bytes)
+      if isUnique, !isCopy { return (folder + names[number], excerpt.bytes) }
+      let mark = isCopy ? "\(number + 1)" : Self.ownFolder(of: logs[number], among: logs) ?? "\(own[0] + 1)"
+      return ("\(folder)\(mark)-\(names[number])", excerpt.bytes)
     }
+  }
+
+  /// The innermost folder that is on no other log's path and begins with a letter, such as `n1` of `n1/raft.log`.
+  private static func ownFolder(of log: String, among logs: [String]) -> Substring? {
+    let others = Set(logs.filter { $0 != log }.flatMap { $0.split(separator: "/") })
+    return log.split(separator: "/").dropLast().last { $0.first?.isLetter == true && !others.contains($0) }
   }
 
   /// The name without its folders, and without the ending of a compressed file.

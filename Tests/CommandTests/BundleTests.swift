@@ -31,6 +31,7 @@ struct BundleTests {
     let outcome = try sandbox().run(
       "raft-trace minimize b.tar.gz --to logs -o small/ >&2; raft-trace check small")
     #expect(outcome.output.hasPrefix("VIOLATES ElectionSafety"), "\(outcome.errors)")
+    #expect(outcome.output.contains("n3-raft.log:"))
   }
 
   @Test func `The archive of a member is not overwritten`() throws {

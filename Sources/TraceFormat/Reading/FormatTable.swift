@@ -62,6 +62,7 @@ public struct FormatTable: Sendable {
         !InputPath.isPipe(lines.name),
         let source = try? ByteSource(path: lines.name)
       else { throw error }
+      try ByteSource(path: lines.name).requireBoundedExpansion()
       let telling = RaftWords.lines(of: self.lines(of: source), lengthMaximum: Self.prefixLength)
       guard !telling.isEmpty else { throw error }
       do throws(ReadingError) {
@@ -103,6 +104,7 @@ public struct FormatTable: Sendable {
     var best: (format: InputFormat, fit: Int)?
     for format in formats {
       let fit = format.fit(prefix)
+      if fit == .max { return format }
       if fit > best?.fit ?? 0 { best = (format, fit) }
     }
     return best?.format

@@ -13,6 +13,7 @@ public final class ByteSource: ByteStream {
   package var cleaning = TextCleaning.full
 
   private var stream: BufferedStream
+  private let expansion: Expansion
 
   /// Opens a file, a member such as `bundle.tgz/n1/etcd.log`, or standard input if the path is `-`.
   ///
@@ -43,8 +44,9 @@ public final class ByteSource: ByteStream {
     stored: any ByteStream, name: String, windowLength: Int = 1 << 18, limits: InputLimits = InputLimits()
   ) {
     self.name = name
+    expansion = Expansion(of: name, limits: limits)
     stream = BufferedStream(
-      ContentStream(stored, name: name, windowLength: windowLength, limits: limits), name: name)
+      ContentStream(stored, name: name, windowLength: windowLength, expansion: expansion), name: name)
   }
 
   /// Moves the next decompressed bytes into a buffer that is not empty; returns their number, 0 at the end.
@@ -80,6 +82,20 @@ public final class ByteSource: ByteStream {
       }
       bytes += chunk[..<count]
     }
+  }
+
+  /// Consumes bytes while they expand far more than logs do, and throws if they exceed the limit.
+  ///
+  /// This finds a decompression bomb much faster than a search through its lines would.
+  package func requireBoundedExpansion() throws(ReadingError) {
+    var chunk = [UInt8](repeating: 0, count: 1 << 20)
+    var length = 0
+    while length < 2 * chunk.count || expansion.isSuspicious, let count = try? read(into: &chunk, from: 0),
+      count > 0
+    {
+      length += count
+    }
+    if let excess = expansion.excess { throw excess }
   }
 
   /// Applies `cleaning` to the bytes that are left.

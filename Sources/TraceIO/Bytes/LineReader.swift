@@ -95,7 +95,9 @@ public final class LineReader {
     guard prefix(1) == [0], prefix(holeMinimum).count(where: { $0 == 0 }) == holeMinimum else { return }
     repeat {
       // A file of nothing else keeps some, for the message.
-      unread = (buffer[unread].firstIndex { $0 != 0 } ?? unread.upperBound - holeMinimum)..<unread.upperBound
+      let end =
+        buffer[unread].withUnsafeBytes(Platform.isAllZero) ? nil : buffer[unread].firstIndex { $0 != 0 }
+      unread = (end ?? unread.upperBound - holeMinimum)..<unread.upperBound
     } while buffer[unread.lowerBound] == 0 && fill()
   }
 

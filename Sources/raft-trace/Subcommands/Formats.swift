@@ -79,7 +79,7 @@ struct Formats: ParsableCommand {
       return try FormatTable().guess(lines.prefix(FormatTable.prefixLength), file: lines.name).name
     } catch {
       if case .unknownFormat = error.kind { return nil }
-      throw error
+      throw lines.faultBehind ?? error
     }
   }
 

@@ -2,6 +2,7 @@ import RaftTraceTestSupport
 import Testing
 
 @testable import TraceFormat
+@testable import TraceIO
 
 @Suite struct ArchiveTests {
   /// A native trace of one server, which compresses only moderately.
@@ -158,6 +159,21 @@ import Testing
     #expect(try errors(filledWith: 0).isEmpty)
     limits.zeroAllowance = 0
     #expect(try errors(filledWith: 0).count == 1)
+  }
+
+  @Test func `A compressed file that expands too much is refused, and a long log is not`() throws {
+    var limits = InputLimits()
+    limits.expansionAllowance = 0
+    func source(_ bytes: [UInt8]) -> ByteSource {
+      ByteSource(
+        stored: BufferedStream(bytes: ArchiveWriter.compress(bytes, .zstd), name: "t"), name: "t",
+        limits: limits)
+    }
+    #expect(throws: ReadingError.self) {
+      try source([UInt8](repeating: 0x0a, count: 8 << 20)).requireBoundedExpansion()
+    }
+    let log = Self.trace("t", lines: 3000).bytes
+    #expect(try source(log).readToEnd(lengthMaximum: 1 << 20).count == log.count)
   }
 
   @Test func `Files of equal progress are taken in the order given`() {

@@ -44,6 +44,8 @@ final class ArchiveReader: ByteStream {
     guard enableFormat() == ARCHIVE_OK else { throw failure }
     installCallbacks()
     guard archive_read_open1(handle) == ARCHIVE_OK else { throw failure }
+    // libarchive takes a stream whose first block cannot be decompressed for an empty one.
+    if archive_filter_count(handle) > 1, archive_error_string(handle) != nil { throw failure }
   }
 
   deinit {
@@ -113,13 +115,15 @@ final class ArchiveReader: ByteStream {
     }
   }
 
+  /// How libarchive's readers report the end of their input; -5 is zlib's `Z_BUF_ERROR`.
+  private static let wordsOfMissingBytes = ["truncated", "no progress", "unrecognized", "(-5)"]
+
   private var failure: ReadingError {
     if let upstreamFailure { return upstreamFailure }
     let reason = archive_error_string(handle).map { String(cString: $0) } ?? "unknown error"
-    let words = reason.lowercased().split { !$0.isLetter }
-    let isOfMissingBytes =
-      words.contains("truncated") || words.contains("progress") || words.contains("unrecognized")
-    if upstreamHasEnded, isOfMissingBytes { return truncation }
+    if upstreamHasEnded, Self.wordsOfMissingBytes.contains(where: reason.lowercased().contains) {
+      return truncation
+    }
     return ReadingError(
       file: name,
       kind: .malformed(

@@ -14,6 +14,9 @@ final class Expansion {
     self.limits = limits
   }
 
+  /// Whether the bytes so far have expanded so much that the limit may be reached.
+  var isSuspicious: Bool { expandedLength + zeroLength > limits.expansionRatio / 4 * storedLength }
+
   /// Wraps the stream of the stored bytes, so that they are counted.
   func counting(_ stored: any ByteStream) -> any ByteStream { CountedStream(stored, self) }
 

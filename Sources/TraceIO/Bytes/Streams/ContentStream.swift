@@ -3,17 +3,17 @@
 /// The layers are recognized at the first read, so that opening a pipe does not wait for its writer.
 final class ContentStream: ByteStream {
   private var stream: BufferedStream
-  /// Nil once the layers are recognized.
-  private var expansion: Expansion?
+  private let expansion: Expansion
+  private var hasLayers = false
 
-  init(_ stored: any ByteStream, name: String, windowLength: Int, limits: InputLimits) {
-    let expansion = Expansion(of: name, limits: limits)
+  init(_ stored: any ByteStream, name: String, windowLength: Int, expansion: Expansion) {
     self.expansion = expansion
     stream = BufferedStream(expansion.counting(stored), name: name, windowLength: windowLength)
   }
 
   func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
-    if let expansion = expansion.take() {
+    if !hasLayers {
+      hasLayers = true
       let content = Decompressed(stream, expansion: expansion, waitsForTar: false)
       if let archive = content.archive {
         throw ReadingError(
