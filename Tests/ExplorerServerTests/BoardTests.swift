@@ -117,8 +117,10 @@ struct BoardTests {
 
   @Test("The board says when check would pass the saved run despite a violation")
   func escapesCheck() throws {
-    #expect(try Board(address: "\(Self.transfer),command.n1").escapesCheck)
-    #expect(try !Board(address: Self.transfer).escapesCheck)
+    let deposed = "mutation=match-kept-over-terms&steps=\(Self.committed),timeout.n2"
+    #expect(try Board(address: "\(deposed),deliver.n2.n1").escapesCheck)
+    #expect(try !Board(address: deposed).escapesCheck)
+    #expect(try !Board(address: "\(Self.transfer),command.n1").escapesCheck)
     #expect(try !Board(address: "mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver-all").escapesCheck)
   }
 

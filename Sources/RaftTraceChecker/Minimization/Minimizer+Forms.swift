@@ -1,7 +1,7 @@
 import TraceFormat
 
 extension Minimizer {
-  /// The minimization of the one group that shows the violation; nil where there is no other.
+  /// Minimizes only the group that shows the violation; nil if the trace has no other group.
   ///
   /// Groups share nothing, so what is true of one is true without the others.
   func withinGroup(
@@ -11,7 +11,13 @@ extension Minimizer {
       trace.lines.contains(where: { $0.event.group != first }), let end = lastLine(report)
     else { return nil }
     let group = trace.lines[end].event.group
-    let part = trace.part(trace.lines.indices.filter { trace.lines[$0].event.group == group })
+    // A server has one name in all groups, so a line that names it belongs to each.
+    var part = trace.part(
+      trace.lines.indices.filter { place in
+        if case .serverNamed = trace.lines[place].event.kind { return true }
+        return trace.lines[place].event.group == group
+      })
+    for place in part.lines.indices { part.lines[place].event.group = group }
     let partReport = part.check(symbols: symbols)
     guard target.isShown(by: partReport) else { return nil }
     return minimized(part, partReport, progress)

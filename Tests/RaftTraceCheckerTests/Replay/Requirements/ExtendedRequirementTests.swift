@@ -184,12 +184,12 @@ struct ExtendedRequirementTests {
 
   @Test("A follower that obeys a wrong heartbeat is not blamed")
   func sender() throws {
-    let state = #"{"currentTerm":2,"role":"follower","lastLogIndex":0,"commitIndex":0}"#
+    let state = #"{"currentTerm":2,"role":"follower","lastLogIndex":1,"commitIndex":0}"#
     let start = #"{"event":"start","server":"c","after":\#(state)}"#
     let obeyed = [
       #"{"event":"messageReceived","server":"c","message":{"type":"AppendEntriesRequest","from":"a","to":"c","#
         + #""term":2,"prevLogIndex":0,"entries":[],"leaderCommit":2},"before":\#(state)}"#,
-      #"{"event":"committed","server":"c","index":2,"after":{"currentTerm":2,"lastLogIndex":0}}"#,
+      #"{"event":"committed","server":"c","index":2,"after":{"currentTerm":2,"lastLogIndex":1}}"#,
     ]
     let sent = [start] + Self.committed + [Self.heartbeat(leaderCommit: 2, to: "c")]
     let divergences = #""heartbeatsShowMatch""#
