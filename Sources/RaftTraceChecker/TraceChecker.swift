@@ -16,6 +16,7 @@ public struct TraceChecker {
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
   private var voteTerms = VoteTerms()
+  private var doubts = InputDoubts()
   private var events = 0
 
   /// Begins a check, by these layers, of events whose numbers these symbols resolve.
@@ -38,6 +39,7 @@ public struct TraceChecker {
   /// Takes in the events of a batch, with its gaps and assumed restarts.
   public mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
     for event in events { consider(event, dialect: batch.dialect, input: batch.source) }
+    doubts.add(batch.doubts)
     for (source, note) in batch.notes {
       switch note {
       case .gap: noteGap(dialect: batch.dialect, input: source)
@@ -150,6 +152,7 @@ public struct TraceChecker {
     report.serversInSeveralFiles = slots.serversInSeveralFiles
     report.serversInParts = slots.serversInParts
     suspicions.complete(&report, names)
+    report.limit(by: doubts)
     return report
   }
 }

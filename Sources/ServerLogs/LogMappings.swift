@@ -65,9 +65,7 @@ extension LogMapping {
   package func hasLines(in prefix: [UInt8]) -> Bool {
     if FrameSurvey(self, of: prefix).framedLines > 0 { return true }
     var matcher = LineMatcher(self)
-    var wrapped = WrappedLines()
     return prefix.nonEmptyLines.contains { line in
-      let line = wrapped.contents(of: line.span).map { $0[...] } ?? line
       switch try? matcher.matchContents(of: line.span).outcome {
       case .noRule(let shape), .rule(let shape, _): return !shapes[shape].isBare
       case .otherShape, nil: return false
@@ -78,11 +76,9 @@ extension LogMapping {
   /// How many whole lines of a log's first bytes follow a rule; so many lines are searched for a quotation before one is found.
   public func recognizedLines(in prefix: [UInt8], searches: Int = 300) -> Int {
     var matcher = LineMatcher(self, searches: searches)
-    var wrapped = WrappedLines()
     var count = 0
-    for line in prefix.nonEmptyLines {
-      let own = wrapped.contents(of: line.span) ?? Array(line)
-      if matcher.follows(own.span) { count += 1 }
+    for line in LineReader.unwrappingRecords(in: prefix).nonEmptyLines {
+      if matcher.follows(line.span) { count += 1 }
     }
     return count
   }

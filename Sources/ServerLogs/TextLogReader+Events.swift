@@ -79,14 +79,14 @@ extension TextLogReader {
       if matcher.mapping.rules[number].isStart { lives.noteUnknownStart() }
       if matcher.mapping.rules[number].events.isEmpty { return }
       lastReading = .noServer
-      tally.linesWithoutServer += 1
+      dropLine(line, rule: number)
       return
     }
     if refusesItself(server, number) {
       // The line names another server than the one that the file has shown: it is a third's.
       whose.subject.showSeveral()
       lastReading = .noServer
-      tally.linesWithoutServer += 1
+      dropLine(line, rule: number)
       return
     }
     addEvents(ofRule: number, of: server, line, to: &events)

@@ -1,12 +1,15 @@
 extension TextLogReader {
   /// What names the line's source outside of the program's own line.
-  func source(of whole: Span<UInt8>, before start: Int, _ outcome: LineMatcher.Outcome) -> LineSource? {
+  func source(of whole: Span<UInt8>, before start: Int, _ outcome: LineMatcher.Outcome, _ origin: LineOrigin)
+    -> LineSource?
+  {
     if start == 0 {
       let end = matcher.endOfIgnoredStart(outcome, whole)
       if let source = LineEnvelope.source(of: whole, before: end), source.kind == .collector { return source }
     }
     let own = LineEnvelope.source(of: whole, before: start) ?? LineEnvelope.column(behind: whole)
-    return own ?? wrapperSource ?? heading
+    // Words inside a wrapper that names the source are the program's own.
+    return own?.kind == .collector ? own : origin.source ?? own ?? heading
   }
 
   /// Makes the line's source that of what it tells, by what stands before the line and in its prefix.
@@ -36,8 +39,22 @@ extension TextLogReader {
     guard whose.subject.isUnknown, matcher.mapping.fileIsOfOneServer else { return nil }
     if let server = whose.serverOfFile { return server }
     guard mayBeNew || names.isOfNode(fileName) else { return nil }
-    whose.serverOfFile = names.serverOfFile(fileName, source: sources.hasSeveral ? whose.source : nil)
+    whose.serverOfFile = names.serverOfFile(fileName, source: namesServersBySource ? whose.source : nil)
     return whose.serverOfFile
+  }
+
+  /// Whether the file holds the logs of several sources, so that a pod or host is a better name than the file's.
+  private var namesServersBySource: Bool { sources.hasSeveral || sources.expectsSeveral }
+
+  /// Looks whether the first lines of an export come from several pods or hosts.
+  mutating func surveySources() {
+    let preview = lines.preview()
+    var first: [UInt8]?
+    while (try? preview.next()) != nil, !sources.expectsSeveral {
+      guard let name = preview.origin.source?.name, !name.isEmpty else { continue }
+      sources.expectsSeveral = name != first ?? name
+      first = first ?? name
+    }
   }
 
   /// The server with the group that the line is of: the one it names, or else that of the server's cluster.
@@ -68,11 +85,19 @@ extension TextLogReader {
   /// Takes note of a line that names its own server.
   mutating func show(_ server: ServerID) {
     whose.unnamedProcess = nil
-    guard whose.subject.show(server, symbols), let serverOfFile = whose.serverOfFile,
-      !mayHaveNewIdentity
-    else { return }
+    guard whose.subject.show(server, symbols) else { return }
+    defer { nameAfterSource(server) }
+    guard let serverOfFile = whose.serverOfFile, !mayHaveNewIdentity else { return }
     names.identify(serverOfFile, as: server)
     held.rename(serverOfFile, to: server)
+  }
+
+  /// Offers the pod or host of an export as the display name of the server that its lines name.
+  private func nameAfterSource(_ server: ServerID) {
+    guard lines.isUnwrapped, namesServersBySource, let source = whose.source, source.kind == .collector,
+      !source.name.isEmpty
+    else { return }
+    symbols.offerDisplayName(symbols.name(source.name.span), of: server)
   }
 
   /// Takes note of whose line it is and of which process, where a line that follows no rule tells it.
@@ -113,9 +138,8 @@ extension TextLogReader {
   ///
   /// The file is then a merge of logs, or holds excerpts of several, and lines that name no server could be anybody's from the
   /// first on.
-  static func isMerge(_ prefix: [UInt8], _ mapping: LogMapping, _ frames: FrameReading) -> Bool {
-    var reader = TextLogReader(
-      LineReader(ByteSource(bytes: prefix)), mapping: mapping, symbols: TraceSymbols())
+  static func isMerge(_ preview: LineReader, _ mapping: LogMapping, _ frames: FrameReading) -> Bool {
+    var reader = TextLogReader(preview, mapping: mapping, symbols: TraceSymbols())
     reader.looksAhead = false
     reader.frames = frames
     var events: [TraceEvent] = []

@@ -5,9 +5,10 @@ extension TextLogReader {
     guard isTold || isOfOther || whose.waiting.isWaiting, !whose.subject.isSeveral else { return false }
     lastReading = .waiting
     if isTold || isOfOther { (whose.hasNewProcess, whose.unnamedProcess) = (whose.serverOfFile != nil, nil) }
-    tally.linesWithoutServer += whose.waiting.add(
+    let dropped = whose.waiting.add(
       WaitingLines.Line(facts: facts, rule: number, number: line),
       begins: isTold ? .told : isOfOther ? .untold : nil)
+    drop(dropped)
     return true
   }
 
@@ -54,7 +55,7 @@ extension TextLogReader {
       guard !rule.events.isEmpty else { continue }
       guard rule.isStart || isHarmless, let server = ownerOfNamelessLine() else {
         if rule.isStart { lives.noteUnknownStart() }
-        tally.linesWithoutServer += 1
+        dropLine(line.number, rule: line.rule)
         continue
       }
       facts = line.facts

@@ -43,16 +43,19 @@ public struct TextLogReader: TraceReader {
   private var isOfPage = false
   private var ends = LineEnds()
   /// A line whose last number may have been cut, until the next line tells.
-  private var doubtful: (bytes: [UInt8], line: LineReader.Line)?
+  private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin)?
   /// The part of the file that the latest line is of.
   var file: FileID
   let fileName: String
   let symbols: TraceSymbols
   let names: ServerAliases
   var matcher: LineMatcher
-  private var wrapped = WrappedLines()
+  /// Nil until a line that the mapping cannot read has to be searched for them.
+  var electionPhrases: ElectionPhrases?
   var facts = LineFacts()
   var frames = FrameReading()
+  /// The origin of the latest line that was added to a folded one.
+  private var originOfFold = LineOrigin()
   /// The time that a log collector put before the latest line.
   var collectorTime: UInt64?
   /// Whether the collector's times are taken, as the first line has no other: the two may differ by a zone or by years, so that one
@@ -60,8 +63,6 @@ public struct TextLogReader: TraceReader {
   var hasCollectorTimes: Bool?
   var whose = SourceOwner()
   var sources = LineSources()
-  /// What the object names that a collector has made of the latest line.
-  var wrapperSource: LineSource?
   /// What the last heading of a file within the file names.
   var heading: LineSource?
   var lives = ProcessIncarnations()
@@ -118,7 +119,7 @@ public struct TextLogReader: TraceReader {
   public mutating func release(into events: inout [TraceEvent]) {
     releaseUnnamed(into: &events)
     releaseHarmless(whose.waiting.take(), &events)
-    tally.linesWithoutServer += sources.releaseWaiting()
+    drop(sources.releaseWaiting())
     held.releaseAll(to: &events)
   }
 
@@ -130,8 +131,7 @@ public struct TextLogReader: TraceReader {
       guard let line = try lines.next() else {
         if let (bytes, line) = frames.folds?.finish() { try readJoined(bytes, line, into: &events) }
         if let seam, seam.fits { try settleDoubt(before: seam.next.prefix(1024).span, into: &events) }
-        if doubtful != nil { tally.cutLines += 1 }
-        doubtful = nil
+        if let (bytes, line, _) = doubtful.take() { skipTruncated(bytes.span, line) }
         if seam?.fits != true { release(into: &events) }
         return false
       }
@@ -139,17 +139,18 @@ public struct TextLogReader: TraceReader {
       latestLine = line.number
       let before = tally.events
       try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
-        seam?.consider(bytes)
+        seam?.consider(bytes, lines.origin)
         tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
         if frames.folds != nil {
+          defer { originOfFold = lines.origin }
           if let (joined, first) = frames.folds?.add(bytes, line) {
             try readJoined(joined, first, into: &events)
           }
         } else if isOfPage {
-          try read(PageText.line(bytes).span, line, into: &events)
+          try read(PageText.line(bytes).span, line, lines.origin, into: &events)
         } else {
-          try read(bytes, line, into: &events)
+          try read(bytes, line, lines.origin, into: &events)
         }
       }
       if tally.events == before { tally.linesWithoutEvents += 1 }
@@ -170,17 +171,24 @@ public struct TextLogReader: TraceReader {
 
   private mutating func lookAhead() throws(ReadingError) {
     looksAhead = false
-    var prefix = lines.prefix(LineReader.probeLength)
+    lines.unwrap(.cautious)
+    let prefix = lines.prefix(LineReader.probeLength)
     isOfPage = PageText.occurs(in: prefix)
     if LineOrder.isNewestFirst(prefix) {
-      try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
-      prefix = lines.prefix(LineReader.probeLength)
+      do throws(ReadingError) {
+        try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
+      } catch {
+        throw ReadingError(file: lines.name, kind: .orderNotRestorable)
+      }
+    }
+    if lines.unwrapping.isReversed {
       symbols.noteTurned(file)
       seam = nil
-      parts.instantsAreUnordered = true
     }
-    frames = FrameReading(matcher.mapping, prefix: prefix)
-    if matcher.mapping.fileIsOfOneServer, Self.isMerge(prefix, matcher.mapping, frames) {
+    parts.instantsAreUnordered = lines.unwrapping.isReversed || lines.unwrapping.isOrderUncertain
+    if lines.isUnwrapped { surveySources() }
+    frames = FrameReading(matcher.mapping, prefix: lines.prefix(LineReader.probeLength))
+    if matcher.mapping.fileIsOfOneServer, Self.isMerge(lines.preview(), matcher.mapping, frames) {
       whose.subject.showSeveral()
     }
   }
@@ -189,32 +197,28 @@ public struct TextLogReader: TraceReader {
     _ bytes: [UInt8], _ line: LineReader.Line, into events: inout [TraceEvent]
   ) throws(ReadingError) {
     let text = isOfPage ? PageText.line(bytes.span) : bytes
-    try read(text.span, line, isCertain: true, into: &events)
+    try read(text.span, line, originOfFold, isCertain: true, into: &events)
   }
 
   /// Reads the line that was doubtful, unless what follows shows that it was cut.
   private mutating func settleDoubt(
     before next: Span<UInt8>, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    guard let (bytes, line) = doubtful else { return }
+    guard let (bytes, line, origin) = doubtful else { return }
     doubtful = nil
     if LineEnds.isOfOneLog(bytes.span, next) {
-      try read(bytes.span, line, isCertain: true, into: &events)
+      try read(bytes.span, line, origin, isCertain: true, into: &events)
     } else {
-      tally.cutLines += 1
+      skipTruncated(bytes.span, line)
     }
   }
 
   private mutating func read(
-    _ line: Span<UInt8>, _ place: LineReader.Line, isCertain: Bool = false, into events: inout [TraceEvent]
+    _ line: Span<UInt8>, _ place: LineReader.Line, _ origin: LineOrigin, isCertain: Bool = false,
+    into events: inout [TraceEvent]
   ) throws(ReadingError) {
     let isOfWindows = line.count > 0 && line[line.count - 1] == UInt8(ascii: "\r")
     let (whole, line) = (line.extracting(droppingLast: isOfWindows ? 1 : 0), place)
-    if let contents = wrapped.contents(of: whole) {
-      wrapperSource = wrapped.source(of: whole)
-      defer { wrapperSource = nil }
-      return try read(contents.span, line, isCertain: true, into: &events)
-    }
     lastReading = .otherShape
     if recordsEvents { lastEvents = [] }
     let outcome: LineMatcher.Outcome
@@ -223,47 +227,55 @@ public struct TextLogReader: TraceReader {
       (outcome, contents) = try matcher.matchBeforeBlanks(whole)
     } catch {
       guard !line.isTerminated, error.isOfMissingBytes else {
+        noteUnread(whole, line, .unparsed)
         throw error.reading(file: lines.name, line: line.number)
       }
-      return leaveCut(whole, .otherShape)
+      return leaveCut(whole, line, .otherShape)
     }
     if let framed = matchFrame(whole, outcome, contents) {
       let start = LineEnvelope.contents(of: whole)?.lowerBound ?? 0
       let collector = LineEnvelope.source(of: whole, before: start).flatMap {
         $0.kind == .collector ? $0 : nil
       }
-      enterSource(collector ?? wrapperSource ?? sourceOfFrame ?? heading, framed.text.span, framed.outcome)
-      collectorTime = nil
+      enterSource(collector ?? origin.source ?? sourceOfFrame ?? heading, framed.text.span, framed.outcome)
+      collectorTime = origin.time.map { UInt64(bitPattern: $0) }
       return try read(
-        framed.text.span, of: whole, line, framed.outcome, isCertain: isCertain, isWhole: framed.isEnclosed,
+        framed.text.span, of: whole, line, origin, framed.outcome, isCertain: isCertain,
+        isWhole: framed.isEnclosed,
         into: &events)
     }
     let bytes = whole.extracting(contents)
     if hasCollectorTimes != false {
-      collectorTime = contents.lowerBound == 0 ? nil : LineEnvelope.time(of: whole)
+      collectorTime =
+        origin.time.map { UInt64(bitPattern: $0) }
+        ?? (contents.lowerBound == 0 ? nil : LineEnvelope.time(of: whole))
     }
     if let named = LineEnvelope.heading(whole) ?? LineEnvelope.serverInComment(whole) {
       heading = named
     } else if outcome != .otherShape {
-      enterSource(source(of: whole, before: contents.lowerBound, outcome) ?? sourceOfFrame, bytes, outcome)
+      enterSource(
+        source(of: whole, before: contents.lowerBound, outcome, origin) ?? sourceOfFrame, bytes, outcome)
     }
-    try read(bytes, of: whole, line, outcome, isCertain: isCertain, isWhole: false, into: &events)
+    if outcome == .otherShape || !outcome.isRule && contents.lowerBound > 0, line.isTerminated {
+      noteUnread(whole, line, .unknownFormat)
+    }
+    try read(bytes, of: whole, line, origin, outcome, isCertain: isCertain, isWhole: false, into: &events)
   }
 
   /// Reads the matched part of a line, unless a value in it may have been cut.
   private mutating func read(
-    _ bytes: Span<UInt8>, of whole: Span<UInt8>, _ line: LineReader.Line, _ outcome: LineMatcher.Outcome,
-    isCertain: Bool, isWhole: Bool, into events: inout [TraceEvent]
+    _ bytes: Span<UInt8>, of whole: Span<UInt8>, _ line: LineReader.Line, _ origin: LineOrigin,
+    _ outcome: LineMatcher.Outcome, isCertain: Bool, isWhole: Bool, into events: inout [TraceEvent]
   ) throws(ReadingError) {
     guard line.isTerminated || isWhole || matcher.isWhole(outcome, bytes) else {
-      return leaveCut(bytes, outcome)
+      return leaveCut(bytes, line, outcome)
     }
-    if !isCertain, !recordsEvents, outcome.isRule {
+    if !isCertain, !origin.isDelimited, !recordsEvents, outcome.isRule {
       switch ends.consider(whole.extracting(0..<PageText.end(of: whole))) {
       case .whole: break
-      case .cut: return leaveCut(bytes, outcome)
+      case .cut: return leaveCut(bytes, line, outcome)
       case .doubtful:
-        doubtful = (whole.withUnsafeBufferPointer { Array($0) }, line)
+        doubtful = (whole.withUnsafeBufferPointer { Array($0) }, line, origin)
         return
       }
     }
@@ -271,14 +283,17 @@ public struct TextLogReader: TraceReader {
     do throws(LineFault) {
       try read(bytes, lineOffset + line.number, outcome, into: &events)
     } catch {
+      noteUnread(whole, line, .unparsed)
       throw ReadingError(file: lines.name, line: line.number, kind: error.kind)
     }
   }
 
   /// Takes nothing from a last line: `at index 14` may have been going to be `at index 147`.
-  private mutating func leaveCut(_ bytes: Span<UInt8>, _ outcome: LineMatcher.Outcome) {
+  private mutating func leaveCut(
+    _ bytes: Span<UInt8>, _ line: LineReader.Line, _ outcome: LineMatcher.Outcome
+  ) {
     lastReading = .cut
-    tally.cutLines += 1
+    skipTruncated(bytes, line)
     if recordsEvents { record(bytes, outcome) }
   }
 }

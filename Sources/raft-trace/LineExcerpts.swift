@@ -15,6 +15,8 @@ struct LineExcerpts {
     var file: String
     var kept: Set<Int>
     var texts: [Int: [UInt8]] = [:]
+    /// For an export, whose entries are counted in place of its lines, the place of each in the file.
+    var labels: [Int: String] = [:]
     var lineCount = 0
   }
 
@@ -40,8 +42,14 @@ struct LineExcerpts {
       guard let lines = kept[name] ?? (kept.keys.count { RotatedName($0).log == log } > 1 ? [] : nil) else {
         continue
       }
-      sources.append(
-        try Self.read(LineReader(try files.source(number)), Source(file: name, kept: Set(lines))))
+      let reader = LineReader(try files.source(number))
+      reader.skipHole()
+      if let unwrapping = symbols.entryLocator(ofFile: name) as? Unwrapping, !unwrapping.keepsLines {
+        reader.unwrap(like: unwrapping)
+        sources.append(try Self.readEntries(reader, numbers: Set(lines)))
+      } else {
+        sources.append(try Self.read(reader, Source(file: name, kept: Set(lines))))
+      }
     }
   }
 
@@ -130,10 +138,15 @@ struct LineExcerpts {
     return ending.map { String(name.dropLast($0.count)) } ?? name
   }
 
-  /// The numbers of the lines by file, in order.
+  /// The numbers of the lines by file, in order; of an export, the numbers that its reader gives to the entries.
   private static func lines(of trace: RecordedTrace, _ symbols: TraceSymbols) -> [String: [Int]] {
     var lines: [String: Set<Int>] = [:]
     for line in trace.lines where line.event.position.line > 0 {
+      let file = symbols[line.event.position.file]
+      if symbols.entryLocator(ofFile: file)?.renumbers == true {
+        lines[file, default: []].insert(Int(line.event.position.line))
+        continue
+      }
       let needed = symbols.earlierContext(of: line.event.position) + [line.event.position]
       for place in needed.map(symbols.located) {
         lines[symbols[place.file], default: []].insert(Int(place.line))
@@ -142,10 +155,35 @@ struct LineExcerpts {
     return lines.mapValues { $0.sorted() }
   }
 
+  /// Reads the program's own lines of an export, oldest first, each after the name of its pod or host.
+  private static func readEntries(_ reader: LineReader, numbers: Set<Int>) throws(ReadingError) -> Source {
+    var source = Source(file: reader.name, kept: [])
+    var latestKept = 0
+    while true {
+      do throws(ReadingError) {
+        guard let line = try reader.next() else { return source }
+        source.lineCount += 1
+        let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
+        let name = reader.origin.source?.name ?? []
+        source.labels[source.lineCount] = entry > 0 ? "\(number)#\(entry)" : "\(number)"
+        source.texts[source.lineCount] =
+          (name.isEmpty ? [] : name + " | ".utf8)
+          + reader.withBytes(of: line) { $0.withUnsafeBufferPointer { Array($0) } }
+        if numbers.contains(line.number) {
+          source.kept.insert(source.lineCount)
+          latestKept = source.lineCount
+        }
+        let distant = source.lineCount - contextLength - 1
+        if distant > latestKept { (source.texts[distant], source.labels[distant]) = (nil, nil) }
+      } catch {
+        guard error.linesBehindAreReadable else { throw error }
+      }
+    }
+  }
+
   /// Reads the lines that are kept, and those that stand closely before them.
   private static func read(_ reader: LineReader, _ source: Source) throws(ReadingError) -> Source {
     var source = source
-    reader.skipHole()
     let kept = source.kept.sorted()
     var next = 0
     while true {
@@ -169,11 +207,13 @@ struct LineExcerpts {
   private static func text(of source: Source) -> [UInt8] {
     var text: [UInt8] = []
     let lines = source.kept.sorted()
-    let width = lines.last.map { String($0).count } ?? 1
+    func label(_ line: Int) -> String { source.labels[line] ?? String(line) }
+    let width = lines.map { label($0).count }.max() ?? 1
     var last = 0
     for line in lines {
       text += gap(line - last - 1, width)
-      text += Array("\(padded(line, width))  ".utf8) + (source.texts[line] ?? []) + [UInt8(ascii: "\n")]
+      text +=
+        Array("\(padded(label(line), width))  ".utf8) + (source.texts[line] ?? []) + [UInt8(ascii: "\n")]
       last = line
     }
     return text + gap(source.lineCount - last, width)
@@ -185,8 +225,7 @@ struct LineExcerpts {
     return Array("\(String(repeating: " ", count: width))  … \(lines)\n".utf8)
   }
 
-  private static func padded(_ number: Int, _ width: Int) -> String {
-    let digits = String(number)
-    return String(repeating: " ", count: max(width - digits.count, 0)) + digits
+  private static func padded(_ label: String, _ width: Int) -> String {
+    String(repeating: " ", count: max(width - label.count, 0)) + label
   }
 }

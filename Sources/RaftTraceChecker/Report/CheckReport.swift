@@ -28,6 +28,8 @@ public struct CheckReport: Sendable {
   public var violations: [Violation]
   /// What the replay against Raft's steps found; nil where it was not asked for.
   public var conformance: ConformanceResult?
+  /// Why the verdict cannot be `conforms`, whatever the properties say.
+  package internal(set) var reservation: Reservation?
 
   public init(
     verdict: Verdict, events: Int, servers: [ServerID], groups: Int, properties: [PropertyResult],
@@ -52,7 +54,7 @@ public struct CheckReport: Sendable {
     var report = self
     report.properties.removeAll { !names.contains($0.name) }
     report.violations.removeAll { !names.contains($0.property) }
-    report.verdict = Verdict(report.properties, conformance)
+    report.decide()
     if !names.contains(.electionSafety) { report.rivals = [] }
     if !names.contains(.leaderCompleteness) { report.possibleLosses = [] }
     report.isRestricted = true

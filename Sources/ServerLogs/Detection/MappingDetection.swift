@@ -26,11 +26,9 @@ package struct MappingDetection {
 
   /// Looks at the first bytes of a log; the mappings named in `excluded` are not considered.
   private init(_ prefix: [UInt8], excluding excluded: Set<String>) {
-    var wrapped = WrappedLines()
     var bounds = [Int](repeating: 0, count: LogMappings.files.count)
     var present: UInt64 = 0
-    for line in prefix.nonEmptyLines {
-      let bytes = wrapped.contents(of: line.span).map { $0[...] } ?? line
+    for bytes in LineReader.unwrappingRecords(in: prefix).nonEmptyLines {
       let hits = MappingKeywords.builtIn.hits(in: bytes.span)
       guard hits.any != 0 else { continue }
       lines.append(Line(bytes: bytes, hits: hits))

@@ -16,6 +16,8 @@ struct LineSources {
   private var processes: [LineSource: LineSource] = [:]
   /// Whether the lines are of several servers, as far as their sources tell.
   private(set) var hasSeveral = false
+  /// Whether a look ahead has found several pods or hosts, before their lines are read.
+  var expectsSeveral = false
   /// Whether the latest line is of a process that no line of a rule has shown yet: it may be the server's of the one before.
   private(set) var isUndecided = false
 
@@ -64,10 +66,10 @@ struct LineSources {
     latest = source
   }
 
-  /// How many lines of other sources than the latest line's wait for their server in vain.
-  mutating func releaseWaiting() -> Int {
+  /// The lines of other sources than the latest line's that wait for their server in vain, in no particular order.
+  mutating func releaseWaiting() -> [WaitingLines.Line] {
     defer { others = [:] }
-    return others.values.reduce(0) { $0 + $1.waiting.count }
+    return others.values.flatMap(\.waiting.all)
   }
 
   /// Gives a new owner the name of its source: that of the place is enough for the first process there.

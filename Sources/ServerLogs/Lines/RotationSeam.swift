@@ -11,8 +11,13 @@ package struct RotationSeam {
   /// Nil where the next file's times are not found at once, or its lines stand with the newest on top.
   package init?(before next: LineReader) {
     let prefix = next.prefix(LineReader.probeLength)
-    let times = prefix.nonEmptyLines.lazy.compactMap { Self.time(of: $0.span) }
-    let time = times.first
+    let preview = next.preview()
+    var time: Int64?
+    while time == nil, let line = try? preview.next() {
+      time = preview.withBytes(of: line) { Self.time(of: $0, preview.origin) }
+    }
+    // The events of an export are located by the file that they are read from.
+    guard !next.unwrapping.isReversed, !next.unwrapping.renumbers else { return nil }
     guard time != nil || prefix.count < LineReader.probeLength, !LineOrder.isNewestFirst(prefix) else {
       return nil
     }
@@ -20,8 +25,8 @@ package struct RotationSeam {
   }
 
   /// Takes note of a line of the earlier file.
-  mutating func consider(_ line: Span<UInt8>) {
-    guard let time = Self.time(of: line) else { return }
+  mutating func consider(_ line: Span<UInt8>, _ origin: LineOrigin) {
+    guard let time = Self.time(of: line, origin) else { return }
     (firstTime, lastTime) = (firstTime ?? time, time)
   }
 
@@ -33,20 +38,20 @@ package struct RotationSeam {
     return nextTime >= last && nextTime > firstTime ?? .max
   }
 
-  private static func time(of line: Span<UInt8>) -> Int64? {
-    TimeText.first(in: line) ?? TimeText.syslogDate(in: line)
+  private static func time(of line: Span<UInt8>, _ origin: LineOrigin) -> Int64? {
+    origin.time ?? TimeText.first(in: line) ?? TimeText.syslogDate(in: line)
   }
 }
 
 extension TextLogReader {
   /// At the end of a file, the reader of the next one with all that this has learned; nil where it does not go on there.
   package func continued(upTo next: RotationSeam?) -> TextLogReader? {
-    guard let seam, seam.fits else { return nil }
+    guard let seam, seam.fits, !lines.unwrapping.renumbers else { return nil }
     var reader = self
     (reader.lines, reader.seam, reader.tally) = (seam.next, next, ReadingTally())
     reader.seam?.firstTime = seam.firstTime
     reader.seam?.lastTime = seam.lastTime
-    reader.lineOffset += tally.lines
+    reader.lineOffset += max(tally.lines, latestLine)
     reader.skippedLinesOfOlderFile = dialect.coverage == .partial
     symbols.note(
       TraceSymbols.Sequel(file: symbols.file(seam.next.name), offset: UInt32(clamping: reader.lineOffset)),

@@ -30,24 +30,25 @@ struct WaitingLines {
   private(set) var earlier: [[Line]] = []
 
   var count: Int { earlier.reduce(lines.count) { $0 + $1.count } }
+  var all: [Line] { earlier.joined() + lines }
   var isFull: Bool { count >= Self.lineMaximum }
 
-  /// Lets a line wait, the first of a process where it `begins` one; returns how many lines are nobody's for it.
-  mutating func add(_ line: Line, begins: Beginning?) -> Int {
+  /// Lets a line wait, the first of a process where it `begins` one; returns the lines that must be dropped.
+  mutating func add(_ line: Line, begins: Beginning?) -> [Line] {
     if begins == .told { isTold = true }
     if begins == .untold, !lines.isEmpty,
       !LineNumbering.mayBegin(line.facts.sequence) || !isTold && lines.count < LineNumbering.firstLineCount
     {
-      return giveUp() + 1
+      return giveUp() + [line]
     }
     // A process may print several lines of that kind, but none of them twice.
     if begins != nil, lines.contains(where: { $0.rule == line.rule || line.facts.sequence != nil }) {
       endProcess()
     }
-    guard !isBroken, lines.count < Self.lineMaximum else { return 1 }
+    guard !isBroken, lines.count < Self.lineMaximum else { return [line] }
     isWaiting = true
     lines.append(line)
-    return 0
+    return []
   }
 
   /// Takes note that the next name is not that of the latest process.
@@ -56,11 +57,11 @@ struct WaitingLines {
     lines = []
   }
 
-  /// Takes note that the lines wait in vain; returns how many they are.
-  mutating func giveUp() -> Int {
+  /// Takes note that the lines wait in vain; returns them.
+  mutating func giveUp() -> [Line] {
     isBroken = isWaiting
     defer { (lines, earlier) = ([], []) }
-    return count
+    return all
   }
 
   /// The lines of the processes before the latest, which wait no longer.

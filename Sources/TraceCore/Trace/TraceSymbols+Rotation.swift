@@ -28,6 +28,7 @@ extension TraceSymbols {
 
   /// The file and line at which a person finds a position, with the context lines that stand in the same file.
   public func located(_ position: SourcePosition) -> SourcePosition {
+    if let entry = locatedEntry(position) { return entry }
     guard !sequels.isEmpty,
       let sequel = sequels[self[position.file]]?.last(where: { $0.offset < position.line })
     else { return position }

@@ -23,6 +23,8 @@ public final class TraceSymbols {
   private var partsOfSources: [FileID: [Int: FileID]] = [:]
   /// By the name of the oldest file of a rotated log, the others in their order.
   var sequels: [String: [Sequel]] = [:]
+  /// By file name, where the entries of an export are, and the file number of positions that were already located.
+  var exports: [String: (locator: any EntryLocator, locatedFile: FileID?)] = [:]
   /// By the server that stands for them, all others that are the same.
   private var united: [ServerID: [ServerID]] = [:]
   private var configurationNumbers: [Configuration: UInt32] = [:]

@@ -16,6 +16,8 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   private var parser: NativeEventParser
   /// Only blank lines were seen so far.
   private var isAtFirstLine = true
+  /// The pod or process that wrote the header, if a collector names it.
+  private var headerSource: LineSource?
   private var hasEnded = false
   private let symbols: TraceSymbols
   private var directives: DirectiveInterpreter
@@ -102,6 +104,10 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
         return pending = .directive(try NativeDirective(line), line: number)
       }
       guard NativeHeader.isHeader(line) else { throw error }
+      // In an export of several pods or processes, each begins with the same header.
+      if lines.origin.source != headerSource, try NativeHeader(line).dialect == directives.headerDialect {
+        return tally.linesWithoutEvents += 1
+      }
       throw NativeScanner.malformed(
         "another header", expected: "an event; a header is allowed only at the start of the file")
     }
@@ -118,6 +124,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     let header = try NativeHeader(line)
     directives.headerDialect = header.dialect
     producer = header.producer
+    headerSource = lines.origin.source
     return true
   }
 

@@ -67,7 +67,6 @@ struct FileSelection {
   private static func fits(_ format: InputFormat, _ path: String, _ table: FormatTable) -> Bool {
     guard let source = try? ByteSource(path: path) else { return false }
     let lines = table.lines(of: source, as: format)
-    lines.skipHole()
     let prefix = lines.prefix(FormatTable.prefixLength)
     return format.fit(prefix) > 0 || format.mapping?.hasLines(in: prefix) ?? false
   }
@@ -80,8 +79,7 @@ struct FileSelection {
       return Platform.status(of: path) != nil
         && [".log", ".ndjson", ".jsonl", ".wal"].contains(where: name.hasSuffix)
     }
-    let lines = LineReader(source)
-    lines.skipHole()
+    let lines = options.table.lines(of: source)
     let prefix = lines.prefix(FormatTable.prefixLength)
     return lines.faultBehind != nil || options.format == nil && looksLikeRaftLog(prefix)
   }

@@ -77,26 +77,39 @@ public struct FormatTable: Sendable {
   public func traces(among paths: [String]) -> [String] {
     let known = paths.filter { path in
       guard let lines = try? self.lines(of: ByteSource(path: path)) else { return false }
-      lines.skipHole()
       return (try? guess(lines)) != nil
     }
     let logs = Set(known.map { RotatedName($0).log })
     return paths.filter { logs.contains(RotatedName($0).log) }
   }
 
-  /// The lines of a source, cleaned as far as the user's mappings allow.
+  /// The lines of a source, cleaned as far as the user's mappings allow and without collectors' wrappers.
   func lines(of source: ByteSource, as format: InputFormat? = nil) -> LineReader {
     if source.cleaning == .full,
       (own + [format]).contains(where: { $0?.mapping?.cleaning == .keepingColours })
     {
       source.cleaning = .keepingColours
     }
-    return LineReader(source)
+    let lines = LineReader(source)
+    if format == nil || format?.mapping != nil { lines.skipHole() }
+    unwrap(lines, as: format)
+    return lines
   }
 
-  /// Whether the input has the marks of a trace, and so is no log.
-  func isMarked(_ lines: LineReader) -> Bool {
-    Self.best(of: marked, for: lines.prefix(Self.prefixLength)) != nil
+  /// Removes collectors' wrappers, and from a trace also the lines of other programs.
+  private func unwrap(_ lines: LineReader, as format: InputFormat?) {
+    if let format, InputFormat.ofDisks.contains(where: { $0.name == format.name }) { return }
+    let traces = format.map { $0.mapping == nil ? [$0] : [] } ?? marked
+    let mappings = (own + [format]).compactMap { $0?.mapping }.filter { !$0.isOfKnownSystem }
+    lines.unwrap(
+      WrapperDetector { prefix, claimants in
+        if claimants == .documents { return Self.best(of: traces.filter(\.isDocument), for: prefix) != nil }
+        return Self.best(of: traces, for: prefix) != nil
+          || (mappings + (claimants == .all ? builtIn : [])).contains {
+            $0.recognizedLines(in: prefix, searches: 0) > 0
+          }
+      })
+    if lines.isUnwrapped { lines.keepSources(ofTraceAmong: traces) }
   }
 
   /// nil where none fits at all.

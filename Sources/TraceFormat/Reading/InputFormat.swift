@@ -49,6 +49,14 @@ public enum InputFormat: Sendable {
     }
   }
 
+  /// Whether a file is one JSON document, which must not be taken for an export.
+  var isDocument: Bool {
+    switch self {
+    case .tlcJSON, .itf, .fizzBee: true
+    default: false
+    }
+  }
+
   /// The mapping through which a log is read; nil for other formats.
   var mapping: LogMapping? { if case .mapped(let mapping) = self { mapping } else { nil } }
 

@@ -38,6 +38,10 @@ public struct TraceInput {
     var isStopped = false
     fileprivate var progress = RaftProgress()
     var hasEnded = false
+    /// Whether events were passed on with the claim that the lines of all servers are in one order.
+    var wasOrdered = false
+    /// The lines of a trace that could not be parsed and are about elections.
+    var unread = UnreadElectionLines()
     /// The file that follows this one in a rotated log, by their names.
     var successor: Int?
     var awaitsPredecessor = false
@@ -85,14 +89,7 @@ public struct TraceInput {
     let readers = sources.map { table.lines(of: $0, as: format) }
     let guesses = readers.map { lines in
       Result { () throws(ReadingError) in
-        if let format {
-          guard format.mapping != nil else { return format }
-          lines.skipHole()
-          try lines.takeOutOfExport()
-          return format
-        }
-        lines.skipHole()
-        try lines.takeOutOfExport { table.isMarked(lines) }
+        if let format { return format }
         return try table.guess(lines)
       }
     }
@@ -147,6 +144,9 @@ public struct TraceInput {
     _ lines: LineReader, _ format: InputFormat, _ symbols: TraceSymbols, _ aliases: ServerAliases
   ) {
     files.append(File(name: lines.name, format: format))
+    if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
+    // A log's reader decides on the direction itself, because it also looks at the program's own times.
+    if lines.unwrapping.isReversed, format.mapping == nil { symbols.noteTurned(symbols.file(lines.name)) }
     sources.append(Source(lines: lines, reader: format.reader(lines, symbols: symbols, aliases: aliases)))
   }
 
@@ -170,6 +170,7 @@ public struct TraceInput {
   private func currentDialect(of file: Int) -> SourceDialect {
     var dialect = sources[file].reader.dialect
     if files[file].errorCount > 0 { dialect.isComplete = false }
+    if sources[file].lines.unwrapping.hasSeveralSources { dialect.isOrdered = false }
     return options.overriding(dialect)
   }
 
@@ -192,6 +193,8 @@ public struct TraceInput {
     public internal(set) var endsInGap = false
     /// What happened after the events, with the source that it affects.
     package internal(set) var notes: [(source: Int, note: ReadingNote)] = []
+    /// What limits the verdict; the last batch of each file has it.
+    package internal(set) var doubts = InputDoubts()
   }
 
   /// Reads the input to its end and passes each batch to a closure.
@@ -226,12 +229,20 @@ public struct TraceInput {
       if !isStopped { for note in section.notes { take(note, into: &batch) } }
     } else {
       for line in sources[next].reader.tally.assumedStarts.dropFirst(files[next].tally.assumedStarts.count) {
-        batch.notes.append((file, .assumedStart(location: "\(files[next].name):\(line)")))
+        batch.notes.append(
+          (
+            file,
+            .assumedStart(location: "\(files[next].name):\(sources[next].lines.unwrapping.line(of: line))")
+          ))
       }
     }
     if let fault { take(fault, of: next, into: &batch) }
     batch.dialect = currentDialect(of: next)
     files[next].tally = sources[next].reader.tally
+    files[next].tally.unreadElectionLines.add(sources[next].lines.unwrapping.unread)
+    files[next].tally.unreadElectionLines.add(sources[next].unread)
+    if batch.dialect.isOrdered { sources[next].wasOrdered = true }
+    if sources[next].hasEnded { batch.doubts = doubts(of: next) }
     for event in events[start...] { sources[next].progress.advance(past: event) }
     symbols.logOwners.note(events[start...])
     if sources[next].hasEnded { goOn(from: next) } else { queue.add(next, at: sources[next].progress) }
@@ -246,7 +257,11 @@ public struct TraceInput {
       return nil
     } catch {
       // If the file was cut, report that instead of its incomplete last line.
-      return sources[file].lines.faultBehind ?? error
+      let lines = sources[file].lines
+      if files[file].format.mapping == nil, let line = error.line {
+        lines.considerLatestLine(lines.unwrapping.line(of: line), in: &sources[file].unread)
+      }
+      return lines.faultBehind ?? lines.unwrapping.located(error)
     }
   }
 

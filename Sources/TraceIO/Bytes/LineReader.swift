@@ -27,20 +27,36 @@ public final class LineReader {
   /// The length in bytes of the buffer, which grows with the longest line.
   public var bufferLength: Int { buffer.count }
 
+  /// Where the latest line came from, if a collector's wrapper was removed from it.
+  package private(set) var origin = LineOrigin()
+  /// What is removed from the lines, and what that has revealed.
+  package let unwrapping: Unwrapping
+  /// False once wrappers were looked for.
+  var mayUnwrap = true
+
+  let lineLengthMaximum: Int
   private let source: ByteSource
-  private let lineLengthMaximum: Int
+  /// Fills the buffer in place of the source, one entry at a time.
+  private var stage: (any EntryReader)?
+  /// With a stage, what is known about each line in the buffer.
+  private var marks: ArraySlice<Mark> = []
   private var buffer: [UInt8]
   /// The length to which the buffer grows as more is read; a small file never needs it.
   private let readLength: Int
   /// The bytes of the buffer that belong to no line yet.
   private var unread = 0..<0
   private var number = 0
-  /// -1 where the lines come from the last to the first.
-  private var step = 1
-  /// The number of a line without a newline that comes first, as the lines come from the last to the first.
-  private var unterminatedNumber: Int?
+  /// Where the latest line is in the buffer.
+  private var latest = 0..<0
   private var sourceHasEnded = false
   private var failure: ReadingError?
+
+  private struct Mark {
+    var number: Int
+    var origin: LineOrigin
+    var isTerminated: Bool
+    var fault: LogEntry.Fault?
+  }
 
   /// Reads `bufferLength` bytes at a time; the buffer grows up to twice the longest line.
   public init(
@@ -51,7 +67,23 @@ public final class LineReader {
     self.lineLengthMaximum = lineLengthMaximum
     readLength = bufferLength
     buffer = [UInt8](repeating: 0, count: min(bufferLength, 8 << 10))
+    unwrapping = Unwrapping()
+    unwrapping.removesColours = source.cleaning == .full
     source.startCleaning()
+  }
+
+  /// Reads text that is already clean.
+  convenience init(text: [UInt8]) {
+    self.init(ByteSource(bytes: []), bufferLength: 1)
+    (buffer, unread, sourceHasEnded) = (text, text.indices, true)
+  }
+
+  /// Continues where another reader is, which must not read on.
+  private init(continuing other: LineReader) {
+    (source, stage, marks, unwrapping) = (other.source, other.stage, other.marks, other.unwrapping)
+    (lineLengthMaximum, readLength) = (other.lineLengthMaximum, other.readLength)
+    (buffer, unread, number) = (other.buffer, other.unread, other.number)
+    (sourceHasEnded, failure, mayUnwrap) = (other.sourceHasEnded, other.failure, false)
   }
 
   /// Moves to the next line; nil at the end.
@@ -81,6 +113,12 @@ public final class LineReader {
     }
   }
 
+  /// Counts the latest line, which could not be parsed and has this number in the file, if it is about an election.
+  package func considerLatestLine(_ line: Int, in unread: inout UnreadElectionLines) {
+    let text = Array(buffer[latest])
+    unread.consider(text.span, .unparsed, line: line)
+  }
+
   /// Returns up to `count` of the next bytes without consuming them; fewer only where the input ends.
   ///
   /// Serves guessing the format, before the first line is asked for.
@@ -89,10 +127,21 @@ public final class LineReader {
     return Array(buffer[unread].prefix(count))
   }
 
+  /// A reader of the lines that format detection examines, with their origins; this reader does not move.
+  package func preview() -> LineReader {
+    let text = prefix(Self.probeLength)
+    let copy = LineReader(continuing: self)
+    (copy.buffer, copy.unread) = (text, text.indices)
+    (copy.sourceHasEnded, copy.failure) = (true, nil)
+    return copy
+  }
+
   /// Passes over the zeros with which a file begins that was truncated under its writer; a few may be of a binary format.
   public func skipHole() {
     let holeMinimum = 64
-    guard prefix(1) == [0], prefix(holeMinimum).count(where: { $0 == 0 }) == holeMinimum else { return }
+    guard stage == nil, prefix(1) == [0], prefix(holeMinimum).count(where: { $0 == 0 }) == holeMinimum else {
+      return
+    }
     repeat {
       // A file of nothing else keeps some, for the message.
       let end =
@@ -121,35 +170,33 @@ public final class LineReader {
   ///
   /// All of them are held in memory; throws `inputTooLong` past a maximum, and what the source throws.
   public func turnRound(lengthMaximum: Int) throws(ReadingError) {
-    precondition(number == 0 && step == 1, "the lines are turned round once, and before they are read")
-    let bytes = try readToEnd(lengthMaximum: lengthMaximum)
-    let isTerminated = bytes.last == UInt8(ascii: "\n")
-    let lines = (isTerminated ? bytes.dropLast() : bytes[...]).split(
-      separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    buffer = []
-    buffer.reserveCapacity(bytes.count + 1)
-    for line in lines.reversed() {
-      buffer += line
-      buffer.append(UInt8(ascii: "\n"))
+    precondition(number == 0, "the lines are reversed before they are read")
+    var failure: ReadingError?
+    insertStage { lines in
+      let reversed = OrderedEntries(
+        LineEntries(lines), plan: .reverse(lengthMaximum: lengthMaximum), name: name, unwrapping: unwrapping)
+      do throws(ReadingError) { try reversed.prepare() } catch { failure = error }
+      return reversed
     }
-    unread = buffer.indices
-    number = lines.count + 1
-    step = -1
-    unterminatedNumber = isTerminated ? nil : lines.count
+    if let failure { throw failure }
   }
 
-  /// Lets what a body makes of all bytes be the lines, before the first was asked for.
-  ///
-  /// All of it is held in memory; throws `inputTooLong` past a maximum, and what the source throws. The error that the body returns comes
-  /// behind the last line.
-  package func rewrite(
-    lengthMaximum: Int, _ body: ([UInt8]) -> (lines: [UInt8], fault: ReadingError?)
-  ) throws(ReadingError) {
-    precondition(number == 0 && step == 1, "the lines are made before they are read")
-    let result = body(try readToEnd(lengthMaximum: lengthMaximum))
-    buffer = result.lines
-    unread = buffer.indices
-    failure = result.fault
+  /// Makes the entries of a stage the lines of this reader; the stage reads what this reader would have read.
+  func insertStage(_ makeStage: (LineReader) -> any EntryReader) {
+    let input = LineReader(continuing: self)
+    (buffer, unread, marks, sourceHasEnded, failure) = ([], 0..<0, [], false, nil)
+    stage = makeStage(input)
+  }
+
+  /// Appends the next bytes, newlines included, to an array; false at the end.
+  func moveBytes(to bytes: inout [UInt8]) throws(ReadingError) -> Bool {
+    guard !unread.isEmpty || fill() else {
+      guard let failure = failure.take() else { return false }
+      throw failure
+    }
+    bytes += buffer[unread]
+    unread = unread.upperBound..<unread.upperBound
+    return true
   }
 
   private func newline(behind searched: Int) -> Int? {
@@ -161,19 +208,30 @@ public final class LineReader {
   }
 
   private func line(upTo newline: Int) throws(ReadingError) -> Line {
-    number += step
+    number += 1
     let start = unread.lowerBound
     let end = newline > start && buffer[newline - 1] == 0x0d ? newline - 1 : newline
     unread = newline + 1..<unread.upperBound
+    latest = start..<end
+    let isTerminated = stage == nil ? true : try takeMark()
     guard end - start <= lineLengthMaximum else { throw tooLong(end - start) }
-    return Line(number: number, isTerminated: number != unterminatedNumber, range: start..<end)
+    return Line(number: number, isTerminated: isTerminated, range: start..<end)
+  }
+
+  /// Takes the number and the origin of the next line of a stage, and returns whether it is terminated.
+  private func takeMark() throws(ReadingError) -> Bool {
+    guard let mark = marks.popFirst() else { return true }
+    (number, origin) = (mark.number, mark.origin)
+    if let fault = mark.fault { throw ReadingError(file: name, line: number, kind: fault.error.kind) }
+    return mark.isTerminated
   }
 
   /// Returns what is left behind the last newline, then the failure of the source, then nil.
   private func lastLine() throws(ReadingError) -> Line? {
     guard unread.isEmpty else {
-      number += step
+      number += 1
       let range = unread
+      latest = range
       unread = range.upperBound..<range.upperBound
       guard range.count <= lineLengthMaximum else { throw tooLong(range.count) }
       return Line(number: number, isTerminated: false, range: range)
@@ -185,7 +243,7 @@ public final class LineReader {
 
   /// Consumes a line without keeping it.
   private func skipLine() -> ReadingError {
-    number += step
+    number += 1
     var length = 0
     var last: UInt8 = 0
     while true {
@@ -209,9 +267,14 @@ public final class LineReader {
   /// Adds bytes behind the unread ones; false at the end of the source or where it fails.
   private func fill() -> Bool {
     if sourceHasEnded { return false }
-    makeRoom()
-    let end = unread.upperBound
+    latest = 0..<0
     do throws(ReadingError) {
+      if let stage {
+        if let entry = try stage.next() { append(entry) } else { sourceHasEnded = true }
+        return !sourceHasEnded
+      }
+      makeRoom()
+      let end = unread.upperBound
       let count = try source.read(into: &buffer, from: end)
       unread = unread.lowerBound..<end + count
       sourceHasEnded = count == 0
@@ -220,6 +283,32 @@ public final class LineReader {
       sourceHasEnded = true
     }
     return !sourceHasEnded
+  }
+
+  /// Adds the lines of an entry, without colour codes, after the unread bytes.
+  private func append(_ entry: LogEntry) {
+    if unread.isEmpty {
+      buffer.removeAll(keepingCapacity: true)
+      (unread, marks) = (0..<0, [])
+    }
+    var text = entry.fault == nil ? entry.text : []
+    if unwrapping.removesColours, text.span.offset(of: "\u{1b}") != nil {
+      let length = text.withUnsafeMutableBytes { ControlSequences.remove(from: $0) }
+      text.removeLast(text.count - length)
+    }
+    while text.last == 0x0a || text.last == 0x0d { text.removeLast() }
+    var mark = Mark(number: entry.number, origin: entry.origin, isTerminated: true, fault: entry.fault)
+    var start = 0
+    while let newline = text.span.offset(of: "\n", from: start) {
+      marks.append(mark)
+      if entry.spansLines { mark.number += 1 }
+      start = newline + 1
+    }
+    mark.isTerminated = entry.isTerminated
+    marks.append(mark)
+    buffer += text
+    buffer.append(0x0a)
+    unread = unread.lowerBound..<buffer.count
   }
 
   /// Moves the unread bytes to the front and doubles the buffer where they fill more than half of it.

@@ -43,6 +43,8 @@ public struct ReadingTally: Hashable, Sendable {
   public var cutLines = 0
   /// The first lines, twenty at most, that were taken for those of a new process, as term or commit index begin anew in them.
   public var assumedStarts: [Int] = []
+  /// The lines about elections among those that were skipped, by their lines in the file.
+  package var unreadElectionLines = UnreadElectionLines()
   /// The first failure that the input reports itself.
   package private(set) var statedVerdict: StatedVerdict?
 

@@ -156,6 +156,10 @@ public struct ReportJSON {
       writer.member("linesWithoutServer", input.tally.linesWithoutServer)
       writer.member("badLines", input.tally.badLines)
       writer.member("cutLines", input.tally.cutLines)
+      if case let unread = input.tally.unreadElectionLines, unread.count > 0 {
+        writer.member("unreadElectionLines", unread.count)
+        writer.member("firstUnreadElectionLine", unread.firstLine)
+      }
       if !input.tally.assumedStarts.isEmpty {
         writer.array("assumedStarts") { array in for line in input.tally.assumedStarts { array.value(line) } }
       }

@@ -36,11 +36,13 @@ extension ReportText {
   /// Says that nothing could be decided, and what would have to be logged for that.
   func writeIndecision(to page: inout TextPage) {
     let reason =
-      report.layers.contains(.facts)
+      report.layers.contains(.facts) || report.reservation != nil
       ? "– \(report.reasonForGivingUp ?? "the trace has too little information to check any property")"
       : "– the trace has too little information to replay it against Raft's rules"
     page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan(reason)], hanging: 4)
-    if report.events == 0 {
+    if let reservation = report.reservation {
+      page.flow([TextSpan(reservation.explanation(name: ReadingError.escape))], indent: 2)
+    } else if report.events == 0 {
       page.flow([TextSpan(absence)], indent: 2)
     } else {
       writeWishes(to: &page)

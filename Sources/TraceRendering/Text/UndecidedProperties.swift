@@ -6,6 +6,6 @@ extension PropertyResult {
 }
 
 extension CheckReport {
-  /// Why the check of a property was given up; nil if none was.
-  var reasonForGivingUp: String? { properties.lazy.compactMap(\.gaveUp).first }
+  /// Why the verdict was withheld, or the check of a property was given up; nil if neither happened.
+  var reasonForGivingUp: String? { reservation?.reason ?? properties.lazy.compactMap(\.gaveUp).first }
 }

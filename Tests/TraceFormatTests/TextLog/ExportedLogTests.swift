@@ -58,11 +58,13 @@ struct ExportedLogTests {
     #expect(events.map { symbols[$0.server] } == ["7f31c05de2a84b16", "9b20d7714c5e0f38"])
   }
 
-  @Test("An entry has the number of its own line, or is counted")
+  @Test("An entry is cited by the line of its text, and by its position if it shares that line")
   func numbers() throws {
-    #expect(try read(Self.documents["Google Cloud"] ?? "").events.map(\.position.line) == [2, 7])
+    #expect(try read(Self.documents["Google Cloud"] ?? "").events.map(\.position.line) == [4, 9])
     #expect(try read(Self.documents["CloudWatch"] ?? "").events.map(\.position.line) == [2, 3])
-    #expect(try read(Self.documents["Loki"] ?? "").events.map(\.position.line) == [1, 2])
+    let (events, _, symbols) = try read(Self.documents["Loki"] ?? "")
+    #expect(events.map { symbols.describe($0.position) } == ["export.json:1#1", "export.json:1#2"])
+    #expect(symbols.describe(symbols.located(events[1].position)) == "export.json:1#2")
   }
 
   @Test("What was exported before the document was cut is read, and the fault is told")

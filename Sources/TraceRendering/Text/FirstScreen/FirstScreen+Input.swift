@@ -5,6 +5,12 @@ import TraceFormat
 extension FirstScreen {
   /// Writes what the verdict does not cover.
   func writeUnread(to page: inout TextPage) {
+    if report.verdict == .inconclusive, let reservation = report.reservation {
+      let text = reservation.explanation {
+        VisibleText.keepingEnd(of: rows.places.name($0), width: whole.options.width / 2)
+      }
+      page.flow([TextSpan(text, .undecided)], indent: 2, hanging: 4, maximum: 4)
+    }
     let remarks = unreadFiles + skippedLines + uncheckedServers
     let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
     for remark in shown { page.flow([TextSpan(remark, .undecided)], indent: 2, hanging: 4, maximum: 2) }
@@ -31,9 +37,13 @@ extension FirstScreen {
 
   private var skippedLines: [String] {
     let tally = context.tally
+    var isExplained = false
+    if report.verdict == .inconclusive, case .unreadElectionLines(_, _, let lines) = report.reservation {
+      isExplained = lines.firstCause == .noServer
+    }
     return [
       (
-        tally.linesWithoutServer, "about Raft",
+        isExplained ? 0 : tally.linesWithoutServer, "about Raft",
         "no server is named, and the file may hold several servers' logs"
       ),
       (tally.cutLines, "without a newline", "a value may be truncated"),
@@ -90,7 +100,9 @@ extension FirstScreen {
       page.flow([TextSpan("Servers:", .heading)] + names, hanging: 2, maximum: 2)
     }
     page.flow([TextSpan(reading), TextSpan(replay), TextSpan(properties)], maximum: max(room.textLines, 3))
-    guard report.verdict == .inconclusive, let wish = LoggingWish.all(in: report.properties).first else {
+    guard report.verdict == .inconclusive, report.reservation == nil,
+      let wish = LoggingWish.all(in: report.properties).first
+    else {
       return
     }
     page.flow([TextSpan("To check more, log \(wish.fact).")], maximum: 2)

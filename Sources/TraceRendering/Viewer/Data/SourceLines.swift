@@ -12,6 +12,8 @@ struct SourceLines {
     var wantedStates: [Int: Set<Int>] = [:]
     /// Those states, each with its `line#state`.
     var states: [(place: String, text: String)] = []
+    /// How the file was unwrapped, if it is a collector's export.
+    var unwrapping: Unwrapping?
   }
 
   /// The lines are shortened to fit about this many bytes.
@@ -34,6 +36,7 @@ struct SourceLines {
       numbers[place.file] = number
       if number == files.count {
         files.append(File(name: places.name(place.file), path: symbols[place.file]))
+        files[number].unwrapping = symbols.entryLocator(ofFile: symbols[place.file]) as? Unwrapping
       }
       let radius = positions.count <= Self.manyEvents || cited.contains(position) ? Self.radius : 1
       files[number].wanted.formUnion(Int(place.line) - radius...Int(place.line) + radius)
@@ -53,6 +56,12 @@ struct SourceLines {
     for i in files.indices {
       guard let source = try open(files[i].path) else { continue }
       Self.fill(&files[i], from: LineReader(source), length: length)
+      guard let unwrapping = files[i].unwrapping, !files[i].wantedStates.isEmpty,
+        let again = try open(files[i].path)
+      else { continue }
+      let entries = LineReader(again)
+      entries.unwrap(like: unwrapping)
+      Self.fillEntries(&files[i], from: entries, length: length)
     }
   }
 
@@ -107,11 +116,31 @@ struct SourceLines {
         bytes.withUnsafeBufferPointer { Self.text(of: $0, length: length) }
       }
       file.excerpts[file.excerpts.count - 1].lines.append(text)
-      guard let wanted = file.wantedStates[line.number] else { continue }
+      guard file.unwrapping == nil, let wanted = file.wantedStates[line.number] else { continue }
       let states = reader.withBytes(of: line) { bytes in
         bytes.withUnsafeBufferPointer { Self.states(wanted, of: $0, length: length) }
       }
       for state in states { file.states.append((place: "\(line.number)#\(state.number)", text: state.text)) }
+    }
+  }
+
+  /// Reads the wanted entries of an export that has several on one line.
+  private static func fillEntries(_ file: inout File, from reader: LineReader, length: Int) {
+    while true {
+      do throws(ReadingError) {
+        guard let line = try reader.next() else { return }
+        let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
+        guard file.wantedStates[Int(number)]?.contains(Int(entry)) == true,
+          file.states.last?.place != "\(number)#\(entry)"
+        else { continue }
+        let text = reader.withBytes(of: line) {
+          $0.withUnsafeBufferPointer { Self.text(of: $0, length: length) }
+        }
+        file.states.append((place: "\(number)#\(entry)", text: text))
+      } catch {
+        // The check has already reported it.
+        if !error.linesBehindAreReadable { return }
+      }
     }
   }
 

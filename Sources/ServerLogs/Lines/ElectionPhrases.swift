@@ -1,0 +1,40 @@
+/// The fixed words of a mapping's election rules, by which such a line is recognized even if it cannot be read.
+struct ElectionPhrases {
+  /// Shorter texts also occur in unrelated lines.
+  private static let lengthMinimum = 12
+  private static let words = ["leader", "candidate", "vot", "elect"]
+
+  private var phrases: [[UInt8]] = []
+
+  /// Takes from each election rule the longest fixed text that has a word about elections.
+  init(_ mapping: LogMapping) {
+    for pattern in mapping.patterns where mapping.rules[pattern.rule].isAboutElection {
+      let texts = pattern.template.parts.map { Array(pattern.template.literal($0)) }.filter { text in
+        let lowercase = String(decoding: text, as: UTF8.self).lowercased()
+        return text.count >= Self.lengthMinimum && Self.words.contains { lowercase.contains($0) }
+      }
+      guard let longest = texts.max(by: { $0.count < $1.count }) else { continue }
+      // The search looks for the first byte, and spaces are frequent.
+      let phrase = Array(longest.drop { $0 == UInt8(ascii: " ") })
+      if !phrases.contains(phrase) { phrases.append(phrase) }
+    }
+  }
+
+  func occur(in line: Span<UInt8>) -> Bool { phrases.contains { line.contains(phrase: $0) } }
+}
+
+extension MappingRule {
+  /// Whether its lines show a vote, or that a server became a candidate or the leader.
+  var isAboutElection: Bool {
+    events.contains { $0.name == .voteGranted || $0.name == .roleChanged && !$0.setsFollower }
+  }
+}
+
+extension EventRule {
+  fileprivate var setsFollower: Bool {
+    settings.contains { setting in
+      guard setting.field == .event(.role), case .constant(let role) = setting.source else { return false }
+      return role == UInt64(Role.follower.rawValue)
+    }
+  }
+}

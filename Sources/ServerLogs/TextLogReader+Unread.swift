@@ -1,0 +1,26 @@
+/// Counts the lines that yield no event although they are about Raft.
+extension TextLogReader {
+  /// Drops a line that follows a rule, because nothing says which server logged it.
+  mutating func dropLine(_ number: Int, rule: Int) {
+    tally.linesWithoutServer += 1
+    guard matcher.mapping.rules[rule].isAboutElection else { return }
+    tally.unreadElectionLines.add(.noServer, line: lines.unwrapping.line(of: max(number - lineOffset, 1)))
+  }
+
+  mutating func drop(_ waiting: [WaitingLines.Line]) {
+    for line in waiting { dropLine(line.number, rule: line.rule) }
+  }
+
+  mutating func skipTruncated(_ bytes: Span<UInt8>, _ line: LineReader.Line) {
+    tally.cutLines += 1
+    noteUnread(bytes, line, .truncated)
+  }
+
+  /// Counts a line that could not be read if it has the words of one of the mapping's election rules.
+  mutating func noteUnread(_ bytes: Span<UInt8>, _ line: LineReader.Line, _ cause: UnreadElectionLines.Cause)
+  {
+    if electionPhrases == nil { electionPhrases = ElectionPhrases(matcher.mapping) }
+    guard electionPhrases?.occur(in: bytes) == true else { return }
+    tally.unreadElectionLines.add(cause, line: lines.unwrapping.line(of: line.number))
+  }
+}

@@ -1,0 +1,32 @@
+extension LineReader {
+  /// The most sources whose first lines are examined.
+  private static let examinedSourceMaximum = 64
+
+  /// If a pod or process of an export writes a trace in one of these formats, hides the lines of the sources that do not.
+  func keepSources(ofTraceAmong formats: [InputFormat]) {
+    let texts = textsOfSources()
+    let fits = formats.map { format in texts.map { format.fit($0.text) } }
+    guard let best = formats.indices.max(by: { fits[$0].max() ?? 0 < fits[$1].max() ?? 0 }) else { return }
+    let known = texts.indices.filter { fits[best][$0] > 0 }.map { texts[$0].source }
+    guard !known.isEmpty else { return }
+    keepSources(Set(known)) { formats[best].fit($0) > 0 }
+  }
+
+  /// The first lines of each source, in the order of the sources' appearance.
+  private func textsOfSources() -> [(source: LineSource?, text: [UInt8])] {
+    let lines = preview()
+    var texts: [(source: LineSource?, text: [UInt8])] = []
+    while true {
+      do throws(ReadingError) {
+        guard let line = try lines.next() else { return texts }
+        let index = texts.firstIndex { $0.source == lines.origin.source } ?? texts.count
+        guard index < Self.examinedSourceMaximum, line.count > 0 else { continue }
+        if index == texts.count { texts.append((lines.origin.source, [])) }
+        texts[index].text += lines.withBytes(of: line) { $0.withUnsafeBufferPointer { $0 + [0x0a] } }
+      } catch {
+        // The reader of the format reports the line.
+        continue
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+/// Streams the rows of a CSV export (RFC 4180) whose header names a column with the log line.
+final class CSVEntries: EntryReader {
+  /// The separator and the meaning of each column.
+  struct Header {
+    let separator: UInt8
+    fileprivate let titles: [[UInt8]]
+    fileprivate let fields: [ExportField?]
+    fileprivate let textColumn: Int
+    /// The number of bytes up to the first row.
+    fileprivate let length: Int
+
+    private static let titleLengthMaximum = 200
+
+    /// Nil unless the input begins with a header, optionally after Excel's `sep=;`.
+    init?(_ prefix: Span<UInt8>) {
+      var start = prefix.skipping(from: 0, while: \.isWhiteSpace)
+      var separators = Array(",;\t|".utf8)
+      let hint = prefix.byte(start).is("\"") ? start + 1 : start
+      if prefix.matches("sep=", at: hint), let newline = prefix.offset(of: "\n", from: hint, limit: 10) {
+        (separators, start) = ([prefix.byte(hint + 4)], newline + 1)
+      }
+      guard !prefix.byte(start).is("{"), let end = prefix.offset(of: "\n", from: start, limit: 1 << 16) else {
+        return nil
+      }
+      let line = prefix.extracting(start..<end)
+      var best: (separator: UInt8, titles: [[UInt8]]) = (0, [])
+      for separator in separators {
+        let titles = CSVRow(line, separator: separator).cells.map(\.text)
+        if titles.count > best.titles.count { best = (separator, titles) }
+      }
+      let fields = best.titles.map(ExportField.titled)
+      let texts = fields.indices.filter { fields[$0]?.isText == true || fields[$0]?.role == .body }
+      guard let column = texts.min(by: { fields[$0]?.rank ?? 0 < fields[$1]?.rank ?? 0 }),
+        best.titles.allSatisfy({ $0.count <= Self.titleLengthMaximum && $0.first?.isDecimalDigit != true })
+      else { return nil }
+      (separator, titles, textColumn, length) = (best.separator, best.titles, column, end + 1)
+      self.fields = fields
+    }
+  }
+
+  private var window: ByteWindow
+  private let header: Header
+  private let unwrapping: Unwrapping
+  private var isAtHeader = true
+
+  init(_ input: LineReader, header: Header, unwrapping: Unwrapping) {
+    window = ByteWindow(input)
+    self.header = header
+    self.unwrapping = unwrapping
+  }
+
+  func next() throws(ReadingError) -> LogEntry? {
+    if isAtHeader, try window.reach(header.length) { window.advance(by: header.length) }
+    isAtHeader = false
+    while try window.reach(1) {
+      var extent = CSVRow.Extent(separator: header.separator)
+      let end = try window.measure { extent.end(in: $0, from: $1) }
+      if end == nil, extent.isInQuotes {
+        window.withBytes { unwrapping.unread.consider($0, .truncated, line: window.line) }
+        throw window.failure("a quoted field without an end", expected: "the rest of the CSV export")
+      }
+      let length = end ?? window.count
+      defer { window.advance(by: length) }
+      let entry = window.withBytes { self.entry(of: $0.extracting(first: length), isTerminated: end != nil) }
+      if let entry { return entry }
+    }
+    return nil
+  }
+
+  /// Nil for a blank row, and for the header of another export that was appended.
+  private func entry(of bytes: Span<UInt8>, isTerminated: Bool) -> LogEntry? {
+    var cells = CSVRow(bytes, separator: header.separator).cells
+    if cells.count == 1, cells[0].text.isEmpty || bytes.matches("sep=") { return nil }
+    if cells.lazy.map(\.text).elementsEqual(header.titles) { return nil }
+    let column = header.textColumn
+    if cells.count > header.titles.count, column == header.titles.count - 1, !cells[column].isQuoted {
+      // The writer did not quote the separators of the last column.
+      cells[column].text = bytes.extracting(cells[column].offset..<bytes.count).array
+      cells.removeSubrange((column + 1)...)
+    }
+    guard cells.count == header.titles.count else { return badRow(bytes, cellCount: cells.count) }
+    let number = window.line(at: cells[column].offset)
+    var entry = entry(of: cells, number: number)
+    entry.isTerminated = isTerminated || cells[column].isQuoted || column < cells.count - 1
+    return entry
+  }
+
+  private func entry(of cells: [CSVRow.Cell], number: Int) -> LogEntry {
+    var (fields, labels) = (EntryFields(), LineOrigin())
+    for case (let field?, let cell) in zip(header.fields, cells) where !field.isText {
+      fields.take(field, cell.text)
+    }
+    if let json = fields[.labels], let record = try? JSONEntry(json.span) { labels = record.fields.origin }
+    let text = cells[header.textColumn].text
+    var entry = fields.entry(text, number: number)
+    entry.spansLines = true
+    if header.fields[header.textColumn]?.role == .body, let record = try? JSONEntry(text.span) {
+      entry.text = record.entry(in: text.span, number: number).text
+      (entry.spansLines, labels) = (false, record.fields.origin)
+    }
+    entry.origin.complete(with: labels)
+    return entry
+  }
+
+  private func badRow(_ bytes: Span<UInt8>, cellCount: Int) -> LogEntry {
+    unwrapping.unread.consider(bytes, .unparsed, line: window.line)
+    let kind = ReadingError.Kind.malformed(
+      found: cellCount == 1 ? "1 field" : "\(cellCount) fields",
+      expected: "\(header.titles.count), as in the CSV header")
+    return LogEntry(
+      number: window.line, fault: ReadingError(file: window.name, line: window.line, kind: kind))
+  }
+}

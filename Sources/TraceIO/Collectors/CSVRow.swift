@@ -1,0 +1,61 @@
+/// The cells of one CSV record.
+///
+/// A quotation mark is special only at the start of a cell, so unquoted log lines may contain any.
+struct CSVRow {
+  struct Cell {
+    var text: [UInt8] = []
+    /// Where the cell begins in the record.
+    let offset: Int
+    let isQuoted: Bool
+  }
+
+  /// Finds the end of a record whose bytes arrive in pieces.
+  struct Extent {
+    private enum State { case start, plain, quoted, afterQuote }
+
+    private let separator: UInt8
+    private var state = State.start
+
+    init(separator: UInt8) { self.separator = separator }
+
+    var isInQuotes: Bool { state == .quoted }
+
+    /// The offset after the newline that ends the record.
+    mutating func end(in bytes: Span<UInt8>, from start: Int) -> Int? {
+      var i = start
+      while i < bytes.count {
+        let byte = bytes[i]
+        i += 1
+        switch state {
+        case .quoted: if byte == 0x22 { state = .afterQuote }
+        case .start, .plain, .afterQuote:
+          if byte == 0x0a { return i }
+          state = byte == separator ? .start : byte == 0x22 && state != .plain ? .quoted : .plain
+        }
+      }
+      return nil
+    }
+  }
+
+  private(set) var cells: [Cell] = []
+
+  init(_ record: Span<UInt8>, separator: UInt8) {
+    var end = record.count
+    while record.byte(end - 1).is("\n") || record.byte(end - 1).is("\r") { end -= 1 }
+    let bytes = record.extracting(first: end)
+    var position = 0
+    while position <= end {
+      var cell = Cell(offset: position, isQuoted: bytes.byte(position).is("\""))
+      while bytes.byte(position).is("\"") {
+        if position > cell.offset { cell.text.append(UInt8(ascii: "\"")) }
+        let closing = bytes.offset(of: "\"", from: position + 1) ?? end
+        bytes.extracting(position + 1..<closing).withUnsafeBufferPointer { cell.text += $0 }
+        position = min(closing + 1, end)
+      }
+      let next = bytes.skipping(from: position) { $0 != separator }
+      bytes.extracting(position..<next).withUnsafeBufferPointer { cell.text += $0 }
+      cells.append(cell)
+      position = next + 1
+    }
+  }
+}

@@ -1,0 +1,134 @@
+/// Decides from a collector's timestamps in which order the entries of an export were written.
+///
+/// Only entries of the same source are compared. A few steps back in time are left as they are, because a clock may have been set back.
+struct EntryOrder {
+  enum Arrangement {
+    case oldestFirst, newestFirst
+    /// Unsorted, or with the lines of one source spread over several streams.
+    case scattered
+  }
+
+  /// How often something rises, stays and falls from one entry to the next.
+  private struct Steps {
+    var rises = 0
+    var equals = 0
+    var falls = 0
+
+    mutating func add(from earlier: Int64?, to later: Int64?) {
+      guard let earlier, let later else { return }
+      if later > earlier { rises += 1 } else if later < earlier { falls += 1 } else { equals += 1 }
+    }
+
+    var hasDirection: Bool { rises + falls > 0 }
+    var isMixed: Bool { min(rises, falls) >= 2 && min(rises, falls) * 3 > max(rises, falls) }
+  }
+
+  private let isSearchResult: Bool
+  private var withinStreams = Steps()
+  private var betweenStreams = Steps()
+  private var overall = Steps()
+
+  /// - Parameter isSearchResult: whether a database chose the order; otherwise it is the program's own, or its exact reverse.
+  init(of entries: [LogEntry], isSearchResult: Bool) {
+    self.isSearchResult = isSearchResult
+    var latest: [LineSource?: (time: Int64, stream: Int32)] = [:]
+    var latestTime: Int64?
+    for entry in entries {
+      guard let time = entry.origin.time else { continue }
+      overall.add(from: latestTime, to: time)
+      latestTime = time
+      guard let before = latest.updateValue((time, entry.stream), forKey: entry.origin.source) else {
+        continue
+      }
+      if before.stream == entry.stream || !isSearchResult {
+        withinStreams.add(from: before.time, to: time)
+      } else {
+        betweenStreams.add(from: before.time, to: time)
+      }
+    }
+  }
+
+  var arrangement: Arrangement {
+    guard isSearchResult else {
+      let steps = withinStreams.hasDirection ? withinStreams : overall
+      let isFalling = steps.falls > 2 * steps.rises && (steps.falls >= 2 || steps.equals > 0)
+      return isFalling ? .newestFirst : .oldestFirst
+    }
+    let stepsBack = isFalling ? betweenStreams.rises : betweenStreams.falls
+    if withinStreams.isMixed || stepsBack > 0 { return .scattered }
+    return isFalling ? .newestFirst : .oldestFirst
+  }
+
+  private var isFalling: Bool {
+    let steps = withinStreams.hasDirection ? withinStreams : betweenStreams
+    return steps.falls > steps.rises
+  }
+
+  /// The indices of the entries, oldest first, and whether equal timestamps leave the order of a source's entries open.
+  func restored(_ entries: [LogEntry]) -> (indices: [Int], hasTies: Bool) {
+    var indices = Array(entries.indices)
+    if !isSearchResult || isFalling { indices.reverse() }
+    guard isSearchResult else { return (indices, false) }
+    var times: [Int64] = []
+    for entry in entries { times.append(entry.origin.time ?? times.last ?? .min) }
+    if arrangement == .scattered { indices.sort { times[$0] < times[$1] } }
+    let hasTies = Self.orderTies(&indices, times: times, entries)
+    return (indices, hasTies)
+  }
+
+  /// Orders the entries of each instant by the program's own timestamps, or else by their terms; true if that is a guess.
+  ///
+  /// A database that sorts with the newest first may keep or reverse such entries, but it treats all instants alike.
+  private static func orderTies(_ indices: inout [Int], times: [Int64], _ entries: [LogEntry]) -> Bool {
+    let ties = runs(in: indices) { times[$0] == times[$1] }
+    var (ownTimes, terms, pairCount) = (Steps(), Steps(), 0)
+    for tie in ties {
+      var latest: [LineSource?: (time: Int64?, term: Int64?)] = [:]
+      for index in indices[tie] {
+        let (source, time) = (entries[index].origin.source, ownTime(of: entries[index]))
+        let term = term(of: entries[index]) ?? latest[source]?.term
+        guard let before = latest.updateValue((time, term), forKey: source) else { continue }
+        pairCount += 1
+        ownTimes.add(from: before.time, to: time)
+        terms.add(from: before.term, to: term)
+      }
+    }
+    let votes = ownTimes.hasDirection ? ownTimes : terms
+    for tie in ties {
+      if votes.falls > votes.rises { indices[tie].reverse() }
+      guard ownTimes.isMixed else { continue }
+      let keyed = indices[tie].compactMap { index in
+        ownTime(of: entries[index]).map { (index: index, time: $0) }
+      }
+      if keyed.count == tie.count {
+        indices.replaceSubrange(tie, with: keyed.sorted { $0.time < $1.time }.map(\.index))
+      }
+    }
+    return pairCount > ownTimes.rises + ownTimes.falls
+  }
+
+  /// The ranges of at least two neighbours that belong together.
+  private static func runs(in indices: [Int], _ belongTogether: (Int, Int) -> Bool) -> [Range<Int>] {
+    var (runs, start): ([Range<Int>], Int) = ([], 0)
+    for end in indices.indices.map({ $0 + 1 })
+    where end == indices.count || !belongTogether(indices[start], indices[end]) {
+      if end - start > 1 { runs.append(start..<end) }
+      start = end
+    }
+    return runs
+  }
+
+  private static func ownTime(of entry: LogEntry) -> Int64? {
+    CollectorTime.first(in: entry.text.span, limit: 256)
+  }
+
+  /// The first number that closely follows the word "term".
+  private static func term(of entry: LogEntry) -> Int64? {
+    let text = entry.text.span
+    for i in text.indices where text[i] | 0x20 == UInt8(ascii: "t") && text.matches("erm", at: i + 1) {
+      let start = text.extracting(first: i + 7).skipping(from: i + 4) { !$0.isDecimalDigit }
+      if let term = text.decimal(start..<text.skipping(from: start, while: \.isDecimalDigit)) { return term }
+    }
+    return nil
+  }
+}

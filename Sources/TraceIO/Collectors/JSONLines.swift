@@ -1,0 +1,45 @@
+/// Unwraps files with one record of a collector per line; other lines stay as they are.
+struct JSONLines {
+  /// The least evidence for which a line is unwrapped.
+  let threshold: JSONEntry.Evidence
+  /// Whether the records were returned by a search, so that their order is not that of the program's output.
+  let isSearchResult: Bool
+  /// Whether a text without a newline is continued by the next record, as in Docker's files.
+  private let marksEndsOfLines: Bool
+
+  /// The number of lines that decide whether a file has such records.
+  private static let sampleCount = 32
+
+  /// Nil if none of the first lines is a record.
+  init?(sample: [ArraySlice<UInt8>]) {
+    let records = sample.prefix(Self.sampleCount).compactMap { Self.record($0.span) }
+    let certain = records.filter { $0.evidence == .certain }
+    let isLikely = records.count { $0.evidence == .likely } * 2 > min(sample.count, Self.sampleCount)
+    guard !certain.isEmpty || isLikely else { return nil }
+    threshold = certain.isEmpty ? .weak : .certain
+    marksEndsOfLines = certain.contains { $0.isOfDocker && $0.endsWithNewline }
+    let isOfJournal = certain.contains { $0.fields[.collectedText] != nil && $0.fields[.process] != nil }
+    isSearchResult = !marksEndsOfLines && !isOfJournal
+  }
+
+  func unwrap(_ entry: inout LogEntry) {
+    let line = entry.text
+    guard let record = Self.record(line.span), record.evidence >= threshold else { return }
+    let outer = entry.origin
+    entry = record.entry(in: line.span, number: entry.number)
+    entry.origin.complete(with: outer)
+    if marksEndsOfLines, record.isOfDocker, !record.endsWithNewline { entry.isPartial = true }
+    if record.lacksMessage { entry.fault = LogEntry.Fault(.omittedJournalMessage) }
+  }
+
+  private static func record(_ line: Span<UInt8>) -> JSONEntry? {
+    line.byte(0).is("{") ? try? JSONEntry(line) : nil
+  }
+}
+
+extension ReadingError {
+  /// The journal omits long fields from JSON; `LineReader` adds the file and the line.
+  static let omittedJournalMessage = ReadingError(
+    file: "", kind: .malformed(found: "\"MESSAGE\":null", expected: "a message; export with journalctl --all")
+  )
+}

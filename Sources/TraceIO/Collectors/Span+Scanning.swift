@@ -1,0 +1,49 @@
+/// Small searches that the parsers of wrappers share.
+extension Span<UInt8> {
+  var array: [UInt8] { withUnsafeBufferPointer { Array($0) } }
+
+  /// The byte at an offset, or 0 outside the span.
+  func byte(_ offset: Int) -> UInt8 { offset >= 0 && offset < count ? self[offset] : 0 }
+
+  func matches(_ text: StaticString, at start: Int = 0) -> Bool {
+    guard start >= 0, start + text.utf8CodeUnitCount <= count else { return false }
+    for i in 0..<text.utf8CodeUnitCount where self[start + i] != text.utf8Start[i] { return false }
+    return true
+  }
+
+  /// The offset of the first occurrence of a character among the next `limit` bytes.
+  func offset(of character: Unicode.Scalar, from start: Int = 0, limit: Int = .max) -> Int? {
+    guard start < count else { return nil }
+    let rest = extracting(start..<count).extracting(first: limit)
+    return rest.withUnsafeBytes { Platform.firstOffset(of: UInt8(ascii: character), in: $0) }.map {
+      start + $0
+    }
+  }
+
+  /// The offset of the first byte from `start` on that fails a test.
+  func skipping(from start: Int, while test: (UInt8) -> Bool) -> Int {
+    var end = start
+    while end < count, test(self[end]) { end += 1 }
+    return end
+  }
+
+  /// The value of the decimal digits in a range; nil for anything else and on overflow.
+  func decimal(_ range: Range<Int>) -> Int64? {
+    guard !range.isEmpty, range.count <= 19, range.upperBound <= count else { return nil }
+    var value: UInt64 = 0
+    for i in range {
+      guard self[i].isDecimalDigit else { return nil }
+      value = value * 10 + UInt64(self[i] - UInt8(ascii: "0"))
+    }
+    return Int64(exactly: value)
+  }
+}
+
+extension UInt8 {
+  var isDecimalDigit: Bool { self &- UInt8(ascii: "0") <= 9 }
+  var isASCIILetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
+  var isWhiteSpace: Bool { self == 0x20 || self == 0x0a || self == 0x0d || self == 0x09 }
+
+  /// Whether the byte is that of an ASCII character.
+  func `is`(_ character: Unicode.Scalar) -> Bool { self == UInt8(truncatingIfNeeded: character.value) }
+}

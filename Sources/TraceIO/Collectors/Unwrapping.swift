@@ -1,0 +1,81 @@
+/// What was removed from the lines of one file, and what is known about their order and their places in the file.
+package final class Unwrapping: EntryLocator {
+  /// Consecutive entry numbers that belong to one line.
+  private struct SharedLine {
+    let firstNumber: Int
+    let line: Int
+    var count: Int
+  }
+
+  /// The wrappers, the outermost first.
+  var wrappers: [Wrapper] = []
+  /// Whether the lines are delivered from the file's last to its first.
+  package internal(set) var isReversed = false
+  /// Whether the timestamps of an export did not determine the order of a source's lines.
+  package internal(set) var isOrderUncertain = false
+  /// Whether the lines of a trace came from several sources, whose order among each other is unknown.
+  package internal(set) var hasSeveralSources = false
+  /// The election lines that were lost while wrappers were removed, by their lines in the file.
+  package internal(set) var unread = UnreadElectionLines()
+  var hasJoinedLines = false
+  /// Whether colour codes that a wrapper had escaped are removed.
+  var removesColours = true
+
+  private var sharedLines: [SharedLine] = []
+  private var latest = (number: 0, line: 0)
+  /// For each time that entries were sorted, the former number of each.
+  private var formerNumbers: [[UInt32]] = []
+
+  /// Whether each line of the file shows a program's whole line as it was printed, after a prefix.
+  package var keepsLines: Bool {
+    !hasJoinedLines && wrappers.allSatisfy { if case .prefix = $0 { true } else { false } }
+  }
+
+  package var renumbers: Bool { !sharedLines.isEmpty || !formerNumbers.isEmpty }
+
+  /// The number of the next entry of a document: that of its line, plus one for each extra entry of the lines so far.
+  func number(ofEntryIn line: Int) -> Int {
+    if line == latest.line {
+      if sharedLines.last?.line != line {
+        sharedLines.append(SharedLine(firstNumber: latest.number, line: line, count: 1))
+      }
+      sharedLines[sharedLines.count - 1].count += 1
+    }
+    latest = (latest.number + max(line - latest.line, 1), line)
+    return latest.number
+  }
+
+  /// Records that the entries with these numbers are now numbered from 1.
+  func noteSorted(_ numbers: [UInt32]) {
+    formerNumbers.append(numbers)
+    isReversed = false
+  }
+
+  package func place(of number: UInt32) -> (line: UInt32, entry: UInt32) {
+    var number = Int(number)
+    for former in formerNumbers.reversed() where former.indices.contains(number - 1) {
+      number = Int(former[number - 1])
+    }
+    var (low, high) = (0, sharedLines.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if sharedLines[middle].firstNumber <= number { low = middle + 1 } else { high = middle }
+    }
+    guard low > 0 else { return (UInt32(clamping: number), 0) }
+    let shared = sharedLines[low - 1]
+    let entry = number - shared.firstNumber + 1
+    return entry <= shared.count
+      ? (UInt32(clamping: shared.line), UInt32(clamping: entry))
+      : (UInt32(clamping: shared.line + entry - shared.count), 0)
+  }
+
+  /// The line of the file that holds an entry.
+  package func line(of number: Int) -> Int { Int(place(of: UInt32(clamping: number)).line) }
+
+  /// The error with the line of the file in place of an entry's number.
+  package func located(_ error: ReadingError) -> ReadingError {
+    guard !wrappers.isEmpty, let number = error.line else { return error }
+    // A column would count the bytes of the unwrapped text.
+    return ReadingError(file: error.file, line: line(of: number), kind: error.kind)
+  }
+}

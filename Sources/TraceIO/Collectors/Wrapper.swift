@@ -1,0 +1,47 @@
+/// One layer that a collector or a log viewer has put around a program's lines.
+enum Wrapper {
+  case document(JSONDocumentEntries.Layout)
+  case csv(CSVEntries.Header)
+  case journal(JournalEntries.Mode)
+  case jsonLines(JSONLines)
+  case prefix(LinePrefix)
+
+  /// Whether each record is one line of the file.
+  var isPerLine: Bool {
+    switch self {
+    case .document, .csv, .journal: false
+    case .jsonLines, .prefix: true
+    }
+  }
+
+  /// The entries of an input, oldest first and with partial lines joined.
+  func entries(of input: LineReader, unwrapping: Unwrapping) -> any EntryReader {
+    // A pipe must not be read further than format detection reads it anyway.
+    let count = isPerLine ? input.prefix(LineReader.probeLength).count { $0 == 0x0a } : .max
+    let ordered = OrderedEntries(
+      records(of: input, unwrapping), plan: .examine(count: count, isSearchResult: isSearchResult),
+      name: input.name, unwrapping: unwrapping)
+    return JoinedEntries(ordered, lengthMaximum: input.lineLengthMaximum, unwrapping: unwrapping)
+  }
+
+  private var isSearchResult: Bool {
+    switch self {
+    case .document(let layout): layout == .envelopes
+    case .csv: true
+    case .jsonLines(let lines): lines.isSearchResult
+    case .journal, .prefix: false
+    }
+  }
+
+  private func records(of input: LineReader, _ unwrapping: Unwrapping) -> any EntryReader {
+    switch self {
+    case .document(let layout): return JSONDocumentEntries(input, layout: layout, unwrapping: unwrapping)
+    case .csv(let header): return CSVEntries(input, header: header, unwrapping: unwrapping)
+    case .journal(let mode): return JournalEntries(input, mode: mode)
+    case .jsonLines(let lines): return LineEntries(input, unwrap: lines.unwrap)
+    case .prefix(let prefix):
+      var remover = PrefixRemover(prefix)
+      return LineEntries(input) { remover.unwrap(&$0) }
+    }
+  }
+}

@@ -1,0 +1,63 @@
+/// The lines about elections that were dropped or not understood.
+///
+/// Any of them may show a second leader or a second vote, so the rest of the input cannot be said to conform.
+package struct UnreadElectionLines: Hashable, Sendable {
+  package enum Cause: Hashable, Sendable {
+    /// Nothing says which server logged the line.
+    case noServer
+    case truncated
+    /// The line or its wrapper is malformed.
+    case unparsed
+    /// The message is known, but the text around it is not.
+    case unknownFormat
+  }
+
+  package private(set) var count = 0
+  /// The line with the lowest number, and why it was not read.
+  package private(set) var firstLine = 0
+  package private(set) var firstCause = Cause.unparsed
+
+  /// What the traces and logs of many implementations say when a server changes its role or votes, in lower case.
+  private static let phrases = [
+    "rolechanged", "votegranted", "becomeleader", "become_leader", "becomecandidate", "become_candidate",
+    "became leader", "became candidate", "entering leader state", "entering candidate state", "election won",
+    "elected leader",
+  ].map { Array($0.utf8) }
+
+  package init() {}
+
+  package mutating func add(_ cause: Cause, line: Int) {
+    if count == 0 || line < firstLine { (firstLine, firstCause) = (line, cause) }
+    count += 1
+  }
+
+  package mutating func add(_ other: UnreadElectionLines) {
+    guard other.count > 0 else { return }
+    add(other.firstCause, line: other.firstLine)
+    count += other.count - 1
+  }
+
+  /// Counts an unread text of any format if it is about an election.
+  package mutating func consider(_ text: Span<UInt8>, _ cause: Cause, line: Int) {
+    let lowercase = text.array.map { $0.isASCIILetter ? $0 | 0x20 : $0 }
+    if Self.phrases.contains(where: { lowercase.span.contains(phrase: $0) }) { add(cause, line: line) }
+  }
+}
+
+extension Span<UInt8> {
+  /// Whether the bytes of a phrase, which must not be empty, occur in the span.
+  package func contains(phrase: [UInt8]) -> Bool {
+    var start = 0
+    while start + phrase.count <= count, let found = offset(ofByte: phrase[0], from: start) {
+      if found + phrase.count <= count, phrase.indices.allSatisfy({ self[found + $0] == phrase[$0] }) {
+        return true
+      }
+      start = found + 1
+    }
+    return false
+  }
+
+  private func offset(ofByte byte: UInt8, from start: Int) -> Int? {
+    extracting(start..<count).withUnsafeBytes { Platform.firstOffset(of: byte, in: $0) }.map { start + $0 }
+  }
+}
