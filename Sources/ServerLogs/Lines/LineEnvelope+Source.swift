@@ -5,16 +5,15 @@ extension LineEnvelope {
   /// there.
   static func source(of whole: Span<UInt8>, before start: Int) -> LineSource? {
     guard start > 1, start <= whole.count else { return nil }
+    if LinePrefix.containerRuntime.match(whole)?.end == start { return nil }
     let line = whole.extracting(startBehindTimes(whole.extracting(0..<start))..<start)
     let name: Range<Int>?
     if behindParentheses(line) != nil {
       name = line.firstIndex(of: UInt8(ascii: ")"), before: lengthMaximum).map { 1..<$0 }
     } else if let end = behindProcess(line) ?? behindTag(line) {
       return process(line, before: end)
-    } else if let end = behindLabels(line) {
-      return label(in: line.extracting(0..<end)).map { LineSource(name: $0, kind: .collector) }
-    } else if behindStream(line) != nil {
-      return nil
+    } else if let match = LinePrefix.labels.match(line) {
+      return match.origin.source
     } else if behindBrackets(line) != nil, has("[pod/", line, at: 0) {
       name = line.firstIndex(of: UInt8(ascii: "]"), before: lengthMaximum).map { 1..<$0 }
     } else if behindBar(line) != nil {
@@ -49,19 +48,6 @@ extension LineEnvelope {
       end.indices.allSatisfy({ line[line.count - end.count + $0] == end[$0] })
     else { return nil }
     return LineSource(name: bytes(line.extracting(begin.count..<line.count - end.count)), kind: .collector)
-  }
-
-  /// The value of the label that names a pod or a host.
-  private static func label(in labels: Span<UInt8>) -> [UInt8]? {
-    let parts = String(decoding: bytes(labels), as: UTF8.self).split { "{}, ".contains($0) }
-    for name in [
-      "pod", "pod_name", "host", "hostname", "instance", "container", "container_name", "filename",
-    ] {
-      if let value = parts.first(where: { $0.hasPrefix(name + "=\"") }) {
-        return Array(value.dropFirst(name.count + 2).dropLast().utf8)
-      }
-    }
-    return nil
   }
 
   /// The host, the program and the process's number in `host name[digits]: ` and `host name: `.

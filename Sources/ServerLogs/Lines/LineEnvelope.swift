@@ -1,7 +1,7 @@
-/// What a log collector puts before a program's own line.
+/// What a collector or a person has put before single lines of a program.
 ///
-/// Tried only for lines that have none of a mapping's shapes as they are. What is before the line is passed over: its host is the
-/// collector's, not the program's, and its time serves only where the program's line has none.
+/// A prefix that most lines of a file have is removed earlier, as a `LinePrefix`. These looser patterns are tried only for lines that
+/// have none of a mapping's shapes. The prefix's time is used only if the program's line has none.
 ///
 /// | collector | before the line |
 /// |---|---|
@@ -21,8 +21,9 @@ enum LineEnvelope {
   /// Where the program's own line stands; nil where nothing known is before it.
   static func contents(of line: Span<UInt8>) -> Range<Int>? {
     let start =
-      behindParentheses(line) ?? behindProcess(line) ?? behindStream(line) ?? behindBrackets(line)
-      ?? behindBar(line) ?? behindTag(line) ?? behindLabels(line)
+      behindParentheses(line) ?? behindProcess(line) ?? LinePrefix.containerRuntime.match(line)?.end
+      ?? behindBrackets(line)
+      ?? behindBar(line) ?? behindTag(line) ?? LinePrefix.labels.match(line)?.end
     return start.map { $0..<line.count }
   }
 
@@ -110,20 +111,6 @@ enum LineEnvelope {
     return nil
   }
 
-  /// Behind ` stdout F ` or ` stderr F `, or `P` for a part of a line.
-  static func behindStream(_ line: Span<UInt8>) -> Int? {
-    guard let first = line.firstIndex(of: UInt8(ascii: " "), before: lengthMaximum), line.count > first + 10
-    else {
-      return nil
-    }
-    guard has(" stdout ", line, at: first) || has(" stderr ", line, at: first) else { return nil }
-    let tag = line[first + 8]
-    guard tag == UInt8(ascii: "F") || tag == UInt8(ascii: "P"), line[first + 9] == UInt8(ascii: " ") else {
-      return nil
-    }
-    return first + 10
-  }
-
   /// Behind `[…] ` at the start.
   static func behindBrackets(_ line: Span<UInt8>) -> Int? {
     guard line.count > 1, line[0] == UInt8(ascii: "["),
@@ -140,16 +127,6 @@ enum LineEnvelope {
     else { return nil }
     for i in end..<bar where line[i] != UInt8(ascii: " ") { return nil }
     return has("| ", line, at: bar) ? bar + 2 : bar + 1
-  }
-
-  /// Behind `{name="value", …} ` at the start or behind a time.
-  static func behindLabels(_ line: Span<UInt8>) -> Int? {
-    guard let start = line.firstIndex(of: UInt8(ascii: "{"), before: 40),
-      start == 0 || line[start - 1] == UInt8(ascii: " ") && TimeText.date(in: line, at: 0)?.end == start - 1,
-      let end = line.firstIndex(of: UInt8(ascii: "}"), before: 2 * lengthMaximum),
-      has("\"} ", line, at: end - 1)
-    else { return nil }
-    return end + 2
   }
 
   static func isDigit(_ byte: UInt8) -> Bool {

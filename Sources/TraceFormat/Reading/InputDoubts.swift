@@ -7,9 +7,13 @@ package struct InputDoubts: Sendable {
 
   package init() {}
 
+  /// Adds the doubts about other files, and replaces those about a file that has grown.
   package mutating func add(_ other: InputDoubts) {
-    unread += other.unread
-    unorderedFiles += other.unorderedFiles
+    for entry in other.unread {
+      unread.removeAll { $0.file == entry.file }
+      unread.append(entry)
+    }
+    unorderedFiles += other.unorderedFiles.filter { !unorderedFiles.contains($0) }
   }
 
   fileprivate init(file: String, unread: UnreadElectionLines, isUnordered: Bool) {

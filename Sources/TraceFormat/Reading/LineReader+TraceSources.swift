@@ -12,6 +12,12 @@ extension LineReader {
     keepSources(Set(known)) { formats[best].fit($0) > 0 }
   }
 
+  /// Does the same for a trace that begins only after the lines that `keepSources(ofTraceAmong:)` examines.
+  func keepSources(ofLateTrace format: InputFormat) {
+    guard isUnwrapped, format.mapping == nil, format.fit(prefix(Self.probeLength)) == 0 else { return }
+    keepSources([nil]) { format.fit($0) > 0 }
+  }
+
   /// The first lines of each source, in the order of the sources' appearance.
   private func textsOfSources() -> [(source: LineSource?, text: [UInt8])] {
     let lines = preview()

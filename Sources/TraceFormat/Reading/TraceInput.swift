@@ -144,6 +144,7 @@ public struct TraceInput {
     _ lines: LineReader, _ format: InputFormat, _ symbols: TraceSymbols, _ aliases: ServerAliases
   ) {
     files.append(File(name: lines.name, format: format))
+    lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // A log's reader decides on the direction itself, because it also looks at the program's own times.
     if lines.unwrapping.isReversed, format.mapping == nil { symbols.noteTurned(symbols.file(lines.name)) }

@@ -83,8 +83,11 @@ package enum LinePrefix: CaseIterable {
   }
 
   private static func labels(_ line: Span<UInt8>) -> Match? {
-    guard let time = CollectorTime.iso(line), line.matches(" {", at: time.end) else { return nil }
-    var (fields, position) = (EntryFields(), time.end + 2)
+    let time = CollectorTime.iso(line)
+    let start = time.map { $0.end + 1 } ?? 0
+    guard line.byte(start).is("{"), line.byte(start + 1).isASCIILetter || line.matches("} ", at: start + 1)
+    else { return nil }
+    var (fields, position) = (EntryFields(), start + 1)
     while !line.byte(position).is("}") {
       let equals = endOfName(line, from: position)
       guard line.matches("=\"", at: equals), let quote = line.offset(of: "\"", from: equals + 2) else {
@@ -98,7 +101,7 @@ package enum LinePrefix: CaseIterable {
     guard line.byte(position + 1).is(" ") else { return nil }
     // logcli pads the labels to a common width.
     return Match(
-      end: line.skipping(from: position + 1) { $0.is(" ") }, time: time.nanoseconds,
+      end: line.skipping(from: position + 1) { $0.is(" ") }, time: time?.nanoseconds,
       source: fields.origin.source)
   }
 

@@ -42,7 +42,8 @@ extension LineReader {
   package func keepSources(_ known: Set<LineSource?>, isOfTrace: @escaping ([UInt8]) -> Bool) {
     var kept = known
     let unwrapping = unwrapping
-    unwrapping.hasSeveralSources = Set(kept.map { $0?.place }).count > 1
+    var places = Set(kept.compactMap { $0?.place })
+    if places.count > 1 { unwrapping.hasSeveralSources = true }
     insertStage { lines in
       LineEntries(lines) { entry in
         guard !kept.contains(entry.origin.source) else { return }
@@ -51,10 +52,10 @@ extension LineReader {
           unwrapping.unread.consider(text.span, .unknownFormat, line: unwrapping.line(of: number))
           return entry.text = []
         }
-        if !kept.contains(where: { $0?.place == entry.origin.source?.place }) {
-          unwrapping.hasSeveralSources = true
-        }
-        if kept.count < Self.keptSourceMaximum { kept.insert(entry.origin.source) }
+        guard kept.count < Self.keptSourceMaximum else { return }
+        kept.insert(entry.origin.source)
+        if let place = entry.origin.source?.place { places.insert(place) }
+        if places.count > 1 { unwrapping.hasSeveralSources = true }
       }
     }
   }

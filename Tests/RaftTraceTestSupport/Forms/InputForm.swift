@@ -17,6 +17,7 @@ public struct InputForm: Sendable, CustomStringConvertible {
   public static let all: [InputForm] = [
     textForms,
     containerForms,
+    collectorForms,
   ].flatMap { $0 }
 
   public let description: String
