@@ -40,7 +40,7 @@ struct EntryOrder {
       guard let before = latest.updateValue((time, entry.stream), forKey: entry.origin.source) else {
         continue
       }
-      if before.stream == entry.stream || !isSearchResult {
+      if before.stream == entry.stream {
         withinStreams.add(from: before.time, to: time)
       } else {
         betweenStreams.add(from: before.time, to: time)
@@ -57,6 +57,11 @@ struct EntryOrder {
     let stepsBack = isFalling ? betweenStreams.rises : betweenStreams.falls
     if withinStreams.isMixed || stepsBack > 0 { return .scattered }
     return isFalling ? .newestFirst : .oldestFirst
+  }
+
+  /// Whether some entries of a search result go against the direction of the others and are left there.
+  var leavesSteps: Bool {
+    isSearchResult && arrangement != .scattered && min(withinStreams.rises, withinStreams.falls) > 0
   }
 
   private var isFalling: Bool {

@@ -118,7 +118,7 @@ struct EntryFields {
   func entry(_ text: [UInt8], number: Int) -> LogEntry {
     let isPartial = self[.partial].map { Self.partialValues.contains($0) } ?? false
     return LogEntry(
-      text: text, number: number, origin: origin, stream: self[.stream] == Self.standardError ? 1 : 0,
+      text: text, number: number, origin: origin, isOfStandardError: self[.stream] == Self.standardError,
       isPartial: isPartial)
   }
 

@@ -22,7 +22,7 @@ final class JoinedEntries: EntryReader {
   func next() throws(ReadingError) -> LogEntry? {
     while let piece = nextPiece() {
       let index = pending.firstIndex {
-        $0.entry.stream == piece.stream && $0.entry.origin.source == piece.origin.source
+        $0.entry.isOfStandardError == piece.isOfStandardError && $0.entry.origin.source == piece.origin.source
       }
       guard piece.fault == nil, index != nil || piece.isPartial else { return piece }
       unwrapping.hasJoinedLines = true

@@ -18,7 +18,7 @@ package enum LinePrefix: CaseIterable {
     /// The offset of the program's own line.
     package let end: Int
     package var origin = LineOrigin()
-    var stream: Int32 = 0
+    var isOfStandardError = false
     var isPartial = false
 
     fileprivate init(end: Int, time: Int64? = nil, source: LineSource? = nil) {
@@ -56,7 +56,7 @@ package enum LinePrefix: CaseIterable {
       line.count == time.end + 9 || line.byte(time.end + 9).is(" ")
     else { return nil }
     var match = Match(end: min(time.end + 10, line.count), time: time.nanoseconds)
-    (match.stream, match.isPartial) = (isError ? 1 : 0, tag.is("P"))
+    (match.isOfStandardError, match.isPartial) = (isError, tag.is("P"))
     return match
   }
 
@@ -177,7 +177,8 @@ struct PrefixRemover {
     if prefix == .journal { latest = match }
     let outer = entry.origin
     entry.text.removeFirst(match.end)
-    (entry.origin, entry.stream, entry.isPartial) = (match.origin, match.stream, match.isPartial)
+    entry.origin = match.origin
+    (entry.isOfStandardError, entry.isPartial) = (match.isOfStandardError, match.isPartial)
     entry.origin.complete(with: outer)
   }
 

@@ -35,11 +35,12 @@ struct LogEntry {
   /// The line of the file, or a number that `Unwrapping` maps to one.
   var number: Int
   var origin = LineOrigin()
-  /// Distinguishes sequences of one source that the collector kept apart, such as stdout and stderr.
+  /// Numbers Loki's streams, each of which is sorted by itself.
   var stream: Int32 = 0
+  var isOfStandardError = false
   /// False if the input ended inside the text.
   var isTerminated = true
-  /// Whether the next entry of the same source and stream continues the text.
+  /// Whether the next entry of the same source and output continues the text.
   var isPartial = false
   /// Whether the newlines of the text are newlines of the file, as in a quoted CSV field.
   var spansLines = false

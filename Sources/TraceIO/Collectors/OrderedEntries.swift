@@ -26,8 +26,8 @@ final class OrderedEntries: EntryReader {
   private var queue: [Int]?
   private var hasEnded = false
   private var failure: ReadingError?
-  /// The latest entry that was streamed.
-  private var latest: (origin: LineOrigin, stream: Int32)?
+  /// The origin of the latest entry that was streamed.
+  private var latest = LineOrigin()
 
   init(_ entries: any EntryReader, plan: Plan, name: String, unwrapping: Unwrapping) {
     self.entries = entries
@@ -58,12 +58,13 @@ final class OrderedEntries: EntryReader {
       deliver(held.indices.reversed())
     case .examine(let count, let isSearchResult):
       hold { held.count < count && heldLength < Self.examinedLengthMaximum }
-      guard EntryOrder(of: held, isSearchResult: isSearchResult).arrangement != .oldestFirst else {
-        return deliver(Array(held.indices))
+      var order = EntryOrder(of: held, isSearchResult: isSearchResult)
+      if order.arrangement != .oldestFirst, !hasEnded {
+        hold { heldLength <= Self.heldLengthMaximum }
+        guard hasEnded else { throw giveUp(.orderNotRestorable) }
+        order = EntryOrder(of: held, isSearchResult: isSearchResult)
       }
-      hold { heldLength <= Self.heldLengthMaximum }
-      guard hasEnded else { throw giveUp(.orderNotRestorable) }
-      let order = EntryOrder(of: held, isSearchResult: isSearchResult)
+      if order.leavesSteps { unwrapping.isOrderUncertain = true }
       guard order.arrangement != .oldestFirst else { return deliver(Array(held.indices)) }
       let (indices, hasTies) = order.restored(held)
       if hasTies { unwrapping.isOrderUncertain = true }
@@ -105,15 +106,11 @@ final class OrderedEntries: EntryReader {
     }
   }
 
-  /// Notices a source that continues in another stream at an earlier time, when it is too late to sort.
+  /// Notices a source that continues at an earlier time, when it is too late to sort.
   private func noteStreamed(_ entry: LogEntry) {
     guard case .examine(_, isSearchResult: true) = plan, let time = entry.origin.time else { return }
-    if let latest, latest.stream != entry.stream, latest.origin.source == entry.origin.source,
-      time < latest.origin.time ?? .min
-    {
-      unwrapping.isOrderUncertain = true
-    }
-    latest = (entry.origin, entry.stream)
+    if time < latest.time ?? .min, latest.source == entry.origin.source { unwrapping.isOrderUncertain = true }
+    latest = entry.origin
   }
 }
 
