@@ -103,7 +103,9 @@ extension TraceChecker {
     }
     let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
-      report: report, diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts),
+      report: report,
+      diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts).adding(
+        testsOf: input.files, symbols),
       symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
   }

@@ -18,6 +18,7 @@ public struct TraceChecker {
   private var voteTerms = VoteTerms()
   private var doubts = InputDoubts()
   private var events = 0
+  private var guessed: GuessedEvents?
 
   /// Begins a check, by these layers, of events whose numbers these symbols resolve.
   public init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
@@ -57,6 +58,12 @@ public struct TraceChecker {
     events += 1
     var stamped = event
     stamped.position.time = event.time.value
+    guard !dialect.isGuess else {
+      _ = slots.slot(of: event, input: input)
+      if guessed == nil { guessed = GuessedEvents() }
+      guessed?.consider(stamped)
+      return
+    }
     let kind = event.kind
     identity.consider(asRead: stamped)
     suspicions.consider(asRead: stamped)
@@ -125,6 +132,7 @@ public struct TraceChecker {
   ///
   /// What was proven before stays proven; facts that hold only within one incarnation are no longer compared.
   public mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
+    guard !dialect.isGuess else { return }
     clients.noteGap(input: input)
     for key in slots.keys(ofInput: input) {
       let unseenStart = TraceEvent(
@@ -137,6 +145,12 @@ public struct TraceChecker {
 
   /// Ends the check and draws the conclusions.
   public mutating func finish() -> CheckReport {
+    var report = conclusions()
+    if guessed != nil || symbols.hasGuesses { report.markAsGuess(warnings: guessed?.warnings ?? []) }
+    return report
+  }
+
+  private mutating func conclusions() -> CheckReport {
     let names = identity.finish(symbols)
     let findings = properties?.finish(names) ?? []
     let results = findings.map { PropertyResult($0, $1) }

@@ -1,6 +1,12 @@
-/// Words that hardly any line on Raft is without, in whatever log.
+/// Quick tests for the words that logs of Raft have in common.
 package enum RaftWords {
   private static let words = ["raft", "leader", "election", "candidate", "vote"].map { Array($0.utf8) }
+  private static let stateWords = [
+    "term", "epoch", "lead", "candidate", "follower", "vot", "elect", "campaign", "commit", "appl", "start",
+    "boot", "recover", "restor", "init", "launch", "listen", "step",
+  ].map { Array($0.utf8) }
+  private static let progressWords = ["apply", "applie", "commit"].map { Array($0.utf8) }
+  private static let voteWords = ["vote", "voting"].map { Array($0.utf8) }
 
   /// The first lines of a log that have such a word, up to so many bytes; a log that cannot be read ends there.
   package static func lines(of log: LineReader, lengthMaximum: Int) -> [UInt8] {
@@ -16,11 +22,46 @@ package enum RaftWords {
     return found
   }
 
-  /// Whether one of the words is in the text, in capitals or not.
-  package static func occur(in text: Span<UInt8>) -> Bool {
-    for i in text.indices {
+  /// Whether one of the words is in the text, in any case.
+  package static func occur(in text: Span<UInt8>) -> Bool { contains(words, text, isWordStart: false) }
+
+  /// Whether a message may show a server's term, role, vote or progress, or its start.
+  static func mayShowState(_ text: Span<UInt8>) -> Bool {
+    contains(stateWords, text, isWordStart: false) || hasShorthand(text)
+  }
+
+  /// Whether a message is about applying, committing or voting.
+  ///
+  /// A field of a message, such as `LeaderCommit`, does not count, and neither do `application` and `voters`.
+  static func mentionsCheckedStep(_ text: Span<UInt8>) -> Bool {
+    mentionsApplyOrCommit(text) || contains(voteWords, text, isWordStart: true, unlessBefore: "r")
+  }
+
+  static func mentionsApplyOrCommit(_ text: Span<UInt8>) -> Bool {
+    contains(progressWords, text, isWordStart: true)
+  }
+
+  private static func contains(
+    _ words: [[UInt8]], _ text: Span<UInt8>, isWordStart: Bool, unlessBefore next: Unicode.Scalar? = nil
+  ) -> Bool {
+    for i in text.indices where text[i].isLetter && !(isWordStart && i > 0 && text[i - 1].isWordByte) {
       let letter = text[i] | 0x20
-      for word in words where letter == word[0] && has(word, text, at: i) { return true }
+      for word in words where letter == word[0] && has(word, text, at: i) {
+        let end = i + word.count
+        if end == text.count || Unicode.Scalar(text[end]) != next { return true }
+      }
+    }
+    return false
+  }
+
+  /// Whether the text has a term or a role without a word for it, as in `T3`, `t=3` and `(L,4)`, or text that is not ASCII.
+  private static func hasShorthand(_ text: Span<UInt8>) -> Bool {
+    for i in text.indices.dropLast() {
+      if text[i] >= 0xe4 { return true }
+      guard text[i].isLetter, i == 0 || !text[i - 1].isLetter, !text[i + 1].isLetter else { continue }
+      let hasNumber = text[i + 1].isDigit || i + 2 < text.count && text[i + 2].isDigit
+      if text[i] | 0x20 == UInt8(ascii: "t"), hasNumber { return true }
+      if "LFC".utf8.contains(text[i]), ",)]".utf8.contains(text[i + 1]) { return true }
     }
     return false
   }

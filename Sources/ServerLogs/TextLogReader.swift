@@ -286,6 +286,7 @@ public struct TextLogReader: TraceReader {
       noteUnread(whole, line, .unparsed)
       throw ReadingError(file: lines.name, line: line.number, kind: error.kind)
     }
+    noteIfUnread(bytes, number: line.number, outcome)
   }
 
   /// Takes nothing from a last line: `at index 14` may have been going to be `at index 147`.

@@ -38,11 +38,11 @@ extension Clash {
   /// Whether two lines of one kind are enough to show it.
   fileprivate var isOfTwoLines: Bool {
     switch self {
-    case .twoLeaders, .twoVotes: true
+    case .twoLeaders, .twoVotes, .differentEntriesCommitted: true
     case .voteForgotten, .termFell, .voteForStaleLog, .campaignWithoutNewTerm, .candidateVotesForOther,
       .logTermNotBelowCampaign, .entryTermFalls, .entryTermAheadOfServer, .entryGap, .leaderShortensLog,
       .entriesDiffer, .predecessorsDiffer, .commitFell, .commitsOldTerm, .commitBeyondLog,
-      .committedEntryLost, .leaderLacksCommitted, .differentEntriesCommitted, .appliedBeyondCommit,
+      .committedEntryLost, .leaderLacksCommitted, .appliedBeyondCommit,
       .appliedOutOfOrder, .stateHashesDiffer, .acknowledgedBehindOther, .committedBeyondVerified,
       .electedWithoutQuorum, .committedWithoutQuorum, .durableTermLost, .durableEntriesLost,
       .acknowledgedWriteLost, .notLinearizable:

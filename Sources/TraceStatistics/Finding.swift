@@ -54,6 +54,10 @@ public struct Finding: Hashable, Sendable {
   public var missingStep: MissingStep?
   /// What the line shows that needs the missing step.
   public var statement: Statement?
+  /// For guessed events, the two lines that appear to contradict each other.
+  public var contradiction: [Witness] = []
+  /// For the warning `TestFailed`, the test and its message.
+  public var failedTest: FailedTest?
 
   package init(_ kind: FindingKind, _ change: (inout Finding) -> Void = { _ in }) {
     self.kind = kind

@@ -49,6 +49,11 @@ struct Conversion {
     _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, _ in
       for event in events { survey.consider(event) }
     }
+    guard !symbols.hasGuesses else {
+      throw Console.fail(
+        "\(format.rawValue) cannot record that the events are a guess; draft a mapping with 'raft-trace formats --draft' and pass it with --mapping",
+        .undecided)
+    }
     try survey.requireStates(symbols)
     if format == .itf {
       return try pass(files, joinsSources: true) { ITFTraceWriter(symbols: $0, survey: survey, dialect: $1) }

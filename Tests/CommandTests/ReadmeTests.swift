@@ -15,7 +15,7 @@ struct ReadmeTests {
 
   @Test(
     "So do those of the pages on mappings, one after the other",
-    arguments: ["Mappings", "Guides/AddALogFormat"])
+    arguments: ["Mappings", "Guides/AddALogFormat", "Guides/DebugARaftLab"])
   func guideToMappings(page: String) throws {
     let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
     #expect(!blocks.isEmpty)

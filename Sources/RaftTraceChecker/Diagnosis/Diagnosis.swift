@@ -7,9 +7,16 @@ public struct Diagnosis: Sendable {
   /// The leaders, elections and restarts of each group; nil if only the properties were checked.
   public let statistics: StatisticsReport?
   /// The warnings of all groups, most serious first.
-  public let warnings: [ClusterWarning]
+  public private(set) var warnings: [ClusterWarning]
   /// Nil if nothing is violated.
   public let story: ViolationStory?
+
+  /// Adds the tests that failed according to the files themselves.
+  func adding(testsOf files: [TraceInput.File], _ symbols: TraceSymbols) -> Diagnosis {
+    var diagnosis = self
+    diagnosis.warnings = ClusterWarning.failedTests(in: files, symbols) + warnings
+    return diagnosis
+  }
 
   /// Combines a check with the statistics of the same events.
   ///
@@ -36,7 +43,9 @@ public struct Diagnosis: Sendable {
     }
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.name == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
-    self.warnings = (warnings + Self.missingSteps(report)).sorted { $0.name < $1.name }
+    self.warnings = (warnings + report.guessedWarnings + Self.missingSteps(report)).sorted {
+      $0.name < $1.name
+    }
   }
 
   /// One warning for each group with lines that need a step without a line, unless the report covers them otherwise.

@@ -10,7 +10,7 @@ struct DraftHearing {
     /// The line of the mapping with the rule.
     let rule: Int
     let server: ServerID
-    /// What the line says, of elections and votes only.
+    /// What the line says, for leaders, votes and applied entries only.
     let message: [MessagePiece]
   }
 
@@ -63,7 +63,7 @@ struct DraftHearing {
     guard case .rule(let rule?) = reader.lastReading, event.position.line == reader.latestLine else { return }
     var message: [MessagePiece] = []
     switch event.kind {
-    case .roleChanged(.leader), .voteDecided:
+    case .roleChanged(.leader), .voteDecided, .applied:
       message = MessageSplitter.pieces(of: Array(reader.textOfLatestLine.utf8))
     case .start: starts[event.server, default: []].append(event.position)
     default: break

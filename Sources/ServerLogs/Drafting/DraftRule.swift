@@ -39,6 +39,9 @@ struct DraftRule {
         line += text.split(separator: "{", omittingEmptySubsequences: false).joined(separator: "{{")
       case .number: line += holes[place] ?? "{_:int}"
       case .list: line += "{_}"
+      case .command:
+        let type = place + 1 == shape.pieces.count ? "rest" : "text"
+        line += holes[place] == nil ? "{_}" : "{payload:\(type)}"
       case .word(let word): line += word.isEmpty ? "{_}" : holes[place] ?? "{_:word}"
       }
     }

@@ -19,7 +19,8 @@ struct DraftText {
 
   private static let sampleLength = 160
 
-  init(_ rules: [DraftRule], in frame: DraftFrame) {
+  /// - Parameter open: the lines about applying, committing or voting that no rule reads.
+  init(_ rules: [DraftRule], open: [DraftRule] = [], in frame: DraftFrame) {
     let survey = frame.survey
     let names = survey.fileNames.prefix(3).map(ReadingError.escape).joined(separator: ", ")
     let more = survey.fileNames.count > 3 ? " and others" : ""
@@ -58,6 +59,7 @@ struct DraftText {
       for doubt in doubtful where places[doubt] == number {
         addQuestion(rules[doubt], survey, isAmongOthers: true)
       }
+      if rules[number].takesAnyLine { addOpenQuestions(open, survey) }
       addComment(rules[number], survey)
       self.rules[lines.count + 1] = number
       add(rules[number], mark: " ")
@@ -70,6 +72,7 @@ struct DraftText {
       ]
     }
     for number in Self.narrowFirst(others, rules) { addQuestion(rules[number], survey) }
+    if !active.contains(where: { rules[$0].takesAnyLine }) { addOpenQuestions(open, survey) }
     lines += [
       "",
       "# Next:  raft-trace formats --test THIS.yaml LOG                    shows each line's events and the unmatched lines",
@@ -141,6 +144,17 @@ struct DraftText {
       "  # A new test starts here. Its servers are distinct from the previous test's, even if they have the same names.",
       "  - line: \(Self.quoted(beginning.rule))", "    beginsCluster: true",
     ]
+  }
+
+  private mutating func addOpenQuestions(_ open: [DraftRule], _ survey: LogSurvey) {
+    if !open.isEmpty {
+      lines += [
+        "",
+        "  # No rule reads the following lines about applying, committing or voting, and check will say so. If the answer is yes,",
+        "  # uncomment the rule and complete it. If it is no, uncomment it as it is: a rule without an event skips the line.",
+      ]
+    }
+    for number in Self.narrowFirst(Array(open.indices), open) { addQuestion(open[number], survey) }
   }
 
   private mutating func addQuestion(_ rule: DraftRule, _ survey: LogSurvey, isAmongOthers: Bool = false) {

@@ -3,7 +3,7 @@
 /// Guesses a line's shape, as `{time} [{_:word}] {message}`, from one line. Only what is of a known form becomes part of
 /// the header; all else is left to the message.
 struct LineHeader {
-  private static let levels: Set<String> = [
+  static let levels: Set<String> = [
     "trace", "debug", "info", "information", "notice", "warn", "warning", "error", "err", "fatal", "critical",
     "panic", "severe", "fine", "trc", "dbg", "inf", "ntc", "wrn", "ftl", "crit", "dbug", "eror",
   ]
@@ -20,6 +20,24 @@ struct LineHeader {
     var header = LineHeader(line)
     header.scan()
     return header.template + "{message}"
+  }
+
+  /// Where a line has its timestamp, and the time in nanoseconds if the timestamp includes a date.
+  static func timestamp(of line: [UInt8]) -> (range: Range<Int>, time: UInt64?)? {
+    if let time = TimeText.syslogDate(in: line.span) { return (0..<15, UInt64(bitPattern: time)) }
+    guard let (range, hole) = LineHeader(line).time() else { return nil }
+    // A long number further into the line is more likely a command or an ID.
+    guard range.lowerBound < reach / 3 || !hole.hasPrefix("{time:") else { return nil }
+    return (range, hole.hasPrefix("{time") ? time(in: Array(line[range])) : nil)
+  }
+
+  /// The time in nanoseconds that a date or a count since 1970 stands for.
+  static func time(in text: [UInt8]) -> UInt64? {
+    if let date = TimeText.date(in: text.span, at: 0) { return date.number }
+    let units: [Int: UInt64] = [10: 1_000_000_000, 13: 1_000_000, 16: 1000, 19: 1]
+    return units[text.prefix(while: \.isDigit).count].flatMap {
+      TimeText.epoch(in: text.span, at: 0, nanosecondsPerUnit: $0)?.number
+    }
   }
 
   private init(_ line: [UInt8]) { self.line = line }
@@ -103,7 +121,7 @@ struct LineHeader {
   /// The end of a number at the begin of a line that counts parts of seconds: `007441 `.
   private func endOfCounter(from start: Int) -> Int? {
     let end = line[start...].firstIndex { !$0.isDigit } ?? line.count
-    return 5...9 ~= end - start && end < line.count && line[end] == UInt8(ascii: " ") ? end : nil
+    return 5...12 ~= end - start && end < line.count && line[end] == UInt8(ascii: " ") ? end : nil
   }
 
   /// A count of seconds or parts of them since 1970, of our years.

@@ -83,6 +83,12 @@ struct LineOwners {
     if case .number(let text) = pieces[first], let number = Int(text), 300...4_194_304 ~= number {
       return nil
     }
+    // A topic such as `TERM` or `COMMIT` may precede a name.
+    if case .word(let name) = pieces[first], ServerName(name)?.isUsual == true,
+      !ServerMention.isObject(after: Phrase(Array(pieces[..<first])).tokens[...])
+    {
+      return first
+    }
     let meaning = ValueMeaning(behind: Phrase(Array(pieces[..<first])).tokens[...])
     switch meaning {
     case .unknown, .server, .candidate, .leader: return first

@@ -7,11 +7,11 @@ struct LogLayout {
     case text(template: String)
   }
 
-  private static let messageKeys = [
+  static let messageKeys = [
     "msg", "message", "@message", "M", "@m", "MESSAGE", "short_message", "text", "event", "body",
     "fields.message", "log",
   ]
-  private static let timeKeys = [
+  static let timeKeys = [
     "ts", "time", "timestamp", "@timestamp", "t", "T", "@t", "datetime", "date", "asctime", "created",
     "timeMillis",
   ]

@@ -5,18 +5,13 @@ struct LogSurvey {
   /// A new process says who it is and what it begins with in its first lines.
   private static let firstLineCount = 40
   /// The longest part of a message that is looked at.
-  private static let lengthMaximum = 400
+  static let lengthMaximum = 400
 
-  private static let words = [
-    "term", "lead", "candidate", "follower", "vot", "elect", "commit", "appl", "start", "boot", "recover",
-    "restor", "init",
-    "launch", "listen",
-  ].map { Array($0.utf8) }
   private static let telling: Set<String> = [
     "term", "index", "idx", "commit", "committed", "applied", "leader", "candidate", "vote", "voted", "node",
     "server", "peer",
     "id", "from", "to", "role", "state", "group", "region", "shard", "range", "self", "member", "name",
-    "host", "replica", "granted",
+    "host", "replica", "granted", "command", "cmd", "payload", "op", "epoch",
   ]
 
   private(set) var shapes: [MessageForm] = []
@@ -24,6 +19,8 @@ struct LogSurvey {
   private(set) var linesOfOtherShape = 0
   private(set) var fileNames: [String] = []
   var owners = LineOwners()
+  /// The reading that a guess would use, for logs whose servers `owners` cannot identify.
+  private(set) var style = LogStyle.Survey()
   /// How many tests the logs are of, as far as lines tell.
   private(set) var testCount = 0
   private var numbers: [String: Int] = [:]
@@ -35,6 +32,7 @@ struct LogSurvey {
   mutating func noteTest() {
     lines += 1
     testCount += 1
+    style.beginCluster()
   }
 
   mutating func noteOtherShape() {
@@ -46,11 +44,14 @@ struct LogSurvey {
     lines += 1
     let pairs = Self.tellingPairs(keys, except: messageKey)
     let isFirst = line <= Self.firstLineCount
-    guard isFirst || Self.mayTell(message) || pairs.contains(where: { $0.key.lowercased().contains("term") })
+    guard
+      isFirst || RaftWords.mayShowState(message.span)
+        || pairs.contains(where: { $0.key.lowercased().contains("term") })
     else { return }
     let file = fileNames.count - 1
     let pieces = MessageSplitter.pieces(of: Array(message.prefix(Self.lengthMaximum)))
     owners.add(pieces, pairs, file: file)
+    if file == 0 { style.add(pieces) }
     let name = MessageForm.name(pieces, pairs)
     var number = numbers[name]
     if number == nil {
@@ -66,7 +67,7 @@ struct LogSurvey {
     if let number { shapes[number].add(pieces, pairs, file: file, line: line) }
   }
 
-  private static func tellingPairs(_ line: KeyedLine?, except message: String?) -> [(
+  static func tellingPairs(_ line: KeyedLine?, except message: String?) -> [(
     key: String, value: MessagePiece
   )] {
     guard let line else { return [] }
@@ -78,15 +79,6 @@ struct LogSurvey {
       let text = String(decoding: value, as: UTF8.self)
       return (key, value.allSatisfy(\.isDigit) ? .number(text) : .word(text))
     }
-  }
-
-  private static func mayTell(_ message: [UInt8]) -> Bool {
-    for start in message.indices where message[start].isLetter {
-      for word in words where message[start] | 0x20 == word[0] && start + word.count <= message.count {
-        if word.indices.allSatisfy({ message[start + $0] | 0x20 == word[$0] }) { return true }
-      }
-    }
-    return false
   }
 }
 

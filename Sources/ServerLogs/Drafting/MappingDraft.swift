@@ -16,6 +16,7 @@ public struct MappingDraft {
   private static let sampleLineCount = 2000
   private static let activeRuleMaximum = 60
   private static let doubtfulRuleMaximum = 20
+  private static let openQuestionMaximum = 200
 
   /// Drafts a mapping; where there is a `judge`, one by which it finds nothing in these logs but what their words plainly say.
   public init(
@@ -36,9 +37,21 @@ public struct MappingDraft {
       namesServers: fileCount > 1 || serverKey != nil)
     var revision = DraftRevision(Self.chosen(proposer.rules()), in: frame, fileCount: fileCount, open: open)
     try revision.run(judge: judge)
-    text = revision.text.text(reporting: revision.reports)
+    let open = proposer.questions(besides: revision.rules)
+    let shown = Array(Self.sorted(open).prefix(Self.openQuestionMaximum))
+    text = DraftText(revision.rules, open: shown, in: frame).text(reporting: revision.reports)
     ruleCount = revision.rules.count { $0.question == nil }
-    questionCount = revision.rules.count - ruleCount
+    questionCount = revision.rules.count - ruleCount + shown.count
+    if shown.count < open.count {
+      warnings.append(
+        "\(open.count - shown.count) rarer kinds of lines about applying, committing or voting have no question; formats --test lists them"
+      )
+    }
+    if revision.rules.contains(where: { $0.event == .applied && !$0.holes.values.contains("{payload}") }) {
+      warnings.append(
+        "a rule for applied entries captures no command, so it cannot show that servers applied different ones"
+      )
+    }
     if survey.linesOfOtherShape * 4 > survey.lines {
       warnings.append(
         "\(survey.linesOfOtherShape) of \(survey.lines) lines have a format that the draft does not recognize"
@@ -112,14 +125,18 @@ public struct MappingDraft {
     }
   }
 
-  /// The rules that say most, and of those the most frequent.
-  private static func chosen(_ rules: [DraftRule]) -> [DraftRule] {
+  /// The rules that say most come first, and among those the most frequent.
+  private static func sorted(_ rules: [DraftRule]) -> [DraftRule] {
     let places = rules.indices.sorted { a, b in
       let (first, second) = (rules[a], rules[b])
       if first.weight != second.weight { return first.weight < second.weight }
       return first.shape.count != second.shape.count ? first.shape.count > second.shape.count : a < b
     }
-    let sorted = places.map { rules[$0] }
+    return places.map { rules[$0] }
+  }
+
+  private static func chosen(_ rules: [DraftRule]) -> [DraftRule] {
+    let sorted = sorted(rules)
     let active = sorted.filter { $0.question == nil }.prefix(activeRuleMaximum)
     return Array(active) + sorted.filter { $0.question != nil }.prefix(doubtfulRuleMaximum)
   }

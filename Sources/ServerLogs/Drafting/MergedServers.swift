@@ -18,11 +18,14 @@ struct MergedServers {
     "node", "server", "peer", "id", "me", "member", "replica", "instance", "raft", "rf", "self",
   ]
 
-  let form: Form
+  /// Nil if the lines write their servers in several ways.
+  private let form: Form?
+  private let style: LogStyle
   let names: Set<String>
 
   /// The servers that the lines of some files name; nil where each file seems to be the log of one server.
-  init?(_ survey: LogSurvey) {
+  init?(_ survey: LogSurvey, style: LogStyle) {
+    self.style = style
     var tallies: [Form: Tally] = [:]
     var lines = 0
     for shape in survey.shapes {
@@ -42,14 +45,20 @@ struct MergedServers {
     let best = found.max { a, b in
       (a.value.lines, b.value.names.count, "\(b.key)") < (b.value.lines, a.value.names.count, "\(a.key)")
     }
-    guard let best else { return nil }
-    form = best.key
-    names = best.value.names
+    guard best != nil || style.isMerged else { return nil }
+    form = best?.key
+    names = best?.value.names ?? Set(style.servers)
   }
 
   /// Where a line of a merge names its server; nil where it names none.
   func place(in pieces: [MessagePiece]) -> Int? {
-    Self.places(of: pieces).first { Form(pieces, $0) == form }
+    if let form, let place = Self.places(of: pieces).first(where: { Form(pieces, $0) == form }) {
+      return place
+    }
+    // A mapping takes names as they are written, so `1` would be another server than `S1`.
+    return style.server(in: pieces, Phrase(pieces)).flatMap {
+      names.contains(pieces[$0].value ?? "") ? $0 : nil
+    }
   }
 
   /// The first value of a message, the second behind a part of the program that has a digit in its name, and what a word says to be
@@ -133,7 +142,7 @@ extension MergedServers.Form {
   /// How the value of a place is written; nil where a server is not written so.
   init?(_ pieces: [MessagePiece], _ place: Int) {
     switch pieces[place] {
-    case .text, .list: return nil
+    case .text, .list, .command: return nil
     case .word(let name):
       let form = String(name.filter { !$0.isNumber })
       guard form != name else { return nil }

@@ -84,6 +84,7 @@ struct MessageForm {
       case .text(let text): name += text
       case .number: name += "\u{0}n"
       case .word: name += "\u{0}w"
+      case .command: name += "\u{0}c"
       case .list: name += "\u{0}l"
       }
     }

@@ -6,13 +6,19 @@ enum MessagePiece: Hashable, Sendable {
   case word(String)
   /// What a list holds, of whatever length: the entries of a log or of a message.
   case list
+  /// The command of an entry that is applied or committed, which may be any text.
+  case command(String)
 
   /// The value; nil for text.
   var value: String? {
     switch self {
     case .text, .list: nil
-    case .number(let value), .word(let value): value
+    case .number(let value), .word(let value), .command(let value): value
     }
+  }
+
+  var isCommand: Bool {
+    if case .command = self { true } else { false }
   }
 
   var isNumber: Bool {

@@ -11,13 +11,18 @@ struct MessageSplitter {
   static func pieces(of text: [UInt8]) -> [MessagePiece] {
     var splitter = MessageSplitter()
     var position = 0
+    let command = CommandText.range(in: text)
     while position < text.count {
       var end = position + 1
-      if text[position] == .escape {
+      if let command, position == command.lowerBound {
+        end = command.upperBound
+        splitter.add(.command(String(decoding: text[command], as: UTF8.self)))
+      } else if text[position] == .escape {
         end = text.endOfColour(from: position)
         splitter.literal += text[position..<end]
       } else if text[position].isWordByte {
         end = text.endOfJoinedWords(from: position)
+        if let command, position < command.lowerBound { end = min(end, command.lowerBound) }
         if text.standsApart(position..<end) || splitter.literal.endsWithGroupLabel {
           splitter.add(.word(String(decoding: text[position..<end], as: UTF8.self)))
         } else {
@@ -25,7 +30,9 @@ struct MessageSplitter {
         }
       } else {
         splitter.literal.append(text[position])
-        if let close = ListText.end(in: text, from: position) {
+        if let close = ListText.end(in: text, from: position),
+          command?.overlaps(position..<close) != true
+        {
           end = close
           splitter.add(.list)
         }
@@ -51,7 +58,19 @@ struct MessageSplitter {
       literal += run[..<digit]
       return add(run[digit...])
     }
+    if let term = Self.termStart(run) {
+      add(run[..<term])
+      return add(run[term...])
+    }
     add(.word(text))
+  }
+
+  /// The `T` that joins a server and its term, as in `S0T2`.
+  private static func termStart(_ run: ArraySlice<UInt8>) -> Int? {
+    guard let last = run.lastIndex(where: { !$0.isDigit }), run[last] == UInt8(ascii: "T"),
+      last + 1 < run.endIndex, ServerName(String(decoding: run[..<last], as: UTF8.self))?.isUsual == true
+    else { return nil }
+    return last
   }
 
   /// The colon behind the name of a value, as in `term:5`; not that of an address, as in `host:7000`.
@@ -73,10 +92,12 @@ struct MessageSplitter {
     return ValueMeaning(behind: label.tokens[...]) == .group ? mark : nil
   }
 
-  /// The mark between two numbers, as in `3-41`.
+  /// The mark between two numbers, as in `3-41` and `3_41`.
   private static func middle(_ run: ArraySlice<UInt8>) -> Int? {
     let marks = run.indices.filter { !run[$0].isDigit }
-    guard marks.count == 1, run[marks[0]].isJoint, run[marks[0]] != UInt8(ascii: ".") else { return nil }
+    guard marks.count == 1, ":-/_".utf8.contains(run[marks[0]]), marks[0] > run.startIndex,
+      marks[0] + 1 < run.endIndex
+    else { return nil }
     return marks[0]
   }
 

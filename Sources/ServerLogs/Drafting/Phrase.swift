@@ -17,7 +17,7 @@ struct Phrase {
     for (number, piece) in pieces.enumerated() {
       switch piece {
       case .text(let text): add(Array(text.utf8))
-      case .number, .word: tokens.append(.value(number))
+      case .number, .word, .command: tokens.append(.value(number))
       case .list: tokens.append(.stop)
       }
     }
@@ -25,6 +25,21 @@ struct Phrase {
 
   /// All words of a text without blanks, as to search for one that is written in many ways: `prevote`.
   var joined: String { tokens.compactMap(\.word).joined() }
+
+  var isAboutPreVote: Bool {
+    let text = joined
+    return ["prevote", "prevoting", "precandidate", "preelection", "precampaign"].contains {
+      text.contains($0)
+    }
+  }
+
+  /// Whether the line is about a message, so that its term and its indices are the sender's.
+  var isAboutMessage: Bool { tokens.contains { $0.isOne(of: Self.messageWords) } }
+
+  private static let messageWords: Set<String> = [
+    "request", "reply", "response", "resp", "rpc", "message", "msg", "received", "receive", "sent", "send",
+    "sending", "from", "heartbeat", "append",
+  ]
 
   private mutating func add(_ text: [UInt8]) {
     var position = 0
@@ -35,6 +50,10 @@ struct Phrase {
         let word = String(decoding: text[position..<end], as: UTF8.self).lowercased()
         tokens.append(.word(word, isJoined: isJoined))
         isJoined = true
+        position = end
+      } else if let (word, end) = ChineseWords.word(in: text, at: position) {
+        tokens.append(word == "," ? .stop : .word(word, isJoined: false))
+        isJoined = false
         position = end
       } else {
         position = addMark(text, position, &isJoined)
@@ -50,7 +69,8 @@ struct Phrase {
     case UInt8(ascii: "_"),
       UInt8(ascii: "-") where position + 1 < text.count && text[position + 1].isLetter:
       return position + 1
-    case UInt8(ascii: ">"), 0x92:
+    case UInt8(ascii: ">"),
+      0x92 where position > 1 && text[position - 2] == 0xe2:
       tokens.append(.arrow)
     case UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: ")"), UInt8(ascii: "]"), UInt8(ascii: "}"),
       UInt8(ascii: ":"):

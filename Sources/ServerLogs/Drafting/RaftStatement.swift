@@ -46,8 +46,10 @@ enum RaftStatement: Hashable {
     "transitions", "transitioning", "transitioned", "turn", "turns", "turning", "turned", "change", "changes",
     "changing", "changed", "promoted", "assume", "assumes", "assuming", "assumed", "is", "am", "are", "im",
     "m",
-    "now", "been",
+    "now", "been", "promote", "gain", "gains", "gaining", "gained", "acquire", "acquires", "acquiring",
+    "acquired", "obtained", "took", "taking", "won",
   ]
+  private static let becomes: Set<String> = ["become", "becomes", "became", "becoming"]
   private static let fillers: Set<String> = [
     "a", "an", "the", "new", "as", "to", "into", "in", "state", "role", "its", "my", "raft",
   ]
@@ -57,21 +59,27 @@ enum RaftStatement: Hashable {
     "would", "could",
     "before", "failed", "fail", "unable", "want", "wants", "try", "trying", "attempt", "attempting", "lost",
     "never", "isn", "don", "doesn", "didn", "couldn",
-    "ignoring", "ignore", "refusing", "only", "already", "maybe", "longer", "unknown",
+    "ignoring", "ignore", "refusing", "only", "already", "maybe", "longer", "unknown", "false", "whether",
+    "who",
   ]
 
   init?(_ phrase: Phrase) {
     let tokens = phrase.tokens
     let isDoubtful = tokens.contains { $0.isOne(of: Self.doubts) }
-    if let vote = Self.vote(tokens), !isDoubtful {
+    let role = isDoubtful ? nil : Self.roleTaken(tokens)
+    if case .takesRole(.leader, let subject)? = role {
+      self = .takesRole(.leader, subject)
+    } else if let vote = Self.vote(tokens), !isDoubtful {
       self = vote
-    } else if !isDoubtful, let role = Self.roleTaken(tokens) {
+    } else if let role {
       self = role
+    } else if Self.losesLeadership(tokens) {
+      self = .takesRole(.follower, .printer)
     } else if !isDoubtful, Self.has(tokens, ["won", "wins", "win", "winning"], before: ["election"]) {
       self = .winsElection
     } else if !isDoubtful, Self.hasMajority(tokens) {
       self = .hasMajority
-    } else if !isDoubtful, Self.begins(tokens, "election") {
+    } else if !isDoubtful, ["election", "campaign"].contains(where: { Self.begins(tokens, $0) }) {
       self = .campaigns
     } else if let leader = Self.leaderSeen(tokens), !isDoubtful {
       self = .seesLeader(leader)
@@ -82,6 +90,12 @@ enum RaftStatement: Hashable {
     } else {
       return nil
     }
+  }
+
+  /// `lost leadership`, `leadership lost`; not `lost leader`, which a follower logs.
+  private static func losesLeadership(_ tokens: [Phrase.Token]) -> Bool {
+    has(tokens, ["lost", "losing", "loses", "relinquishing", "relinquished"], before: ["leadership"])
+      && !tokens.contains { $0.isOne(of: ["if", "not", "may", "might", "possibly"]) }
   }
 
   private static func hasMajority(_ tokens: [Phrase.Token]) -> Bool {
@@ -103,6 +117,11 @@ enum RaftStatement: Hashable {
       guard let role = role(of: tokens[place]), !namesValue(tokens, behind: place) else { continue }
       var verb = place - 1
       while verb >= 0, tokens[verb].isOne(of: fillers) || tokens[verb] == .arrow { verb -= 1 }
+      if tokens[place].word == "leadership", place + 1 < tokens.count,
+        tokens[place + 1].isOne(of: ["acquired", "gained"])
+      {
+        return .takesRole(.leader, .printer)
+      }
       guard verb >= 0 else { continue }
       let isCallback =
         tokens[verb] == .word("on", isJoined: false) && tokens[place] == .word("\(role)", isJoined: true)
@@ -133,12 +152,7 @@ enum RaftStatement: Hashable {
   /// Whether a value behind the role says who has it: `elected leader n2`; not the printer's `became leader id=2`.
   private static func namesValue(_ tokens: [Phrase.Token], behind place: Int) -> Bool {
     var next = place + 1
-    if place > 0, tokens[place - 1].isOne(of: ["become", "became", "becoming", "becomes"]),
-      next < tokens.count,
-      tokens[next].isOne(of: ["id", "node", "server"])
-    {
-      return false
-    }
+    if place > 0, tokens[place - 1].isOne(of: becomes) { return false }
     while next < tokens.count, tokens[next].isOne(of: ["is", "id", "node", "server", "now"]) { next += 1 }
     guard next < tokens.count, case .value = tokens[next] else { return false }
     return role(of: tokens[place]) == .leader
@@ -198,7 +212,7 @@ enum RaftStatement: Hashable {
       "start", "starts", "starting", "started", "begin", "begins", "beginning", "begun", "call", "calls",
       "calling", "called",
       "launch", "launching", "kick", "kicking", "initiate", "initiating", "trigger", "triggering", "run",
-      "running", "hold", "holding",
+      "running", "hold", "holding", "init", "initiated", "initiates", "raise", "launches",
     ]
     guard let place = tokens.firstIndex(where: { $0.word == thing }) else { return false }
     if place + 1 < tokens.count, tokens[place + 1].isOne(of: ["timer", "timeout", "tick", "clock"]) {

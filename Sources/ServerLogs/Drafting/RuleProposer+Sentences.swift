@@ -156,6 +156,10 @@ extension RuleProposer {
     if let term = values.only(.entryTerm) { rule.holes[term] = "{term}" }
     if meaning == .appliedIndex, let command = values.command, rule.holes[command] == nil {
       rule.holes[command] = "{payload}"
+    } else if meaning == .appliedIndex {
+      rule.hints.append(
+        "No command was found in this line. If it shows one, write {payload:rest} for it; otherwise the servers' commands are not compared."
+      )
     }
     if meaning == .commitIndex, let former = values.former(of: index) {
       rule.holes[former] = "{before.commitIndex}"

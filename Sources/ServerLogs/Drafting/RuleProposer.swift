@@ -6,6 +6,8 @@ struct RuleProposer {
   let owners: LineOwners.Reading
   /// The servers whose lines stand in one file.
   let merged: MergedServers?
+  /// How a guess would read the log.
+  let style: LogStyle
   /// The sentences on pre-votes, as they would be of votes.
   private let preVoteTwins: Set<String>
   private let starts: [Int]
@@ -14,11 +16,12 @@ struct RuleProposer {
   init(_ survey: LogSurvey, tellsLife: Bool, serverKey: String?) {
     self.survey = survey
     self.tellsLife = tellsLife
+    style = survey.style.style
     let reading = survey.owners.reading(of: .message)
     let isOfOneServer = survey.fileNames.count > 1 && reading != .unknown
-    merged = isOfOneServer || serverKey != nil ? nil : MergedServers(survey)
+    merged = isOfOneServer || serverKey != nil ? nil : MergedServers(survey, style: style)
     owners = merged == nil ? reading : .unknown
-    preVoteTwins = Set(survey.shapes.map { Phrase($0.pieces) }.filter(Self.isOfPreVote).map(Self.ofVote))
+    preVoteTwins = Set(survey.shapes.map { Phrase($0.pieces) }.filter(\.isAboutPreVote).map(Self.ofVote))
     starts = Self.starts(survey, merged)
     head = LineHead(survey.shapes) { shape in ownerHoles(shape).first { $0.value == "{server}" }?.key }
   }
@@ -38,7 +41,7 @@ struct RuleProposer {
       if let merged, merged.place(in: shape.pieces) == nil { return [] }
       if starts.contains(number) { return [start(shape, isFirst: number == starts.first)] }
       let changes = rolesTaken(shape)
-      return changes.isEmpty ? [rule(shape)].compactMap { $0 } : changes
+      return changes.isEmpty ? [rule(shape) ?? ruleForTag(shape)].compactMap { $0 } : changes
     }
   }
 
@@ -105,11 +108,6 @@ struct RuleProposer {
 
   // What the line says.
 
-  private static func isOfPreVote(_ phrase: Phrase) -> Bool {
-    let text = phrase.joined
-    return ["prevote", "precandidate", "preelection", "precampaign"].contains { text.contains($0) }
-  }
-
   /// The words of a sentence without what makes a vote a pre-vote.
   private static func ofVote(_ phrase: Phrase) -> String {
     String(
@@ -134,25 +132,15 @@ struct RuleProposer {
     phrase.tokens.contains { $0.isOne(of: ["apply", "applies", "applying"]) }
   }
 
-  /// Whether a line tells of a message: its term is the message's, and its indices are the sender's.
-  private static func isOfMessage(_ phrase: Phrase) -> Bool {
-    let words: Set<String> = [
-      "request", "reply", "response", "resp", "rpc", "message", "msg", "received", "receive", "sent", "send",
-      "sending", "from",
-      "heartbeat", "append",
-    ]
-    return phrase.tokens.contains { $0.isOne(of: words) }
-  }
-
   func rule(_ shape: MessageForm) -> DraftRule? {
     let phrase = Phrase(shape.pieces)
-    let term = head?.term(in: shape)
+    let term = head?.term(in: shape) ?? tag(of: shape)?.number
     let values = ShapeValues(shape, phrase, ownTerm: term)
     var rule = DraftRule(shape: shape, holes: ownerHoles(shape))
-    let isPreVote = Self.isOfPreVote(phrase)
+    let isPreVote = phrase.isAboutPreVote
     let statement = RaftStatement(phrase)
     let isKeyed = !shape.keys.isEmpty && statement != nil
-    if values.isStatus, term == nil, !isKeyed, !Self.isOfMessage(phrase), !Self.appliesEntry(phrase) {
+    if values.isStatus, term == nil, !isKeyed, !phrase.isAboutMessage, !Self.appliesEntry(phrase) {
       return status(rule, values)
     }
     if let candidate = Self.votedFor(phrase, values) {
@@ -182,14 +170,14 @@ struct RuleProposer {
     case .campaigns?:
       guard !isPreVote else { return nil }
       takeRole(.candidate, &rule, values)
-    case .seesLeader? where Self.isOfMessage(phrase):
+    case .seesLeader? where phrase.isAboutMessage:
       tellState(&rule, values, isOwn: false)
     case .seesLeader(let leader)?:
       seeLeader(leader, &rule, values)
     case .tellsVote(let candidate)?:
-      tellVote(for: candidate, &rule, values, isOwn: !Self.isOfMessage(phrase))
+      tellVote(for: candidate, &rule, values, isOwn: !phrase.isAboutMessage)
     case .votes(let candidate)? where mayBeNobody(values.some(candidate)) || shape.isNegative(candidate):
-      tellVote(for: candidate, &rule, values, isOwn: !Self.isOfMessage(phrase))
+      tellVote(for: candidate, &rule, values, isOwn: !phrase.isAboutMessage)
     case .votes(let candidate)?:
       vote(for: candidate, isPreVote, isOfRealVotes(phrase), &rule, values)
     case .isGivenVote(let voter)?:
@@ -199,7 +187,7 @@ struct RuleProposer {
     case .applies?:
       progress(.appliedIndex, &rule, values)
     case .tellsState?:
-      tellState(&rule, values, isOwn: !Self.isOfMessage(phrase))
+      tellState(&rule, values, isOwn: !phrase.isAboutMessage)
     case nil where Self.namesLeaderOnly(phrase):
       takeRole(.leader, &rule, values)
       rule.question = "Does this line mean that the logging server becomes leader?"
@@ -214,6 +202,54 @@ struct RuleProposer {
       return nil
     }
     return rule.event == nil ? nil : rule
+  }
+
+  /// The role and the term after the server, as in `p2(L,4)`; nil unless the shape shows both.
+  private func tag(of shape: MessageForm) -> StateTag? {
+    let server = ownerHoles(shape).first { $0.value == "{server}" }?.key
+    return server.map { StateTag(shape.pieces, server: $0) }.flatMap { $0.role == nil ? nil : $0 }
+  }
+
+  /// The rule for a line whose words say nothing, but which shows its server's role and term.
+  private func ruleForTag(_ shape: MessageForm) -> DraftRule? {
+    guard let tag = tag(of: shape), let role = tag.role, let term = tag.number else { return nil }
+    var rule = DraftRule(shape: shape, holes: ownerHoles(shape), event: .observed)
+    rule.holes[term] = "{currentTerm}"
+    rule.settings = [("role", "\(role)")]
+    // A leader that adopts a higher term may log that before it changes its role.
+    if role == .leader,
+      !Phrase(shape.pieces).tokens.contains(where: { $0.isOne(of: ["votes", "won", "majority"]) })
+    {
+      rule.question =
+        "Is the server always the leader of the term in this line, even when it has just seen a higher term?"
+    }
+    return rule
+  }
+
+  /// A question for each shape about applying, committing or voting that no rule reads.
+  func questions(besides rules: [DraftRule]) -> [DraftRule] {
+    let rules = rules.filter { !$0.takesAnyLine }
+    let known = Set(rules.map { [$0.shape.file, $0.shape.line] })
+    let templates = rules.compactMap(\.template)
+    return survey.shapes.compactMap { shape in
+      guard !known.contains([shape.file, shape.line]),
+        RaftWords.mentionsCheckedStep(Array(shape.text.utf8).span)
+      else { return nil }
+      var rule = DraftRule(shape: shape, holes: ownerHoles(shape))
+      if let own = rule.template, templates.contains(where: { $0.takesAll(of: own) }) { return nil }
+      rule.question = Self.openQuestion(on: Phrase(shape.pieces))
+      return rule
+    }
+  }
+
+  private static func openQuestion(on phrase: Phrase) -> String {
+    let words = phrase.tokens.compactMap(\.word)
+    if words.contains(where: { $0.hasPrefix("appl") }) {
+      return "Does the server apply an entry? Add event: applied, with {index} and {payload:rest}."
+    }
+    return words.contains { $0.hasPrefix("vot") }
+      ? "Does the server grant its vote? Add event: voteGranted, with {candidate} and {term}."
+      : "Does the server's commit index advance? Add event: committed, with {index}."
   }
 
   /// Rules for a change whose new role is the value of a key, one a role: `state transition` with `to=Leader`.

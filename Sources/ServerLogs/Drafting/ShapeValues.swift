@@ -59,16 +59,16 @@ struct ShapeValues {
 
   /// The place of the one value that is called a command.
   var command: Int? {
-    let places = tokens.indices.dropFirst().compactMap { i -> Int? in
-      guard case .value(let place) = tokens[i],
-        let name = tokens[..<i].last(where: { $0 != .stop }), name.isOne(of: Self.commands)
-      else { return nil }
-      return place
-    }
-    return places.count == 1 ? places[0] : nil
+    shape.pieces.firstIndex(where: \.isCommand)
+      ?? shape.keys.firstIndex { CommandText.labels.contains($0.key.lowercased()) }.map {
+        shape.pieces.count + $0
+      }
   }
 
-  private static let commands: Set<String> = ["command", "cmd", "value", "payload", "data", "op"]
+  /// The places of all numbers with one of some meanings, in the order of the line.
+  func places(of wanted: ValueMeaning...) -> [Int] {
+    meanings.filter { wanted.contains($0.meaning) && piece($0.place).isNumber }.map(\.place)
+  }
 
   /// The place of the term of a vote.
   var voteTerm: Int? { only(.messageTerm) ?? only(.term) ?? only(.ownTerm) }

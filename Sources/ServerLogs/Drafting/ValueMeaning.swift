@@ -74,7 +74,7 @@ enum ValueMeaning: Hashable {
     of word: String, isJoined: Bool, behind rest: ArraySlice<Phrase.Token>
   ) -> ValueMeaning? {
     switch word {
-    case "term", "terms", "t": return term(isJoined, rest)
+    case "term", "terms", "t", "epoch": return term(isJoined, rest)
     case "index", "idx": return index(rest)
     case "commit", "committed", "commits":
       return rest.last?.isOne(of: roles) == true ? .otherIndex : .commitIndex

@@ -63,7 +63,9 @@ public struct PerfettoTraceWriter: TraceWriter {
     let name = symbols.legibleName(event.server)
     let isDefault = event.group == TraceSymbols.defaultGroup
     let group = isDefault ? "" : symbols.groupNames.legible(event.group.rawValue) + " "
-    writeMetadata("process_name", server.process, thread: 0, name: group + name)
+    writeMetadata(
+      "process_name", server.process, thread: 0, name: group + name + (symbols.hasGuesses ? " (guessed)" : "")
+    )
     for thread in PerfettoServer.Thread.allCases {
       writeMetadata("thread_name", server.process, thread: thread.rawValue, name: thread.name)
     }

@@ -4,7 +4,7 @@ public struct FormatTable: Sendable {
   public static let prefixLength = LineReader.probeLength
 
   /// All formats; the mappings that come with the library are loaded when somebody asks for them, which takes longest.
-  public var formats: [InputFormat] { marked + own + builtIn.map { .mapped($0) } }
+  public var formats: [InputFormat] { marked + own + (builtIn + [LogGuess.format]).map { .mapped($0) } }
 
   /// The formats that are known by marks of their own.
   private let marked: [InputFormat]
@@ -28,12 +28,15 @@ public struct FormatTable: Sendable {
     return LogMappings.builtIn.filter { !names.contains($0.name) }
   }
 
+  var hasOwnMappings: Bool { !own.isEmpty }
+
   /// Whether the format is one of the user's own mappings.
   func isOwn(_ format: InputFormat) -> Bool { own.contains { $0.name == format.name } }
 
   /// The format of that name, as `--format` gives it.
   public subscript(name: String) -> InputFormat? {
-    (marked + own).first { $0.name == name } ?? LogMappings.mapping(named: name).map { .mapped($0) }
+    (marked + own + [.mapped(LogGuess.format)]).first { $0.name == name }
+      ?? LogMappings.mapping(named: name).map { .mapped($0) }
   }
 
   /// The format that fits the first bytes best, one of the user's own before all others; of equals the first in the table.
@@ -79,7 +82,7 @@ public struct FormatTable: Sendable {
       guard let lines = try? self.lines(of: ByteSource(path: path)) else { return false }
       return (try? guess(lines)) != nil
     }
-    let logs = Set(known.map { RotatedName($0).log })
+    let logs = Set((known.isEmpty ? guessable(among: paths) : known).map { RotatedName($0).log })
     return paths.filter { logs.contains(RotatedName($0).log) }
   }
 

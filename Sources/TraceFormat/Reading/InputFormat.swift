@@ -148,6 +148,8 @@ public enum InputFormat: Sendable {
     case .etcdWAL: EtcdWALReader(lines, symbols: symbols, names: aliases)
     case .etcdWALDump: EtcdWALDumpReader(lines, symbols: symbols, names: aliases)
     case .etcdSnapshot: EtcdSnapshotReader(lines, symbols: symbols, names: aliases)
+    case .mapped(let mapping) where mapping === LogGuess.format:
+      GuessingLogReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping): TextLogReader(lines, mapping: mapping, symbols: symbols, names: aliases)
     }
   }

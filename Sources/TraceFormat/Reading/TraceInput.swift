@@ -87,12 +87,13 @@ public struct TraceInput {
     let (format, table) = (options.format, options.table)
     let aliases = ServerAliases(symbols: symbols)
     let readers = sources.map { table.lines(of: $0, as: format) }
-    let guesses = readers.map { lines in
+    var guesses = readers.map { lines in
       Result { () throws(ReadingError) in
         if let format { return format }
         return try table.guess(lines)
       }
     }
+    if format == nil { guesses = table.fallingBack(guesses, for: readers) }
     let own = guesses.lazy.compactMap { try? $0.get().mapping }.first { table.isOwn(.mapped($0)) }
     let mapping = Self.onlyMapping(of: guesses)
     var logs: [String: LogMapping] = [:]
@@ -239,6 +240,7 @@ public struct TraceInput {
     }
     if let fault { take(fault, of: next, into: &batch) }
     batch.dialect = currentDialect(of: next)
+    if batch.dialect.isGuess { symbols.hasGuesses = true }
     files[next].tally = sources[next].reader.tally
     files[next].tally.unreadElectionLines.add(sources[next].lines.unwrapping.unread)
     files[next].tally.unreadElectionLines.add(sources[next].unread)

@@ -48,10 +48,15 @@ public struct ReadingTally: Hashable, Sendable {
   /// The first failure that the input reports itself.
   package private(set) var statedVerdict: StatedVerdict?
 
+  /// The tests that the input reports.
+  package var tests = TesterOutput()
+  package var unreadSteps = UnreadSteps()
+
   package static let assumedStartMaximum = 20
 
   /// Takes in a line that is not an event, in case it states a verdict.
   package mutating func noteRemark(_ bytes: Span<UInt8>, line: Int) {
+    tests.consider(bytes, line: line)
     if statedVerdict == nil { statedVerdict = StatedVerdict(bytes, line: line) }
   }
 

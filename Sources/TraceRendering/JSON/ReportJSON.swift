@@ -47,6 +47,10 @@ public struct ReportJSON {
   private func writeSummary(to writer: inout JSONWriter) {
     writer.member("schema", Self.schema)
     writer.member("verdict", report.verdict.rawValue)
+    if report.isGuess {
+      writer.key("guess")
+      writer.value(true)
+    }
     writer.member("events", report.events)
     writer.member("servers", report.servers.map { names[$0] })
     writeIdentities(to: &writer)
@@ -162,6 +166,12 @@ public struct ReportJSON {
       }
       if !input.tally.assumedStarts.isEmpty {
         writer.array("assumedStarts") { array in for line in input.tally.assumedStarts { array.value(line) } }
+      }
+      if let example = input.tally.unreadSteps.example {
+        writer.object("unreadSteps") {
+          $0.member("count", input.tally.unreadSteps.count)
+          $0.member("line", example)
+        }
       }
       if let stated = input.tally.statedVerdict {
         writer.object("statedVerdict") {

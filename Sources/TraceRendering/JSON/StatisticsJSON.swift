@@ -25,6 +25,10 @@ public struct StatisticsJSON {
     var writer = JSONWriter(options: JSONWriter.Options(isIndented: true))
     writer.beginObject()
     writer.member("schema", Self.schema)
+    if context.symbols.hasGuesses {
+      writer.key("guess")
+      writer.value(true)
+    }
     writer.member("events", report.eventCount)
     writer.key("groups")
     writer.beginArray()

@@ -37,7 +37,8 @@ public struct TimelineSVG {
     self.timeline = timeline
     self.sentences = sentences
     clock = ClockWords(symbols)
-    title = isUnnamed ? "Roles and terms" : "Roles and terms of group \(sentences.name(group.group))"
+    let subject = sentences.symbols.hasGuesses ? "Guessed roles and terms" : "Roles and terms"
+    title = isUnnamed ? subject : "\(subject) of group \(sentences.name(group.group))"
     lanes = owners.indices.filter { servers.isEmpty || servers.contains(owners[$0]) }
       .sorted { NaturalOrder.isBefore(sentences.name(owners[$0]), sentences.name(owners[$1])) }
     var marksOfLanes: [Int: [StoryMark]] = [:]

@@ -5,7 +5,7 @@ extension ReportText {
   /// Writes the commands that lead on from this verdict.
   func writeNext(to page: inout TextPage) {
     let label = "Next: "
-    let lines = nextCommands.flatMap { command in
+    let lines = (commandAfterGuess.map { [$0] } ?? nextCommands).flatMap { command in
       command.lines(width: page.width - label.count, fileMaximum: options.fileMaximum)
     }
     for (i, line) in lines.enumerated() {

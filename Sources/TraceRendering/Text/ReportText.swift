@@ -23,7 +23,7 @@ public struct ReportText {
   ///
   /// It fits on one screen unless the options ask for details.
   public var text: String {
-    let fitsScreen = !options.isDetailed && report.events > 0
+    let fitsScreen = !options.isDetailed && (report.events > 0 || report.isGuess)
     return (fitsScreen ? FirstScreen.page(self) : wholePage).text(options.colour)
   }
 
@@ -37,7 +37,7 @@ public struct ReportText {
     writeIdentities(to: &page)
     writeInputs(to: &page)
     // Without an event every property lacks the same.
-    if report.events > 0 || options.isDetailed {
+    if report.events > 0 || options.isDetailed, !report.isGuess || report.verdict == .violates {
       writeProperties(to: &page)
       writeReplay(to: &page)
     }
@@ -51,6 +51,9 @@ public struct ReportText {
       writeRefutations(to: &page)
       writeViolations(to: &page)
     case .conforms: writeConformity(to: &page)
+    case .inconclusive where report.isGuess:
+      FirstScreen(self, room: .unlimited).writeVerdict(to: &page)
+      page.blank()
     case .inconclusive: writeIndecision(to: &page)
     }
   }

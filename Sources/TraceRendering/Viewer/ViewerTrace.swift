@@ -102,7 +102,9 @@ package struct ViewerTrace {
     json.member(
       "headline", findings.first { $0.finding.isViolation }?.finding.headline ?? String(verdict.last ?? ""))
     json.member("summary", lines(screen.writeSummary).joined(separator: "\n"))
-    json.member("notices", omissions + lines(screen.writeUnread) + lines(screen.writeStatedVerdict))
+    json.member(
+      "notices",
+      screen.qualifications + omissions + lines(screen.writeUnread) + lines(screen.writeStatedVerdict))
   }
 
   private var omissions: [String] {

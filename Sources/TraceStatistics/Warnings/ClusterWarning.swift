@@ -24,8 +24,11 @@ public struct ClusterWarning: Hashable, Sendable {
 ///
 /// A cause comes before its symptoms. Later releases may add names.
 public enum WarningName: String, CaseIterable, Comparable, Sendable {
+  case testFailed = "TestFailed"
+
   case suspectedTwoLeaders = "SuspectedTwoLeaders"
   case suspectedSecondVote = "SuspectedSecondVote"
+  case suspectedDivergence = "SuspectedDivergence"
   case suspectedLostWrites = "SuspectedLostWrites"
   case panic = "Panic"
 
@@ -66,6 +69,7 @@ public enum WarningName: String, CaseIterable, Comparable, Sendable {
 
   /// What a warning means for the cluster.
   public enum Category: String, Sendable {
+    case failedTest
     case suspectedViolation
     case guaranteesSuspended
     case noLeader
@@ -75,6 +79,7 @@ public enum WarningName: String, CaseIterable, Comparable, Sendable {
   }
 
   public var category: Category {
+    if self == .testFailed { return .failedTest }
     if self <= .panic || self == .missingStep { return .suspectedViolation }
     if self <= .clusterMismatch { return .guaranteesSuspended }
     if self <= .leaderless { return .noLeader }

@@ -37,7 +37,7 @@ struct WarningRules {
 
   private func evidence(for name: WarningName) -> [Finding] {
     switch name {
-    case .suspectedTwoLeaders, .missingStep, .unloggedRestart: []
+    case .testFailed, .suspectedTwoLeaders, .suspectedDivergence, .missingStep, .unloggedRestart: []
     case .suspectedSecondVote: reports(.secondVote)
     case .suspectedLostWrites: all(.entriesCut, .entriesAbandoned).filter { $0.reason == .wasCommitted }
     case .panic: all(.panicked)

@@ -1,5 +1,6 @@
 public import ArgumentParser
 public import TraceFormat
+import TraceRendering
 
 /// Reads traces of any format and writes one of another.
 struct Convert: ParsableCommand {
@@ -42,6 +43,7 @@ struct Convert: ParsableCommand {
       case .itf, .tlcJSON: try conversion.writeStates(as: to)
       }
     Console.say(errorsOf: trace, continued: input.options.skipsBadLines)
+    if conversion.symbols.hasGuesses { Console.say("raft-trace: \(TraceSymbols.guessNotice)") }
     if to == .itf || to == .tlcJSON, trace.files.contains(where: { $0.tally.badLines > 0 }) {
       Console.say(
         "raft-trace: \(to.rawValue) cannot record the lines that could not be read, so a check of it may report a false violation"

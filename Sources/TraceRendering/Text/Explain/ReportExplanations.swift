@@ -16,8 +16,16 @@ enum ReportExplanations {
         name: $0.name, sentence: $0.sentence, paragraphs: ["A term in the reports of check."],
         source: "Documentation/Properties.md")
     }
-    return result
+    return result + [guess]
   }
+
+  private static let guess = Explanation(
+    name: "guess", sentence: "a reading of a log that no mapping describes, from its wording alone",
+    paragraphs: [
+      "A guess finds leaders, terms, votes and applied entries in lines such as “S1 T3 became leader”. It can misread a line, so it gives warnings and never a verdict.",
+      "Print the server and its current term on every line. Log each start, each change of role, each granted vote, and each applied entry with its index and command.",
+      "For a verdict, run raft-trace formats --draft LOG > my.yaml, review the rules, and run raft-trace check --mapping my.yaml LOG.",
+    ], source: "Documentation/Guessing.md")
 
   private static let outcomes: [(name: String, sentence: String)] = [
     (Verdict.conforms.rawValue, "at least one check could be made, and no check found a violation"),

@@ -25,6 +25,22 @@ struct WarningWords {
 extension WarningWords {
   init(_ name: WarningName) {
     switch name {
+    case .testFailed:
+      self.init(
+        summary: "a test failed",
+        meaning:
+          "The input is the output of a test run, such as that of MIT's Raft lab, and the tester reports a failure.",
+        causes: "The tester's message names a symptom. The servers' lines before it usually show the cause.",
+        remedy:
+          "Print the server and its term at each change of role, vote and applied entry, and check the output of a failing run. Documentation/Guides/DebugARaftLab.md shows how."
+      )
+    case .suspectedDivergence:
+      self.init(
+        summary: "different commands may have been applied at one index",
+        meaning:
+          "In a log that was read by a guess, two lines appear to apply different commands at the same index.",
+        causes: "This violates StateMachineSafety, unless the guess misread the lines.",
+        remedy: "Read the two lines. For a proof, draft a mapping with raft-trace formats --draft.")
     case .suspectedTwoLeaders:
       self.init(
         summary: "a term may have had two leaders",

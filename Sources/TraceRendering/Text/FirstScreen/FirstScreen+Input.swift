@@ -30,7 +30,9 @@ extension FirstScreen {
       case (true, true): return "\(shortName(input)): \(bad)."
       case (true, false): return "\(shortName(input)): \(bad), and reading stopped early."
       case (false, false): return "\(shortName(input)): reading stopped early."
-      case (false, true): return input.tally.events == 0 ? "\(shortName(input)) has no Raft events." : nil
+      case (false, true):
+        return input.tally.events == 0 && !hasOnlyTestResults
+          ? "\(shortName(input)) has no Raft events." : nil
       }
     }
   }
@@ -64,7 +66,7 @@ extension FirstScreen {
   /// Repeats a failure that the input reports itself, and says how the check relates to it.
   func writeStatedVerdict(to page: inout TextPage) {
     guard let input = context.inputs.first(where: { $0.tally.statedVerdict != nil }),
-      let stated = input.tally.statedVerdict
+      let stated = input.tally.statedVerdict, diagnosis.warnings.first?.name != .testFailed
     else { return }
     page.flow(
       [
@@ -95,6 +97,7 @@ extension FirstScreen {
 
   /// Writes what was read and how much could be checked.
   func writeSummary(to page: inout TextPage) {
+    guard !report.isGuess else { return page.flow([TextSpan(reading), TextSpan(testResults)]) }
     let names = sentences.identities(of: report.servers)
     if room.showsIdentities, !names.isEmpty {
       page.flow([TextSpan("Servers:", .heading)] + names, hanging: 2, maximum: 2)
@@ -161,7 +164,7 @@ extension FirstScreen {
   func writeNext(to page: inout TextPage) {
     let label = "Next: "
     let width = page.width - label.count
-    let command = nextCommand
+    let command = whole.commandAfterGuess ?? nextCommand
     let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
     let fits = wrapped.count == 1 || room.wrapsCommand && wrapped.count == 2
     let lines = fits ? wrapped : command.lines(width: width, fileMaximum: 0)

@@ -33,7 +33,14 @@ struct FirstScreen {
   /// The cause and its story, the warnings and the leaders, as the detailed report shows them.
   var diagnosisSections: [TextPage] {
     let story = diagnosis.story.map { StorySections(self, $0) }
-    let sections = [section(writeStatedVerdict), story?.cause, story?.steps, section(writePeriod), warnings]
+    let remarks = section { page in
+      for remark in qualifications + [testResults] where !remark.isEmpty {
+        page.flow([TextSpan(remark, .undecided)])
+      }
+    }
+    let sections = [
+      remarks, section(writeStatedVerdict), story?.cause, story?.steps, section(writePeriod), warnings,
+    ]
     return (sections.compactMap { $0 } + leaders).filter { $0.height > 0 }
   }
 
@@ -41,6 +48,7 @@ struct FirstScreen {
     let story = diagnosis.story.map { StorySections(self, $0) }
     let verdict = section { page in
       if let story { page.append(story.heading) } else { writeVerdict(to: &page) }
+      for remark in qualifications { page.flow([TextSpan(remark, .undecided)], indent: 2) }
       writeUnread(to: &page)
       writeStatedVerdict(to: &page)
       if story == nil { writePeriod(to: &page) }
@@ -71,7 +79,10 @@ struct FirstScreen {
       let claim = isSuspected ? scope.replacing("no ", with: "no proven ", maxReplacements: 1) : scope
       heading = [TextSpan("CONFORMS", .held), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))")]
     case .inconclusive:
-      let reason = report.reasonForGivingUp ?? "too little information to check safety"
+      let reason =
+        hasOnlyTestResults
+        ? "the log has only the tester's results"
+        : report.reasonForGivingUp ?? "too little information to check safety"
       heading = [TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason)\(outcome(but: ";"))")]
     }
     page.flow(heading, hanging: 4)
@@ -87,7 +98,7 @@ struct FirstScreen {
         return "\(but) \(words.server(warning.findings[0])) found no leader"
       }
       return
-        "\(but) \(warning.name == .leaderless ? words.title(warning) : WarningWords(warning.name).summary)"
+        "\(but) \([.leaderless, .testFailed].contains(warning.name) ? words.title(warning) : WarningWords(warning.name).summary)"
     }
     let groups = diagnosis.statistics?.groups ?? []
     guard groups.count == 1, let first = groups[0].leaders.first,
@@ -119,7 +130,11 @@ struct FirstScreen {
 
   /// The leaders of the groups that matter most, and a count of the others.
   private var leaders: [TextPage] {
-    let shown = groups.mostEventful(room.groups)
+    let suspects = groups.filter { group in
+      room.groups != .max
+        && diagnosis.warnings.contains { $0.group == group.group && $0.name <= .suspectedDivergence }
+    }
+    let shown = (suspects.isEmpty ? groups : suspects).mostEventful(room.groups)
     let warned = warningList.shownFindings(of: diagnosis.warnings)
     let tables = shown.flatMap { group -> [TextPage] in
       let table = LeaderTable(group: group, words: words, rows: rows, room: room)

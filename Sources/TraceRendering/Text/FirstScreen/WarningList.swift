@@ -19,7 +19,7 @@ struct WarningList {
     var date: String?
     for (i, warning) in shown.enumerated() {
       let others = room.groups == .max ? 0 : warnings.count { $0.name == warning.name } - 1
-      let isNamed = namesGroups && warning.group != TraceSymbols.defaultGroup
+      let isNamed = namesGroups && warning.group != TraceSymbols.defaultGroup && warning.name != .testFailed
       let more = others > 0 ? " and \(Numerals.grouped(others)) more" : ""
       let group = isNamed ? "(group \(words.sentences.name(warning.group))\(more))" : ""
       page.flow(
@@ -32,7 +32,9 @@ struct WarningList {
           position: finding.line, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
       rows.write(findings, maximum: room.findingLines, date: &date, to: &page)
-      if i < room.explainedWarnings { page.flow([TextSpan(WarningWords(warning.name).causes)], indent: 2) }
+      if i < room.explainedWarnings, warning.name != .testFailed {
+        page.flow([TextSpan(WarningWords(warning.name).causes)], indent: 2)
+      }
     }
     writeNames(
       of: warnings.filter { warning in !shown.contains { $0.name == warning.name } }, "More warnings:",
@@ -50,13 +52,15 @@ struct WarningList {
   private func chosen(_ warnings: [ClusterWarning]) -> [ClusterWarning] {
     guard room.groups != .max else { return warnings }
     var seen: Set<WarningName> = []
-    return Array(warnings.filter { seen.insert($0.name).inserted }.prefix(room.warnings))
+    return Array(
+      warnings.filter { seen.insert($0.name).inserted || $0.name == .testFailed }.prefix(room.warnings))
   }
 
   /// The other lines of a finding, where all are wanted or they are as important as the first.
   private func furtherLines(_ finding: Finding) -> [TextSpan] {
     let isNeeded =
       room.findings == .max || finding.kind == .possibleRivals || finding.kind == .entriesAbandoned
+      || !finding.contradiction.isEmpty
     let lines = finding.evidence.filter { $0 != finding.line }
     return isNeeded && !lines.isEmpty ? [TextSpan("See also")] + lines.map(rows.place) : []
   }

@@ -7,6 +7,12 @@ extension StatisticsSentences {
   func title(_ warning: ClusterWarning) -> String {
     let (servers, first) = (warning.servers, warning.findings[0])
     switch warning.name {
+    case .testFailed:
+      let name = first.failedTest?.name ?? ""
+      return name.isEmpty
+        ? "a test failed" : "\(name.hasPrefix("Test") ? "" : "test ")\(VisibleText.escaped(name)) failed"
+    case .suspectedTwoLeaders where !first.contradiction.isEmpty:
+      return "\(names(first.others)) both appear to lead \(term(first.term))"
     case .leaderless:
       if first.kind == .noLeaderAtEnd, first.reason != nil {
         return "the cluster has no leader when the logs end"

@@ -9,6 +9,14 @@ struct StatisticsSentences {
 
   /// One or more complete sentences.
   func sentence(_ finding: Finding) -> String {
+    if let test = finding.failedTest {
+      guard let message = test.message else { return "The tester gives no reason." }
+      return "“\(VisibleText.escaped(message))”"
+        + (TesterMessages.meaning(of: message).map { " \($0)" } ?? "")
+    }
+    if !finding.contradiction.isEmpty {
+      return finding.contradiction.map { sentences.sentence($0) }.joined(separator: ", and ") + "."
+    }
     guard let missing = finding.missingStep, let shown = finding.statement, let server = finding.server else {
       return sentence(byKind: finding)
     }

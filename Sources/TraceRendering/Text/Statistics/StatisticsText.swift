@@ -25,6 +25,8 @@ public struct StatisticsText {
     let groups = report.groups.mostEventful(options.isDetailed ? .max : Self.groupMaximum)
     let footer = footer(besides: groups)
     var page = TextPage(width: options.width)
+    if context.symbols.hasGuesses { page.flow([TextSpan(TraceSymbols.guessNotice, .undecided)]) }
+    let noticeHeight = page.height
     if groups.isEmpty { page.flow([TextSpan("No line was recognized as a Raft event.", .undecided)]) }
     for group in groups {
       if options.isDetailed {
@@ -34,7 +36,7 @@ public struct StatisticsText {
         }
         continue
       }
-      let height = options.heightMaximum - 1 - footer.height
+      let height = options.heightMaximum - 1 - footer.height - noticeHeight
       page.append(ScreenRoom.page(height: height, width: options.width) { sections(of: group, $0) })
       page.blank()
     }

@@ -1,0 +1,18 @@
+/// The Chinese words for Raft's roles and steps, in which many students log, with their English equivalents.
+enum ChineseWords {
+  /// Longer words come before their beginnings.
+  private static let table: [(bytes: [UInt8], word: String)] = [
+    ("成为", "became"), ("变为", "became"), ("变成", "became"), ("转为", "became"), ("转化为", "became"),
+    ("转变为", "became"), ("转换为", "became"), ("当选", "became"), ("领导", "leader"), ("候选", "candidate"),
+    ("跟随", "follower"), ("追随", "follower"), ("任期", "term"), ("选举", "election"), ("发起", "start"),
+    ("开始", "start"), ("投票", "vote"), ("心跳", "heartbeat"), ("节点", "node"), ("服务器", "server"),
+    ("拒绝", "reject"), ("失败", "failed"), ("不", "not"), ("未", "not"), ("向", "to"), ("给", "to"),
+    ("来自", "from"), ("，", ","), ("：", ","),
+  ].map { (Array($0.utf8), $1) }
+
+  /// The English word for the one that begins at a position, and its end; a comma stands for punctuation.
+  static func word(in text: [UInt8], at start: Int) -> (word: String, end: Int)? {
+    guard text[start] >= 0xe4 else { return nil }
+    return table.first { text[start...].starts(with: $0.bytes) }.map { ($0.word, start + $0.bytes.count) }
+  }
+}

@@ -1,0 +1,69 @@
+/// Finds the command in a line about applying or committing an entry, such as `x=1` in `Applying index 2 cmd x=1 at T3`.
+///
+/// A command is arbitrary text, so it must not be mistaken for the fixed words of a message.
+enum CommandText {
+  /// The names of a command.
+  static let labels = plainLabels.union(["op", "data", "value"])
+  /// The names that need no `=` or `:` before the command.
+  private static let plainLabels: Set<String> = ["command", "cmd", "payload"]
+  /// Words that resume the message after a command.
+  private static let endings: Set<String> = [
+    "at", "in", "on", "to", "for", "from", "with", "by", "of", "and", "is", "was", "has", "index", "idx",
+    "term", "t", "valid", "snapshot", "commit", "committed", "applied", "failed", "server", "node", "result",
+    "took", "successfully", "success", "done",
+  ]
+
+  /// The range of the command; nil if the message names none, or is about something else.
+  static func range(in text: [UInt8]) -> Range<Int>? {
+    guard RaftWords.mentionsApplyOrCommit(text.span) else { return nil }
+    var position = 0
+    while position < text.count {
+      let end = text[position...].firstIndex { !$0.isWordByte } ?? text.count
+      if 2...7 ~= end - position, let range = range(in: text, afterWord: position..<end) { return range }
+      position = end + 1
+    }
+    return nil
+  }
+
+  private static func range(in text: [UInt8], afterWord word: Range<Int>) -> Range<Int>? {
+    let label = String(decoding: text[word], as: UTF8.self).lowercased()
+    guard labels.contains(label),
+      let start = text[word.upperBound...].firstIndex(where: { !" :=".utf8.contains($0) })
+    else { return nil }
+    let isAssigned = text[word.upperBound..<start].contains { $0 != UInt8(ascii: " ") }
+    let isBracketed = "[({".utf8.contains(text[start])
+    guard isAssigned || plainLabels.contains(label) && (start > word.upperBound || isBracketed),
+      isAssigned || !resumesMessage(text, at: start)
+    else { return nil }
+    let end = end(in: text, from: start)
+    // An address differs from server to server, although the command is the same.
+    return end > start && !text[start...].starts(with: "0x".utf8) ? start..<end : nil
+  }
+
+  private static func end(in text: [UInt8], from start: Int) -> Int {
+    var depth = 0
+    var isQuoted = false
+    for i in start..<text.count {
+      if text[i] == UInt8(ascii: "\"") { isQuoted.toggle() }
+      if isQuoted { continue }
+      if "[({".utf8.contains(text[i]), depth > 0 || i == start || text[i - 1] != UInt8(ascii: " ") {
+        depth += 1
+      } else if "])}".utf8.contains(text[i]) {
+        if depth == 0 { return i }
+        depth -= 1
+      } else if depth == 0, text[i] == .escape || ",;".utf8.contains(text[i]) {
+        return i
+      } else if depth == 0, text[i] == UInt8(ascii: " "),
+        i + 1 == text.count || "[({".utf8.contains(text[i + 1]) || resumesMessage(text, at: i + 1)
+      {
+        return i
+      }
+    }
+    return text.count
+  }
+
+  private static func resumesMessage(_ text: [UInt8], at start: Int) -> Bool {
+    let word = text[start...].prefix { $0.isLetter || $0 == UInt8(ascii: "_") }
+    return Phrase([.text(String(decoding: word, as: UTF8.self))]).tokens.contains { $0.isOne(of: endings) }
+  }
+}

@@ -1,0 +1,87 @@
+/// Follows one server's role and term through lines that often show only one of them.
+///
+/// A server adopts every higher term that it sees, so its current term is the highest one in its lines.
+struct GuessedServer {
+  /// The terms in one line.
+  struct Terms {
+    var own: Term?
+    var highest: Term?
+  }
+
+  typealias Event = (kind: EventKind, term: Term?)
+
+  private(set) var role: Role?
+  private(set) var term: Term?
+  /// The term of the election in progress, if a line has shown it.
+  private var electionTerm: Term?
+  /// The shape of the line that began the election; the next such line begins another.
+  private var campaignShape: Int?
+  /// The last term that the server led.
+  private var ledTerm: Term?
+  /// Whether the server became leader in a line without a term, and no line has shown the term since.
+  private var leadsUnknownTerm = false
+  /// The last term that an event showed.
+  private var shownTerm: Term?
+
+  /// Takes in a line that says that the server takes a role.
+  mutating func take(_ new: Role, _ terms: Terms, shape: Int) -> Event? {
+    switch new {
+    case .leader: return lead(terms.own ?? terms.highest)
+    case .candidate: return campaign(terms.own ?? terms.highest, shape: shape)
+    case .follower, .preCandidate, .learner:
+      let isNew = role != new || terms.highest.map { $0 != shownTerm } ?? false
+      (role, electionTerm, campaignShape, leadsUnknownTerm) = (new, nil, nil, false)
+      // The term may have fallen in a restart.
+      term = terms.highest ?? term
+      return isNew ? show(.roleChanged(new), terms.highest) : nil
+    }
+  }
+
+  /// Takes in any other line, with the role that it shows as the server's state.
+  mutating func observe(_ terms: Terms, role shown: Role?, isAboutElection: Bool) -> Event? {
+    // A leader that adopts a higher term may log that before it changes its role.
+    if let shown, shown != role, shown != .leader || terms.own.map({ $0 > ledTerm ?? .zero }) ?? false {
+      return take(shown, Terms(own: terms.own, highest: terms.own), shape: -1)
+    }
+    if leadsUnknownTerm, let own = terms.own { return lead(own) }
+    if let seen = terms.highest, seen >= term ?? .zero {
+      term = seen
+      if role == .candidate || isAboutElection && role != .leader { electionTerm = seen }
+    }
+    guard let own = terms.own, own > shownTerm ?? .zero else { return nil }
+    return show(.observed, own)
+  }
+
+  /// Takes in that the server sends AppendEntries in a term.
+  mutating func replicate(in sent: Term) -> Event? {
+    sent > ledTerm ?? .zero && sent >= term ?? .zero ? lead(sent) : nil
+  }
+
+  /// Takes in that the server voted for another one, so that it cannot win this term.
+  mutating func voteForOther() { electionTerm = nil }
+
+  private mutating func lead(_ stated: Term?) -> Event? {
+    let led = (stated ?? electionTerm).flatMap { $0 > .zero ? $0 : nil }
+    let isRepeated = role == .leader && (led == nil || led == ledTerm)
+    (role, electionTerm, campaignShape) = (.leader, nil, nil)
+    guard !isRepeated else { return nil }
+    leadsUnknownTerm = led == nil
+    if let led { (term, ledTerm) = (led, led) }
+    return show(.roleChanged(.leader), led)
+  }
+
+  /// A line about a new election shows either the term before it or its own; only a higher term must be its own.
+  private mutating func campaign(_ stated: Term?, shape: Int) -> Event? {
+    let begins = role != .candidate || shape == campaignShape
+    (role, leadsUnknownTerm) = (.candidate, false)
+    if begins { (campaignShape, electionTerm) = (shape, nil) }
+    guard let stated, stated > term ?? .zero else { return begins ? (.campaignStarted, nil) : nil }
+    (term, electionTerm) = (stated, stated)
+    return show(.roleChanged(.candidate), stated)
+  }
+
+  private mutating func show(_ kind: EventKind, _ term: Term?) -> Event {
+    shownTerm = term ?? shownTerm
+    return (kind, term)
+  }
+}

@@ -1,0 +1,217 @@
+/// Reads a log that no mapping describes, by the words that logs of Raft have in common.
+///
+/// Its events are guesses, and its dialect says so. Each test of a test run is a Raft group of its own.
+package struct GuessingLogReader: TraceReader {
+  package let dialect = LogGuess.format.dialect
+  package private(set) var tally = ReadingTally()
+
+  private struct Owner: Hashable {
+    let server: ServerID
+    let group: GroupID
+  }
+
+  private let lines: LineReader
+  private let symbols: TraceSymbols
+  private let names: ServerAliases
+  private let file: FileID
+  private var meanings: LineMeanings
+  private var servers: [Owner: GuessedServer] = [:]
+  private var testGroup: GroupID?
+  private var testCounts: [String: Int] = [:]
+  private var killed = KilledServers()
+  private var serverOfFile: ServerID?
+
+  private var style: LogStyle { meanings.style }
+
+  package init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases) {
+    self.lines = lines
+    self.symbols = symbols
+    self.names = names
+    file = symbols.file(lines.name)
+    meanings = LineMeanings(style: LogGuess(lines).style)
+    tally.tests = TesterOutput(expectsTests: true)
+    symbols.hasGuesses = true
+    if !style.isMerged { names.addFile(lines.name) }
+  }
+
+  package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
+    let (lines, enough) = (lines, events.count + 256)
+    while events.count < enough {
+      guard let line = try nextLine() else { return false }
+      let before = events.count
+      lines.withBytes(of: line) { read($0, line, into: &events) }
+      tally.lines += 1
+      tally.events += events.count - before
+      if events.count == before { tally.linesWithoutEvents += 1 }
+    }
+    return true
+  }
+
+  private mutating func nextLine() throws(ReadingError) -> LineReader.Line? {
+    do {
+      return try lines.next()
+    } catch {
+      if error.linesBehindAreReadable {
+        (tally.lines, tally.badLines) = (tally.lines + 1, tally.badLines + 1)
+      }
+      throw error
+    }
+  }
+
+  private mutating func read(_ bytes: Span<UInt8>, _ place: LineReader.Line, into events: inout [TraceEvent])
+  {
+    switch tally.tests.consider(bytes, line: place.number) {
+    case .beginsTest: return beginCluster()
+    case .tester: return
+    case .other: guard RaftWords.mayShowState(bytes) || style.tagsTerm else { return }
+    }
+    let line = GuessedLine(bytes)
+    let (meaning, shape) = meanings[line.pieces]
+    guard meaning.action != nil || meaning.role != nil || !meaning.terms.isEmpty else { return }
+    guard place.isTerminated || line.pieces.last?.value == nil else { return tally.cutLines += 1 }
+    guard let owner = owner(line.pieces, meaning) else {
+      if case .takesRole? = meaning.action { tally.linesWithoutServer += 1 }
+      return
+    }
+    let position = SourcePosition(file: file, line: UInt32(clamping: place.number))
+    var event = TraceEvent(group: owner.group, server: owner.server, position: position, kind: .observed)
+    if let time = line.time {
+      event.time = .known(WallTime(nanoseconds: Int64(bitPattern: time)))
+      if line.isLocal { symbols.hasLocalTimes = true }
+    }
+    let terms = Self.terms(line.pieces, meaning)
+    guard !isOfKilledServer(event, terms, meaning) else { return }
+    for (kind, term) in interpret(line.pieces, meaning, shape, terms, owner) {
+      event.kind = kind
+      event.observation.currentTerm = term.map { .known($0) } ?? .unknown
+      events.append(event)
+    }
+  }
+
+  private mutating func beginCluster() {
+    let test = tally.tests.currentName
+    let groupCount = symbols.groupNames.count
+    var name: String
+    // Another file may hold another run of the same test.
+    repeat {
+      testCounts[test, default: 0] += 1
+      name = testCounts[test] == 1 ? test : "\(test) \(testCounts[test] ?? 0)"
+      testGroup = symbols.group(name)
+    } while symbols.groupNames.count == groupCount
+    tally.tests.currentGroup = name
+    servers = [:]
+    killed.beginCluster()
+  }
+
+  private mutating func owner(_ pieces: [MessagePiece], _ meaning: LineMeaning) -> Owner? {
+    let named = meaning.group.flatMap { pieces[$0].value }.map { name in
+      symbols.group(testGroup.map { "\(symbols[$0]) \(name)" } ?? name)
+    }
+    guard named != nil || !style.namesGroups else { return nil }
+    let group = named ?? testGroup ?? TraceSymbols.defaultGroup
+    // The servers of a test share its log, even if only one of them has logged an election so far.
+    guard style.isMerged || tally.tests.isOfLab else { return Owner(server: ownServer(), group: group) }
+    return meaning.server.map { Owner(server: server(pieces[$0]), group: group) }
+  }
+
+  private mutating func ownServer() -> ServerID {
+    if let serverOfFile { return serverOfFile }
+    let own = style.namesItself ? names.server(style.servers[0]) : names.serverOfFile(lines.name)
+    serverOfFile = own
+    return own
+  }
+
+  private func server(_ piece: MessagePiece) -> ServerID {
+    let name = style.name(piece.value ?? "")
+    return style.servers == [name] ? serverOfFile ?? names.server(name) : names.server(name)
+  }
+
+  private static func terms(_ pieces: [MessagePiece], _ meaning: LineMeaning) -> GuessedServer.Terms {
+    GuessedServer.Terms(
+      own: meaning.ownTerm.flatMap { pieces[$0].number }.map { Term($0) },
+      highest: meaning.terms.compactMap { pieces[$0].number }.max().map { Term($0) })
+  }
+
+  /// Whether the line is from a server of the previous test that is still running; such a server cannot win an election.
+  private mutating func isOfKilledServer(
+    _ event: TraceEvent, _ terms: GuessedServer.Terms, _ meaning: LineMeaning
+  ) -> Bool {
+    guard testGroup != nil, let term = terms.highest else { return false }
+    var event = event
+    event.observation.currentTerm = .known(term)
+    guard killed.areShown(by: event) else { return false }
+    guard case .takesRole(.leader, _, _)? = meaning.action else { return true }
+    killed = KilledServers()
+    return killed.areShown(by: event)
+  }
+
+  private mutating func interpret(
+    _ pieces: [MessagePiece], _ meaning: LineMeaning, _ shape: Int, _ terms: GuessedServer.Terms,
+    _ owner: Owner
+  ) -> [GuessedServer.Event] {
+    var state = servers[owner] ?? GuessedServer()
+    defer { servers[owner] = state }
+    if case .takesRole(let role, let subject, let isFirstPerson)? = meaning.action,
+      isOwn(subject.map { pieces[$0] }, isFirstPerson: isFirstPerson, owner)
+    {
+      return [state.take(role, terms, shape: shape)].compactMap { $0 }
+    }
+    let role = meaning.role ?? meaning.roleWord.flatMap { pieces[$0].value.flatMap(Role.init(word:)) }
+    let observed = state.observe(terms, role: role, isAboutElection: meaning.isAboutElection)
+    return [observed, event(pieces, meaning, terms, owner.server, &state)].compactMap { $0 }
+  }
+
+  /// Whether the subject of a change of role is the server that logged it, possibly under another name.
+  private func isOwn(_ subject: MessagePiece?, isFirstPerson: Bool, _ owner: Owner) -> Bool {
+    guard let name = subject?.value.map(style.name), name != symbols[owner.server] else { return true }
+    return style.servers == [name] || isFirstPerson && !style.servers.contains(name)
+  }
+
+  private func event(
+    _ pieces: [MessagePiece], _ meaning: LineMeaning, _ terms: GuessedServer.Terms, _ own: ServerID,
+    _ state: inout GuessedServer
+  ) -> GuessedServer.Event? {
+    switch meaning.action {
+    case .takesRole(.leader, let leader?, _)?, .seesLeader(let leader)?:
+      guard meaning.terms.count == 1, let term = terms.highest, term > .zero, isServer(pieces, leader) else {
+        return nil
+      }
+      return (.leaderObserved(server(pieces[leader])), term)
+    case .quotesRequest(let leader, let term)?:
+      guard style.name(pieces[leader].value ?? "") == symbols[own] else { return nil }
+      return pieces[term].number.flatMap { state.replicate(in: Term($0)) }
+    case .votes(let place)? where isServer(pieces, place):
+      let candidate = server(pieces[place])
+      if candidate != own, !meaning.isPreVote { state.voteForOther() }
+      let term: Observed<Term> = meaning.isPreVote ? .unknown : terms.highest.map { .known($0) } ?? .unknown
+      let vote = VoteDecision(candidate: candidate, term: term, isGranted: true, isPreVote: meaning.isPreVote)
+      return (.voteDecided(vote), nil)
+    case .commits(let index)?:
+      return pieces[index].number.map { (.committed(CommitAdvance(index: LogIndex($0))), nil) }
+    case .applies(let index, let command)?:
+      let text = command.flatMap { pieces[$0].value }.map { Array($0.utf8) }
+      let payload: Observed<PayloadHash> =
+        text.map { .known(symbols.payloadTexts.digest(command: $0.span)) } ?? .unknown
+      return pieces[index].number.map {
+        (.applied(LogEntry(index: LogIndex($0), term: .unknown, payload: payload)), nil)
+      }
+    case .takesRole?, .votes?, nil: return nil
+    }
+  }
+
+  /// Whether a value names a server; -1 means nobody, and so does 0 unless a server has that name.
+  private func isServer(_ pieces: [MessagePiece], _ place: Int) -> Bool {
+    guard let value = pieces[place].value, !MessageForm(pieces).isNegative(place) else { return false }
+    let name = style.name(value)
+    if style.servers.contains(name) { return true }
+    return value.utf8.contains(where: \.isDigit) && (value != "0" || tally.tests.isOfLab)
+  }
+}
+
+extension MessagePiece {
+  /// The value of a number; nil for other pieces, and for a number that is too large to be a term or an index.
+  fileprivate var number: UInt64? {
+    guard case .number(let digits) = self, digits.utf8.count < 19 else { return nil }
+    return UInt64(digits)
+  }
+}

@@ -1,0 +1,115 @@
+/// What the lines of one shape appear to say, with values given by their places among the pieces.
+///
+/// It uses the vocabulary of drafted mappings, but takes the likely reading where a draft would ask a question.
+struct LineMeaning {
+  enum Action: Equatable {
+    /// The subject is the value before the verb, if there is one.
+    case takesRole(Role, subject: Int?, isFirstPerson: Bool)
+    case seesLeader(Int)
+    /// The line quotes an AppendEntries request, with its leader and its term.
+    case quotesRequest(leader: Int, term: Int)
+    case votes(candidate: Int)
+    case commits(index: Int)
+    case applies(index: Int, command: Int?)
+  }
+
+  let server: Int?
+  let group: Int?
+  private(set) var action: Action?
+  /// The server's current term, if the line says that it is.
+  private(set) var ownTerm: Int?
+  /// All terms that the server has seen: its own, and those of messages.
+  private(set) var terms: [Int]
+  /// The role that the line shows as the server's state, or the place of a word for it.
+  private(set) var role: Role?
+  private(set) var roleWord: Int?
+  let isPreVote: Bool
+  let isAboutElection: Bool
+
+  init(_ pieces: [MessagePiece], style: LogStyle) {
+    let phrase = Phrase(pieces)
+    server = style.server(in: pieces, phrase)
+    let tag = server.map { StateTag(pieces, server: $0) }
+    let taggedTerm = tag?.role != nil || style.tagsTerm ? tag?.number : nil
+    let values = ShapeValues(MessageForm(pieces), phrase, ownTerm: taggedTerm)
+    group = style.namesGroups ? values.group : nil
+    terms = values.places(of: .ownTerm, .term, .messageTerm)
+    ownTerm = values.places(of: .ownTerm).first ?? server.flatMap { Self.term(beside: $0, pieces, values) }
+    role = tag?.role ?? Self.labelledRole(phrase)
+    roleWord = tag?.roleWord
+    isPreVote = phrase.isAboutPreVote
+    isAboutElection = phrase.tokens.contains { $0.isOne(of: Self.electionWords) }
+    action = Self.action(phrase, values)
+    if isPreVote, case .takesRole(let role, _, _)? = action, role != .follower, !Self.endsPreVote(phrase) {
+      action = nil
+    }
+  }
+
+  private static let electionWords: Set<String> = [
+    "vote", "votes", "voted", "voting", "election", "majority",
+  ]
+
+  private static func action(_ phrase: Phrase, _ values: ShapeValues) -> Action? {
+    if let candidate = RuleProposer.votedFor(phrase, values) { return .votes(candidate: candidate) }
+    let statement = RaftStatement(phrase)
+    switch statement {
+    case .takesRole(let role, let subject)?:
+      let isFirstPerson = statement?.isFirstPerson(phrase) == true
+      guard case .value(let place) = subject, !values.isNumbered(place) else {
+        let isOwn = isFirstPerson || subject != .word || role == .leader && isElectedItself(phrase)
+        return isOwn ? .takesRole(role, subject: nil, isFirstPerson: true) : nil
+      }
+      return .takesRole(role, subject: place, isFirstPerson: isFirstPerson)
+    case .winsElection?, .hasMajority?: return .takesRole(.leader, subject: nil, isFirstPerson: true)
+    case .campaigns?: return .takesRole(.candidate, subject: nil, isFirstPerson: true)
+    case .seesLeader(let leader)? where !values.isNumbered(leader) && !phrase.isAboutMessage:
+      return request(phrase, values) ?? .seesLeader(leader)
+    case .votes(let candidate)? where !values.isNumbered(candidate): return .votes(candidate: candidate)
+    case .commits?:
+      return (values.only(.commitIndex) ?? values.only(.index)).map { .commits(index: $0) }
+    case .applies?:
+      let index = values.only(.index) ?? values.only(.appliedIndex)
+      return index.map { .applies(index: $0, command: values.command) }
+    case .seesLeader?, .votes?, .tellsVote?, .isGivenVote?, .tellsState?, nil: return request(phrase, values)
+    }
+  }
+
+  /// `Elected leader in term 3`, where no server follows.
+  private static func isElectedItself(_ phrase: Phrase) -> Bool {
+    phrase.tokens.contains { $0.word == "elected" } && !phrase.tokens.contains { $0.word == "new" }
+  }
+
+  /// `pre_vote -> candidate`.
+  private static func endsPreVote(_ phrase: Phrase) -> Bool {
+    phrase.tokens.firstIndex(of: .arrow).map { phrase.tokens[$0...].allSatisfy { $0.word != "pre" } } ?? false
+  }
+
+  /// `{Term:3 LeaderId:1 PrevLogIndex:7}`.
+  private static func request(_ phrase: Phrase, _ values: ShapeValues) -> Action? {
+    guard phrase.tokens.contains(where: { $0.word == "prev" }), let leader = values.named(.leader),
+      let term = values.places(of: .term, .messageTerm).last(where: { abs($0 - leader) == 2 })
+    else { return nil }
+    return .quotesRequest(leader: leader, term: term)
+  }
+
+  /// The term in `S1 T3` or `term 3 server 1`.
+  private static func term(beside server: Int, _ pieces: [MessagePiece], _ values: ShapeValues) -> Int? {
+    values.places(of: .term).first { place in
+      guard abs(place - server) == 2, case .text(let gap) = pieces[(place + server) / 2] else { return false }
+      return Phrase([.text(gap)]).tokens.count { $0.word != nil } <= 1
+    }
+  }
+
+  /// The role in `state=Leader` or `role: follower`.
+  private static func labelledRole(_ phrase: Phrase) -> Role? {
+    let words = phrase.tokens.filter { $0 != .stop }
+    for (i, token) in words.enumerated().dropLast() where token.isOne(of: ["state", "role"]) {
+      guard i == 0 || !words[i - 1].isOne(of: ["old", "prev", "previous", "peer", "clear"]),
+        let word = words[i + 1].word, word.count > 1, !words.dropFirst(i + 2).prefix(1).contains(.arrow),
+        i == 0 || words[i - 1].word.flatMap(Role.init(word:)) == nil
+      else { continue }
+      if let role = Role(word: word) { return role }
+    }
+    return nil
+  }
+}

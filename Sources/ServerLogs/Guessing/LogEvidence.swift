@@ -1,0 +1,92 @@
+/// Weighs whether some lines are a log of Raft.
+///
+/// Prose and source code use the same words, but their lines have no timestamps and do not begin with a server. Other
+/// programs elect leaders too, but have no terms and no candidates.
+struct LogEvidence {
+  private struct Share {
+    var all = 0
+    var likeLog = 0
+  }
+
+  /// A line without a timestamp or a server is a log line only if it has at most this many words.
+  private static let shortWordCount = 10
+
+  private var meanings: LineMeanings
+  private var lines = Share()
+  private var electionLines = Share()
+  private var roles: Set<Role> = []
+  private var hasVotes = false
+  private var hasTerms = false
+  private var namesRaft = false
+
+  init(style: LogStyle) { meanings = LineMeanings(style: style) }
+
+  mutating func add(_ line: GuessedLine, text: [UInt8]) {
+    lines.all += 1
+    guard RaftWords.mayShowState(text.span) else { return lines.likeLog += line.hasTimestamp ? 1 : 0 }
+    let meaning = meanings[line.pieces].meaning
+    let words = Phrase(line.pieces).tokens.compactMap(\.word)
+    let isLikeLog = !Self.isCodeOrRequest(text) && (line.hasTimestamp || Self.isTerse(meaning, words, text))
+    if isLikeLog { lines.likeLog += 1 }
+    var role = meaning.role
+    switch meaning.action {
+    case .takesRole(let taken, _, _)?: role = taken
+    case .seesLeader?, .quotesRequest?: role = .leader
+    case .votes?: hasVotes = hasVotes || isLikeLog
+    case .commits?, .applies?, nil:
+      if role == nil, meaning.terms.isEmpty || !meaning.isAboutElection { return }
+    }
+    electionLines.all += 1
+    guard isLikeLog else { return }
+    electionLines.likeLog += 1
+    if let role { roles.insert(role) }
+    namesRaft = namesRaft || words.contains("raft")
+    // ZooKeeper and Kafka's partitions have epochs without Raft.
+    hasTerms = hasTerms || !meaning.terms.isEmpty && !words.contains("epoch")
+  }
+
+  var showsRaftLog: Bool {
+    let kinds = roles.count + (hasVotes ? 1 : 0)
+    guard lines.likeLog * 4 >= lines.all, electionLines.likeLog * 3 >= electionLines.all * 2 else {
+      return false
+    }
+    return hasTerms && kinds > 0 || kinds > 1 && (namesRaft || roles.contains(.candidate))
+  }
+
+  /// Whether a line begins with a server, or is a few words with a term, and is no sentence of a text.
+  private static func isTerse(_ meaning: LineMeaning, _ words: [String], _ text: [UInt8]) -> Bool {
+    let isSentence =
+      words.count > 2 * shortWordCount
+      || words.contains { ["then", "which", "would", "might", "suppose", "this", "that"].contains($0) }
+      || ["- ", "* ", "> ", "#", "|", "1. ", "("].contains { text.starts(with: $0.utf8) }
+    guard !isSentence else { return false }
+    return meaning.server.map { $0 <= 3 } ?? (!meaning.terms.isEmpty && words.count <= shortWordCount)
+  }
+
+  private static func isCodeOrRequest(_ text: [UInt8]) -> Bool {
+    let code = text.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
+    return ["//", "/*", "\"", "#\""].contains { code.starts(with: $0.utf8) }
+      || ["%d", "%v", "%s", "(\"", " HTTP/"].contains { code.contains($0.utf8) }
+  }
+}
+
+/// The meanings of the shapes of a log, each worked out once.
+struct LineMeanings {
+  let style: LogStyle
+  private var known: [String: (meaning: LineMeaning, shape: Int)] = [:]
+  private var count = 0
+
+  init(style: LogStyle) { self.style = style }
+
+  subscript(pieces: [MessagePiece]) -> (meaning: LineMeaning, shape: Int) {
+    mutating get {
+      let name = MessageForm.name(pieces, [])
+      if let entry = known[name] { return entry }
+      if known.count == LogSurvey.shapeCountMaximum { known.removeAll() }
+      let entry = (LineMeaning(pieces, style: style), count)
+      known[name] = entry
+      count += 1
+      return entry
+    }
+  }
+}

@@ -1,0 +1,60 @@
+/// Decides from a sample whether a text that no mapping describes is a log of Raft, and how to read it.
+package struct LogGuess {
+  /// The format of such logs, which `GuessingLogReader` reads; it has no rules.
+  package static let format: LogMapping = {
+    var parts = MappingParts(
+      name: "guess", title: "any other log of Raft: a guess from its wording, never a verdict")
+    parts.dialect.isGuess = true
+    return LogMapping(parts, isOfKnownSystem: false)
+  }()
+
+  /// A longer sample is taken if the first bytes show no election.
+  private static let sampleLengths = [LineReader.probeLength, 16 * LineReader.probeLength]
+  private static let labSampleLength = 16 << 10
+
+  let style: LogStyle
+  /// Whether the text is a log of Raft or the output of a lab's tester, rather than prose, code or another log.
+  package let isRaftLog: Bool
+
+  /// Looks at the first bytes without consuming them.
+  package init(_ lines: LineReader) {
+    var sample = lines.prefix(Self.sampleLengths[0])
+    self.init(sample, isWhole: sample.count < Self.sampleLengths[0])
+    guard !isRaftLog, sample.count == Self.sampleLengths[0], !BinaryContent.begins(sample[...]) else {
+      return
+    }
+    sample = lines.prefix(Self.sampleLengths[1])
+    let relevant = sample.split(separator: UInt8(ascii: "\n")).filter { RaftWords.occur(in: $0.span) }
+    self.init(
+      Array(relevant.joined(separator: [UInt8(ascii: "\n")]).prefix(Self.sampleLengths[0])), isWhole: false)
+  }
+
+  /// Whether a text begins with output of the tester of MIT's Raft lab.
+  package static func isOfLab(_ lines: LineReader) -> Bool {
+    var tests = TesterOutput()
+    for line in lines.prefix(labSampleLength).split(separator: UInt8(ascii: "\n")) {
+      tests.consider(line.span, line: 0)
+    }
+    return tests.isOfLab
+  }
+
+  private init(_ sample: [UInt8], isWhole: Bool) {
+    var survey = LogStyle.Survey()
+    var tests = TesterOutput(expectsTests: true)
+    var lines: [(line: GuessedLine, text: [UInt8])] = []
+    for text in sample.split(separator: UInt8(ascii: "\n")).dropLast(isWhole ? 0 : 1) {
+      let text = Array(text)
+      switch tests.consider(text.span, line: 0) {
+      case .beginsTest: survey.beginCluster()
+      case .tester: break
+      case .other:
+        lines.append((GuessedLine(text.span), text))
+        if RaftWords.mayShowState(text.span) { survey.add(lines[lines.count - 1].line.pieces) }
+      }
+    }
+    style = survey.style
+    var evidence = LogEvidence(style: style)
+    for (line, text) in lines { evidence.add(line, text: text) }
+    isRaftLog = tests.isOfLab || evidence.showsRaftLog
+  }
+}

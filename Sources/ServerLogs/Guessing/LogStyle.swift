@@ -1,0 +1,197 @@
+/// How the lines of an unknown log show their server and its term, as a sample of them suggests.
+struct LogStyle {
+  /// The ways in which the log writes the server of a line.
+  private var forms: Set<ServerMention.Form> = [.labelled]
+  /// The letters before the number in most names, which a bare number gets too: `S` if `1` means `S1`.
+  private var prefix = ""
+  /// The servers that log their own changes of role, in natural order.
+  private(set) var servers: [String] = []
+  /// Whether other logs can be expected to call the only server by its name; `[1]` may be a process.
+  private(set) var namesItself = false
+  /// Whether the number directly after the server is its term.
+  private(set) var tagsTerm = false
+  /// Whether the lines about elections name a Raft group.
+  private(set) var namesGroups = false
+
+  /// Whether the log has the lines of several servers.
+  var isMerged: Bool { 2...MergedServers.countMaximum ~= servers.count }
+
+  /// The place of the server that logged a message; nil if the message does not name it.
+  func server(in pieces: [MessagePiece], _ phrase: Phrase) -> Int? {
+    ServerMention.all(in: pieces, phrase).first { forms.contains($0.form) }?.place
+  }
+
+  /// The one spelling of a server that lines call `1`, `S1` or `node1`.
+  func name(_ value: String) -> String {
+    if let name = ServerName(value), name.isUsual { return prefix + name.number }
+    return value.utf8.count <= 3 && value.utf8.allSatisfy(\.isDigit) ? prefix + value : value
+  }
+}
+
+extension LogStyle {
+  /// Collects the messages of a sample.
+  struct Survey {
+    private struct Shape {
+      let mentions: [ServerMention]
+      let statement: RaftStatement?
+      /// Whether only the server itself would log this.
+      let isFirstPerson: Bool
+      let hasGroup: Bool
+    }
+
+    /// A message with the number of its shape; nil separates two clusters.
+    private var lines: [(pieces: [MessagePiece], shape: Int)?] = []
+    private var shapes: [Shape] = []
+    private var numbers: [String: Int] = [:]
+
+    private static let lineCountMaximum = 10_000
+
+    mutating func add(_ pieces: [MessagePiece]) {
+      guard lines.count < Self.lineCountMaximum else { return }
+      let name = MessageForm.name(pieces, [])
+      if numbers[name] == nil {
+        let phrase = Phrase(pieces)
+        let statement = RaftStatement(phrase)
+        numbers[name] = shapes.count
+        shapes.append(
+          Shape(
+            mentions: ServerMention.all(in: pieces, phrase), statement: statement,
+            isFirstPerson: statement?.isFirstPerson(phrase) ?? false,
+            hasGroup: ShapeValues(MessageForm(pieces), phrase).group != nil))
+      }
+      lines.append(numbers[name].map { (pieces, $0) })
+    }
+
+    /// Notes that terms start again.
+    mutating func beginCluster() {
+      if lines.count < Self.lineCountMaximum { lines.append(nil) }
+    }
+
+    var style: LogStyle {
+      var style = LogStyle()
+      style.forms.formUnion(unlabelledForms)
+      let named = lines.compactMap { line in line.flatMap { server(of: $0, style) } }
+      style.prefix = Self.commonestPrefix(of: named.map(\.value))
+      let own = named.filter(\.isFirstPerson)
+      style.servers = Set(own.map { style.name($0.value) }).sorted(by: NaturalOrder.isBefore)
+      if style.servers.isEmpty, case let all = Set(named.map { style.name($0.value) }), all.count == 1,
+        named.count * 2 > lines.count
+      {
+        style.servers = Array(all)
+      }
+      style.namesItself =
+        style.servers.count == 1
+        && own.contains { if case .number = $0.mention.form { false } else { true } }
+      style.tagsTerm = tagsTerm(style, namedCount: named.count)
+      let elections = lines.compactMap { $0.map { shapes[$0.shape] } }.filter(\.isFirstPerson)
+      style.namesGroups = elections.count(where: \.hasGroup) * 3 > elections.count * 2
+      return style
+    }
+
+    private func server(
+      of line: (pieces: [MessagePiece], shape: Int), _ style: LogStyle
+    ) -> (mention: ServerMention, value: String, isFirstPerson: Bool)? {
+      let shape = shapes[line.shape]
+      guard let mention = shape.mentions.first(where: { style.forms.contains($0.form) }),
+        let value = line.pieces[mention.place].value
+      else { return nil }
+      let isTagged = StateTag(line.pieces, server: mention.place).role != nil
+      return (mention, value, shape.isFirstPerson || isTagged)
+    }
+
+    /// The forms without a label whose values behave like servers.
+    ///
+    /// There are few of them. Names also appear elsewhere in lines, and numbers go up and down, unlike terms.
+    private var unlabelledForms: [ServerMention.Form] {
+      var columns: [ServerMention.Form: Column] = [:]
+      var subjects: Set<ServerMention.Form> = []
+      var elsewhere: Set<String> = []
+      for case (let pieces, let number)? in lines {
+        let shape = shapes[number]
+        var seen: Set<ServerMention.Form> = []
+        let mentions = shape.mentions.filter { seen.insert($0.form).inserted }
+        for mention in mentions {
+          columns[mention.form, default: Column()].add(pieces[mention.place].value ?? "")
+          if case .takesRole(_, .value(mention.place))? = shape.statement { subjects.insert(mention.form) }
+        }
+        for case (let place, .word(let word)) in pieces.enumerated()
+        where !mentions.contains(where: { $0.place == place }) {
+          elsewhere.insert(word)
+        }
+      }
+      return columns.filter { form, column in
+        guard column.values.count <= MergedServers.countMaximum else { return false }
+        guard case .number = form else {
+          return subjects.contains(form)
+            || column.values.intersection(elsewhere).count * 2 >= column.values.count
+        }
+        return subjects.contains(form) || column.values.count == 1 || column.falls * 4 > column.rises
+      }.map(\.key)
+    }
+
+    /// Whether most lines have a number after their server that behaves like a term: it rises, and rarely changes.
+    private func tagsTerm(_ style: LogStyle, namedCount: Int) -> Bool {
+      var columns: [String: Column] = [:]
+      var (count, rises, falls) = (0, 0, 0)
+      for line in lines + [nil] {
+        guard let line else {
+          rises += columns.values.reduce(0) { $0 + $1.rises }
+          falls += columns.values.reduce(0) { $0 + $1.falls }
+          columns = [:]
+          continue
+        }
+        guard let server = server(of: line, style),
+          let number = StateTag(line.pieces, server: server.mention.place).number
+        else { continue }
+        count += 1
+        columns[server.value, default: Column()].add(line.pieces[number].value ?? "")
+      }
+      return count * 2 > namedCount && rises > falls && (falls == 0 || (rises + falls) * 5 < count)
+    }
+
+    private static func commonestPrefix(of names: [String]) -> String {
+      var counts: [String: Int] = [:]
+      for name in names.compactMap(ServerName.init) where name.isUsual {
+        counts[name.prefix, default: 0] += 1
+      }
+      return counts.max { ($0.value, $0.key) < ($1.value, $1.key) }?.key ?? ""
+    }
+  }
+
+  /// The values that one place had, and how often a number there rose and fell.
+  private struct Column {
+    private(set) var values: Set<String> = []
+    private(set) var rises = 0
+    private(set) var falls = 0
+    private var latest: UInt64?
+
+    mutating func add(_ value: String) {
+      values.insert(value)
+      guard let number = UInt64(value) else { return }
+      if let latest, number > latest { rises += 1 }
+      if let latest, number < latest { falls += 1 }
+      latest = number
+    }
+  }
+}
+
+extension RaftStatement {
+  /// Whether only the server that it is about would log this; any server may log that `n2 is the leader`.
+  func isFirstPerson(_ phrase: Phrase) -> Bool {
+    switch self {
+    case .takesRole(.leader, .printer), .campaigns, .winsElection, .hasMajority: true
+    case .takesRole(.leader, _):
+      !phrase.tokens.contains { $0.isOne(of: ["is", "elected", "following", "recognize", "learned"]) }
+    case .takesRole: true
+    case .seesLeader, .votes, .tellsVote, .isGivenVote, .commits, .applies, .tellsState: false
+    }
+  }
+}
+
+extension MessageForm {
+  /// The shape of a single message.
+  init(_ pieces: [MessagePiece]) {
+    self.init(pieces, keys: [], file: 0, line: 0, text: "")
+    add(pieces, [], file: 0, line: 0)
+  }
+}

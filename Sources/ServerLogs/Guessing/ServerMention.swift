@@ -1,0 +1,104 @@
+/// A value of a message that may be the server which logged it.
+struct ServerMention {
+  /// How the server is written.
+  enum Form: Hashable {
+    /// A word says that it is a server: `Node 2`, `id=alpha`, `S1`.
+    case labelled
+    /// Some other letters and a number, by those letters: `k7`, but also the topic `LOG1`.
+    case name(String)
+    /// A small number, by the mark before it: `[2]`.
+    case number(after: Character?)
+    /// An ID or an address, by the mark before it.
+    case identifier(after: Character?)
+  }
+
+  /// Words that say anywhere in a line that a server follows.
+  private static let labels: Set<String> = ["node", "server", "me", "self", "member", "replica", "id"]
+  /// Words that say so only at the start of a line; later they introduce another server.
+  private static let openingLabels: Set<String> = [
+    "peer", "raft", "rf", "instance", "leader", "candidate", "follower", "s", "n", "p", "r",
+  ]
+  private static let prepositions: Set<String> = [
+    "to", "from", "for", "by", "of", "with", "remote", "target", "new", "elected", "lost", "current", "last",
+  ]
+  private static let steps: Set<String> = [
+    "become", "becomes", "became", "becoming", "entering", "stepping", "step", "steps", "lost", "won",
+  ]
+  /// A server without a label comes after at most this many words.
+  private static let reach = 3
+
+  let place: Int
+  let form: Form
+
+  /// The candidates of a message, in its order.
+  static func all(in pieces: [MessagePiece], _ phrase: Phrase) -> [ServerMention] {
+    var mentions: [ServerMention] = []
+    var words = 0
+    for (i, token) in phrase.tokens.enumerated() {
+      if let word = token.word, !LineHeader.levels.contains(word) { words += 1 }
+      guard case .value(let place) = token, !isObject(after: phrase.tokens[..<i]),
+        let form = form(pieces, place, after: phrase.tokens[..<i], wordCount: words)
+      else { continue }
+      mentions.append(ServerMention(place: place, form: form))
+    }
+    return mentions
+  }
+
+  /// Whether the next value is the object of a preposition or an arrow: `vote for node 2`, `-> S1`.
+  static func isObject(after tokens: ArraySlice<Phrase.Token>) -> Bool {
+    var rest = tokens.last == .stop ? tokens.dropLast() : tokens
+    while let last = rest.last, last.isOne(of: labels) || last.isOne(of: openingLabels) { rest.removeLast() }
+    guard let last = rest.last else { return false }
+    // An arrow after a value that is no name closes a tag such as `<main>`.
+    return last.isOne(of: prepositions) || last == .arrow && tokens.last != .stop && rest.count > 1
+  }
+
+  private static func form(
+    _ pieces: [MessagePiece], _ place: Int, after tokens: ArraySlice<Phrase.Token>, wordCount: Int
+  ) -> Form? {
+    let text = if place > 0, case .text(let text) = pieces[place - 1] { text } else { "" }
+    let label = tokens.last == .stop ? tokens.dropLast() : tokens
+    let isLabelled = isLabel(label, wordCount: wordCount)
+    let mark = text.last { $0 != " " }.flatMap { $0.isLetter ? nil : $0 }
+    switch pieces[place] {
+    case .number(let digits):
+      if isLabelled { return text.hasSuffix("-") && wordCount > reach ? nil : .labelled }
+      let followsWord = mark == nil && wordCount > 0
+      guard digits.utf8.count <= 2, wordCount <= 1, !followsWord, ValueMeaning(behind: tokens) == .unknown
+      else { return nil }
+      return .number(after: mark)
+    case .word(let word):
+      if let name = ServerName(word) {
+        if isLabelled { return .labelled }
+        // In `stepping down, n2 has a higher term`, the name is another server's.
+        guard !label.dropLast().contains(where: { $0.isOne(of: steps) }) else { return nil }
+        if name.isUsual, wordCount <= 2 * reach { return .labelled }
+        return wordCount <= reach ? .name(name.prefix) : nil
+      }
+      if isLabelled, text.hasSuffix("=") || isIdentifier(word) { return .labelled }
+      return wordCount <= reach && isIdentifier(word) ? .identifier(after: mark) : nil
+    case .text, .list, .command: return nil
+    }
+  }
+
+  /// Whether the last token says that a server follows; `cluster_id` and `leaderId` name something else.
+  private static func isLabel(_ tokens: ArraySlice<Phrase.Token>, wordCount: Int) -> Bool {
+    guard case .word(let word, let isJoined)? = tokens.last else { return false }
+    guard word == "id" || word == "name" else {
+      return labels.contains(word) || openingLabels.contains(word) && wordCount < reach
+    }
+    guard isJoined, let owner = tokens.dropLast().last?.word else { return word == "id" }
+    return labels.contains(owner) || ["my", "local", "raft"].contains(owner)
+      || owner == "peer" && wordCount <= 2 * reach
+  }
+
+  /// Whether a word can be an ID or an address, and is not a pointer, a duration or a place in the source code.
+  private static func isIdentifier(_ word: String) -> Bool {
+    let bytes = word.utf8
+    guard bytes.contains(where: \.isDigit), bytes.count >= 4, !word.hasPrefix("0x"), !word.contains("/")
+    else { return false }
+    let host = word.prefix { $0 != ":" }
+    let isSource = [".go", ".c", ".cc", ".cpp", ".rs", ".py", ".java"].contains(where: host.hasSuffix)
+    return !isSource && (bytes.contains(where: \.isLetter) || host.count < word.count && host.contains("."))
+  }
+}

@@ -1,0 +1,21 @@
+/// A name that consists of letters and a small number, such as `S1` or `node-2`.
+struct ServerName {
+  private static let usualPrefixes: Set<String> = [
+    "s", "n", "p", "r", "node", "server", "srv", "peer", "raft", "rf", "member", "replica",
+  ]
+
+  /// The text before the number, as it is written.
+  let prefix: String
+  let number: Substring
+
+  init?(_ text: String) {
+    guard let digit = text.firstIndex(where: \.isNumber), digit > text.startIndex,
+      text[digit...].utf8.allSatisfy(\.isDigit), text[digit...].utf8.count <= 3
+    else { return nil }
+    prefix = String(text[..<digit])
+    number = text[digit...]
+  }
+
+  /// Whether programs commonly name their servers like this.
+  var isUsual: Bool { Self.usualPrefixes.contains(prefix.lowercased().filter(\.isLetter)) }
+}

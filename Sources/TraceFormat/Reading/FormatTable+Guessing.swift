@@ -1,0 +1,31 @@
+/// The last resort of format detection: a guess from the wording of a log.
+extension FormatTable {
+  /// Replaces the refusals of files that look like logs of Raft with a guess.
+  ///
+  /// Nothing is guessed if the user gave a mapping or if any file has a known format, because a guess would then take the place
+  /// of a verdict.
+  func fallingBack(
+    _ detected: [Result<InputFormat, ReadingError>], for readers: [LineReader]
+  ) -> [Result<InputFormat, ReadingError>] {
+    guard !hasOwnMappings else { return detected }
+    // A student's wording may happen to match a built-in mapping, which would take all tests for one cluster.
+    let isOpen = zip(detected, readers).map { result, lines in
+      switch result {
+      case .success(let format): format.mapping != nil && LogGuess.isOfLab(lines)
+      case .failure(let error): if case .unknownFormat = error.kind { true } else { false }
+      }
+    }
+    guard zip(detected, isOpen).allSatisfy({ $1 || (try? $0.get()) == nil }) else { return detected }
+    return detected.indices.map { i in
+      isOpen[i] && LogGuess(readers[i]).isRaftLog ? .success(.mapped(LogGuess.format)) : detected[i]
+    }
+  }
+
+  /// The files that can be read by a guess.
+  func guessable(among paths: [String]) -> [String] {
+    guard !hasOwnMappings else { return [] }
+    return paths.filter { path in
+      (try? lines(of: ByteSource(path: path))).map { LogGuess($0).isRaftLog } ?? false
+    }
+  }
+}

@@ -1,0 +1,12 @@
+/// The lines about applying, committing or voting that no rule of a user's mapping reads.
+package struct UnreadSteps: Hashable, Sendable {
+  package private(set) var count = 0
+  /// The line to show: the first about applying or committing, or else the first about voting.
+  package private(set) var example: Int?
+  private var exampleIsOfVote = true
+
+  package mutating func note(line: Int, isOfVote: Bool) {
+    count += 1
+    if example == nil || exampleIsOfVote && !isOfVote { (example, exampleIsOfVote) = (line, isOfVote) }
+  }
+}

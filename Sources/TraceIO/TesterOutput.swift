@@ -1,0 +1,202 @@
+/// Follows the output of `go test` and of the tester of MIT's Raft lab (6.5840, formerly 6.824).
+///
+/// | line | meaning |
+/// |---|---|
+/// | `=== RUN   TestX`, or without `-v` `Test (3A): … ...` | a test begins |
+/// | `  ... Passed --`, `--- PASS: TestX` | it passed |
+/// | `Fatal: …`, `… apply error: …`, `panic: …` | it failed with this message |
+/// | `--- FAIL: TestX`, before or after `    config.go:400: …` | it failed with that message |
+package struct TesterOutput: Hashable, Sendable {
+  /// What a line is.
+  package enum LineKind {
+    case beginsTest
+    case tester
+    /// A line of the program under test.
+    case other
+  }
+
+  package struct Failure: Hashable, Sendable {
+    /// The test's function, or else its description; empty if neither is printed.
+    package var test: String
+    /// The name of the Raft group that holds the test's events.
+    package var group: String
+    /// The line of the message, or else of the verdict.
+    package var line: Int
+    package var message: String?
+  }
+
+  /// Phrases that identify the lab's tester in an excerpt without its banners.
+  private static let labPhrases = [
+    "(>1) leaders", "failed to reach agreement", "apply error: ", "apply out of order", "expected one leader",
+  ]
+  private static let failureMaximum = 20
+  private static let lengthMaximum = 300
+
+  /// Whether the output is that of the lab's tester.
+  package private(set) var isOfLab = false
+  package private(set) var passedCount = 0
+  package private(set) var failedCount = 0
+  /// The first failures.
+  package private(set) var failures: [Failure] = []
+  /// Whether the tester printed the latest line.
+  package private(set) var latestIsOfTester = false
+  package private(set) var currentName = ""
+  /// The group of the current test, if a reader gives it another name than the test's.
+  package var currentGroup = ""
+
+  private enum Stage: Hashable {
+    case idle
+    /// `=== RUN` was printed, so banners belong to this test.
+    case announced
+    case running
+    case passed
+    /// A failure is recorded, and `--- FAIL` may still name its test.
+    case failed
+    /// `--- FAIL` was printed; without `-v` the message follows it.
+    case concluded(lacksMessage: Bool)
+  }
+
+  private var stage = Stage.idle
+  private var isActive: Bool
+  /// The latest message of the running test, which is its failure's if `--- FAIL` follows.
+  private var note: Failure?
+
+  /// - Parameter expectsTests: whether to look for failures before any test has begun, which costs time on every line.
+  package init(expectsTests: Bool = false) { isActive = expectsTests }
+
+  @discardableResult
+  package mutating func consider(_ bytes: Span<UInt8>, line: Int) -> LineKind {
+    let kind = kind(of: bytes, line: line)
+    latestIsOfTester = kind != .other
+    return kind
+  }
+
+  private mutating func kind(of bytes: Span<UInt8>, line: Int) -> LineKind {
+    guard bytes.count > 6, isActive || bytes[0] == UInt8(ascii: "=") || bytes[0] == UInt8(ascii: "T"),
+      Self.mayBeOfTester(bytes)
+    else { return .other }
+    let whole = bytes.withUnsafeBufferPointer {
+      String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self)
+    }
+    let text = whole.trimmed
+    if let kind = considerBeginning(text) { return kind }
+    return isActive && considerOutcome(text, isIndented: whole.first?.isWhitespace == true, line: line)
+      ? .tester : .other
+  }
+
+  /// Rejects most lines without allocating.
+  private static func mayBeOfTester(_ bytes: Span<UInt8>) -> Bool {
+    if " \t=-TFWwpf".utf8.contains(bytes[0]) { return true }
+    let phrase = "apply error".utf8
+    for i in 0..<min(max(bytes.count - phrase.count, 0), 60) where bytes[i] == UInt8(ascii: "a") {
+      var j = i
+      for byte in phrase {
+        guard bytes[j] == byte else { break }
+        j += 1
+      }
+      if j - i == phrase.count { return true }
+    }
+    return false
+  }
+
+  private mutating func considerBeginning(_ text: Substring) -> LineKind? {
+    if let name = text.after("=== RUN ") {
+      begin(name.trimmed, .announced)
+      return .beginsTest
+    }
+    guard text.hasPrefix("Test (") || text.hasPrefix("Test: "), let colon = text.firstRange(of: ": "),
+      let dots = text.firstRange(of: "..."), colon.upperBound <= dots.lowerBound
+    else { return nil }
+    let part = text[..<colon.lowerBound].dropFirst(4).trimmed
+    isOfLab = isOfLab || part.count == 4 && part.dropFirst().first?.isNumber == true
+    guard stage != .announced else { return .tester }
+    let description = text[colon.upperBound..<dots.lowerBound].trimmed
+    begin(part.isEmpty ? description : "\(part.dropFirst().dropLast()): \(description)", .running)
+    return .beginsTest
+  }
+
+  private mutating func begin(_ name: Substring, _ stage: Stage) {
+    (currentName, currentGroup, self.stage) = (String(name), String(name), stage)
+    (isActive, note) = (true, nil)
+  }
+
+  private mutating func considerOutcome(_ text: Substring, isIndented: Bool, line: Int) -> Bool {
+    if text.contains("... Passed --") {
+      isOfLab = true
+      if stage == .running { (passedCount, stage) = (passedCount + 1, .passed) }
+    } else if text.hasPrefix("--- PASS: ") {
+      if stage == .announced { (passedCount, stage) = (passedCount + 1, .idle) }
+    } else if let verdict = text.after("--- FAIL: ") {
+      conclude(String(verdict.prefix { $0 != " " }), line: line)
+    } else if let message = text.after("Fatal: ")
+      ?? text.firstRange(of: "apply error: ").map({ text[$0.lowerBound...] })
+    {
+      fail(message, line: line, needsTest: !Self.labPhrases.contains { message.contains($0) })
+    } else if text.hasPrefix("panic: ") || text.hasPrefix("fatal error: ") {
+      fail(text, line: line, needsTest: true)
+    } else if text == "WARNING: DATA RACE" {
+      note = note ?? failure(text, line: line)
+    } else if isIndented, case let place = text.prefix(while: { $0 != " " }), place.contains(".go:"),
+      place.hasSuffix(":")
+    {
+      take(text[place.endIndex...].trimmed, line: line)
+    } else {
+      return false
+    }
+    return true
+  }
+
+  private mutating func failure(_ message: Substring?, line: Int) -> Failure {
+    if let message, Self.labPhrases.contains(where: { message.contains($0) }) { isOfLab = true }
+    return Failure(test: currentName, group: currentGroup, line: line, message: message.map(String.init))
+  }
+
+  /// Takes in a message of `t.Fatalf` or `t.Logf`.
+  private mutating func take(_ message: Substring, line: Int) {
+    let found = failure(message, line: line)
+    if stage == .concluded(lacksMessage: true) {
+      changeLatest { ($0.line, $0.message) = (line, found.message) }
+      stage = .concluded(lacksMessage: false)
+    } else if note?.message != "WARNING: DATA RACE" {
+      note = found
+    }
+  }
+
+  private mutating func fail(_ message: Substring, line: Int, needsTest: Bool) {
+    if stage == .concluded(lacksMessage: true) { return take(message, line: line) }
+    guard stage != .failed, stage != .concluded(lacksMessage: false), !needsTest || !currentName.isEmpty
+    else {
+      return
+    }
+    record(failure(message, line: line))
+    stage = .failed
+  }
+
+  private mutating func conclude(_ test: String, line: Int) {
+    // The race detector fails a test after the tester has passed it.
+    if stage == .passed { passedCount -= 1 }
+    let lacksMessage = stage != .failed && note == nil
+    if stage != .failed { record(note ?? failure(nil, line: line)) }
+    changeLatest { $0.test = test }
+    (stage, note) = (.concluded(lacksMessage: lacksMessage), nil)
+  }
+
+  private mutating func record(_ failure: Failure) {
+    failedCount += 1
+    if failedCount <= Self.failureMaximum { failures.append(failure) }
+  }
+
+  private mutating func changeLatest(_ change: (inout Failure) -> Void) {
+    if failedCount == failures.count { change(&failures[failedCount - 1]) }
+  }
+}
+
+extension StringProtocol where SubSequence == Substring {
+  fileprivate var trimmed: Substring {
+    let rest = drop(while: \.isWhitespace)
+    return rest.lastIndex { !$0.isWhitespace }.map { rest[...$0] } ?? ""
+  }
+
+  /// The rest after a prefix; nil if the text does not begin with it.
+  fileprivate func after(_ prefix: String) -> Substring? { hasPrefix(prefix) ? dropFirst(prefix.count) : nil }
+}

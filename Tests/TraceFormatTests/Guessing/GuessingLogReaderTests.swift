@@ -1,0 +1,125 @@
+import Testing
+
+@testable import TraceFormat
+
+@Suite("A log without a mapping is read by its wording")
+struct GuessingLogReaderTests {
+  /// The leaders that the logs appear to show, as `group/server@term`.
+  private func leaders(_ logs: String...) throws -> [String] {
+    let symbols = TraceSymbols()
+    let sources = logs.enumerated().map { ByteSource(bytes: Array(($1 + "\n").utf8), name: "log\($0).log") }
+    let options = ReadingOptions(format: FormatTable()["guess"])
+    var input = try TraceInput(sources: sources, options: options, symbols: symbols)
+    var found: [String] = []
+    input.forEachBatch { events, batch in
+      #expect(batch.dialect.isGuess)
+      for event in events where event.kind == .roleChanged(.leader) {
+        let group = event.group == TraceSymbols.defaultGroup ? "" : symbols[event.group] + "/"
+        let term = event.observation.currentTerm.value.map { "\($0.rawValue)" } ?? "?"
+        found.append("\(group)\(symbols.displayName(event.server))@\(term)")
+      }
+    }
+    return found
+  }
+
+  private func isRaftLog(_ text: String) -> Bool {
+    LogGuess(LineReader(ByteSource(bytes: Array((text + "\n").utf8), name: "a"))).isRaftLog
+  }
+
+  @Test(
+    "Several servers in one file; % is the server and # its term",
+    arguments: [
+      ("000120 LEAD S% Achieved Majority for T#, converting to Leader", "S"),
+      ("S% T# became leader", "S"), ("S%T#: won the election", "S"),
+      ("010105  [VOTE-#] p%(L,#): Got 5 votes", "p"), ("00000013 STAT S%(#,Leader), timer reset", "S"),
+      ("2026/01/02 03:04:05 % becomes leader (term: #, commitIndex: 0)", ""),
+      ("2026/01/02 03:04:05 term # server % become leader", ""),
+      ("03:04:05.123 [Raft:%, term:#] [election] become leader", ""),
+      ("2026/01/02 03:04:05 节点 % 成为了新的 leader, 任期 #", ""),
+      (#"{"time":"2026-01-02T03:04:05Z","msg":"gaining leadership","node":%,"term":#}"#, ""),
+      ("level=info msg=\"state changed\" node=n% to=Leader term=#", "n"),
+      ("\u{1b}[32mnode-% | Candidate -> Leader, term=#\u{1b}[0m", "node-"),
+    ])
+  func merged(_ template: String, _ prefix: String) throws {
+    let log = [(2, 4), (0, 5), (1, 7)].map {
+      template.replacing("%", with: "\($0)").replacing("#", with: "\($1)")
+    }.joined(separator: "\n")
+    #expect(try leaders(log) == ["\(prefix)2@4", "\(prefix)0@5", "\(prefix)1@7"])
+    #expect(isRaftLog(log))
+  }
+
+  @Test("A file that names no server is the log of one")
+  func filePerServer() throws {
+    let found = try leaders("Elected leader in term 3", "lost leadership in term 3\nNow leader for term 4")
+    #expect(found == ["log0@3", "log1@4"])
+  }
+
+  @Test("A leader without a term takes that of its election, but not one from before it")
+  func carriedTerm() throws {
+    let log = """
+      S0 became candidate
+      S0 requests votes, term=2
+      S0 became leader
+      S1 became follower in term 2
+      S1 became candidate
+      S1 became leader
+      """
+    #expect(try leaders(log) == ["S0@2", "S1@?"])
+  }
+
+  @Test(
+    "Lines in which the server does not become leader",
+    arguments: [
+      "S1 T3 is leader? false", "S1 T3 waiting to become leader", "S1 T3 S0 is the leader",
+      "S1 T3 won the pre-vote election", "S1(L,3) sees a higher term",
+      "S1 T3 received AppendEntries {Term:3 LeaderId:0 PrevLogIndex:1}",
+    ])
+  func notLeader(_ line: String) throws {
+    #expect(try leaders("S0 T1 became follower\nS1 T2 became leader\n" + line) == ["S1@2"])
+  }
+
+  @Test("A server that sends AppendEntries under its own ID leads that term")
+  func sender() throws {
+    let log = "S0 became follower\nS1 became candidate\nS1 sends {Term:3 LeaderId:1 PrevLogIndex:1}"
+    #expect(try leaders(log) == ["S1@3"])
+  }
+
+  @Test("Each test and each run of it is a cluster of its own")
+  func tests() throws {
+    let run = "=== RUN   TestA\nTest (3A): a ...\nS1 T1 became leader\n--- PASS: TestA (1s)"
+    #expect(try leaders(run + "\n" + run, run).sorted() == ["TestA 2/S1@1", "TestA 3/S1@1", "TestA/S1@1"])
+    let quiet =
+      "Test (2A): a ...\nS1 T1 became leader\n  ... Passed --\nTest (2B): b ...\nS2 T1 became leader"
+    #expect(try leaders(quiet) == ["2A: a/S1@1", "2B: b/S2@1"])
+  }
+
+  @Test(
+    "Prose, source code and other programs' logs are refused",
+    arguments: [
+      """
+      Suppose that S1 becomes leader in term 2 and then crashes. In that case
+      S5 is elected leader for term 3 with votes from S3, S4 and itself. When a
+      follower times out, it becomes a candidate and starts an election.
+      """,
+      """
+      func (rf *Raft) win() {
+      	// S1 becomes leader in term 2
+      	log.Printf("S%d became leader in term %d", rf.me, rf.term)
+      	rf.state = Leader
+      }
+      """,
+      """
+      10.0.0.1 - - [02/Jan/2026:03:04:05 +0000] "GET /raft/become-leader?term=3 HTTP/1.1" 200 12
+      10.0.0.2 - - [02/Jan/2026:03:04:06 +0000] "GET /vote/candidate/7 HTTP/1.1" 200 12
+      """,
+      """
+      I0102 03:04:05.000001  1 leaderelection.go:250] attempting to acquire leader lease kube-system/ctl
+      I0102 03:04:06.000001  1 main.go:77] ctl-1 became leader
+      """,
+      "2026-01-02 03:04:05,001 INFO [Broker id=1] Become leader of partition t-0 at epoch 4",
+      "=== RUN   TestParse\n--- FAIL: TestParse (0.00s)\n    parse_test.go:10: unexpected token",
+    ])
+  func refused(_ text: String) {
+    #expect(!isRaftLog(text))
+  }
+}
