@@ -68,7 +68,7 @@ import TraceFormat
       mapping: coloured
       title: a coloured log
       lines: [{text: "\e[{_:text}m{server} {message}\e[0m"}]
-      rules: [{line: "leads in {currentTerm}", event: roleChanged, role: leader}]
+      rules: [{line: "leads in {currentTerm}", event: roleChanged, set: {role: leader}}]
       """#
     var files = TextFiles(
       "\u{1b}[31ma leads in 2\u{1b}[0m\n\u{1b}[32mb leads in 2\u{1b}[0m\n", name: "all.log")
