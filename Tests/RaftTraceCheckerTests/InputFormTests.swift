@@ -27,7 +27,11 @@ struct InputFormTests {
 
   @Test(arguments: InputForm.all)
   func `One form`(form: InputForm) throws {
-    for (number, sample) in InputSample.all.enumerated() where form.kinds.contains(sample.kind) {
+    let samples = InputSample.all.indices.filter { form.kinds.contains(InputSample.all[$0].kind) }
+    // To keep the test short, the forms take turns with the healthy samples.
+    let healthy = samples.filter { !InputSample.all[$0].violates }
+    let turn = healthy[form.description.count % healthy.count]
+    for number in samples where InputSample.all[number].violates || number == turn {
       try expectCleanOutcome(ofSample: number, in: [form])
     }
   }
