@@ -78,6 +78,7 @@ struct CompleteEvidenceSearch {
     for place in kept {
       let event = trace.lines[place].event
       mentioned.insert(event.server)
+      if case .voteDecided(let vote) = event.kind { mentioned.insert(vote.candidate) }
       guard let message = event.message else { continue }
       mentioned.formUnion([message.source, message.destination.value ?? message.source])
     }
