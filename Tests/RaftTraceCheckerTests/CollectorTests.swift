@@ -70,9 +70,7 @@ struct CollectorTests {
     let tied = try check(
       Self.export([commit(9, at: 3), commit(4, at: 2), commit(5, at: 2), commit(1, at: 1)]))
     #expect(tied.verdict != .violates)
-    guard case .unknownOrder = tied.report.reservation else {
-      throw ReadingError(file: "x", kind: .emptyInput)
-    }
+    #expect(tied.report.reservation.map { "\($0)" } == #"unknownOrder(file: "x")"#)
     let ordered = try check(
       Self.export([commit(9, at: 4), commit(4, at: 3), commit(5, at: 2), commit(1, at: 1)]))
     #expect(ordered.violations.map(\.name) == ["CommitMonotonic"])

@@ -24,13 +24,20 @@ struct ElectionPhrases {
 }
 
 extension MappingRule {
-  /// Whether its lines show a vote, or that a server became a candidate or the leader.
+  /// Whether its lines show a vote, a new candidate or leader, or the term of one.
   var isAboutElection: Bool {
     events.contains { $0.name == .voteGranted || $0.name == .roleChanged && !$0.setsFollower }
+      || events.contains(where: \.onlySetsTerm)
   }
 }
 
 extension EventRule {
+  /// Whether the event only supplies a term, as "election won" does for the line that names the leader.
+  fileprivate var onlySetsTerm: Bool {
+    name == .observed
+      && settings.contains { if case .state(.currentTerm, _) = $0.field { true } else { false } }
+  }
+
   fileprivate var setsFollower: Bool {
     settings.contains { setting in
       guard setting.field == .event(.role), case .constant(let role) = setting.source else { return false }

@@ -86,22 +86,23 @@ struct EntryOrder {
   /// A database that sorts with the newest first may keep or reverse such entries, but it treats all instants alike.
   private static func orderTies(_ indices: inout [Int], times: [Int64], _ entries: [LogEntry]) -> Bool {
     let ties = runs(in: indices) { times[$0] == times[$1] }
-    var (ownTimes, terms, pairCount) = (Steps(), Steps(), 0)
-    for tie in ties {
-      var latest: [LineSource?: (time: Int64?, term: Int64?)] = [:]
+    guard ties.count < indices.count else { return false }
+    var (ownTimes, pairCount) = (Steps(), 0)
+    for tie in ties where tie.count > 1 {
+      var latest: [LineSource?: Int64?] = [:]
       for index in indices[tie] {
-        let (source, time) = (entries[index].origin.source, ownTime(of: entries[index]))
-        let term = term(of: entries[index]) ?? latest[source]?.term
-        guard let before = latest.updateValue((time, term), forKey: source) else { continue }
+        let time = ownTime(of: entries[index])
+        guard let before = latest.updateValue(time, forKey: entries[index].origin.source) else { continue }
         pairCount += 1
-        ownTimes.add(from: before.time, to: time)
-        terms.add(from: before.term, to: term)
+        ownTimes.add(from: before, to: time)
       }
     }
-    let votes = ownTimes.hasDirection ? ownTimes : terms
-    for tie in ties {
+    // A few differences may come from dates in the messages.
+    let areFiner = (ownTimes.rises + ownTimes.falls) * 4 > pairCount
+    let votes = areFiner ? ownTimes : termSteps(in: ties.lazy.map { [indices] in indices[$0] }, entries)
+    for tie in ties where tie.count > 1 {
       if votes.falls > votes.rises { indices[tie].reverse() }
-      guard ownTimes.isMixed else { continue }
+      guard areFiner, ownTimes.isMixed else { continue }
       let keyed = indices[tie].compactMap { index in
         ownTime(of: entries[index]).map { (index: index, time: $0) }
       }
@@ -112,12 +113,29 @@ struct EntryOrder {
     return pairCount > ownTimes.rises + ownTimes.falls
   }
 
-  /// The ranges of at least two neighbours that belong together.
+  /// How the terms in a source's lines change within instants, without the old terms that a line may mention.
+  private static func termSteps(in instants: some Sequence<ArraySlice<Int>>, _ entries: [LogEntry]) -> Steps {
+    var steps = Steps()
+    var reached: [LineSource?: Int64] = [:]
+    for instant in instants {
+      var seen: [LineSource?: (latest: Int64, highest: Int64)] = [:]
+      for index in instant {
+        let source = entries[index].origin.source
+        guard let term = term(of: entries[index]), term >= reached[source] ?? 0 else { continue }
+        steps.add(from: seen[source]?.latest, to: term)
+        seen[source] = (term, max(term, seen[source]?.highest ?? 0))
+      }
+      for (source, terms) in seen { reached[source] = terms.highest }
+    }
+    return steps
+  }
+
+  /// The ranges of neighbours that belong together.
   private static func runs(in indices: [Int], _ belongTogether: (Int, Int) -> Bool) -> [Range<Int>] {
     var (runs, start): ([Range<Int>], Int) = ([], 0)
     for end in indices.indices.map({ $0 + 1 })
     where end == indices.count || !belongTogether(indices[start], indices[end]) {
-      if end - start > 1 { runs.append(start..<end) }
+      runs.append(start..<end)
       start = end
     }
     return runs
@@ -127,10 +145,11 @@ struct EntryOrder {
     CollectorTime.first(in: entry.text.span, limit: 256)
   }
 
-  /// The first number that closely follows the word "term".
+  /// The first number that closely follows the word "term" or "currentTerm".
   private static func term(of entry: LogEntry) -> Int64? {
     let text = entry.text.span
     for i in text.indices where text[i] | 0x20 == UInt8(ascii: "t") && text.matches("erm", at: i + 1) {
+      guard !text.byte(i - 1).isASCIILetter || text.matches("current", at: i - 7) else { continue }
       let start = text.extracting(first: i + 7).skipping(from: i + 4) { !$0.isDecimalDigit }
       if let term = text.decimal(start..<text.skipping(from: start, while: \.isDecimalDigit)) { return term }
     }

@@ -58,7 +58,9 @@ struct Formats: ParsableCommand {
       }
       let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
         number throws(ReadingError) in
-        LineReader(try files.source(number))
+        let lines = LineReader(try files.source(number))
+        lines.unwrap(.cautious)
+        return lines
       }
       try Console.write(draft.text)
       for warning in draft.warnings { Console.say(warning) }
@@ -75,6 +77,7 @@ struct Formats: ParsableCommand {
   /// Throws for an empty log.
   private static func knownFormat(_ source: ByteSource) throws -> String? {
     let lines = LineReader(source)
+    lines.unwrap(.cautious)
     do throws(ReadingError) {
       return try FormatTable().guess(lines.prefix(FormatTable.prefixLength), file: lines.name).name
     } catch {

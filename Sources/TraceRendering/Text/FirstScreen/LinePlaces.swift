@@ -9,7 +9,10 @@ struct LinePlaces {
   private let namesOfPaths: [String: String]
 
   init(_ symbols: TraceSymbols) {
-    let files = (0..<UInt32(symbols.fileNames.count)).map { symbols[FileID($0)] }
+    // The located entries of an export have a second file number, which may be made at any time.
+    var seen: Set<String> = []
+    let files = (0..<UInt32(symbols.fileNames.count)).map { FileID($0) }
+      .filter { seen.insert(symbols[$0]).inserted || symbols.isPart($0) }.map { symbols[$0] }
     let endings = files.map(Self.endings)
     var claims: [Substring: Int] = [:]
     for ending in endings.joined() { claims[ending, default: 0] += 1 }
@@ -23,7 +26,7 @@ struct LinePlaces {
   /// Whether all events are of one file.
   var isOneFile: Bool { names.count == 1 }
 
-  func name(_ file: FileID) -> String { names[Int(file.rawValue)] }
+  func name(_ file: FileID) -> String { name(symbols[file]) }
 
   /// The short name of the file, or all of it where no event came from it.
   func name(_ path: String) -> String { namesOfPaths[path] ?? VisibleText.name(path) }
