@@ -19,9 +19,18 @@ struct CollectorTests {
     ].map { "2026-01-05T10:00:01.100Z [INFO]  raft: \($0)" }
   }
 
+  /// The log of a server that wins term 2 in a cluster of two.
+  private static func log(of number: Int) -> [String] {
+    let voters = [1, 2].map { "{Suffrage:Voter ID:n\($0) Address:10.0.0.\($0):7000}" }.joined(separator: " ")
+    let start =
+      "2026-01-05T10:00:01.100Z [INFO]  raft: initial configuration: index=1 servers=\"[\(voters)]\""
+    return [start] + won(2, by: number)
+  }
+
   private static func event(_ message: String, pod: String, at time: Int = 0) -> String {
     let text = message.replacing("\"", with: "\\\"")
-    return #"{"logStreamName":"\#(pod)","timestamp":\#(1_767_607_200_000 + time),"message":"\#(text)"}"#
+    return
+      #"{"logStreamName":"\#(pod)","timestamp":\#(1_767_607_200_000 + time),"message":"\#(text)","ingestionTime":1}"#
   }
 
   private static func export(_ events: [String], separator: String = ",\n") -> String {
@@ -34,10 +43,10 @@ struct CollectorTests {
   }
 
   @Test func `Pods name the servers, and entries that share a line are cited by their position`() throws {
-    let events = [1, 2].flatMap { n in Self.won(2, by: n).map { Self.event($0, pod: "vault-\(n)") } }
+    let events = [1, 2].flatMap { n in Self.log(of: n).map { Self.event($0, pod: "vault-\(n)") } }
     let result = try check(Self.export(events, separator: ","))
     #expect(result.servers == ["vault-1", "vault-2"])
-    #expect(result.violations.first?.locations == ["x:1#2", "x:1#5"])
+    #expect(result.violations.first?.locations == ["x:1#4", "x:1#8"])
   }
 
   @Test func `An export on one line is streamed past the limit on lines`() throws {
@@ -101,7 +110,7 @@ struct CollectorTests {
 
   @Test func `The journal's export format may give a message by its length`() throws {
     let entries = [1, 2].flatMap { n in
-      Self.won(2, by: n).map { line in
+      Self.log(of: n).map { line in
         let message = Array("\u{1b}[32m\(line)".utf8)
         return Array("__CURSOR=s=1\n_HOSTNAME=h\(n)\nMESSAGE\n".utf8) + [
           UInt8(message.count), 0, 0, 0, 0, 0, 0, 0,
@@ -110,12 +119,12 @@ struct CollectorTests {
       }
     }
     let result = try TraceChecker.check(sources: [ByteSource(bytes: Array(entries.joined()), name: "x")])
-    #expect(result.violations.first?.locations == ["x:9", "x:24"])
+    #expect(result.violations.first?.locations == ["x:19", "x:39"])
   }
 
   @Test func `A truncated export is read up to its end, and is not taken for a whole one`() throws {
     let export = Self.export(Self.won(2).map { Self.event($0, pod: "a") })
-    let result = try check(String(export.dropLast(10)))
+    let result = try check(String(export.dropLast(28)))
     #expect(!result.wasReadToEnd)
     #expect(unreadCause(result) == "truncated 3")
   }
