@@ -15,6 +15,7 @@ public struct InputForm: Sendable, CustomStringConvertible {
   }
 
   public static let all: [InputForm] = [
+    frameForms,
     textForms,
     containerForms,
     collectorForms,
