@@ -50,7 +50,8 @@ public final class LogMapping: Sendable {
     shapes = parts.shapes + parts.libraryShapes
     lineShapeCount = parts.shapes.count
     library = parts.libraryShapes.isEmpty ? nil : LibraryMessages(parts)
-    filter = LineFilter(shapes: parts.shapes, patterns: parts.patterns, rules: parts.rules, keys: parts.keys)
+    // With a user's mapping, the report counts the lines about Raft that no rule reads.
+    filter = isOfKnownSystem ? LineFilter(parts) : nil
     serverLengthMaximum = parts.serverLengthMaximum
     openings = parts.shapes.reduce(into: ByteSet()) { $0.formUnion($1.openings) }
     keys = parts.keys

@@ -54,8 +54,6 @@ public struct TextLogReader: TraceReader {
   var electionPhrases: ElectionPhrases?
   var facts = LineFacts()
   var frames = FrameReading()
-  /// The origin of the latest line that was added to a folded one.
-  private var originOfFold = LineOrigin()
   /// The time that a log collector put before the latest line.
   var collectorTime: UInt64?
   /// Whether the collector's times are taken, as the first line has no other: the two may differ by a zone or by years, so that one
@@ -129,7 +127,6 @@ public struct TextLogReader: TraceReader {
     do throws(ReadingError) {
       if looksAhead { try lookAhead() }
       guard let line = try lines.next() else {
-        if let (bytes, line) = frames.folds?.finish() { try readJoined(bytes, line, into: &events) }
         if let seam, seam.fits { try settleDoubt(before: seam.next.prefix(1024).span, into: &events) }
         if let (bytes, line, _) = doubtful.take() { skipTruncated(bytes.span, line) }
         if seam?.fits != true { release(into: &events) }
@@ -142,11 +139,11 @@ public struct TextLogReader: TraceReader {
         seam?.consider(bytes, lines.origin)
         tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
-        if frames.folds != nil {
-          defer { originOfFold = lines.origin }
-          if let (joined, first) = frames.folds?.add(bytes, line) {
-            try readJoined(joined, first, into: &events)
-          }
+        if let joined = frames.folds?.replacement(at: tally.lines - 1) {
+          let text = isOfPage ? PageText.line(joined.span) : joined
+          try read(text.span, line, lines.origin, isCertain: true, into: &events)
+        } else if line.isTerminated, canSkip(bytes) {
+          lastReading = .otherShape
         } else if isOfPage {
           try read(PageText.line(bytes).span, line, lines.origin, into: &events)
         } else {
@@ -193,11 +190,12 @@ public struct TextLogReader: TraceReader {
     }
   }
 
-  private mutating func readJoined(
-    _ bytes: [UInt8], _ line: LineReader.Line, into events: inout [TraceEvent]
-  ) throws(ReadingError) {
-    let text = isOfPage ? PageText.line(bytes.span) : bytes
-    try read(text.span, line, originOfFold, isCertain: true, into: &events)
+  /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
+  private mutating func canSkip(_ line: Span<UInt8>) -> Bool {
+    guard !recordsEvents, !isOfPage, line.count > 0, line[0] != UInt8(ascii: "="),
+      line[0] != UInt8(ascii: "#")
+    else { return false }
+    return matcher.skips(line) && frames.library?.keywords.occurs(in: line) != true
   }
 
   /// Reads the line that was doubtful, unless what follows shows that it was cut.
@@ -250,8 +248,10 @@ public struct TextLogReader: TraceReader {
         origin.time.map { UInt64(bitPattern: $0) }
         ?? (contents.lowerBound == 0 ? nil : LineEnvelope.time(of: whole))
     }
-    if let named = LineEnvelope.heading(whole) ?? LineEnvelope.serverInComment(whole) {
+    if let named = LineEnvelope.heading(whole) {
       heading = named
+    } else if let named = LineEnvelope.serverInComment(whole) {
+      (heading, sources.expectsSeveral) = (named, true)
     } else if outcome != .otherShape {
       enterSource(
         source(of: whole, before: contents.lowerBound, outcome, origin) ?? sourceOfFrame, bytes, outcome)

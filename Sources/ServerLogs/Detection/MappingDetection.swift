@@ -15,8 +15,8 @@ package struct MappingDetection {
     let bound: Int
   }
 
-  /// The most lines that are searched for frames with one mapping.
-  private static let framedLineMaximum = 300
+  /// So many framed messages are enough to estimate how many a mapping would find in all lines.
+  private static let framedLineMaximum = 60
   /// Shorter passages, such as " became leader at term ", are in the logs of many programs.
   private static let passageLengthMinimum = 24
 
@@ -48,8 +48,14 @@ package struct MappingDetection {
   package static func mapping(for prefix: [UInt8], excluding excluded: Set<String> = []) -> LogMapping? {
     let number =
       MappingDetection(prefix, excluding: excluded).best
-      ?? FoldedLines.joined(prefix).flatMap { MappingDetection($0, excluding: excluded).best }
+      ?? FoldedLines(prefix).flatMap { MappingDetection($0.text, excluding: excluded).best }
     return number.map(LogMappings.mapping(at:))
+  }
+
+  /// Whether a built-in mapping recognizes any line as it stands, without a search for quotations or frames.
+  package static func recognizesPlainLine(in prefix: [UInt8], excluding excluded: Set<String>) -> Bool {
+    let detection = MappingDetection(prefix, excluding: excluded)
+    return detection.candidates.contains { !detection.recognizedLines(by: $0.number, searches: 0).isEmpty }
   }
 
   /// The name of a mapping with a long passage that a line about Raft contains, and that line.
@@ -71,45 +77,62 @@ package struct MappingDetection {
 
   /// The mapping that recognizes the most lines in its own formats, unless another logger's frames hide many more.
   private var best: Int? {
-    var best: (number: Int, lines: Set<Int>)?
-    for candidate in candidates {
-      if let best, (candidate.bound, best.number) < (best.lines.count, candidate.number) { break }
-      let lines = recognizedLines(by: candidate.number)
-      guard !lines.isEmpty else { continue }
-      if let best, (lines.count, best.number) < (best.lines.count, candidate.number) { continue }
-      best = (candidate.number, lines)
+    // The others cannot recognize enough lines to outweigh framed messages, and most logs never need them.
+    let promising = candidates.prefix { $0.bound > 0 && $0.bound * 4 >= candidates[0].bound }
+    var plain: (number: Int, lines: Set<Int>)?
+    for part in [promising, candidates[promising.endIndex...]] {
+      for candidate in part {
+        if let plain, (candidate.bound, plain.number) < (plain.lines.count, candidate.number) { break }
+        let lines = recognizedLines(by: candidate.number)
+        guard !lines.isEmpty else { continue }
+        if let plain, (lines.count, plain.number) < (plain.lines.count, candidate.number) { continue }
+        plain = (candidate.number, lines)
+      }
+      if let framed = bestInFrames(among: part, against: plain?.lines ?? []) { return framed }
     }
-    return bestInFrames(against: best?.lines ?? []) ?? best?.number
+    return plain?.number
   }
 
   /// The mapping with the most framed messages, if they outnumber the lines that were recognized without frames.
   ///
   /// Several systems embed one library. Of equals, the mapping that finds the group of each line wins. A line that is recognized
   /// both ways counts against the frames, because a system's own format says more than the library's wording.
-  private func bestInFrames(against recognized: Set<Int>) -> Int? {
+  private func bestInFrames(among candidates: ArraySlice<Candidate>, against recognized: Set<Int>) -> Int? {
     var best: (number: Int, score: Int)?
     for candidate in candidates where candidate.bound > 2 * recognized.count {
-      var survey = FrameSurvey(LogMappings.mapping(at: candidate.number))
+      if let best, 2 * candidate.bound < best.score { break }
+      let mapping = LogMappings.mapping(at: candidate.number)
+      guard mapping.library != nil else { continue }
+      var survey = FrameSurvey(mapping)
       var shared = 0
-      let promising = lines.indices.lazy.filter { lines[$0].hits.long >> candidate.number & 1 == 1 }
-      for i in promising.prefix(Self.framedLineMaximum) {
+      let own = lines.indices.filter { lines[$0].hits.long >> candidate.number & 1 == 1 }
+      var examined = 0
+      for i in own.prefix(10 * Self.framedLineMaximum) where survey.framedLines < Self.framedLineMaximum {
         let line = lines[i].bytes
+        examined += 1
         if survey.add(line.span) == .framed, recognized.contains(i) { shared += 1 }
       }
-      guard survey.isConvincing, survey.framedLines - 3 * shared > recognized.count else { continue }
-      let score = survey.framedLines + survey.linesWithGroup
+      func extrapolated(_ count: Int) -> Int { count * own.count / examined }
+      guard survey.isConvincing, extrapolated(survey.framedLines - 3 * shared) > recognized.count else {
+        continue
+      }
+      let score = extrapolated(survey.framedLines + survey.linesWithGroup)
       if let best, (score, best.number) < (best.score, candidate.number) { continue }
       best = (candidate.number, score)
     }
     return best?.number
   }
 
-  private func recognizedLines(by number: Int) -> Set<Int> {
-    var matcher = LineMatcher(LogMappings.mapping(at: number), searches: 300)
+  /// The lines that a mapping recognizes; those with long keywords come first, because only so many are searched for quotations.
+  private func recognizedLines(by number: Int, searches: Int = 40) -> Set<Int> {
+    var matcher = LineMatcher(LogMappings.mapping(at: number), searches: searches)
     var recognized: Set<Int> = []
-    for (i, line) in lines.enumerated() where line.hits.any >> number & 1 == 1 {
-      let bytes = line.bytes
-      if matcher.follows(bytes.span) { recognized.insert(i) }
+    for long: UInt64 in [1, 0] {
+      for (i, line) in lines.enumerated()
+      where line.hits.any >> number & 1 == 1 && line.hits.long >> number & 1 == long {
+        let bytes = line.bytes
+        if matcher.follows(bytes.span) { recognized.insert(i) }
+      }
     }
     return recognized
   }

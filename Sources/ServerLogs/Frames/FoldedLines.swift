@@ -1,53 +1,40 @@
-/// Joins the lines of a paste in which long lines were folded, with their continuations indented.
+/// The long lines of a paste that were folded, with their continuations indented.
 struct FoldedLines {
   /// Only a paste of at most this many bytes is tested for folds.
   private static let pasteLengthMaximum = 64 << 10
 
-  private var pending: (bytes: [UInt8], line: LineReader.Line)?
+  /// The lines of the paste: the first part of a folded line has the whole text, and the other parts are empty.
+  private var lines: [[UInt8]] = []
+  /// The offsets of the lines that differ from those of the paste.
+  private var changed: Set<Int> = []
 
-  /// The text with its folds joined; nil if it has none or is no paste.
-  static func joined(_ text: [UInt8]) -> [UInt8]? {
-    guard text.count <= pasteLengthMaximum else { return nil }
-    var lines: [[UInt8]] = []
-    var hasFolds = false
-    for line in text.nonEmptyLines {
-      if !lines.isEmpty, append(line.span, to: &lines[lines.count - 1]) {
-        hasFolds = true
+  /// Nil if a text has no folds or is no paste.
+  init?(_ text: [UInt8]) {
+    guard text.count <= Self.pasteLengthMaximum else { return nil }
+    var first: Int?
+    for line in text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
+      // A part without a newline may have been cut, and is left out like any other last line.
+      if let first, line.endIndex < text.count, Self.append(line.span, to: &lines[first]) {
+        changed.formUnion([first, lines.count])
+        lines.append([])
       } else {
+        first = line.isEmpty ? nil : lines.count
         lines.append(Array(line))
       }
     }
-    return hasFolds ? Array(lines.joined(separator: [UInt8(ascii: "\n")])) : nil
+    if changed.isEmpty { return nil }
   }
 
-  /// Whether a mapping recognizes more lines of a text when its folds are joined.
-  static func occur(in text: [UInt8], _ mapping: LogMapping) -> Bool {
-    guard mapping.library != nil, let joined = joined(text) else { return false }
-    let (after, before) = (FrameSurvey(mapping, of: joined), FrameSurvey(mapping, of: text))
-    return after.plainLines + after.framedLines > before.plainLines + before.framedLines
-  }
+  /// The text with its folds joined.
+  var text: [UInt8] { Array(lines.joined(separator: [UInt8(ascii: "\n")])) }
 
-  /// Takes in a line, and returns the line before it once that is complete; that keeps the number of its first part.
-  mutating func add(_ bytes: Span<UInt8>, _ line: LineReader.Line) -> (bytes: [UInt8], line: LineReader.Line)?
-  {
-    // A part that may have been cut is not joined, and is then left out like any other last line.
-    if var joined = pending?.bytes, let first = pending?.line, line.isTerminated,
-      Self.append(bytes, to: &joined)
-    {
-      pending = (joined, first)
-      return nil
-    }
-    defer { pending = (bytes.withUnsafeBufferPointer { Array($0) }, line) }
-    return pending
-  }
-
-  /// The last line, at the end of the input.
-  mutating func finish() -> (bytes: [UInt8], line: LineReader.Line)? { pending.take() }
+  /// What to read instead of the line at an offset; nil if it is not part of a folded line.
+  func replacement(at offset: Int) -> [UInt8]? { changed.contains(offset) ? lines[offset] : nil }
 
   /// Appends a line to the one before it, if it is indented further and does not begin with a time.
   private static func append(_ line: Span<UInt8>, to previous: inout [UInt8]) -> Bool {
     let indent = indentation(of: line)
-    guard indent < line.count, indent > indentation(of: previous.span), previous.count < pasteLengthMaximum,
+    guard indent < line.count, indent > indentation(of: previous.span),
       Timestamp.read(line, at: indent) == nil
     else { return false }
     previous.removeLast(previous.count - PageText.end(of: previous.span))

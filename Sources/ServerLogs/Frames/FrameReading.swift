@@ -14,18 +14,25 @@ struct FrameReading {
   /// Nil as long as every framed line has named both its server and its group.
   var owners: HiddenOwners?
   /// Nil unless the file has folded lines.
-  var folds: FoldedLines?
+  private(set) var folds: FoldedLines?
 
   /// Whether the file has framed messages.
   var wereFound: Bool { framedLines > 0 }
+
+  /// Whether all recognized lines so far were framed.
+  var areAllFramed: Bool { wereFound && plainLines == 0 }
 
   init() {}
 
   /// Decides from the first bytes of a file how its lines are read.
   init(_ mapping: LogMapping, prefix: [UInt8]) {
     guard mapping.library != nil else { return }
-    if FoldedLines.occur(in: prefix, mapping) { folds = FoldedLines() }
-    let survey = FrameSurvey(mapping, of: folds == nil ? prefix : FoldedLines.joined(prefix) ?? prefix)
+    var survey = FrameSurvey(mapping, of: prefix)
+    if let folded = FoldedLines(prefix), case let joined = FrameSurvey(mapping, of: folded.text),
+      joined.plainLines + joined.framedLines > survey.plainLines + survey.framedLines
+    {
+      (folds, survey) = (folded, joined)
+    }
     (plainLines, framedLines, hasForeignFields) = (
       survey.plainLines, survey.framedLines, survey.hasForeignFields
     )

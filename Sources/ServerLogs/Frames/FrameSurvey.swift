@@ -12,7 +12,7 @@ struct FrameSurvey {
   private(set) var hasForeignFields = false
   private var evidenceByRule: [Int: Int] = [:]
 
-  init(_ mapping: LogMapping) { matcher = LineMatcher(mapping, searches: 300) }
+  init(_ mapping: LogMapping) { matcher = LineMatcher(mapping, searches: 20) }
 
   /// Whether the framed messages together show that the log is the library's.
   var isConvincing: Bool { evidenceByRule.values.reduce(0, +) >= LibraryMessages.evidenceMinimum }
@@ -22,7 +22,7 @@ struct FrameSurvey {
     self.init(mapping)
     guard let library = mapping.library else { return }
     for line in prefix.nonEmptyLines
-    where plainLines + framedLines < 100 && library.keywords.occurs(in: line.span) {
+    where plainLines + framedLines < 40 && library.keywords.occurs(in: line.span) {
       add(line.span)
     }
   }

@@ -25,6 +25,7 @@ extension TextLogReader {
     var trial = matcher
     guard let found = trial.matchInFrame(line, library), frames.accepts(found) else { return nil }
     (matcher, frames.frame) = (trial, found.frame)
+    if frames.areAllFramed { matcher.endSearchForQuotations() }
     return found
   }
 

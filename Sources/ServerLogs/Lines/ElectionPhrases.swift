@@ -4,23 +4,28 @@ struct ElectionPhrases {
   private static let lengthMinimum = 12
   private static let words = ["leader", "candidate", "vot", "elect"]
 
-  private var phrases: [[UInt8]] = []
+  private var search = KeywordSearch()
+
+  init(_ mapping: LogMapping) {
+    for phrase in Self.phrases(of: mapping.patterns, mapping.rules) { search.add(phrase) }
+  }
 
   /// Takes from each election rule the longest fixed text that has a word about elections.
-  init(_ mapping: LogMapping) {
-    for pattern in mapping.patterns where mapping.rules[pattern.rule].isAboutElection {
+  static func phrases(of patterns: [MappingPattern], _ rules: [MappingRule]) -> [ArraySlice<UInt8>] {
+    var phrases: [ArraySlice<UInt8>] = []
+    for pattern in patterns where rules[pattern.rule].isAboutElection {
       let texts = pattern.template.parts.map { Array(pattern.template.literal($0)) }.filter { text in
         let lowercase = String(decoding: text, as: UTF8.self).lowercased()
         return text.count >= Self.lengthMinimum && Self.words.contains { lowercase.contains($0) }
       }
       guard let longest = texts.max(by: { $0.count < $1.count }) else { continue }
-      // The search looks for the first byte, and spaces are frequent.
-      let phrase = Array(longest.drop { $0 == UInt8(ascii: " ") })
-      if !phrases.contains(phrase) { phrases.append(phrase) }
+      let phrase = longest.drop { $0 == UInt8(ascii: " ") }
+      if phrase.count >= KeywordSearch.lengthMinimum, !phrases.contains(phrase) { phrases.append(phrase) }
     }
+    return phrases
   }
 
-  func occur(in line: Span<UInt8>) -> Bool { phrases.contains { line.contains(phrase: $0) } }
+  func occur(in line: Span<UInt8>) -> Bool { search.occurs(in: line) }
 }
 
 extension MappingRule {

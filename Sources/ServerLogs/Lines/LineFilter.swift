@@ -5,7 +5,8 @@ final class LineFilter: Sendable {
   let rejectsOtherShapesOnly: Bool
 
   /// Nil if a line without any fixed word could matter.
-  init?(shapes: [LineShape], patterns: [MappingPattern], rules: [MappingRule], keys: [String]) {
+  init?(_ mapping: MappingParts) {
+    let (shapes, patterns, rules, keys) = (mapping.shapes, mapping.patterns, mapping.rules, mapping.keys)
     // A line that matches no rule may still show its process or its server.
     let serverKeys = shapes.flatMap(\.serverKeys).map { Array(keys[$0.slot].utf8)[...] }
     let words: [ArraySlice<UInt8>]
@@ -17,8 +18,11 @@ final class LineFilter: Sendable {
       (words, rejectsOtherShapesOnly) = (shapes.compactMap(\.prefix.keyword), true)
       guard words.count == shapes.count else { return nil }
     }
+    // A damaged line about an election must be counted.
     var (keywords, seen) = (KeywordSearch(), Set<ArraySlice<UInt8>>())
-    for word in words where seen.insert(word).inserted { keywords.add(word) }
+    for word in words + ElectionPhrases.phrases(of: patterns, rules) where seen.insert(word).inserted {
+      keywords.add(word)
+    }
     self.keywords = keywords
   }
 

@@ -31,7 +31,6 @@ extension LineMatcher {
   mutating func matchBeforeBlanks(
     _ line: Span<UInt8>
   ) throws(JSONError) -> (outcome: Outcome, contents: Range<Int>) {
-    if skips(line) { return (.otherShape, line.indices) }
     let end = PageText.end(of: line)
     guard end < line.count else { return try matchContents(of: line) }
     if let found = try? matchContents(of: line), found.outcome.isRule { return found }

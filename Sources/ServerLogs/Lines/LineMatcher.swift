@@ -56,6 +56,9 @@ struct LineMatcher {
     return .otherShape
   }
 
+  /// Stops looking for the mapping's formats inside lines, unless one was found there.
+  mutating func endSearchForQuotations() { if searches != nil { searches = 0 } }
+
   /// Whether the mapping's filter shows that a line cannot matter.
   mutating func skips(_ line: Span<UInt8>) -> Bool {
     if unfilteredLines > 0 { unfilteredLines -= 1 }

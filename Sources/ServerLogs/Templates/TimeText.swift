@@ -31,10 +31,18 @@ enum TimeText {
   /// Within a line, other spellings must begin with a digit, so that the date in a collector's prefix is not taken for the program's.
   static func date(in text: Span<UInt8>, at start: Int, endsText: Bool) -> Capture? {
     if let date = date(in: text, at: start), !endsText || date.end == text.count { return date }
-    guard endsText || text.endOfDigits(from: start) > start, let time = Timestamp.read(text, at: start),
-      time.hasDate, time.hasSeconds
+    guard endsText || mayBeginDate(text, at: start), let time = Timestamp.read(text, at: start), time.hasDate,
+      time.hasSeconds
     else { return nil }
     return Capture(start: start, end: time.end, number: UInt64(bitPattern: time.nanoseconds))
+  }
+
+  /// A quick test that rejects most numbers: a date begins with many digits, or with a few and a separator.
+  private static func mayBeginDate(_ text: Span<UInt8>, at start: Int) -> Bool {
+    let end = text.endOfDigits(from: start)
+    guard end > start, end < text.count, end - start <= 4 else { return end - start >= 8 }
+    return text[end] >= UInt8(ascii: "-") && text[end] <= UInt8(ascii: "/")
+      || text[end] == UInt8(ascii: " ") && end - start <= 2
   }
 
   /// Whether a text that `date` accepted is a moment in UTC: it ends with a zone, or it counts seconds since 1970.

@@ -77,6 +77,10 @@ public final class ServerAliases {
 
   /// The server that a file is the log of, or one of several sources in it, as long as it has not said who it is.
   package func serverOfFile(_ path: String, source: LineSource? = nil) -> ServerID {
+    // An Erlang node has the same name in its peers' lines.
+    if let source, source.name.contains(UInt8(ascii: "@")), source.program.isEmpty {
+      return self.server(String(decoding: source.name, as: UTF8.self))
+    }
     let file = FileServers.prefix + files.name(of: path)
     let server =
       source == nil && isOfNode(path)

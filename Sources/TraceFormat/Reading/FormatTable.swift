@@ -108,9 +108,9 @@ public struct FormatTable: Sendable {
       WrapperDetector { prefix, claimants in
         if claimants == .documents { return Self.best(of: traces.filter(\.isDocument), for: prefix) != nil }
         return Self.best(of: traces, for: prefix) != nil
-          || (mappings + (claimants == .all ? builtIn : [])).contains {
-            $0.recognizedLines(in: prefix, searches: 0) > 0
-          }
+          || mappings.contains { $0.recognizedLines(in: prefix, searches: 0) > 0 }
+          || claimants == .all
+            && MappingDetection.recognizesPlainLine(in: prefix, excluding: Set(own.map(\.name)))
       })
     if lines.isUnwrapped { lines.keepSources(ofTraceAmong: traces) }
   }

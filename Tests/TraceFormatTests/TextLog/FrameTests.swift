@@ -36,7 +36,7 @@ import Testing
       let quoted = text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing(
         "\t", with: "\\t")
       let framed = [
-        "Mar 22, 2031 6:05:01 PM INFO [main] com.example.App: \(text)",
+        "Mar 22, 2031 6:05:01 PM INFO (main) com.example.App: \(text)",
         #"{"timeMillis":1931969101000,"thread":"main","body":"\#(quoted)"}"#,
       ]
       guard !text.contains("\n") else { continue }
@@ -50,7 +50,9 @@ import Testing
         logs[i] += frame + "\n"
       }
     }
-    for log in logs { #expect(Self.detect(log) == name, "\(log)") }
+    // The few words of dqlite's role changes could be any program's.
+    let expected = name == "dqlite" ? nil : name
+    for log in logs { #expect(Self.detect(log) == expected, "\(log)") }
   }
 
   @Test("Messages that any program might print do not identify a system")
@@ -131,6 +133,16 @@ import Testing
     let (events, symbols) = try Self.read("rabbitmq", lines)
     #expect(events.last?.kind == .roleChanged(.leader) && events.last?.position.line == 1)
     #expect(events.last.map { symbols[$0.group] } == "queue 'a b.c d' in vhost '/'")
+  }
+
+  @Test("A comment names the server of the lines below it")
+  func comments() throws {
+    let (events, symbols) = try Self.read(
+      "rabbitmq",
+      ["rabbit@ant", "rabbit@bee"].flatMap {
+        ["# on \($0)", "20:00:06 [info] q: leader -> follower in term: 41"]
+      })
+    #expect(events.map { symbols.displayName($0.server) } == ["rabbit@ant", "rabbit@bee"])
   }
 
   @Test(
