@@ -36,6 +36,8 @@ struct HiddenOwners {
       return "that \(name) \(what) without a restart (lines \(earlier) and \(line))"
     }
     if let term = event.observation.currentTerm.value {
+      // Only a server that starts with an empty disk is in term 0, even if an excerpt lacks the line of its start.
+      if term == .zero { record = Record() }
       if term < record.term {
         return describe("goes from term \(record.term) to \(term)", since: record.termLine)
       }
