@@ -72,6 +72,16 @@ struct CollectorTests {
     #expect(result.report.serversInParts.isEmpty)
   }
 
+  @Test(arguments: [false, true])
+  func `Equal timestamps in a newest-first log hide no violation`(reversesTies: Bool) throws {
+    let instants = [1, 2].flatMap { n in
+      let events = Self.log(of: n).enumerated().map { Self.event($1, pod: "v\(n)", at: $0 / 2) }
+      return [Array(events[2...]), Array(events[..<2])]
+    }
+    let result = try check(Self.export(instants.flatMap { reversesTies ? $0.reversed() : $0 }))
+    #expect(result.violations.map(\.name) == ["ElectionSafety"])
+  }
+
   @Test func `A trace whose order is a guess has no violation that depends on the order`() throws {
     func commit(_ index: Int, at time: Int) -> String {
       Self.event(#"{"event":"observed","server":"n1","after":{"commitIndex":\#(index)}}"#, pod: "a", at: time)

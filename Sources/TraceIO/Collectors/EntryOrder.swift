@@ -81,15 +81,16 @@ struct EntryOrder {
     return (indices, hasTies)
   }
 
-  /// Orders the entries of each instant by the program's own timestamps, or else by their terms; true if that is a guess.
+  /// Orders the entries of each instant by the program's own timestamps, terms or messages; true if that is a guess.
   ///
   /// A database that sorts with the newest first may keep or reverse such entries, but it treats all instants alike.
   private static func orderTies(_ indices: inout [Int], times: [Int64], _ entries: [LogEntry]) -> Bool {
     let ties = runs(in: indices) { times[$0] == times[$1] }
     guard ties.count < indices.count else { return false }
-    var (ownTimes, pairCount) = (Steps(), 0)
+    var (ownTimes, phases, pairCount) = (Steps(), Steps(), 0)
     for tie in ties where tie.count > 1 {
       var latest: [LineSource?: Int64?] = [:]
+      addPhases(of: indices[tie], entries, to: &phases)
       for index in indices[tie] {
         let time = ownTime(of: entries[index])
         guard let before = latest.updateValue(time, forKey: entries[index].origin.source) else { continue }
@@ -100,8 +101,9 @@ struct EntryOrder {
     // A few differences may come from dates in the messages.
     let areFiner = (ownTimes.rises + ownTimes.falls) * 4 > pairCount
     let votes = areFiner ? ownTimes : termSteps(in: ties.lazy.map { [indices] in indices[$0] }, entries)
+    let isForward = votes.rises == votes.falls ? phases.rises >= phases.falls : votes.rises > votes.falls
     for tie in ties where tie.count > 1 {
-      if votes.falls > votes.rises { indices[tie].reverse() }
+      if !isForward { indices[tie].reverse() }
       guard areFiner, ownTimes.isMixed else { continue }
       let keyed = indices[tie].compactMap { index in
         ownTime(of: entries[index]).map { (index: index, time: $0) }
@@ -111,6 +113,30 @@ struct EntryOrder {
       }
     }
     return pairCount > ownTimes.rises + ownTimes.falls
+  }
+
+  /// Messages that libraries log in this order within one step, often without a term.
+  private static let phases = [
+    ("initial configuration", "entering follower state"), ("election won", "entering leader state"),
+    ("became candidate", "became leader"), (#""format""#, #""event""#),
+  ].map { (Array($0.utf8), Array($1.utf8)) }
+
+  /// Counts the pairs of such messages in an instant as rising if they are in order, and else as falling.
+  private static func addPhases(of instant: ArraySlice<Int>, _ entries: [LogEntry], to steps: inout Steps) {
+    func has(_ phrase: [UInt8], _ index: Int) -> Bool {
+      let text = entries[index].text
+      return text.span.contains(phrase: phrase)
+    }
+    for (earlier, later) in phases {
+      guard let first = instant.firstIndex(where: { has(earlier, $0) }) else {
+        continue
+      }
+      let source = entries[instant[first]].origin.source
+      let second = instant.firstIndex {
+        entries[$0].origin.source == source && has(later, $0)
+      }
+      steps.add(from: Int64(first), to: second.map { Int64($0) })
+    }
   }
 
   /// How the terms in a source's lines change within instants, without the old terms that a line may mention.
