@@ -71,6 +71,7 @@ public struct StatisticsCollector {
         var answers = history(of: own, group, processes: byGroup[TraceSymbols.defaultGroup] ?? [], period)
           .answered(
             options, gaps, split.count == 1 ? missingEntries[group] : nil)
+        if symbols.hasGuesses { answers.warnings.removeAll { !$0.holdsForGuess } }
         answers.isOneOfSeveral = split.count > 1
         return LineNumbers(symbols: symbols).turned(answers)
       }

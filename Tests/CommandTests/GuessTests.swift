@@ -10,7 +10,8 @@ struct GuessTests {
     "Outputs say so",
     arguments: [
       "check --details", "check --output markdown", "check --output junit", "check --output sarif", "stats",
-      "stats --output markdown", "render -o - --to mermaid", "convert --to perfetto",
+      "stats --output markdown", "render -o - --as mmd", "render -o - --as dot",
+      "render -o - --as svg --view timeline", "convert --to perfetto",
     ])
   func label(_ command: String) throws {
     let outcome = try Sandbox().run("raft-trace \(command) \(Self.passing)")
@@ -25,7 +26,7 @@ struct GuessTests {
     #expect(schema.accepts(try JSONValue(outcome.output)))
   }
 
-  @Test("Two leaders stay a warning, also after conversion", arguments: ["raft-trace", "shiviz"])
+  @Test("Two leaders stay a warning, also after conversion", arguments: ["native", "shiviz"])
   func conversion(_ format: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace convert --to \(format) -o converted \(Self.failing)")

@@ -22,22 +22,13 @@ struct LineHeader {
     return header.template + "{message}"
   }
 
-  /// Where a line has its timestamp, and the time in nanoseconds if the timestamp includes a date.
-  static func timestamp(of line: [UInt8]) -> (range: Range<Int>, time: UInt64?)? {
-    if let time = TimeText.syslogDate(in: line.span) { return (0..<15, UInt64(bitPattern: time)) }
+  /// Where a line has its timestamp, and the time unless the timestamp is a mere counter.
+  static func timestamp(of line: [UInt8]) -> (range: Range<Int>, time: Timestamp?)? {
+    if let time = Timestamp.read(line.span), time.hasSeconds { return (0..<time.end, time) }
     guard let (range, hole) = LineHeader(line).time() else { return nil }
     // A long number further into the line is more likely a command or an ID.
     guard range.lowerBound < reach / 3 || !hole.hasPrefix("{time:") else { return nil }
-    return (range, hole.hasPrefix("{time") ? time(in: Array(line[range])) : nil)
-  }
-
-  /// The time in nanoseconds that a date or a count since 1970 stands for.
-  static func time(in text: [UInt8]) -> UInt64? {
-    if let date = TimeText.date(in: text.span, at: 0) { return date.number }
-    let units: [Int: UInt64] = [10: 1_000_000_000, 13: 1_000_000, 16: 1000, 19: 1]
-    return units[text.prefix(while: \.isDigit).count].flatMap {
-      TimeText.epoch(in: text.span, at: 0, nanosecondsPerUnit: $0)?.number
-    }
+    return (range, hole == "{_:int}" ? nil : Timestamp.read(line.span, at: range.lowerBound))
   }
 
   private init(_ line: [UInt8]) { self.line = line }
@@ -164,6 +155,8 @@ struct LineHeader {
     if end + 1 < line.count, line[start - 1] == UInt8(ascii: " "), line[end] == UInt8(ascii: " ") {
       return line[end + 1] == UInt8(ascii: "|")
     }
+    // The letter in `p2(F,4)` or `p2(4,F)` is a role.
+    if line[start - 1] == UInt8(ascii: ",") || line[end] == UInt8(ascii: ",") { return false }
     return !line[start - 1].isWordByte && line[start - 1] != UInt8(ascii: " ")
       && line[end] != UInt8(ascii: " ")
   }

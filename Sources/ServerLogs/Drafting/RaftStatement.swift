@@ -31,7 +31,7 @@ enum RaftStatement: Hashable {
     "and", "then", "has", "is",
     "was", "have", "now", "just", "state", "role", "election", "timeout", "won", "votes", "quorum", "reached",
     "successfully", "for",
-    "me", "term", "majority", "received", "got", "been", "am", "on", "info", "debug",
+    "me", "term", "majority", "received", "got", "been", "am", "on", "info", "debug", "completed",
   ]
   /// Verbs that tell of a new role only with a word for the direction: `changed leader` is another's change.
   private static let directed: Set<String> = [
@@ -47,7 +47,7 @@ enum RaftStatement: Hashable {
     "changing", "changed", "promoted", "assume", "assumes", "assuming", "assumed", "is", "am", "are", "im",
     "m",
     "now", "been", "promote", "gain", "gains", "gaining", "gained", "acquire", "acquires", "acquiring",
-    "acquired", "obtained", "took", "taking", "won",
+    "acquired", "obtained", "claim", "claims", "took", "taking", "won",
   ]
   private static let becomes: Set<String> = ["become", "becomes", "became", "becoming"]
   private static let fillers: Set<String> = [
@@ -66,7 +66,7 @@ enum RaftStatement: Hashable {
   init?(_ phrase: Phrase) {
     let tokens = phrase.tokens
     let isDoubtful = tokens.contains { $0.isOne(of: Self.doubts) }
-    let role = isDoubtful ? nil : Self.roleTaken(tokens)
+    let role = isDoubtful ? Self.roleTaken(beforeDoubtsIn: tokens) : Self.roleTaken(tokens)
     if case .takesRole(.leader, let subject)? = role {
       self = .takesRole(.leader, subject)
     } else if let vote = Self.vote(tokens), !isDoubtful {
@@ -140,6 +140,16 @@ enum RaftStatement: Hashable {
     return nil
   }
 
+  /// The change of role in `became leader, no entries yet`, where the doubt is about something else.
+  private static func roleTaken(beforeDoubtsIn tokens: [Phrase.Token]) -> RaftStatement? {
+    guard let doubt = tokens.firstIndex(where: { $0.isOne(of: doubts) }),
+      let end = tokens[..<doubt].lastIndex(of: .stop),
+      end + 2 < doubt || !tokens[doubt].isOne(of: ["false", "failed", "fail", "ignoring", "ignore", "not"]),
+      tokens[..<end].contains(where: { $0.isOne(of: becomes) || $0.isOne(of: directed) })
+    else { return nil }
+    return roleTaken(Array(tokens[..<end]))
+  }
+
   private static func role(of token: Phrase.Token) -> Role? {
     switch token.word {
     case "leader", "leadership": .leader
@@ -187,7 +197,7 @@ enum RaftStatement: Hashable {
     let moves: Set<String> = [
       "advance", "advanced", "advances", "advancing", "update", "updated", "updates", "updating", "new",
       "move", "moved",
-      "moving", "increase", "increased", "increasing", "set", "setting", "committed",
+      "moving", "increase", "increased", "increasing", "set", "setting", "committed", "upto",
     ]
     if has(tokens, moves, before: ["commit", "committed", "index"]),
       tokens.contains(where: { $0.isOne(of: ["commit", "committed"]) })

@@ -22,7 +22,7 @@ enum ValueMeaning: Hashable {
 
   private static let fillers: Set<String> = [
     "is", "to", "at", "in", "of", "the", "a", "an", "number", "no", "with", "now", "be", "equals", "was",
-    "up", "through", "updated", "changed", "advanced", "moved", "increased", "set",
+    "up", "upto", "through", "updated", "changed", "advanced", "moved", "increased", "set",
     "id", "identity", "uuid", "raft", "endpoint", "name", "address", "addr", "node", "server", "peer",
   ]
   private static let own: Set<String> = [

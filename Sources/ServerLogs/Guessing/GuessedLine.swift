@@ -3,32 +3,27 @@
 /// The keys of a JSON or logfmt line are appended to the message as `key=value`, so that all lines are read alike.
 struct GuessedLine {
   let pieces: [MessagePiece]
+  /// Whether the line has a time, or a counter in its place.
   private(set) var hasTimestamp = false
-  /// In nanoseconds; nil unless the timestamp includes a date.
-  private(set) var time: UInt64?
-  /// Whether the timestamp has no time zone.
-  private(set) var isLocal = false
+  private(set) var time: Timestamp?
 
   /// The longest line whose keys are read.
   private static let keyedLengthMaximum = 16 << 10
 
   init(_ line: Span<UInt8>) {
     var text = Self.withoutColours(line.extracting(first: Self.keyedLengthMaximum))
-    var stamp: [UInt8]?
     if let keyed = Self.keys(of: text) {
       pieces = Self.pieces(of: keyed)
-      stamp = LogLayout.timeKeys.lazy.compactMap(keyed.value).first
-      time = stamp.flatMap(LineHeader.time)
+      guard let stamp = LogLayout.timeKeys.lazy.compactMap(keyed.value).first else { return }
+      time = Timestamp.read(stamp.span)
+      hasTimestamp = time != nil
     } else {
       if let timestamp = LineHeader.timestamp(of: text) {
-        (stamp, time) = (Array(text[timestamp.range]), timestamp.time)
+        (hasTimestamp, time) = (true, timestamp.time)
         text.removeSubrange(timestamp.range)
       }
       pieces = Self.pieces(of: text)
     }
-    guard let stamp else { return }
-    hasTimestamp = true
-    isLocal = time != nil && !stamp.allSatisfy(\.isDigit) && !TimeText.hasZone(stamp.span)
   }
 
   private static func withoutColours(_ line: Span<UInt8>) -> [UInt8] {

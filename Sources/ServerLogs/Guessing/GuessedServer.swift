@@ -10,21 +10,26 @@ struct GuessedServer {
 
   typealias Event = (kind: EventKind, term: Term?)
 
-  private(set) var role: Role?
-  private(set) var term: Term?
+  private var role: Role?
+  private var term: Term?
   /// The term of the election in progress, if a line has shown it.
   private var electionTerm: Term?
   /// The shape of the line that began the election; the next such line begins another.
   private var campaignShape: Int?
   /// The last term that the server led.
   private var ledTerm: Term?
+  /// The last term in which the server received AppendEntries.
+  private var followedTerm = Term.zero
   /// Whether the server became leader in a line without a term, and no line has shown the term since.
   private var leadsUnknownTerm = false
   /// The last term that an event showed.
   private var shownTerm: Term?
+  /// The last role that a line showed as the server's state.
+  private var shownRole: Role?
 
   /// Takes in a line that says that the server takes a role.
   mutating func take(_ new: Role, _ terms: Terms, shape: Int) -> Event? {
+    if new == .candidate { shownRole = new }
     switch new {
     case .leader: return lead(terms.own ?? terms.highest)
     case .candidate: return campaign(terms.own ?? terms.highest, shape: shape)
@@ -40,7 +45,9 @@ struct GuessedServer {
   /// Takes in any other line, with the role that it shows as the server's state.
   mutating func observe(_ terms: Terms, role shown: Role?, isAboutElection: Bool) -> Event? {
     // A leader that adopts a higher term may log that before it changes its role.
-    if let shown, shown != role, shown != .leader || terms.own.map({ $0 > ledTerm ?? .zero }) ?? false {
+    let isElected = shownRole != .leader && terms.own.map { $0 > ledTerm ?? .zero } ?? false
+    shownRole = shown ?? shownRole
+    if let shown, shown != role, shown != .leader || isElected {
       return take(shown, Terms(own: terms.own, highest: terms.own), shape: -1)
     }
     if leadsUnknownTerm, let own = terms.own { return lead(own) }
@@ -55,6 +62,13 @@ struct GuessedServer {
   /// Takes in that the server sends AppendEntries in a term.
   mutating func replicate(in sent: Term) -> Event? {
     sent > ledTerm ?? .zero && sent >= term ?? .zero ? lead(sent) : nil
+  }
+
+  /// Takes in that the server receives AppendEntries; a request from an earlier term shows nothing about the current one.
+  mutating func follow(_ leader: ServerID, in received: Term) -> Event? {
+    guard received > followedTerm, received >= term ?? .zero else { return nil }
+    followedTerm = received
+    return show(.leaderObserved(leader), received)
   }
 
   /// Takes in that the server voted for another one, so that it cannot win this term.

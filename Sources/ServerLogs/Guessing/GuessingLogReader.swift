@@ -20,6 +20,8 @@ package struct GuessingLogReader: TraceReader {
   private var testCounts: [String: Int] = [:]
   private var killed = KilledServers()
   private var serverOfFile: ServerID?
+  /// The servers of the pods or hosts that a collector names; nil unless it names several.
+  private var serversOfSources: [LineSource: ServerID]?
 
   private var style: LogStyle { meanings.style }
 
@@ -31,7 +33,14 @@ package struct GuessingLogReader: TraceReader {
     meanings = LineMeanings(style: LogGuess(lines).style)
     tally.tests = TesterOutput(expectsTests: true)
     symbols.hasGuesses = true
-    if !style.isMerged { names.addFile(lines.name) }
+    names.addFile(lines.name)
+    guard lines.isUnwrapped else { return }
+    let preview = lines.preview()
+    var sources: Set<LineSource> = []
+    while sources.count < 2, (try? preview.next()) != nil {
+      if let source = preview.origin.source { sources.insert(source.place) }
+    }
+    if sources.count > 1 { serversOfSources = [:] }
   }
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -75,10 +84,10 @@ package struct GuessingLogReader: TraceReader {
     }
     let position = SourcePosition(file: file, line: UInt32(clamping: place.number))
     var event = TraceEvent(group: owner.group, server: owner.server, position: position, kind: .observed)
-    if let time = line.time {
-      event.time = .known(WallTime(nanoseconds: Int64(bitPattern: time)))
-      if line.isLocal { symbols.hasLocalTimes = true }
+    if let time = line.time?.nanoseconds ?? lines.origin.time {
+      event.time = .known(WallTime(nanoseconds: time))
     }
+    if line.time?.hasZone == false { symbols.hasLocalTimes = true }
     let terms = Self.terms(line.pieces, meaning)
     guard !isOfKilledServer(event, terms, meaning) else { return }
     for (kind, term) in interpret(line.pieces, meaning, shape, terms, owner) {
@@ -90,14 +99,12 @@ package struct GuessingLogReader: TraceReader {
 
   private mutating func beginCluster() {
     let test = tally.tests.currentName
-    let groupCount = symbols.groupNames.count
-    var name: String
+    let count = testCounts[test, default: 0] + 1
+    testCounts[test] = count
     // Another file may hold another run of the same test.
-    repeat {
-      testCounts[test, default: 0] += 1
-      name = testCounts[test] == 1 ? test : "\(test) \(testCounts[test] ?? 0)"
-      testGroup = symbols.group(name)
-    } while symbols.groupNames.count == groupCount
+    let origin = symbols.fileNames.count > 1 ? " in \(lines.name)" : ""
+    let name = (count == 1 ? test : "\(test) \(count)") + origin
+    testGroup = symbols.group(name)
     tally.tests.currentGroup = name
     servers = [:]
     killed.beginCluster()
@@ -109,9 +116,26 @@ package struct GuessingLogReader: TraceReader {
     }
     guard named != nil || !style.namesGroups else { return nil }
     let group = named ?? testGroup ?? TraceSymbols.defaultGroup
+    if serversOfSources != nil, !tally.tests.isOfLab {
+      return lines.origin.source.map { Owner(server: server(of: $0.place, pieces, meaning), group: group) }
+    }
     // The servers of a test share its log, even if only one of them has logged an election so far.
     guard style.isMerged || tally.tests.isOfLab else { return Owner(server: ownServer(), group: group) }
     return meaning.server.map { Owner(server: server(pieces[$0]), group: group) }
+  }
+
+  /// The server of a pod or a host, which takes the name that it uses for itself.
+  private mutating func server(of source: LineSource, _ pieces: [MessagePiece], _ meaning: LineMeaning)
+    -> ServerID
+  {
+    let own = serversOfSources?[source] ?? names.serverOfFile(lines.name, source: source)
+    serversOfSources?[source] = own
+    if style.isMerged, let place = meaning.server,
+      case .takesRole(_, _, isFirstPerson: true)? = meaning.action
+    {
+      names.identify(own, as: server(pieces[place]))
+    }
+    return symbols.canonical(own)
   }
 
   private mutating func ownServer() -> ServerID {
@@ -178,7 +202,10 @@ package struct GuessingLogReader: TraceReader {
       }
       return (.leaderObserved(server(pieces[leader])), term)
     case .quotesRequest(let leader, let term)?:
-      guard style.name(pieces[leader].value ?? "") == symbols[own] else { return nil }
+      guard let term = pieces[term].number.map({ Term($0) }), isServer(pieces, leader) else { return nil }
+      let leader = server(pieces[leader])
+      return leader == own ? state.replicate(in: term) : state.follow(leader, in: term)
+    case .replicates(let term)?:
       return pieces[term].number.flatMap { state.replicate(in: Term($0)) }
     case .votes(let place)? where isServer(pieces, place):
       let candidate = server(pieces[place])

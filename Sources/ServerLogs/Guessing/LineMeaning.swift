@@ -8,6 +8,8 @@ struct LineMeaning {
     case seesLeader(Int)
     /// The line quotes an AppendEntries request, with its leader and its term.
     case quotesRequest(leader: Int, term: Int)
+    /// The server sends a heartbeat or AppendEntries in this term.
+    case replicates(term: Int)
     case votes(candidate: Int)
     case commits(index: Int)
     case applies(index: Int, command: Int?)
@@ -36,10 +38,14 @@ struct LineMeaning {
     terms = values.places(of: .ownTerm, .term, .messageTerm)
     ownTerm = values.places(of: .ownTerm).first ?? server.flatMap { Self.term(beside: $0, pieces, values) }
     role = tag?.role ?? Self.labelledRole(phrase)
+    if role != nil, ownTerm == nil, terms.count == 1, !phrase.isAboutMessage { ownTerm = terms[0] }
     roleWord = tag?.roleWord
     isPreVote = phrase.isAboutPreVote
     isAboutElection = phrase.tokens.contains { $0.isOne(of: Self.electionWords) }
     action = Self.action(phrase, values)
+    if action == nil, terms.count == 1, let server, Self.replicates(phrase, server: server) {
+      action = .replicates(term: terms[0])
+    }
     if isPreVote, case .takesRole(let role, _, _)? = action, role != .follower, !Self.endsPreVote(phrase) {
       action = nil
     }
@@ -51,6 +57,7 @@ struct LineMeaning {
 
   private static func action(_ phrase: Phrase, _ values: ShapeValues) -> Action? {
     if let candidate = RuleProposer.votedFor(phrase, values) { return .votes(candidate: candidate) }
+    func isServer(_ place: Int) -> Bool { !values.isNumbered(place) && !values.isPartOfPair(place) }
     let statement = RaftStatement(phrase)
     switch statement {
     case .takesRole(let role, let subject)?:
@@ -62,15 +69,16 @@ struct LineMeaning {
       return .takesRole(role, subject: place, isFirstPerson: isFirstPerson)
     case .winsElection?, .hasMajority?: return .takesRole(.leader, subject: nil, isFirstPerson: true)
     case .campaigns?: return .takesRole(.candidate, subject: nil, isFirstPerson: true)
-    case .seesLeader(let leader)? where !values.isNumbered(leader) && !phrase.isAboutMessage:
+    case .seesLeader(let leader)? where isServer(leader) && !phrase.isAboutMessage:
       return request(phrase, values) ?? .seesLeader(leader)
-    case .votes(let candidate)? where !values.isNumbered(candidate): return .votes(candidate: candidate)
+    case .votes(let candidate)? where isServer(candidate): return .votes(candidate: candidate)
     case .commits?:
       return (values.only(.commitIndex) ?? values.only(.index)).map { .commits(index: $0) }
-    case .applies?:
+    case .applies? where !values.isStatus || values.command != nil:
       let index = values.only(.index) ?? values.only(.appliedIndex)
       return index.map { .applies(index: $0, command: values.command) }
-    case .seesLeader?, .votes?, .tellsVote?, .isGivenVote?, .tellsState?, nil: return request(phrase, values)
+    case .seesLeader?, .votes?, .applies?, .tellsVote?, .isGivenVote?, .tellsState?, nil:
+      return request(phrase, values)
     }
   }
 
@@ -92,6 +100,15 @@ struct LineMeaning {
     return .quotesRequest(leader: leader, term: term)
   }
 
+  /// `S1 sends heartbeat to S2`, which only a leader does.
+  private static func replicates(_ phrase: Phrase, server: Int) -> Bool {
+    let tokens = phrase.tokens.drop { $0 != .value(server) }
+    let words = tokens.compactMap(\.word).filter { $0 != "t" && $0 != "term" }
+    return ["send", "sends", "sending", "sent"].contains(words.first ?? "")
+      && words.prefix(3).contains { ["heartbeat", "heartbeats", "append"].contains($0) }
+      && !words.contains { ["reply", "response", "resp", "ack", "result", "failed"].contains($0) }
+  }
+
   /// The term in `S1 T3` or `term 3 server 1`.
   private static func term(beside server: Int, _ pieces: [MessagePiece], _ values: ShapeValues) -> Int? {
     values.places(of: .term).first { place in
@@ -101,7 +118,7 @@ struct LineMeaning {
   }
 
   /// The role in `state=Leader` or `role: follower`.
-  private static func labelledRole(_ phrase: Phrase) -> Role? {
+  static func labelledRole(_ phrase: Phrase) -> Role? {
     let words = phrase.tokens.filter { $0 != .stop }
     for (i, token) in words.enumerated().dropLast() where token.isOne(of: ["state", "role"]) {
       guard i == 0 || !words[i - 1].isOne(of: ["old", "prev", "previous", "peer", "clear"]),

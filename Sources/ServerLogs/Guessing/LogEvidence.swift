@@ -10,6 +10,8 @@ struct LogEvidence {
 
   /// A line without a timestamp or a server is a log line only if it has at most this many words.
   private static let shortWordCount = 10
+  /// A report of raft-trace quotes events in the words of a log.
+  private static let reportOpenings = ["VIOLATES ", "CONFORMS ", "INCONCLUSIVE ", "$ raft-trace "]
 
   private var meanings: LineMeanings
   private var lines = Share()
@@ -18,11 +20,15 @@ struct LogEvidence {
   private var hasVotes = false
   private var hasTerms = false
   private var namesRaft = false
+  private var isReport = false
+  private var documentLineCount = 0
 
   init(style: LogStyle) { meanings = LineMeanings(style: style) }
 
   mutating func add(_ line: GuessedLine, text: [UInt8]) {
     lines.all += 1
+    if Self.reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { isReport = true }
+    if !line.hasTimestamp, Self.isOfDocument(text) { documentLineCount += 1 }
     guard RaftWords.mayShowState(text.span) else { return lines.likeLog += line.hasTimestamp ? 1 : 0 }
     let meaning = meanings[line.pieces].meaning
     let words = Phrase(line.pieces).tokens.compactMap(\.word)
@@ -31,7 +37,7 @@ struct LogEvidence {
     var role = meaning.role
     switch meaning.action {
     case .takesRole(let taken, _, _)?: role = taken
-    case .seesLeader?, .quotesRequest?: role = .leader
+    case .seesLeader?, .quotesRequest?, .replicates?: role = .leader
     case .votes?: hasVotes = hasVotes || isLikeLog
     case .commits?, .applies?, nil:
       if role == nil, meaning.terms.isEmpty || !meaning.isAboutElection { return }
@@ -46,6 +52,7 @@ struct LogEvidence {
   }
 
   var showsRaftLog: Bool {
+    guard !isReport, documentLineCount < 2 || documentLineCount * 25 < lines.all else { return false }
     let kinds = roles.count + (hasVotes ? 1 : 0)
     guard lines.likeLog * 4 >= lines.all, electionLines.likeLog * 3 >= electionLines.all * 2 else {
       return false
@@ -61,6 +68,12 @@ struct LogEvidence {
       || ["- ", "* ", "> ", "#", "|", "1. ", "("].contains { text.starts(with: $0.utf8) }
     guard !isSentence else { return false }
     return meaning.server.map { $0 <= 3 } ?? (!meaning.terms.isEmpty && words.count <= shortWordCount)
+  }
+
+  /// Whether a line is a heading or a table's row in Markdown, or opens a block of source code.
+  private static func isOfDocument(_ text: [UInt8]) -> Bool {
+    ["# ", "## ", "### ", "| "].contains { text.starts(with: $0.utf8) }
+      || text.reversed().starts(with: "{ )".utf8)
   }
 
   private static func isCodeOrRequest(_ text: [UInt8]) -> Bool {

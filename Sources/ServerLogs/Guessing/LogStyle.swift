@@ -56,7 +56,8 @@ extension LogStyle {
         shapes.append(
           Shape(
             mentions: ServerMention.all(in: pieces, phrase), statement: statement,
-            isFirstPerson: statement?.isFirstPerson(phrase) ?? false,
+            isFirstPerson: statement?.isFirstPerson(phrase) == true
+              || LineMeaning.labelledRole(phrase) != nil,
             hasGroup: ShapeValues(MessageForm(pieces), phrase).group != nil))
       }
       lines.append(numbers[name].map { (pieces, $0) })

@@ -10,7 +10,8 @@ struct ServerName {
 
   init?(_ text: String) {
     guard let digit = text.firstIndex(where: \.isNumber), digit > text.startIndex,
-      text[digit...].utf8.allSatisfy(\.isDigit), text[digit...].utf8.count <= 3
+      text[digit...].utf8.allSatisfy(\.isDigit), text[digit...].utf8.count <= 3,
+      !text.contains("."), !text.contains("/")
     else { return nil }
     prefix = String(text[..<digit])
     number = text[digit...]

@@ -16,6 +16,12 @@ public struct ClusterWarning: Hashable, Sendable {
   /// The servers that the findings are about, without repetitions.
   public var servers: [ServerID] { findings.compactMap(\.server).uniqued }
 
+  /// Whether the statistics may raise the warning for guessed events.
+  ///
+  /// Most warnings rest on the absence of lines, which a guess may have missed. A test, which has a group of its own, provokes
+  /// elections on purpose.
+  var holdsForGuess: Bool { name == .electionStorm && group == TraceSymbols.defaultGroup }
+
   /// The lines of all findings, without repetitions.
   public var evidence: [SourcePosition] { findings.flatMap(\.evidence).uniqued }
 }

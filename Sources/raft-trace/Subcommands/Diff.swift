@@ -217,6 +217,7 @@ private struct ComparedInput {
       for event in events { trace.append(event) }
     }
     self.trace = trace
+    if symbols.hasGuesses { Console.say("raft-trace: \(TraceSymbols.guessNotice)") }
     context = ReportContext(symbols: symbols, inputs: input.files.map(ReportContext.Input.init))
     wasReadToEnd = input.wasReadToEnd
     guard let rereadable else { return }

@@ -78,16 +78,26 @@ struct GuessingLogReaderTests {
     #expect(try leaders("S0 T1 became follower\nS1 T2 became leader\n" + line) == ["S1@2"])
   }
 
+  @Test("A leader that steps down is not elected by a line that still shows its old role")
+  func staleRole() throws {
+    let log = "S0(0,Follower) tick\nS1(1,Leader) tick\nS1(1,Leader) becomes follower\nS1(2,Leader) reset vote"
+    #expect(try leaders(log) == ["S1@1"])
+  }
+
   @Test("A server that sends AppendEntries under its own ID leads that term")
   func sender() throws {
     let log = "S0 became follower\nS1 became candidate\nS1 sends {Term:3 LeaderId:1 PrevLogIndex:1}"
     #expect(try leaders(log) == ["S1@3"])
+    #expect(
+      try leaders(log + "\nS0 sent heartbeat to S1, term: 4\nS1 sent heartbeat reply, term: 5").last == "S0@4"
+    )
   }
 
   @Test("Each test and each run of it is a cluster of its own")
   func tests() throws {
     let run = "=== RUN   TestA\nTest (3A): a ...\nS1 T1 became leader\n--- PASS: TestA (1s)"
-    #expect(try leaders(run + "\n" + run, run).sorted() == ["TestA 2/S1@1", "TestA 3/S1@1", "TestA/S1@1"])
+    #expect(try leaders(run + "\n" + run) == ["TestA/S1@1", "TestA 2/S1@1"])
+    #expect(try leaders(run, run).sorted() == ["TestA in log0.log/S1@1", "TestA in log1.log/S1@1"])
     let quiet =
       "Test (2A): a ...\nS1 T1 became leader\n  ... Passed --\nTest (2B): b ...\nS2 T1 became leader"
     #expect(try leaders(quiet) == ["2A: a/S1@1", "2B: b/S2@1"])
@@ -116,6 +126,8 @@ struct GuessingLogReaderTests {
       I0102 03:04:05.000001  1 leaderelection.go:250] attempting to acquire leader lease kube-system/ctl
       I0102 03:04:06.000001  1 main.go:77] ctl-1 became leader
       """,
+      "VIOLATES ElectionSafety\nS1 becomes leader in term 2\nS2 becomes leader in term 2",
+      "# Notes\n## A run\nS1 becomes leader in term 2\nS2 becomes leader in term 3",
       "2026-01-02 03:04:05,001 INFO [Broker id=1] Become leader of partition t-0 at epoch 4",
       "=== RUN   TestParse\n--- FAIL: TestParse (0.00s)\n    parse_test.go:10: unexpected token",
     ])

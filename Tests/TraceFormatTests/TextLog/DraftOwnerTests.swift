@@ -22,7 +22,7 @@ struct DraftOwnerTests {
     let rules = text.split(separator: "\n").filter { !$0.hasPrefix("  #") }.joined(separator: "\n")
     #expect(!rules.contains("voteGranted"), "\(text)")
     #expect(!rules.contains("{currentTerm}"), "\(text)")
-    #expect(text.contains("command:{payload}"), "\(text)")
+    #expect(text.contains("command:{payload:rest}"), "\(text)")
   }
 
   @Test("Nobody leads term 0, and whoever becomes leader need not have been a candidate", arguments: [0, 1])

@@ -66,7 +66,8 @@ extension FirstScreen {
   /// Repeats a failure that the input reports itself, and says how the check relates to it.
   func writeStatedVerdict(to page: inout TextPage) {
     guard let input = context.inputs.first(where: { $0.tally.statedVerdict != nil }),
-      let stated = input.tally.statedVerdict, diagnosis.warnings.first?.name != .testFailed
+      let stated = input.tally.statedVerdict,
+      report.verdict == .violates || diagnosis.warnings.first?.name != .testFailed
     else { return }
     page.flow(
       [

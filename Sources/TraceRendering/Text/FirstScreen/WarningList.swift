@@ -32,7 +32,7 @@ struct WarningList {
           position: finding.line, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
       rows.write(findings, maximum: room.findingLines, date: &date, to: &page)
-      if i < room.explainedWarnings, warning.name != .testFailed {
+      if i < room.explainedWarnings, warning.name != .testFailed, warning.findings[0].contradiction.isEmpty {
         page.flow([TextSpan(WarningWords(warning.name).causes)], indent: 2)
       }
     }

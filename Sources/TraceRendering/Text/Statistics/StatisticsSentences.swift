@@ -11,7 +11,7 @@ struct StatisticsSentences {
   func sentence(_ finding: Finding) -> String {
     if let test = finding.failedTest {
       guard let message = test.message else { return "The tester gives no reason." }
-      return "“\(VisibleText.escaped(message))”"
+      return "The tester says “\(VisibleText.escaped(message))”."
         + (TesterMessages.meaning(of: message).map { " \($0)" } ?? "")
     }
     if !finding.contradiction.isEmpty {
