@@ -118,12 +118,13 @@ extension ComparedTrace {
   fileprivate var united: ComparedTrace {
     var result = self
     result.histories = []
+    var places: [GroupID: [ServerID: Int]] = [:]
     for history in histories {
       let server = symbols.canonical(history.server)
-      let place = result.histories.firstIndex { $0.server == server && $0.group == history.group }
-      if let place {
+      if let place = places[history.group]?[server] {
         result.histories[place] = result.histories[place].joined(with: history)
       } else {
+        places[history.group, default: [:]][server] = result.histories.count
         result.histories.append(history.server == server ? history : history.renamed(server))
       }
     }
@@ -138,13 +139,17 @@ struct HistoryPair {
 
   /// By group and then server, in the order of the pairing.
   static func all(_ sides: Sides<ComparedTrace>, _ pairing: ServerPairing) -> [HistoryPair] {
-    let groups = groups(sides)
-    return groups.flatMap { group in
-      pairing.pairs.compactMap { pair in
-        let a = sides.a.histories.first { $0.group == group.a && $0.server == pair.a }
-        let b = sides.b.histories.first { $0.group == group.b && $0.server == pair.b }
-        return a == nil && b == nil ? nil : HistoryPair(a: a, b: b)
+    let histories = sides.map { Dictionary(grouping: $0.histories, by: \.group) }
+    let numbers = Sides(a: pairing.numbers(.a, sides.a.symbols), b: pairing.numbers(.b, sides.b.symbols))
+    return groups(sides).flatMap { group in
+      var pairs: [UInt64: HistoryPair] = [:]
+      for history in group.a.flatMap({ histories.a[$0] }) ?? [] {
+        pairs[numbers.a[Int(history.server.rawValue)], default: HistoryPair()].a = history
       }
+      for history in group.b.flatMap({ histories.b[$0] }) ?? [] {
+        pairs[numbers.b[Int(history.server.rawValue)], default: HistoryPair()].b = history
+      }
+      return pairs.sorted { $0.key < $1.key }.map(\.value)
     }
   }
 
@@ -152,12 +157,8 @@ struct HistoryPair {
   private static func groups(_ sides: Sides<ComparedTrace>) -> [Sides<GroupID?>] {
     let shown = sides.map { Set($0.histories.map(\.group)).sorted() }
     if shown.a.count == 1, shown.b.count == 1 { return [Sides(a: shown.a[0], b: shown.b[0])] }
-    let names = Sides(
-      a: shown.a.map { sides.a.symbols[$0] }, b: shown.b.map { sides.b.symbols[$0] })
-    return Set(names.a + names.b).sorted(by: NaturalOrder.isBefore).map { name in
-      Sides(
-        a: names.a.firstIndex(of: name).map { shown.a[$0] },
-        b: names.b.firstIndex(of: name).map { shown.b[$0] })
-    }
+    let a = Dictionary(shown.a.map { (sides.a.symbols[$0], $0) }) { first, _ in first }
+    let b = Dictionary(shown.b.map { (sides.b.symbols[$0], $0) }) { first, _ in first }
+    return Set(a.keys).union(b.keys).sorted(by: NaturalOrder.isBefore).map { Sides(a: a[$0], b: b[$0]) }
   }
 }

@@ -57,25 +57,23 @@ extension StatisticsTimeline {
         panics: history.troubles.filter { $0.trouble == .panic }.map(\.first))
     }
     self.gaps = gaps
-    shifts = group.servers.map { history in
-      guard let first = group.servers.first else { return 0 }
-      return 0 &- group.probableOffset(from: first, to: history)
-    }
+    var following = FollowingSegments(group)
+    shifts = group.servers.indices.map { 0 &- following.probableOffset(from: 0, to: $0) }
+    following.sortByTime(shifts: shifts)
     hasTimes = !lanes.isEmpty && group.servers.allSatisfy { $0.times.allSatisfy { $0.withTime == $0.count } }
-    for i in lanes.indices { lanes[i].spans = withFollowers(of: i, group) }
-    addLeadersWithoutLines(group)
+    for i in lanes.indices { lanes[i].spans = withFollowers(of: i, following) }
+    addLeadersWithoutLines(group, following)
   }
 
   /// Leaders that have no lines of their own, as long as a server follows them that shows their term.
-  private mutating func addLeadersWithoutLines(_ group: GroupHistory) {
+  private mutating func addLeadersWithoutLines(_ group: GroupHistory, _ following: FollowingSegments) {
     var spans: [ServerID: [Span]] = [:]
-    for leaderTerm in group.leaderTerms where group.history(of: leaderTerm.leader) == nil {
-      guard let place = group.servers.firstIndex(where: { $0.server == leaderTerm.witness }) else { continue }
-      let history = group.servers[place]
-      for i in history.segments.indices
-      where history.segments[i].leader == leaderTerm.leader && history.segments[i].term == leaderTerm.term {
+    for leaderTerm in group.leaderTerms where group.place(of: leaderTerm.leader) == nil {
+      guard let place = group.place(of: leaderTerm.witness) else { continue }
+      for own in following.places(of: leaderTerm.leader, in: leaderTerm.term) where own.server == place {
         // By the clock of the first lane, as there is none of its own.
-        spans[leaderTerm.leader, default: []] += history.spans(of: i).prefix(1).map { span in
+        spans[leaderTerm.leader, default: []] += group.servers[place].spans(of: own.segment).prefix(1).map {
+          span in
           Span(
             state: .followed, term: leaderTerm.term, begin: span.begin.shifted(by: shifts[place]),
             end: span.end.shifted(by: shifts[place]))
@@ -90,12 +88,12 @@ extension StatisticsTimeline {
   }
 
   /// The spans of a lane; a leader whose process ended without a line goes on as long as others follow it.
-  private func withFollowers(of i: Int, _ group: GroupHistory) -> [Span] {
+  private func withFollowers(of i: Int, _ following: FollowingSegments) -> [Span] {
     var spans: [Span] = []
     for span in lanes[i].spans {
       guard span.state == .unknown, let leader = spans.last, leader.state == .leader,
         let begin = span.begin.time.value, let end = span.end.time.value,
-        let seen = lastFollowed(i, leader, until: end, group), seen > begin.nanoseconds
+        let seen = lastFollowed(i, leader, until: end, following), seen > begin.nanoseconds
       else {
         spans.append(span)
         continue
@@ -116,61 +114,32 @@ extension StatisticsTimeline {
   ///
   /// A follower that was killed too followed nobody until its next start. One that names no term counts if it began to follow
   /// before this server's next start.
-  private func lastFollowed(_ i: Int, _ leader: Span, until end: WallTime, _ group: GroupHistory) -> Int64? {
-    func followsThen(_ segment: Segment, _ j: Int) -> Bool {
-      guard segment.term == nil, let from = leader.begin.time.value, let begin = segment.begin.time.value
-      else { return segment.term == leader.term }
-      let own = begin.nanoseconds &+ shifts[j] &- shifts[i]
-      return own >= from.nanoseconds && own < end.nanoseconds
+  private func lastFollowed(_ i: Int, _ leader: Span, until end: WallTime, _ following: FollowingSegments)
+    -> Int64?
+  {
+    let server = lanes[i].server
+    let period = leader.begin.time.value.map {
+      (from: $0.nanoseconds &+ shifts[i], to: end.nanoseconds &+ shifts[i])
     }
-    var latest: Int64?
-    for (j, other) in group.servers.enumerated() where j != i {
-      for (place, segment) in other.segments.enumerated()
-      where segment.role == .follower && segment.leader == lanes[i].server
-        && followsThen(segment, j)
-      {
-        let isKilled = place + 1 < other.segments.count && other.startsLife(place + 1)
-        let end = isKilled ? segment.last : segment.end ?? segment.last
-        guard let time = (segment.leaderSigns < Self.signMinimum ? end : segment.leaderSign ?? end).time.value
-        else { continue }
-        latest = max(latest ?? .min, time.nanoseconds &+ shifts[j] &- shifts[i])
-      }
+    var places = following.places(of: server, in: leader.term)
+    if let period {
+      // A segment with a time and no term belongs to the leader's term only if it began in that period.
+      if leader.term == nil { places = following.placesWithoutTermOrTime(of: server) }
+      places += following.placesWithoutTerm(of: server, from: period.from, to: period.to)
     }
-    return latest
-  }
-}
-
-extension GroupHistory {
-  /// How far the second clock is ahead of the first, for a picture: in the middle of what messages allow, or else as little
-  /// as lets no server follow a leader before its election.
-  fileprivate func probableOffset(from first: ServerRecord, to second: ServerRecord) -> Int64 {
-    if first.server == second.server { return 0 }
-    let bounds = offsets.bounds(from: first.server, to: second.server)
-    if bounds.isConsistent, let lower = bounds.lower, let upper = bounds.upper {
-      return lower / 2 &+ upper / 2
-    }
-    var (lower, upper) = (Int64.min, Int64.max)
-    for leaderTerm in leaderTerms where leaderTerm.witness == leaderTerm.leader {
-      guard let begin = leaderTerm.begin.time.value?.nanoseconds else { continue }
-      if leaderTerm.leader == first.server, let seen = second.sight(of: leaderTerm) {
-        upper = min(upper, seen &- begin)
-      }
-      if leaderTerm.leader == second.server, let seen = first.sight(of: leaderTerm) {
-        lower = max(lower, begin &- seen)
-      }
-    }
-    let least = lower <= upper ? min(max(0, lower), upper) : 0
-    return least.magnitude < 1_000_000 ? 0 : least
+    return places.filter { $0.server != i }.compactMap { place -> Int64? in
+      let other = following.group.servers[place.server]
+      let segment = other.segments[place.segment]
+      guard segment.role == .follower else { return nil }
+      let isKilled = place.segment + 1 < other.segments.count && other.startsLife(place.segment + 1)
+      let end = isKilled ? segment.last : segment.end ?? segment.last
+      let last = segment.leaderSigns < Self.signMinimum ? end : segment.leaderSign ?? end
+      return last.time.value.map { $0.nanoseconds &+ shifts[place.server] &- shifts[i] }
+    }.max()
   }
 }
 
 extension ServerRecord {
-  /// When the server first followed another one as the leader of a term, in nanoseconds of its own clock.
-  fileprivate func sight(of leaderTerm: LeaderTerm) -> Int64? {
-    segments.first { $0.leader == leaderTerm.leader && $0.term == leaderTerm.term && $0.leaderTermIsShown }?
-      .begin.time.value?.nanoseconds
-  }
-
   /// A stretch as it is drawn.
   ///
   /// Where a process ends without a line, nothing is shown from its last line to the next start; nor while a leader stood still.

@@ -32,19 +32,32 @@ public struct Diagnosis: Sendable {
       warning.name == .suspectedLostWrites
         && report.violations.contains { $0.group == warning.group && $0.property.isAboutCommittedEntries }
     }
-    for suspicion in Self.suspicions(report, assumedStarts) {
-      let known = Set(warnings.filter { $0.name == suspicion.name }.flatMap(\.evidence))
-      guard !suspicion.evidence.contains(where: known.contains) else { continue }
-      if let i = warnings.firstIndex(where: { $0.name == suspicion.name && $0.group == suspicion.group }) {
-        warnings[i].findings += suspicion.findings
-      } else {
-        warnings.append(suspicion)
-      }
-    }
+    Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.name == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
     self.warnings = (warnings + report.guessedWarnings + Self.missingSteps(report)).sorted {
       $0.name < $1.name
+    }
+  }
+
+  /// Adds the suspicions whose lines no warning of the same name cites yet.
+  private static func merge(_ suspicions: [ClusterWarning], into warnings: inout [ClusterWarning]) {
+    guard !suspicions.isEmpty else { return }
+    var known: [WarningName: Set<SourcePosition>] = [:]
+    var places: [WarningName: [GroupID: Int]] = [:]
+    for (i, warning) in warnings.enumerated().reversed() {
+      known[warning.name, default: []].formUnion(warning.evidence)
+      places[warning.name, default: [:]][warning.group] = i
+    }
+    for suspicion in suspicions
+    where !suspicion.evidence.contains(where: { known[suspicion.name]?.contains($0) == true }) {
+      known[suspicion.name, default: []].formUnion(suspicion.evidence)
+      if let i = places[suspicion.name]?[suspicion.group] {
+        warnings[i].findings += suspicion.findings
+      } else {
+        places[suspicion.name, default: [:]][suspicion.group] = warnings.count
+        warnings.append(suspicion)
+      }
     }
   }
 

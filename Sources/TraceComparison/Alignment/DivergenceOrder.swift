@@ -25,28 +25,30 @@ struct DivergenceOrder {
 
   /// For each place, whether the divergence of another one is known to precede it.
   var caused: [Bool] {
-    var result = [Bool](repeating: false, count: places.count)
-    let sent = places.map { copies(of: .messageSent, $0.history, 0..<min($0.event, $0.history.count)) }
-    for (y, place) in places.enumerated() where result.count > 1 {
-      let end = min(place.event + 1, place.history.count)
-      let got = copies(of: .messageReceived, place.history, 0..<end)
-      result[y] = places.indices.contains { x in
-        x != y && places[x].history.group == place.history.group && precedes(x, sent[x], got)
+    guard places.count > 1 else { return places.map { _ in false } }
+    let late = lateCopies
+    return places.enumerated().map { y, place in
+      let got = copies(of: .messageReceived, place.history, 0..<min(place.event + 1, place.history.count))
+      // A message that was duplicated on the way may be received more often than it was sent at all, which proves nothing.
+      return got.contains { message, count in
+        late[place.history.group]?[message]?.contains { $0.sender != y && $0.copies.contains(count) } ?? false
+      }
+    }
+  }
+
+  /// By group and message, the numbers of the copies that a server sent at or after its divergence.
+  private var lateCopies: [GroupID: [UInt64: [(sender: Int, copies: ClosedRange<Int>)]]] {
+    var result: [GroupID: [UInt64: [(sender: Int, copies: ClosedRange<Int>)]]] = [:]
+    for (x, place) in places.enumerated() {
+      let split = min(place.event, place.history.count)
+      let early = copies(of: .messageSent, place.history, 0..<split)
+      for (message, count) in copies(of: .messageSent, place.history, split..<place.history.count) {
+        let before = early[message, default: 0]
+        result[place.history.group, default: [:]][message, default: []].append(
+          (x, before + 1...before + count))
       }
     }
     return result
-  }
-
-  /// Whether some message was got more often than its sender had sent it before it diverged.
-  private func precedes(_ x: Int, _ sent: [UInt64: Int], _ got: [UInt64: Int]) -> Bool {
-    let place = places[x]
-    let behind = copies(
-      of: .messageSent, place.history, min(place.event, place.history.count)..<place.history.count)
-    return behind.keys.contains { message in
-      // Doubled on the way it may be got more often than it is sent at all; that proves nothing.
-      let before = sent[message, default: 0]
-      return (before + 1...before + behind[message, default: 1]).contains(got[message, default: 0])
-    }
   }
 
   /// How often each message is sent, or received, by its digest.

@@ -18,13 +18,15 @@ struct ServerPairing {
   init(_ sides: Sides<TraceSymbols>, shown: Sides<Set<ServerID>>, renames: [ComparisonOptions.Rename]) {
     var rest = Sides(a: Self.servers(sides.a), b: Self.servers(sides.b))
     for rename in renames {
-      take(from: &rest) { Self.isNamed($0, rename.a, sides.a) && Self.isNamed($1, rename.b, sides.b) }
+      take(
+        from: &rest, a: { [Self.isNamed($0, rename.a, sides.a) ? rename.b : nil] },
+        b: { [Self.isNamed($0, rename.b, sides.b) ? rename.b : nil] })
     }
-    take(from: &rest) { sides.a[$0] == sides.b[$1] }
-    take(from: &rest) { sides.a.displayName($0) == sides.b.displayName($1) }
-    take(from: &rest) {
-      sides.a.displayName($0) == sides.b[$1] || sides.a[$0] == sides.b.displayName($1)
-    }
+    take(from: &rest, a: { [sides.a[$0]] }, b: { [sides.b[$0]] })
+    take(from: &rest, a: { [sides.a.displayName($0)] }, b: { [sides.b.displayName($0)] })
+    take(
+      from: &rest, a: { [sides.a.displayName($0), sides.a[$0]] },
+      b: { [sides.b[$0], sides.b.displayName($0)] })
     if !pairs.contains(where: { pair in Self.isShown(pair, shown) }) {
       pairByOrder(&rest, shown, isShown: true)
       pairByOrder(&rest, shown, isShown: false)
@@ -67,14 +69,31 @@ struct ServerPairing {
     return names.compactMap { $0 }.min() ?? ""
   }
 
+  /// Pairs each server of A with the first free one of B that has the same name at the same place of its list.
   private mutating func take(
-    from rest: inout Sides<[ServerID]>, _ isPair: (ServerID, ServerID) -> Bool
+    from rest: inout Sides<[ServerID]>, a namesOfA: (ServerID) -> [String?],
+    b namesOfB: (ServerID) -> [String?]
   ) {
-    for a in rest.a {
-      guard let place = rest.b.firstIndex(where: { isPair(a, $0) }) else { continue }
-      pairs.append(Pair(a: a, b: rest.b.remove(at: place)))
-      rest.a.removeAll { $0 == a }
+    var places: [String: [(kind: Int, place: Int)]] = [:]
+    for (place, server) in rest.b.enumerated() {
+      for case (let kind, let name?) in namesOfB(server).enumerated() {
+        places[name, default: []].append((kind, place))
+      }
     }
+    var taken: Set<Int> = []
+    var unpaired: [ServerID] = []
+    for server in rest.a {
+      let candidates = namesOfA(server).enumerated().compactMap { kind, name in
+        name.flatMap { places[$0] }?.first { $0.kind == kind && !taken.contains($0.place) }?.place
+      }
+      guard let place = candidates.min() else {
+        unpaired.append(server)
+        continue
+      }
+      taken.insert(place)
+      pairs.append(Pair(a: server, b: rest.b[place]))
+    }
+    rest = Sides(a: unpaired, b: rest.b.enumerated().filter { !taken.contains($0.offset) }.map(\.element))
   }
 
   private mutating func pairByOrder(
@@ -85,7 +104,7 @@ struct ServerPairing {
     guard !a.isEmpty, a.count == b.count else { return }
     isByOrder = true
     pairs += zip(a, b).map { Pair(a: $0, b: $1) }
-    rest.a.removeAll { a.contains($0) }
-    rest.b.removeAll { b.contains($0) }
+    rest.a.removeAll { shown.a.contains($0) == isShown }
+    rest.b.removeAll { shown.b.contains($0) == isShown }
   }
 }

@@ -40,7 +40,7 @@ extension Campaigns {
       ($0.count, $0.reason) = (terms.count, .rival)
       ($0.earlierTerm, $0.term) = (terms.first, terms.last)
       $0.evidence = [terms[0], terms[terms.count - 1]].compactMap { term in
-        group.campaigns.first { $0.term == term && !$0.isPreVote }?.begin.position
+        group.elections(in: term).first?.begin.position
       }
     }
   }
@@ -54,7 +54,9 @@ extension Campaigns {
         if case .role(.preCandidate) = milestone.kind { last = nil }
         if case .asked(_, isPreVote: true, _, _) = milestone.kind { last = nil }
         guard case .campaign(nil, let term?) = milestone.kind else { continue }
-        if let last, last.term == term, isElection(at: last.stamp), isElection(at: milestone.stamp) {
+        if let last, last.term == term, group.isElection(at: last.stamp),
+          group.isElection(at: milestone.stamp)
+        {
           return Finding(.termRepeated) {
             ($0.server, $0.term, $0.evidence) = (
               history.server, term, [last.stamp.position, milestone.stamp.position]
@@ -65,10 +67,6 @@ extension Campaigns {
       }
       return nil
     }
-  }
-
-  private func isElection(at stamp: Stamp) -> Bool {
-    group.campaigns.contains { $0.begin == stamp && !$0.isPreVote }
   }
 
   /// The candidates whose logs stood still from request to request while a voter's grew: no leader reaches them.

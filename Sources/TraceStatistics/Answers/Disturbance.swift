@@ -13,7 +13,10 @@ struct Disturbance {
       return .notObservable(.disturbance, [.votes] + group.missingLogs)
     }
     let unnumbered = EarlierLeaders(group).findings.filter(\.others.isEmpty)
-    var findings = group.participants.compactMap { finding($0, unnumbered) }
+    let heard = Dictionary(grouping: group.heardCampaigns, by: \.server)
+    var findings = group.participants.compactMap { server in
+      finding(server, campaigns: group.campaigns(of: server) + (heard[server] ?? []), unnumbered)
+    }
     findings.sort { a, b in
       let (x, y) = ((a.count ?? 0) - (a.total ?? 0), (b.count ?? 0) - (b.total ?? 0))
       return x != y ? x > y : (a.count ?? 0) > (b.count ?? 0)
@@ -22,13 +25,12 @@ struct Disturbance {
   }
 
   /// - Parameter unnumbered: the leaderships of terms that no line shows, by their leaders' own lines.
-  private func finding(_ server: ServerID, _ unnumbered: [Finding]) -> Finding? {
-    let own = (group.campaigns + group.heardCampaigns).filter { $0.server == server }
+  private func finding(_ server: ServerID, campaigns own: [Campaign], _ unnumbered: [Finding]) -> Finding? {
     guard let first = own.first, let last = own.last else { return nil }
     // What ended before its first campaign was not won by any.
     let ends = unnumbered.filter { $0.server == server }.compactMap(\.evidence.first)
     let won =
-      group.leaderTerms.count { $0.leader == server }
+      group.leaderTerms(of: server).count
       + ends.count { $0.file != first.begin.position.file || $0 > first.begin.position }
     return Finding(.disturbs) {
       $0.server = server

@@ -54,9 +54,7 @@ struct EarlierLeaders {
     for spell in history.troubles where spell.trouble == .leaderLost {
       guard let leader = spell.peer, !own.contains(leader) else { continue }
       let term = history.certainTerm(at: spell.first)
-      let isKnown = group.leaderTerms.contains { leaderTerm in
-        leaderTerm.leader == leader && (term.map { leaderTerm.term <= $0 } ?? true)
-      }
+      let isKnown = group.leaderTerms(of: leader).contains { led in term.map { led.term <= $0 } ?? true }
       if isKnown || hasFailed(leader, before: term, history) { continue }
       if findings.contains(where: { $0.server == leader && $0.term == term }) { continue }
       if leader == history.server, let end = history.endOfLeadership(before: spell.first) {
@@ -84,7 +82,7 @@ struct EarlierLeaders {
   private mutating func addFollowed(by history: ServerRecord) {
     for segment in history.segments where !segment.leaderTermIsShown {
       guard let leader = segment.leader, leader != history.server,
-        !group.leaderTerms.contains(where: { $0.leader == leader }),
+        group.leaderTerms(of: leader).isEmpty,
         !findings.contains(where: { $0.server == leader })
       else { continue }
       witnesses.append((history.server, segment.begin))

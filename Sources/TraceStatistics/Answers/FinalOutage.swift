@@ -55,7 +55,7 @@ struct FinalOutage {
 
   /// The lines of the server's last file in which it tries to be elected, in order.
   private func attempts(of history: ServerRecord) -> [Stamp] {
-    let campaigns = group.campaigns.filter { $0.server == history.server }.map(\.begin)
+    let campaigns = group.campaigns(of: history.server).map(\.begin)
     let timeouts = history.milestones.filter { if case .campaign = $0.kind { true } else { false } }.map(
       \.stamp)
     let failures = history.troubles.filter { $0.trouble == .quorumMissing }.flatMap { [$0.first, $0.last] }

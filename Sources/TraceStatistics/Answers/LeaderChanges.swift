@@ -96,10 +96,9 @@ struct LeaderChanges {
 
   /// The campaign of another server for the term behind a leadership.
   private func firstCampaign(behind leaderTerm: LeaderTerm, until next: LeaderTerm) -> Campaign? {
-    guard leaderTerm.turn == next.turn else { return nil }
-    return group.campaigns.first {
-      !$0.isPreVote && $0.server != leaderTerm.leader && $0.transferredBy == nil
-        && $0.term.map { $0 > leaderTerm.term && $0 == leaderTerm.term.next } ?? false
+    guard leaderTerm.turn == next.turn, leaderTerm.term.rawValue < .max else { return nil }
+    return group.elections(in: leaderTerm.term.next).first {
+      $0.server != leaderTerm.leader && $0.transferredBy == nil
     }
   }
 

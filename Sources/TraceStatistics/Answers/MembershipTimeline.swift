@@ -59,8 +59,9 @@ struct MembershipTimeline {
 
   private func oddities() -> [Finding] {
     var findings: [Finding] = []
+    let members = Set(group.members)
     for server in group.participants
-    where !group.members.isEmpty && !group.members.contains(server) && !group.symbols.isNamedByFile(server) {
+    where !members.isEmpty && !members.contains(server) && !group.symbols.isNamedByFile(server) {
       let witness = group.servers.first { $0.server == server || $0.named[server] != nil }
       findings.append(
         Finding(.outsideConfiguration) {

@@ -114,7 +114,7 @@ struct NoLeader {
   ) -> Stamp? {
     var seen: Stamp?
     if !bounds.upper.isKnown {
-      let isOnly = !group.leaderTerms.contains { $0.leader == earlier.leader && $0.rank != earlier.rank }
+      let isOnly = group.leaderTerms(of: earlier.leader).allSatisfy { $0.rank == earlier.rank }
       seen = group.history(of: leaderTerm.witness)?.lastSign(of: earlier, isOnly: isOnly)
       if let seen { bounds.upper = seen.bounds(to: end).upper }
     }

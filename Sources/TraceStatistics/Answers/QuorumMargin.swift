@@ -14,10 +14,12 @@ struct QuorumMargin {
     let contested = Set(
       Dictionary(grouping: group.leaderTerms, by: \.term).filter { $0.value.count > 1 }.keys)
     let stable = everybodysTerms(followers)
+    let shown = Set(group.servers.flatMap(\.configurations).uniqued.map(voters(of:)))
+    let order = Dictionary(uniqueKeysWithValues: zip(group.participants, 0...))
     let findings = group.leaderTerms.compactMap { leaderTerm -> Finding? in
       guard !contested.contains(leaderTerm.term),
         let with = followers[leaderTerm.term],
-        let voters = voters(of: leaderTerm, stable),
+        let voters = voters(of: leaderTerm, stable, shown: shown),
         // Who began alone and has followers has added members that no line tells of.
         voters.count > 1 || with.isSubset(of: voters)
       else { return nil }
@@ -27,9 +29,9 @@ struct QuorumMargin {
         $0.term = leaderTerm.term
         $0.count = count
         $0.total = voters.count
-        $0.others = group.participants.filter {
-          voters.contains($0) && $0 != leaderTerm.leader && !with.contains($0)
-        }
+        $0.others = voters.subtracting(with).subtracting([leaderTerm.leader]).compactMap { order[$0] }
+          .sorted()
+          .map { group.participants[$0] }
         $0.evidence = [leaderTerm.begin.position]
       }
     }
@@ -67,7 +69,11 @@ struct QuorumMargin {
   /// The voters of a leadership's term; nil where they changed in it, or where only other terms' are known.
   ///
   /// Who takes part at some time need not have had a vote then.
-  private func voters(of leaderTerm: LeaderTerm, _ stable: ClosedRange<Term>?) -> Set<ServerID>? {
+  ///
+  /// - Parameter all: the voters of every membership that any server shows.
+  private func voters(of leaderTerm: LeaderTerm, _ stable: ClosedRange<Term>?, shown all: Set<Set<ServerID>>)
+    -> Set<ServerID>?
+  {
     var known: Set<ServerID>?
     for milestone in group.history(of: leaderTerm.leader)?.memberships ?? [] {
       guard case .configuration(let id, _) = milestone.kind else { continue }
@@ -85,7 +91,6 @@ struct QuorumMargin {
     if let known {
       return known.contains(leaderTerm.leader) || group.symbols.isNamedByFile(leaderTerm.leader) ? known : nil
     }
-    let all = Set(group.servers.flatMap(\.configurations).map(voters(of:)))
     if let only = all.first { return all.count == 1 ? only : nil }
     return stable?.contains(leaderTerm.term) ?? false ? Set(group.participants) : nil
   }

@@ -5,25 +5,41 @@ import TraceCore
 /// A line of the receiver, a voter's decision and an answer are evidence; that none is shown is evidence of nothing where the
 /// receiver's lines show no message of anybody.
 struct Reachability {
+  /// With more servers than this, pairs of which no line shows a message are left out.
+  private static let matrixMaximum = 32
+
   private let group: GroupHistory
 
   init(_ group: GroupHistory) { self.group = group }
 
   var answer: StatisticsAnswer {
-    let servers = group.participants.filter {
-      group.history(of: $0) != nil || group.members.contains($0)
-    }
+    let members = Set(group.members)
+    let servers = group.participants.filter { group.place(of: $0) != nil || members.contains($0) }
     let showsMessages = group.servers.contains {
       !$0.contacts.received.isEmpty || !$0.contacts.sent.isEmpty
     }
     guard servers.count > 1 && showsMessages || !selfRefusals().isEmpty else {
       return .notObservable(.reachability, (showsMessages ? [] : [.messages]) + group.missingLogs)
     }
-    var findings = selfRefusals() + isolations()
-    for source in servers {
-      for destination in servers where destination != source { findings.append(cell(source, destination)) }
+    let cells = destinations(among: servers).enumerated().flatMap { source, destinations in
+      destinations.filter { $0 != source }.map { cell(servers[source], servers[$0]) }
     }
-    return StatisticsAnswer(.reachability, findings, missing: group.missingLogs)
+    return StatisticsAnswer(.reachability, selfRefusals() + isolations() + cells, missing: group.missingLogs)
+  }
+
+  /// For each server, the indices of those to which its messages are reported, in ascending order.
+  private func destinations(among servers: [ServerID]) -> [[Int]] {
+    guard servers.count > Self.matrixMaximum else { return servers.map { _ in Array(servers.indices) } }
+    let places = Dictionary(uniqueKeysWithValues: zip(servers, 0...))
+    var destinations = [Set<Int>](repeating: [], count: servers.count)
+    for history in group.servers {
+      guard let own = places[history.server] else { continue }
+      let contacts = history.contacts
+      destinations[own].formUnion(
+        (Array(contacts.sent.keys) + contacts.answered.keys).compactMap { places[$0] })
+      for source in contacts.received.keys.compactMap({ places[$0] }) { destinations[source].insert(own) }
+    }
+    return destinations.map { $0.sorted() }
   }
 
   private func cell(_ source: ServerID, _ destination: ServerID) -> Finding {
@@ -70,7 +86,7 @@ struct Reachability {
       var run: [Campaign] = []
       let signs = history.milestones.filter { $0.isSign(ofOthersThan: history.server) }.map(\.stamp.position)
       var passed = 0
-      for campaign in group.campaigns.filter({ $0.server == history.server }) {
+      for campaign in group.campaigns(of: history.server) {
         while passed < signs.count, let last = run.last, signs[passed] <= last.begin.position { passed += 1 }
         if let last = run.last, last.showsContact(before: campaign) { close(&run, &result) }
         if !run.isEmpty, passed < signs.count, signs[passed] <= campaign.begin.position {

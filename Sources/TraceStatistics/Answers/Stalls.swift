@@ -51,6 +51,7 @@ struct Stalls {
   ///
   /// An error that is no silence, as one on a certificate, has a cause of its own.
   private func withAll(_ history: ServerRecord) -> [Finding] {
+    guard !history.troubles.isEmpty else { return [] }
     // Without a membership, whom a leader owes heartbeats is a peer too.
     let late =
       group.latest == nil ? history.troubles.filter { $0.trouble == .lateHeartbeat }.compactMap(\.peer) : []

@@ -44,7 +44,7 @@ struct Timers {
   /// Raft §5.2. Pre-vote rounds do not count, because some programs repeat them at a fixed rate.
   private var identicalTimeouts: Finding? {
     let regular = group.servers.compactMap { history -> (server: ServerID, waits: [Interval])? in
-      let waits = waits(between: group.campaigns.filter { $0.server == history.server && !$0.isPreVote })
+      let waits = waits(between: group.campaigns(of: history.server).filter { !$0.isPreVote })
       return waits.count >= Self.sampleMinimum ? (history.server, waits) : nil
     }
     let lengths = regular.flatMap(\.waits).map(\.length)
@@ -81,7 +81,7 @@ struct Timers {
   }
 
   private func electionTimer(of history: ServerRecord) -> Finding? {
-    let waits = waits(between: group.campaigns.filter { $0.server == history.server })
+    let waits = waits(between: group.campaigns(of: history.server))
     guard let shortest = waits.first, let longest = waits.last else { return nil }
     return Finding(.electionTimer) {
       ($0.server, $0.count) = (history.server, waits.count)

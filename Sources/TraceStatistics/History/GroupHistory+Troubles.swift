@@ -4,7 +4,8 @@ import TraceCore
 extension GroupHistory {
   /// One finding a server, trouble and peer, in the order of these troubles.
   func troubles(_ troubles: [TroubleReport.Trouble]) -> [Finding] {
-    troubles.flatMap { trouble in servers.flatMap { findings($0, trouble) } }
+    let troubled = servers.indices.filter { !servers[$0].troubles.isEmpty }
+    return troubles.flatMap { trouble in troubled.flatMap { findings(servers[$0], trouble) } }
   }
 
   private func findings(_ history: ServerRecord, _ trouble: TroubleReport.Trouble) -> [Finding] {

@@ -20,13 +20,24 @@ struct GroupHistory {
   /// The last campaign of a server for a term, by its place; pre-votes are none.
   private let campaignPlaces: [Candidacy: Int]
   private let wins: Set<Candidacy>
-  /// Those that several servers are shown to have led.
-  private let contestedTerms: Set<LeaderTerm.Rank>
   let offsets: ClockOffsets
   /// Every server that a membership names.
   let members: [ServerID]
   /// Every server that took part by a line, a membership, a message or a vote, by name.
   let participants: [ServerID]
+  /// The voters of the membership that was shown last, or else all who take part.
+  let voters: [ServerID]
+  /// The largest of the memberships that the servers show last; none of these is known to be older than another.
+  let latest: ConfigurationID?
+  /// Members and participants without lines of their own.
+  let withoutLog: [ServerID]
+  private let serverPlaces: [ServerID: Int]
+  private let campaignsByServer: [ServerID: [Int]]
+  /// The campaigns that are not pre-votes, by term and by their first line.
+  private let electionsByTerm: [Term?: [Int]]
+  private let electionBegins: Set<SourcePosition>
+  private let leaderTermsByLeader: [ServerID: [Int]]
+  private let leaderTermsByRank: [LeaderTerm.Rank: [Int]]
 
   init(group: GroupID, symbols: TraceSymbols, tracks: [ServerTrack], period: Period) {
     self.period = period
@@ -45,34 +56,27 @@ struct GroupHistory {
     }
     campaignPlaces = places
     wins = Set(leaderTerms.map { Candidacy(group: 0, server: $0.leader, term: $0.term) })
-    contestedTerms = Set(
-      zip(leaderTerms, leaderTerms.dropFirst()).filter { $0.rank == $1.rank }.map(\.0.rank))
+    let (campaigns, leaderTerms) = (campaigns, leaderTerms)
+    let elections = campaigns.indices.filter { !campaigns[$0].isPreVote }
+    campaignsByServer = Dictionary(grouping: campaigns.indices) { campaigns[$0].server }
+    electionsByTerm = Dictionary(grouping: elections) { campaigns[$0].term }
+    electionBegins = Set(elections.map { campaigns[$0].begin.position })
+    leaderTermsByLeader = Dictionary(grouping: leaderTerms.indices) { leaderTerms[$0].leader }
+    leaderTermsByRank = Dictionary(grouping: leaderTerms.indices) { leaderTerms[$0].rank }
     offsets = ClockOffsets(servers)
     let configurations = servers.flatMap(\.configurations)
     let members = Set(configurations.flatMap { symbols[$0].members }.map(symbols.canonical))
     self.members = Self.sorted(members, symbols)
     participants = Self.sorted(
       members.union(servers.map(\.server)).union(servers.flatMap { $0.named.keys.sorted() }), symbols)
-  }
-
-  /// The voters of the membership that was shown last, or else all who take part.
-  var voters: [ServerID] {
-    guard let latest else { return participants }
-    return Self.sorted(Set(symbols[latest].voters.map(symbols.canonical)), symbols)
-  }
-
-  /// The largest membership of the latest that servers show: of those none is known to be older than another.
-  var latest: ConfigurationID? {
-    servers.compactMap(\.lastConfiguration).max { a, b in
-      let (first, second) = (symbols[a], symbols[b])
-      if first.voters.count != second.voters.count { return first.voters.count < second.voters.count }
-      return describe(first) < describe(second)
+    let serverPlaces = Dictionary(uniqueKeysWithValues: zip(servers.map(\.server), 0...))
+    self.serverPlaces = serverPlaces
+    withoutLog = participants.filter { serverPlaces[$0] == nil }
+    latest = servers.compactMap(\.lastConfiguration).uniqued.max {
+      Self.isSmaller(symbols[$0], symbols[$1], symbols)
     }
-  }
-
-  /// Members and participants without lines of their own.
-  var withoutLog: [ServerID] {
-    participants.filter { server in !servers.contains { $0.server == server } }
+    voters =
+      latest.map { Self.sorted(Set(symbols[$0].voters.map(symbols.canonical)), symbols) } ?? participants
   }
 
   var missingLogs: [Lack] { withoutLog.map { .logOf($0) } }
@@ -83,7 +87,27 @@ struct GroupHistory {
     }
   }
 
-  func history(of server: ServerID) -> ServerRecord? { servers.first { $0.server == server } }
+  func history(of server: ServerID) -> ServerRecord? { place(of: server).map { servers[$0] } }
+
+  /// The server's index in `servers`.
+  func place(of server: ServerID) -> Int? { serverPlaces[server] }
+
+  func campaigns(of server: ServerID) -> [Campaign] { campaignsByServer[server]?.map { campaigns[$0] } ?? [] }
+
+  /// The campaigns for a term that are not pre-votes.
+  func elections(in term: Term) -> [Campaign] { electionsByTerm[term]?.map { campaigns[$0] } ?? [] }
+
+  /// Whether a campaign that is not a pre-vote begins at a line.
+  func isElection(at stamp: Stamp) -> Bool { electionBegins.contains(stamp.position) }
+
+  /// The terms that a server led.
+  func leaderTerms(of leader: ServerID) -> some Collection<LeaderTerm> {
+    (leaderTermsByLeader[leader] ?? []).lazy.map { [leaderTerms] in leaderTerms[$0] }
+  }
+
+  private func leaderTerms(at rank: LeaderTerm.Rank) -> [LeaderTerm] {
+    leaderTermsByRank[rank]?.map { leaderTerms[$0] } ?? []
+  }
 
   /// The place of the campaign of a server for a term.
   func campaign(of server: ServerID, in term: Term) -> Int? {
@@ -96,8 +120,7 @@ struct GroupHistory {
 
   /// Who else is shown to have led the term of a leadership.
   func rivals(of leaderTerm: LeaderTerm) -> [ServerID] {
-    guard contestedTerms.contains(leaderTerm.rank) else { return [] }
-    return leaderTerms.filter { $0.rank == leaderTerm.rank && $0.leader != leaderTerm.leader }.map(\.leader)
+    leaderTerms(at: leaderTerm.rank).map(\.leader).filter { $0 != leaderTerm.leader }
   }
 
   /// Takes leaders that only their logs' names tell for those that others call the leaders of the same terms, and have no log;
@@ -108,7 +131,7 @@ struct GroupHistory {
       // A process that no line names may be of a server whose other lives are named.
       let isGuess =
         symbols.isNamedByGuess(leaderTerm.leader)
-        && leaderTerms.count { $0.rank == leaderTerm.rank && $0.witness == $0.leader } == 1
+        && leaderTerms(at: leaderTerm.rank).count { $0.witness == $0.leader } == 1
       let namesakes = rivals(of: leaderTerm).filter {
         (isGuess || history(of: $0) == nil) && !symbols.isNamedByFile($0)
       }
@@ -146,8 +169,11 @@ struct GroupHistory {
     NaturalOrder.isBefore(symbols.displayName(a), symbols.displayName(b))
   }
 
-  private func describe(_ configuration: Configuration) -> String {
-    configuration.voters.map { symbols[$0] }.sorted().joined(separator: ",")
+  private static func isSmaller(_ a: Configuration, _ b: Configuration, _ symbols: TraceSymbols) -> Bool {
+    func names(_ configuration: Configuration) -> String {
+      configuration.voters.map { symbols[$0] }.sorted().joined(separator: ",")
+    }
+    return a.voters.count != b.voters.count ? a.voters.count < b.voters.count : names(a) < names(b)
   }
 
   private static func sorted(_ servers: Set<ServerID>, _ symbols: TraceSymbols) -> [ServerID] {
