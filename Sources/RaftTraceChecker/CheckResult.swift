@@ -88,12 +88,15 @@ extension TraceChecker {
     sources: [ByteSource], options: CheckOptions = CheckOptions(), symbols: TraceSymbols = TraceSymbols()
   ) throws(ReadingError) -> CheckResult {
     var input = try TraceInput(sources: sources, options: options.reading, symbols: symbols)
-    var checker = TraceChecker(symbols: symbols, layers: options.layers)
-    var collector = options.statistics.map { StatisticsCollector(symbols: symbols, options: $0) }
-    input.forEachBatch { events, batch in
-      checker.consider(events, in: batch)
-      for event in events { collector?.consider(event, dialect: batch.dialect) }
-    }
+    var pass = CheckPass(options, symbols: symbols)
+    input.forEachBatch { pass.consider($0, in: $1) }
+    return pass.finish(input)
+  }
+}
+
+extension CheckPass {
+  /// Draws the conclusions from the events of an input.
+  mutating func finish(_ input: some ReadInput) -> CheckResult {
     let whole = checker.finish()
     let report = options.properties.map(whole.restricted(to:)) ?? whole
     let assumedStarts = input.files.flatMap { file in

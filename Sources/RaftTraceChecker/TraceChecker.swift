@@ -16,9 +16,11 @@ public struct TraceChecker {
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
   private var voteTerms = VoteTerms()
-  private var doubts = InputDoubts()
+  var doubts = InputDoubts()
   private var events = 0
   private var guessed: GuessedEvents?
+  /// After `finish()`, the violations that further lines could explain.
+  private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
   /// Begins a check, by these layers, of events whose numbers these symbols resolve.
   public init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
@@ -153,6 +155,12 @@ public struct TraceChecker {
   private mutating func conclusions() -> CheckReport {
     let names = identity.finish(symbols)
     let findings = properties?.finish(names) ?? []
+    for (_, found) in findings {
+      for violation in found.violations {
+        let isSeparated = names.recreations.maySeparate(violation.witnesses, group: violation.group)
+        excuses[violation] = isSeparated ? .clusterRecreated : found.excuses[violation]
+      }
+    }
     let results = findings.map { PropertyResult($0, $1) }
     let ofCompleteSources = replay?.finish()
     let conformance = ofCompleteSources.map { partialReplay?.result(with: $0) ?? $0 }

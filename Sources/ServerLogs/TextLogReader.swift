@@ -127,6 +127,7 @@ public struct TextLogReader: TraceReader {
     do throws(ReadingError) {
       if looksAhead { try lookAhead() }
       guard let line = try lines.next() else {
+        if lines.isGrowing { return false }
         if let seam, seam.fits { try settleDoubt(before: seam.next.prefix(1024).span, into: &events) }
         if let (bytes, line, _) = doubtful.take() { skipTruncated(bytes.span, line) }
         if seam?.fits != true { release(into: &events) }
@@ -171,7 +172,7 @@ public struct TextLogReader: TraceReader {
     lines.unwrap(.cautious)
     let prefix = lines.prefix(LineReader.probeLength)
     isOfPage = PageText.occurs(in: prefix)
-    if LineOrder.isNewestFirst(prefix) {
+    if !lines.isGrowing, LineOrder.isNewestFirst(prefix) {
       do throws(ReadingError) {
         try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
       } catch {

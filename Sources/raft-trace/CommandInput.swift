@@ -23,8 +23,11 @@ struct CommandInput {
     _ rereadable: RereadableFiles? = nil, symbols: TraceSymbols, reportsErrors: Bool = true,
     _ body: ([TraceEvent], TraceInput.Batch) throws -> Void
   ) throws -> TraceInput {
-    var trace = try open(rereadable, symbols: symbols)
-    try trace.forEachBatch(body)
+    let trace = try ProgressMeter.reading(files.paths) {
+      var trace = try open(rereadable, symbols: symbols)
+      try trace.forEachBatch(body)
+      return trace
+    }
     if reportsErrors { Console.say(errorsOf: trace, continued: options.skipsBadLines) }
     return trace
   }
@@ -40,7 +43,9 @@ struct CommandInput {
   ) throws -> CheckResult {
     var checking = CheckOptions(reading: options, layers: layers, properties: properties)
     checking.statistics = statistics
-    let result = try TraceChecker.check(sources: rereadable?.sources() ?? files.open(), options: checking)
+    let result = try ProgressMeter.reading(files.paths) {
+      try TraceChecker.check(sources: rereadable?.sources() ?? files.open(), options: checking)
+    }
     Console.say(errorsOf: result.files, refusals: result.refusals, continued: options.skipsBadLines)
     return result
   }

@@ -17,6 +17,18 @@ struct Conversion {
     _ files: RereadableFiles? = nil, joinsSources: Bool = false,
     _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
   ) throws -> TraceInput {
+    // The bar would be mixed with a trace that goes to the same terminal.
+    if destination.isStream, Console.isTerminal(Platform.standardOutput) {
+      return try convert(files, joinsSources: joinsSources, makeWriter)
+    }
+    return try ProgressMeter.reading(input.files.paths) {
+      try convert(files, joinsSources: joinsSources, makeWriter)
+    }
+  }
+
+  private func convert<Writer: TraceWriter>(
+    _ files: RereadableFiles?, joinsSources: Bool, _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
+  ) throws -> TraceInput {
     var trace = try input.open(files, symbols: symbols)
     var first: [(events: [TraceEvent], batch: TraceInput.Batch)] = []
     var (events, count): ([TraceEvent], Int) = ([], 0)

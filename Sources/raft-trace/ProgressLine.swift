@@ -1,11 +1,13 @@
 import RaftTraceChecker
 import TraceFormat
+import TraceRendering
 
 /// How far a long command has come, on standard error: one line that is written over on a terminal, otherwise many.
 final class ProgressLine {
   private let isTerminal = Console.isTerminal(Platform.standardError)
   private let isWanted: Bool
   private let clock = ContinuousClock()
+  private let start = ContinuousClock.now
   private var due: ContinuousClock.Instant
   private var hasOpenLine = false
 
@@ -19,6 +21,11 @@ final class ProgressLine {
     show(
       "\(progress.distinctCount) distinct states, \(progress.generatedCount) steps, \(progress.queueCount) queued, depth \(progress.depth)"
     )
+  }
+
+  /// Shows a bar for the work since the line was made.
+  func show(_ bar: ProgressBar) {
+    show(bar.line(elapsed: clock.now - start, width: Platform.terminalWidth(Platform.standardError) ?? 80))
   }
 
   /// Shows where it stands, twice a second at most.

@@ -9,6 +9,8 @@ struct ClusterRecreations {
   private var slotCount = 0
   /// Of clusters that may have been founded anew, by file the lines at which a server began with nothing.
   private var blankStarts: [GroupMember: [FileID: [UInt32]]] = [:]
+  /// The same of all servers, whether or not their cluster may have been re-created.
+  private var allBlankStarts: [GroupMember: [FileID: [UInt32]]] = [:]
   /// Servers that did not begin anew and are of such a cluster; nil where it cannot be told of which.
   private var sides: [GroupMember: Generation?] = [:]
   /// Servers with lines in several files, none of which speaks of another: nothing but a name joins the files.
@@ -56,8 +58,13 @@ struct ClusterRecreations {
       }
     }
     let renewed = histories.filter { !$0.blankStarts.isEmpty }
+    for history in renewed {
+      allBlankStarts[canonical(history.member), default: [:]][history.file, default: []] +=
+        history.blankStarts
+    }
+    let byGroup = renewed.isEmpty ? [:] : Dictionary(grouping: histories, by: \.member.group)
     for group in Set(renewed.map(\.member.group)) {
-      let members = histories.filter { $0.member.group == group }
+      let members = byGroup[group] ?? []
       if settle(members) { continue }
       // Others may have begun anew beside those that did.
       let areTold = members.contains(where: \.tellsBlankStart)
@@ -201,6 +208,18 @@ struct ClusterRecreations {
       generations.insert(generation(of: line.position, member, files))
     }
     return generations.count < 2 && generations != [nil]
+  }
+
+  /// Whether a blank start separates some of the lines, so that blank starts of the other servers would explain them.
+  func maySeparate(_ lines: [Witness], group: GroupID) -> Bool {
+    guard !allBlankStarts.isEmpty else { return false }
+    let startsBefore = lines.map { line in
+      let member = canonical(GroupMember(group: group, server: line.server))
+      let file = line.position.file
+      let place = symbols?.ordinal(ofLine: line.position.line, in: file) ?? line.position.line
+      return allBlankStarts[member]?[file]?.count { $0 <= place } ?? 0
+    }
+    return Set(startsBefore).count > 1
   }
 
   /// The line's server, where it wrote the line before one of these.

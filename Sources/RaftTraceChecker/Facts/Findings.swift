@@ -30,9 +30,15 @@ struct Findings {
     lacks(need)
   }
 
-  mutating func violate(_ violation: @autoclosure () -> Violation) {
+  /// The violations that hold for the trace as it is, but that further lines could explain.
+  private(set) var excuses: [Violation: PossibleExcuse] = [:]
+
+  mutating func violate(_ violation: @autoclosure () -> Violation, unless excuse: PossibleExcuse? = nil) {
     violationCount += 1
-    if violations.count < Self.violationMaximum { violations.append(violation()) }
+    guard violations.count < Self.violationMaximum else { return }
+    let violation = violation()
+    violations.append(violation)
+    excuses[violation] = excuse
   }
 
   /// Takes back facts that turned out to decide nothing, for want of this.

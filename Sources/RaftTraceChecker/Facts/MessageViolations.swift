@@ -13,9 +13,9 @@ struct MessageViolations {
       if violations.count < Findings.violationMaximum { violations.append(violation) }
     }
 
-    func publish(_ findings: inout Findings) {
+    func publish(_ findings: inout Findings, unless excuse: PossibleExcuse? = nil) {
       findings.tested(facts)
-      for violation in violations { findings.violate(violation) }
+      for violation in violations { findings.violate(violation, unless: excuse) }
     }
   }
 
@@ -65,7 +65,9 @@ struct MessageViolations {
   func publish(_ findings: inout Findings) {
     for group in groupsWithMessages.sorted() {
       certain[group]?.publish(&findings)
-      if case .some(.some) = memberships[group] { ofLastingMembership[group]?.publish(&findings) }
+      if case .some(.some) = memberships[group] {
+        ofLastingMembership[group]?.publish(&findings, unless: .membershipChanged)
+      }
     }
   }
 }

@@ -81,15 +81,19 @@ struct UnwrittenCommits {
   }
 
   /// The violations, by group, term and index, each with the configuration that it rests on.
-  mutating func finish() -> [(violation: Violation, configuration: ShownConfiguration)] {
-    var result: [(violation: Violation, configuration: ShownConfiguration)] = []
+  ///
+  /// A presumed one also rests on its servers logging every write.
+  mutating func finish() -> [(violation: Violation, configuration: ShownConfiguration, isPresumed: Bool)] {
+    var result: [(violation: Violation, configuration: ShownConfiguration, isPresumed: Bool)] = []
     for group in 0..<groupCount {
       while !groups[group].open.isEmpty { close(0, of: group) }
       let suspects = (groups[group].proven + groups[group].presumed).sorted {
         ($0.commit.term, $0.commit.index) < ($1.commit.term, $1.commit.index)
       }
       for suspect in suspects {
-        if let violation = violation(suspect) { result.append((violation, suspect.commit.configuration)) }
+        guard let violation = violation(suspect) else { continue }
+        let isPresumed = votersWithoutQuorum(suspect, lacking: { $0.proof != nil }) == nil
+        result.append((violation, suspect.commit.configuration, isPresumed))
       }
     }
     return result

@@ -59,6 +59,7 @@ public struct ClientHistoryReader: TraceReader {
     do throws(ReadingError) {
       for _ in 0..<Self.batchLineCount {
         guard let line = try lines.next() else {
+          if lines.isGrowing { return false }
           hasEnded = true
           deliver(into: &events)
           if unfinished.lineCount > 0 { throw unclosed() }

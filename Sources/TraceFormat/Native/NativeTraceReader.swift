@@ -75,7 +75,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   private mutating func nextLine() throws(ReadingError) -> LineReader.Line? {
     do throws(ReadingError) {
       guard let line = try lines.next() else {
-        hasEnded = true
+        hasEnded = !lines.isGrowing
         return nil
       }
       tally.lines += 1

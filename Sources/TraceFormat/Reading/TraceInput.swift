@@ -20,7 +20,7 @@ public struct TraceInput {
   /// The most errors that are kept of one file.
   public static let errorMaximum = 10
 
-  public private(set) var files: [File] = []
+  public internal(set) var files: [File] = []
   /// Why files are left out that are empty or of no known format, beside others that are read.
   public private(set) var refusals: [ReadingError] = []
   var sources: [Source] = []
@@ -129,6 +129,20 @@ public struct TraceInput {
     }
   }
 
+  /// An input to which `open` adds files while it is read; further sources are numbered from `fileMaximum`.
+  init(fileMaximum: Int, options: ReadingOptions, symbols: TraceSymbols) {
+    self.options = options
+    self.symbols = symbols
+    sourceCount = fileMaximum
+  }
+
+  /// Lets a file that has ended be read again, because its growing reader has new lines.
+  mutating func resume(_ file: Int) {
+    guard sources[file].hasEnded, !sources[file].isStopped else { return }
+    sources[file].hasEnded = false
+    queue.add(file, at: sources[file].progress)
+  }
+
   /// The mapping of all logs that were recognized; nil where there are none, or several.
   ///
   /// A server that tells nothing of Raft for a while has a log that is known only by those of the others.
@@ -141,7 +155,7 @@ public struct TraceInput {
     return only
   }
 
-  private mutating func open(
+  mutating func open(
     _ lines: LineReader, _ format: InputFormat, _ symbols: TraceSymbols, _ aliases: ServerAliases
   ) {
     files.append(File(name: lines.name, format: format))

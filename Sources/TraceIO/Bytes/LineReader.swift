@@ -270,8 +270,12 @@ public final class LineReader {
     latest = 0..<0
     do throws(ReadingError) {
       if let stage {
-        if let entry = try stage.next() { append(entry) } else { sourceHasEnded = true }
-        return !sourceHasEnded
+        guard let entry = try stage.next() else {
+          sourceHasEnded = !isGrowing
+          return false
+        }
+        append(entry)
+        return true
       }
       makeRoom()
       let end = unread.upperBound

@@ -1,3 +1,5 @@
+import Synchronization
+
 #if canImport(Darwin)
   import Darwin
 #elseif canImport(Musl)
@@ -45,6 +47,11 @@ package enum Platform {
   package static let standardInput = STDIN_FILENO
   package static let standardOutput = STDOUT_FILENO
   package static let standardError = STDERR_FILENO
+
+  private static let readCount = Atomic(0)
+
+  /// The number of bytes that this process has read from files and pipes, for a progress bar.
+  package static var bytesRead: Int { readCount.load(ordering: .relaxed) }
 
   /// The status of the file that a path leads to; nil if there is none.
   package static func status(of path: String) -> Status? {
@@ -97,6 +104,18 @@ package enum Platform {
 
   package static func openForReading(_ path: String) throws(Failure) -> CInt {
     try check(open(path, O_RDONLY | O_CLOEXEC))
+  }
+
+  /// Opens a file for reading without waiting, as a named pipe otherwise does for its writer.
+  package static func openWithoutWaiting(_ path: String) throws(Failure) -> CInt {
+    try check(open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK))
+  }
+
+  /// Waits until one of the descriptors has bytes or has ended; returns false after the timeout or a signal.
+  @discardableResult
+  package static func waitForInput(_ descriptors: [CInt], milliseconds: Int) -> Bool {
+    var requests = descriptors.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+    return poll(&requests, nfds_t(requests.count), CInt(milliseconds)) > 0
   }
 
   /// Opens a device or a pipe.
@@ -236,6 +255,9 @@ package enum Platform {
   /// Calls a handler at the next Ctrl-C; nil restores the default action.
   package static func onInterrupt(_ handler: SignalHandler?) { signal(SIGINT, handler ?? SIG_DFL) }
 
+  /// Calls a handler at the next SIGTERM; nil restores the default action.
+  package static func onTerminationRequest(_ handler: SignalHandler?) { signal(SIGTERM, handler ?? SIG_DFL) }
+
   /// Calls a handler at the signals that ask the process to end, unless they are ignored.
   ///
   /// Exceeding the limit on file size becomes an error of the write instead of a signal.
@@ -265,6 +287,7 @@ package enum Platform {
   {
     while true {
       let count = call()
+      if count > 0, event == POLLIN { readCount.add(count, ordering: .relaxed) }
       if count >= 0 { return count }
       guard errno == EINTR || errno == EAGAIN else { throw .latest }
       var request = pollfd(fd: descriptor, events: Int16(event), revents: 0)

@@ -34,6 +34,7 @@ final class JoinedEntries: EntryReader {
         if pending.count > Self.pendingMaximum { return take(0, isTerminated: false) }
       }
     }
+    guard hasEnded else { return nil }
     if !pending.isEmpty { return take(0, isTerminated: false) }
     if let failure { throw failure }
     return nil
@@ -43,6 +44,7 @@ final class JoinedEntries: EntryReader {
     guard !hasEnded else { return nil }
     do {
       if let piece = try pieces.next() { return piece }
+      if unwrapping.isGrowing { return nil }
     } catch {
       failure = error
     }

@@ -18,6 +18,8 @@ package final class Unwrapping: EntryLocator {
   /// The election lines that were lost while wrappers were removed, by their lines in the file.
   package internal(set) var unread = UnreadElectionLines()
   var hasJoinedLines = false
+  /// Whether a stage that has no entry now may have one later.
+  var isGrowing = false
   /// Whether colour codes that a wrapper had escaped are removed.
   var removesColours = true
 

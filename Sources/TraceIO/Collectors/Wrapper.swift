@@ -16,6 +16,10 @@ enum Wrapper {
 
   /// The entries of an input, oldest first and with partial lines joined.
   func entries(of input: LineReader, unwrapping: Unwrapping) -> any EntryReader {
+    if unwrapping.isGrowing {
+      return JoinedEntries(
+        records(of: input, unwrapping), lengthMaximum: input.lineLengthMaximum, unwrapping: unwrapping)
+    }
     // A pipe must not be read further than format detection reads it anyway.
     let count = isPerLine ? input.prefix(LineReader.probeLength).count { $0 == 0x0a } : .max
     let ordered = OrderedEntries(

@@ -47,7 +47,7 @@ struct DiagnosisJSON {
     writer.array("warnings") { list in for warning in warnings { list.object { write(warning, to: &$0) } } }
   }
 
-  private func write(_ warning: ClusterWarning, to writer: inout JSONWriter) {
+  func write(_ warning: ClusterWarning, to writer: inout JSONWriter) {
     writer.member("name", warning.name.rawValue)
     writer.member("category", warning.name.category.rawValue)
     writer.member("group", symbols[warning.group])

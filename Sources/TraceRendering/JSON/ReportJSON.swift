@@ -101,7 +101,7 @@ public struct ReportJSON {
     writer.endArray()
   }
 
-  private func write(_ violation: Violation, to writer: inout JSONWriter) {
+  func write(_ violation: Violation, to writer: inout JSONWriter) {
     let description = context.describe(violation.property)
     writer.beginObject()
     writer.member("property", violation.property.rawValue)

@@ -45,6 +45,11 @@ struct InputOptions: ParsableArguments {
 
   /// Loads the mappings and lists the files.
   func resolved() throws -> CommandInput {
+    try CommandInput(files, options: try reading(), mappings: mapping)
+  }
+
+  /// Loads the mappings.
+  func reading() throws -> ReadingOptions {
     let table = try Self.formatTable(mappings: mapping)
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
@@ -57,7 +62,7 @@ struct InputOptions: ParsableArguments {
         )
       }
     }
-    return try CommandInput(files, options: options, mappings: mapping)
+    return options
   }
 
   /// The formats, with the user's own mappings.

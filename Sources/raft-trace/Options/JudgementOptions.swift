@@ -23,6 +23,11 @@ struct JudgementOptions: ParsableArguments {
     throw ValidationError("--only names a check that is not part of the layer '\(layer.rawValue)'.")
   }
 
+  /// The options as they were given.
+  var arguments: [String] {
+    (layer.map { ["--layer", $0.rawValue] } ?? []) + only.flatMap { ["--only", $0] }
+  }
+
   /// The layers that are needed.
   func layers() throws -> Set<CheckLayer> {
     try only.isEmpty ? layer.map { [$0] } ?? Set(CheckLayer.allCases) : chosenLayers

@@ -12,6 +12,8 @@ struct Check: ParsableCommand {
         raft-trace check n1.log n2.log n3.log
         raft-trace check --since 07:00 --until 07:05 logs/
         raft-trace check --fail-on warning --output junit trace.ndjson
+        raft-trace check --each runs/*
+        raft-trace check --follow logs/
 
       A violation is reported with its cause and the lines that prove it. Without one, the report shows the leaders and \
       warnings such as a missing quorum. Safety is always checked on the whole input.
@@ -60,7 +62,62 @@ struct Check: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @Flag(
+    help:
+      "Check each argument as a cluster of its own, and print one table, worst first, or one line of JSON per cluster. The exit status is that of the worst cluster."
+  )
+  var each = false
+
+  @Option(
+    help: ArgumentHelp(
+      "With --each, the most clusters to check at a time. (default: the number of processors)",
+      valueName: "count"))
+  var jobs: Int?
+
+  @Flag(
+    help:
+      "Keep reading files and pipes as they grow and are rotated, and print each finding when it appears. Ctrl-C or the end of all pipes prints the summary."
+  )
+  var follow = false
+
+  func validate() throws {
+    if each, follow { throw ValidationError("--each and --follow cannot be combined.") }
+    if each || follow, output != .text, output != .json {
+      throw ValidationError("\(each ? "--each" : "--follow") writes text or json, not \(output.rawValue).")
+    }
+    guard let jobs else { return }
+    guard each else { throw ValidationError("--jobs applies only to --each.") }
+    guard jobs >= 1 else { throw ValidationError("--jobs must be at least 1.") }
+  }
+
+  var policy: ExitPolicy { ExitPolicy(isStrict: strict, failsOnWarning: failOn == .warning) }
+
+  var textOptions: TextOptions {
+    var options = colour.textOptions
+    options.isDetailed = details
+    return options
+  }
+
+  func checkOptions() throws -> CheckOptions {
+    var options = try CheckOptions(
+      reading: input.reading(), layers: judgement.layers(), properties: judgement.chosenProperties())
+    options.statistics?.window = window.window
+    return options
+  }
+
+  func context(of result: CheckResult) -> ReportContext {
+    var context = ReportContext(result)
+    context.readingOptions = input.readingOptions
+    context.failsOnWarning = failOn == .warning
+    return context
+  }
+
   func run() throws {
+    if each { return try CheckOfEach(command: self).run() }
+    if follow {
+      var following = try FollowingCheck(self)
+      return try following.run()
+    }
     let files = try input.resolved()
     // A diagram needs the events once more, when the witnesses are known.
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
@@ -71,14 +128,9 @@ struct Check: ParsableCommand {
     )
     window.noteIfIgnored(by: result.diagnosis.statistics)
     let report = result.report
-    var context = ReportContext(result)
-    context.readingOptions = input.readingOptions
-    context.failsOnWarning = failOn == .warning
+    let context = context(of: result)
     switch output {
-    case .text:
-      var options = colour.textOptions
-      options.isDetailed = details
-      try Console.write(ReportText(report, context: context, options: options).text)
+    case .text: try Console.write(ReportText(report, context: context, options: textOptions).text)
     case .json: try Console.write(ReportJSON(report, context: context).text)
     case .markdown:
       let diagram = try rereadable.flatMap { try self.diagram(of: result, files, $0) }
@@ -88,9 +140,7 @@ struct Check: ParsableCommand {
       let version = RaftTrace.configuration.version
       try Console.write(ReportSARIF(report, context: context, version: version).text)
     }
-    let status = ExitStatus(report, hasBadInput: !result.wasReadToEnd, isStrict: strict)
-    let failsByWarning = failOn == .warning && !result.diagnosis.warnings.isEmpty && status != .malformedInput
-    throw (failsByWarning ? .violates : status).code
+    throw policy.status(of: result).code
   }
 
   /// The events that explain the violation; nil if nothing is violated.

@@ -58,7 +58,12 @@ struct HuntCommand: ParsableCommand {
     hunt.stepMaximum = steps
     hunt.seed = seed
     hunt.workerCount = workers ?? Platform.processorCount
-    let result = hunt.run()
+    let line = ProgressLine(isWanted: false)
+    let result = hunt.run { done in
+      line.show(ProgressBar(done: done, of: walks, .items("walks")))
+      return true
+    }
+    line.end()
     var output: CounterexampleOutput?
     if let find = result.find, let counterexample {
       output = CounterexampleOutput(

@@ -146,12 +146,12 @@ struct CommitQuorum: FactProperty {
   }
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
-    for (violation, configuration) in unwritten.finish() {
+    for (violation, configuration, isPresumed) in unwritten.finish() {
       // A missing write needs no message as evidence, so it counts in a cluster of one server too.
       if configuration.isLasting {
         violations.hold(violation, by: configuration)
       } else {
-        findings.violate(violation)
+        findings.violate(violation, unless: isPresumed ? .writesAreNotLogged : nil)
       }
     }
     violations.publish(&findings)

@@ -1,0 +1,87 @@
+package import TraceFormat
+
+/// Checks files and pipes while they grow, and reports each finding once.
+///
+/// It draws the conclusions of an ordinary check from a copy of its state, so the check itself goes on undisturbed. Time
+/// decides only when a finding is reported.
+package struct LiveCheck {
+  package private(set) var input: FollowedInput
+  private var pass: CheckPass
+  private var violations = ViolationAnnouncer()
+  private var warnings: WarningAnnouncer
+  private var events: [TraceEvent] = []
+  private var hasNewEvents = false
+  private let symbols: TraceSymbols
+
+  /// - Parameter settlingTime: how long a warning must last before it is reported.
+  /// - Throws: why a path cannot be opened.
+  package init(paths: [String], options: CheckOptions, settlingTime: Duration = .seconds(2))
+    throws(ReadingError)
+  {
+    symbols = TraceSymbols()
+    input = try FollowedInput(paths: paths, options: options.reading, symbols: symbols)
+    pass = CheckPass(options, symbols: symbols)
+    warnings = WarningAnnouncer(settlingTime: settlingTime)
+  }
+
+  /// Checks the lines that have arrived, until there are no more or the caller wants to go on.
+  ///
+  /// - Returns: whether there are no more.
+  @discardableResult
+  package mutating func catchUp(while shouldContinue: () -> Bool = { true }) -> Bool {
+    input.poll()
+    repeat {
+      if !readBatch(), input.isDrained { return true }
+    } while shouldContinue()
+    return false
+  }
+
+  package mutating func scanFolders() { input.scanFolders() }
+
+  package mutating func takeNotices() -> [FollowingNotice] { input.takeNotices() }
+
+  /// Whether `review` could find something new.
+  package func needsReview(now: Duration) -> Bool {
+    hasNewEvents || warnings.nextSettling.map { $0 <= now } ?? false
+  }
+
+  /// Passes the new findings to a closure, with the result so far, which is valid only during the call.
+  ///
+  /// - Parameter now: the time since the start.
+  package mutating func review<Output>(now: Duration, _ render: ([LiveFinding], CheckResult) -> Output)
+    -> Output
+  {
+    hasNewEvents = false
+    return symbols.withProvisionalUnions {
+      var copy = pass
+      copy.checker.doubts = input.doubts
+      let result = copy.finish(input)
+      let news =
+        violations.news(in: result.report, excuses: copy.checker.excuses)
+        + warnings.news(in: result.diagnosis.warnings, now: now)
+      if !news.isEmpty { input.locateRotatedFiles() }
+      return render(news, result)
+    }
+  }
+
+  /// Stops reading, and returns the result with the findings that were not reported yet.
+  package mutating func finish() -> (news: [LiveFinding], result: CheckResult) {
+    input.stop()
+    while readBatch() {}
+    input.locateRotatedFiles()
+    pass.checker.doubts = input.doubts
+    let result = pass.finish(input)
+    let news =
+      violations.news(in: result.report, excuses: [:])
+      + warnings.news(in: result.diagnosis.warnings, now: nil)
+    return (news, result)
+  }
+
+  private mutating func readBatch() -> Bool {
+    events.removeAll(keepingCapacity: true)
+    guard let batch = input.read(into: &events) else { return false }
+    pass.consider(events, in: batch)
+    hasNewEvents = hasNewEvents || !events.isEmpty
+    return true
+  }
+}

@@ -1,0 +1,15 @@
+/// A finding that is reported while the input is still growing.
+package enum LiveFinding: Sendable {
+  case violation(Violation)
+  /// A violation unless later lines excuse it.
+  case suspicion(Violation, PossibleExcuse)
+  /// An earlier suspicion that is now proven.
+  case confirmation(Violation)
+  /// An event that no step of Raft explains.
+  case refutation(Refutation)
+  case warning(ClusterWarning)
+  /// An earlier violation or suspicion that later lines have explained.
+  case withdrawal(Violation)
+  /// Further violations of a property are counted but not kept; nil stands for the replay.
+  case limitReached(PropertyName?)
+}

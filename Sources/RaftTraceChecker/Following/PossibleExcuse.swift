@@ -1,0 +1,9 @@
+/// What lines that have not arrived yet could show, so that a violation would be none.
+package enum PossibleExcuse: String, Sendable {
+  /// The other servers also restart without their state, as they do when a cluster is set up again.
+  case clusterRecreated
+  /// The membership was not the only one that the trace has shown so far.
+  case membershipChanged
+  /// A server writes to its disk without logging it.
+  case writesAreNotLogged
+}

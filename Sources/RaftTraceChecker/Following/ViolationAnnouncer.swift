@@ -1,0 +1,75 @@
+import TraceFormat
+
+/// Picks the violations of a growing trace that were not reported before.
+struct ViolationAnnouncer {
+  private struct Announced {
+    var violation: Violation
+    var isProven: Bool
+  }
+
+  private var announced: [Announced] = []
+  private var refutedLines: Set<SourcePosition> = []
+  private var exhausted: Set<PropertyName?> = []
+
+  /// What a report of the lines so far adds to the earlier ones.
+  mutating func news(in report: CheckReport, excuses: [Violation: PossibleExcuse]) -> [LiveFinding] {
+    var news: [LiveFinding] = report.ownRefutations.filter { !refutedLines.contains($0.position) }.map {
+      .refutation($0)
+    }
+    refutedLines.formUnion(report.conformance?.refutations.map(\.position) ?? [])
+    let partners = partners(of: report.violations)
+    let missing = announced.indices.filter { !partners.contains($0) }
+    for (violation, partner) in zip(report.violations, partners) {
+      let excuse = excuses[violation]
+      let wasProven = partner.map { announced[$0].isProven }
+      if wasProven == nil {
+        news.append(excuse.map { .suspicion(violation, $0) } ?? .violation(violation))
+      } else if wasProven == false, excuse == nil {
+        news.append(.confirmation(violation))
+      }
+      let entry = Announced(violation: violation, isProven: wasProven == true || excuse == nil)
+      if let partner { announced[partner] = entry } else { announced.append(entry) }
+    }
+    let full = Self.fullLists(of: report)
+    // A violation may only have lost its place in a full list.
+    let withdrawn = missing.filter { !full.contains(announced[$0].violation.property) }
+    news += withdrawn.map { .withdrawal(announced[$0].violation) }
+    for i in withdrawn.reversed() { announced.remove(at: i) }
+    return news + full.filter { exhausted.insert($0).inserted }.map { .limitReached($0) }
+  }
+
+  /// For each violation, the earlier one that it repeats; more lines can change its witnesses or the order of its servers.
+  private func partners(of violations: [Violation]) -> [Int?] {
+    let likenesses: [(Violation, Violation) -> Bool] = [
+      { $0 == $1 }, { $0.clash == $1.clash },
+      { a, b in
+        if case .twoLeaders(_, _, let first) = a.clash, case .twoLeaders(_, _, let second) = b.clash {
+          return first == second
+        }
+        return a.witnesses.contains { line in b.witnesses.contains { $0.position == line.position } }
+      },
+    ]
+    var partners = [Int?](repeating: nil, count: violations.count)
+    var free = Array(announced.indices)
+    for isAlike in likenesses {
+      for (i, violation) in violations.enumerated() where partners[i] == nil {
+        let place = free.firstIndex { number in
+          let earlier = announced[number].violation
+          return earlier.property == violation.property && earlier.group == violation.group
+            && isAlike(earlier, violation)
+        }
+        partners[i] = place.map { free.remove(at: $0) }
+      }
+    }
+    return partners
+  }
+
+  /// The properties with more violations than the report lists, and nil if that holds for the replay.
+  private static func fullLists(of report: CheckReport) -> [PropertyName?] {
+    let properties: [PropertyName?] = report.properties.filter { property in
+      property.violationCount > report.violations.count { $0.property == property.name }
+    }.map(\.name)
+    let replayIsFull = report.conformance.map { $0.refutationCount > $0.refutations.count } ?? false
+    return properties + (replayIsFull ? [nil] : [])
+  }
+}

@@ -1,0 +1,100 @@
+/// The file that has a path, followed through rotations by renaming and by truncation.
+final class GrowingFile: LiveSource {
+  private typealias Identity = Platform.Status.Identity
+
+  private let path: String
+  private var file: OpenFile
+  private var mark = OpenFile.Mark()
+  /// Whether only zeros were read so far: a writer that keeps its offset leaves a hole in a truncated file.
+  private var isInHole = true
+  /// After a truncation, the copy from which the rest of the old content is read.
+  private var copy: OpenFile?
+  /// The rotated files that existed before `file` was opened.
+  private var olderFiles: Set<Identity>
+  /// Where each earlier file ended, oldest first, and its identity if it still existed then.
+  private var earlier: [(identity: Identity?, end: OpenFile.Mark)] = []
+  private var rotationCount = 0
+
+  /// The number of earlier files whose present names are looked up.
+  private static let earlierMaximum = 64
+
+  init(path: String) throws(ReadingError) {
+    self.path = path
+    olderFiles = Set(Self.rotatedFiles(of: path).map(\.identity))
+    file = try OpenFile(path)
+  }
+
+  func read() throws(ReadingError) -> LiveChunk {
+    // The writer has left the old file once it writes to the new one, so this is asked before the last read.
+    let status = Platform.status(of: path)
+    let isReplaced = status.map { $0.identity != file.identity && $0.length > 0 } ?? false
+    guard let bytes = try (copy ?? file).bytes(after: mark, count: Self.chunkLength) else {
+      copy = copy == nil ? findCopy() : nil
+      return copy == nil ? rotate(.truncated, from: nil) : .bytes([])
+    }
+    mark.advance(past: bytes)
+    if !bytes.isEmpty { return .bytes(withoutHole(bytes)) }
+    if let copy = copy.take() { return rotate(.truncated, from: copy.identity) }
+    return isReplaced ? try openSuccessor() : .nothingYet
+  }
+
+  /// The present path of each earlier file, oldest first; nil if it was deleted or compressed.
+  var earlierPaths: [String?] {
+    let files = Self.rotatedFiles(of: path)
+    let recent = earlier.map { identity, end in
+      // The number of a deleted file may have been given to a new one.
+      files.first { $0.identity == identity && (try? OpenFile($0.path))?.has(end) == true }?.path
+    }
+    return Array(repeating: nil, count: rotationCount - recent.count) + recent
+  }
+
+  /// Whether a file holds lines that were already read from this path.
+  func hasRead(_ identity: Platform.Status.Identity) -> Bool {
+    identity == file.identity || earlier.contains { $0.identity == identity }
+  }
+
+  private func openSuccessor() throws(ReadingError) -> LiveChunk {
+    guard Platform.status(of: path) != nil else { return .nothingYet }
+    let old = file.identity
+    file = try OpenFile(path)
+    let added = Set(Self.rotatedFiles(of: path).map(\.identity)).subtracting(olderFiles)
+    return rotate(added == [old] ? .renamed : .replaced, from: old)
+  }
+
+  private func rotate(_ rotation: Rotation, from identity: Identity?) -> LiveChunk {
+    earlier = earlier.suffix(Self.earlierMaximum - 1) + [(identity, mark)]
+    rotationCount += 1
+    olderFiles = Set(Self.rotatedFiles(of: path).map(\.identity)).subtracting([file.identity])
+    (mark, isInHole) = (OpenFile.Mark(), true)
+    return .rotation(rotation)
+  }
+
+  private func findCopy() -> OpenFile? {
+    Self.rotatedFiles(of: path).lazy.compactMap { try? OpenFile($0.path) }.first { $0.has(self.mark) }
+  }
+
+  private func withoutHole(_ bytes: [UInt8]) -> [UInt8] {
+    guard isInHole else { return bytes }
+    let rest = bytes.drop { $0 == 0 }
+    isInHole = rest.isEmpty
+    return Array(rest)
+  }
+
+  /// Whether a path names a file that rotation made of a log, such as `n1.log.1` or `n1.log.old`.
+  static func isRotated(_ path: String, from log: String) -> Bool {
+    let suffix = path.hasPrefix(log) ? path.dropFirst(log.count) : ""
+    return path != log && (RotatedName(path).log == log || suffix.first.map(".-_~".contains) == true)
+  }
+
+  /// The uncompressed files that rotation made of a log.
+  private static func rotatedFiles(of log: String) -> [(path: String, identity: Identity)] {
+    let prefix = log.lastIndex(of: "/").map { String(log[...$0]) } ?? ""
+    return Folder.names(in: prefix.isEmpty ? "." : prefix).compactMap { name in
+      guard isRotated(prefix + name, from: log),
+        ![".gz", ".zst", ".xz", ".bz2"].contains(where: name.hasSuffix),
+        let status = Platform.status(of: prefix + name), status.kind == .regular
+      else { return nil }
+      return (prefix + name, status.identity)
+    }
+  }
+}

@@ -1,0 +1,71 @@
+/// Bytes that arrive over time, read without waiting for them.
+protocol LiveSource: AnyObject {
+  /// The descriptor that becomes readable when there is more; nil if the source must be polled.
+  var signalingDescriptor: CInt? { get }
+
+  func read() throws(ReadingError) -> LiveChunk
+}
+
+extension LiveSource {
+  var signalingDescriptor: CInt? { nil }
+
+  /// The most bytes of one chunk.
+  static var chunkLength: Int { LineReader.probeLength }
+}
+
+/// What one read of a live source gives.
+enum LiveChunk {
+  case bytes([UInt8])
+  case nothingYet
+  /// The following bytes are the start of a new file.
+  case rotation(Rotation)
+  case end
+}
+
+/// How a followed file was replaced.
+package enum Rotation: String, Sendable {
+  /// The old file was renamed and read to its end, and no other file came between.
+  case renamed
+  /// The old file was deleted or moved away, or another file may have come between.
+  case replaced
+  /// The file was emptied in place.
+  case truncated
+
+  package var mayLoseLines: Bool { self != .renamed }
+}
+
+/// A pipe, a terminal or standard input, which ends when its writers close it.
+final class LivePipe: LiveSource {
+  private let descriptor: CInt
+  private let name: String
+
+  var signalingDescriptor: CInt? { descriptor }
+
+  init(_ descriptor: CInt, name: String) { (self.descriptor, self.name) = (descriptor, name) }
+
+  deinit {
+    if descriptor != Platform.standardInput { try? Platform.close(descriptor) }
+  }
+
+  func read() throws(ReadingError) -> LiveChunk {
+    // A named pipe that has had no writer yet would read as ended, but is not reported as readable.
+    guard Platform.waitForInput([descriptor], milliseconds: 0) else { return .nothingYet }
+    var bytes = [UInt8](repeating: 0, count: 1 << 16)
+    let count: Int
+    do { count = try Platform.read(descriptor, into: &bytes) } catch { throw ReadingError(error, file: name) }
+    return count == 0 ? .end : .bytes(Array(bytes[..<count]))
+  }
+}
+
+/// A file that no longer grows, such as a compressed or rotated one.
+final class FinishedFile: LiveSource {
+  private let source: ByteSource
+
+  init(path: String) throws(ReadingError) { source = try ByteSource(path: path) }
+
+  func read() throws(ReadingError) -> LiveChunk {
+    var bytes = [UInt8](repeating: 0, count: Self.chunkLength)
+    let count = try source.read(into: &bytes, from: 0)
+    return count == 0 ? .end : .bytes(Array(bytes[..<count]))
+  }
+}

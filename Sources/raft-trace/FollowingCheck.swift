@@ -1,0 +1,97 @@
+import ArgumentParser
+import RaftTraceChecker
+import TraceFormat
+import TraceRendering
+
+/// `check --follow`: reports findings as lines arrive, until it is interrupted or all pipes have ended.
+struct FollowingCheck {
+  private let command: Check
+  private var live: LiveCheck
+  private let start = ContinuousClock.now
+
+  private static let pollMilliseconds = 100
+  /// Reviews take at most one part in this many of the time.
+  private static let reviewShare = 10
+
+  init(_ command: Check) throws {
+    self.command = command
+    live = try LiveCheck(paths: command.input.files, options: command.checkOptions())
+  }
+
+  private var now: Duration { start.duration(to: .now) }
+
+  mutating func run() throws {
+    Interruption.beginForService()
+    if Console.isTerminal(Platform.standardError) {
+      Console.say("raft-trace: following the input; press Ctrl-C for the summary")
+    }
+    var (nextReview, nextScan) = (Duration.zero, Duration.zero)
+    var behindSince = now
+    while !Interruption.isWanted {
+      if now >= nextScan {
+        live.scanFolders()
+        nextScan = now + .seconds(1)
+      }
+      let isCaughtUp = catchUp(for: .milliseconds(Self.pollMilliseconds))
+      try writeNotices()
+      if isCaughtUp, live.input.hasEnded { break }
+      // A review of a backlog would be out of date at once, unless the backlog never ends.
+      let isDue = now >= nextReview && (isCaughtUp || now - behindSince > .seconds(5))
+      if isDue, live.needsReview(now: now) {
+        let begin = now
+        try Console.write(live.review(now: begin) { [command] in Self.text(of: $0, in: $1, command) })
+        nextReview = now + max((now - begin) * (Self.reviewShare - 1), .milliseconds(Self.pollMilliseconds))
+      }
+      guard isCaughtUp else { continue }
+      behindSince = now
+      live.input.wait(milliseconds: Self.pollMilliseconds)
+    }
+    try finish()
+  }
+
+  private mutating func catchUp(for time: Duration) -> Bool {
+    let deadline = ContinuousClock.now + time
+    return live.catchUp { .now < deadline }
+  }
+
+  private mutating func finish() throws {
+    live.scanFolders()
+    _ = catchUp(for: .seconds(2))
+    let (news, result) = live.finish()
+    try writeNotices()
+    for name in live.input.skippedFiles {
+      Console.say(
+        "raft-trace: skipped \(ReadingError.escape(name)), which is in no format that can be followed")
+    }
+    if result.files.isEmpty, let refusal = result.refusals.first { throw refusal }
+    for refusal in result.refusals { Console.say("raft-trace: \(refusal)") }
+    try Console.write(Self.text(of: news, in: result, command))
+    let (status, gaps) = (command.policy.status(of: result), live.input.gapCount)
+    if command.output == .json {
+      try Console.write(LiveJSON.summary(of: result, gaps: gaps, exitStatus: Int(status.rawValue)))
+    } else {
+      try Console.write(
+        ReportText(result.report, context: command.context(of: result), options: command.textOptions).text)
+      if gaps > 0 {
+        try Console.write(
+          "The input has \(Numerals.count(gaps, "gap")) at which lines may be lost and were not checked.\n")
+      }
+    }
+    throw status.code
+  }
+
+  private static func text(of news: [LiveFinding], in result: CheckResult, _ command: Check) -> String {
+    command.output == .json
+      ? LiveJSON.text(of: news, in: result) : LiveText(result, options: command.textOptions).text(of: news)
+  }
+
+  private mutating func writeNotices() throws {
+    for notice in live.takeNotices() {
+      if command.output == .json {
+        try Console.write(LiveJSON.line(of: notice))
+      } else {
+        Console.say("raft-trace: \(notice)")
+      }
+    }
+  }
+}
