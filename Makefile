@@ -16,7 +16,7 @@ RELEASE = .build/release/raft-trace
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-swift test-browser fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-swift test-browser test-spark spark-tools fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -46,6 +46,14 @@ fuzz: dependencies
 fuzz-briefly:
 	rm -rf .build/debug/fuzzing
 	STEP=8 Tests/fuzz .build/debug -seed=1 -keep_seed=1 -max_total_time=20
+
+# The Spark job on two executor processes. RAFT_TRACE names an executable that is already built.
+test-spark: spark-tools $(if $(RAFT_TRACE),,build)
+	.build-spark/bin/pytest -q integrations/spark
+
+# Java and PySpark. Installing them needs no build, so it can overlap one.
+spark-tools:
+	@integrations/spark/install
 
 # The diagrams and screenshots of the README and the manual.
 images: build tools
@@ -80,16 +88,18 @@ build: dependencies
 without-graphviz: dependencies
 	$(BUILD) --disable-default-traits --product raft-trace --scratch-path .build-without-graphviz
 
-lint: tools
+lint: tools spark-tools
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
 	@Packaging/require-tool shellcheck shellcheck
-	shellcheck .ci/run Tests/Browser/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
+	shellcheck .ci/run Tests/Browser/install integrations/spark/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
 	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/*/Page
 	@Packaging/require-tool tsc node-typescript
 	tsc -p .
 	$(PYTOOL)/ruff check Tests/Browser
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest|diagram_inputs)' Tests/Browser
+	$(PYTOOL)/ruff check integrations/spark
+	$(PYTOOL)/mypy --strict --cache-dir .build-spark/mypy --python-executable .build-spark/bin/python integrations/spark/*.py
 
 # Chromium, Playwright, Mermaid and the Python linters.
 tools:
@@ -104,4 +114,4 @@ protobuf:
 	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser dist raft-trace-demo*
+	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser .build-spark dist raft-trace-demo*
