@@ -36,7 +36,7 @@ struct SpecMessage {
   private mutating func gather(_ pairs: [SpecValue.Pair]) {
     for pair in pairs {
       guard case .text(let name) = pair.key else { continue }
-      if name == "mterm" { hasFieldsOfRaftTLA = true }
+      if name == "mterm" || name == "mTerm" || name == "m_term" { hasFieldsOfRaftTLA = true }
       guard let field = reading.vocabulary.messageField(SpecWord(name)) else {
         hasUnknownField = true
         continue

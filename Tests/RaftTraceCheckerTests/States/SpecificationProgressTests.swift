@@ -49,6 +49,7 @@ struct SpecificationProgressTests {
     "The indices may regress in raft.tla, and between the labels of PlusCal",
     arguments: [
       #"messages |-> ([mtype |-> RequestVoteRequest, mterm |-> 1, msource |-> a, mdest |-> b] :> 0)"#,
+      #"messages |-> ([m_type |-> RequestVoteRequest, m_term |-> 1, m_source |-> a, m_dest |-> b] :> 0)"#,
       #"pc |-> (a :> "x" @@ b :> "x")"#,
     ])
   func regress(_ variable: String) throws {
@@ -82,5 +83,30 @@ struct SpecificationProgressTests {
     }
     #expect(try violated(lastLog: "<<>>") == [.leaderCompleteness])
     #expect(try violated(lastLog: "<<1>>") == [])
+  }
+
+  /// Checks a run with a stale leader of term 1, in which 2 commits entry 1 in term 2 and then 3 is elected.
+  private func violated(staleLog: String, element: String, lastLog: String) throws -> [PropertyName] {
+    func state(_ terms: String, _ roles: String, _ logs: String, _ committed: String = "") -> String {
+      "currentTerm |-> <<\(terms)>>, state |-> <<\(roles)>>, log |-> <<\(logs)>>, committed |-> {\(committed)}"
+    }
+    let logs = "\(staleLog), <<2>>, \(lastLog)"
+    return try check([
+      state("0, 0, 0", "Secondary, Secondary, Secondary", "<<>>, <<>>, <<>>"),
+      state("1, 1, 0", "Primary, Secondary, Secondary", "<<>>, <<>>, <<>>"),
+      state("1, 1, 0", "Primary, Secondary, Secondary", "\(staleLog), <<>>, <<>>"),
+      state("1, 2, 2", "Primary, Primary, Secondary", "\(staleLog), <<>>, <<>>"),
+      state("1, 2, 2", "Primary, Primary, Secondary", logs),
+      state("1, 2, 2", "Primary, Primary, Secondary", logs, element),
+      state("1, 3, 3", "Primary, Secondary, Primary", logs, element),
+    ]).violations.map(\.property)
+  }
+
+  @Test(
+    "The logs decide whether a tuple begins with the index or the term", arguments: ["<<1, 2>>", "<<2, 1>>"])
+  func tupleOrder(_ element: String) throws {
+    #expect(try violated(staleLog: "<<1>>", element: element, lastLog: "<<>>") == [.leaderCompleteness])
+    // Here the other order names an entry of the stale leader, which is not committed.
+    #expect(try violated(staleLog: "<<1, 1>>", element: element, lastLog: "<<2>>") == [])
   }
 }
