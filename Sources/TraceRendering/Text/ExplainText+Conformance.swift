@@ -34,9 +34,13 @@ extension ExplainText {
     let follower = rule.formula.contains("(j)") ? " j is a follower," : ""
     page.flow(
       [TextSpan("i is the server,\(follower) and ′ marks a value after the step.", .remark)], indent: 2)
+    if let caveat = rule.caveat { page.flow([TextSpan(caveat)], indent: 2) }
     page.blank()
     for file in rule.sourceFiles {
       page.flow([TextSpan("Checked in", .heading), TextSpan(file, .location)])
+    }
+    if let file = rule.partialSourceFile {
+      page.flow([TextSpan("For server logs, in", .heading), TextSpan(file, .location)])
     }
     if let shared = rule.sharedCondition {
       page.flow(

@@ -56,7 +56,7 @@ extension ReportText {
 
   func shown(_ refutation: Refutation) -> TextSpan {
     let group = report.groups > 1 ? "group \(sentences.name(refutation.group)): " : ""
-    return TextSpan(group + sentences.sentence(refutation.shown, of: refutation.server))
+    return TextSpan(group + sentences.wrongStep(of: refutation))
   }
 
   private func writeNearMisses(_ refutation: Refutation, to page: inout TextPage) {

@@ -12,6 +12,14 @@ extension PartialServer {
 
   mutating func change(to new: Role, _ event: TraceEvent, _ check: inout LineCheck) {
     let shown = event.termAfter
+    if !event.alwaysLogs.isEmpty {
+      if !declaredRoles.contains(new) { declaredRoles.append(new) }
+    } else if shown == nil, declaredRoles.contains(new) {
+      // The application may announce the library's change again, from another thread and after the next change.
+      if role?.value != new { (role, election) = (nil, nil) }
+      term?.logged = LoggedSteps()
+      return
+    }
     var statement = Statement.roleIs(new, Observed(shown))
     switch new {
     case .leader:

@@ -34,6 +34,8 @@ struct PartialServer {
   var configuration: Fact<ConfigurationID>?
   /// The start of the process, as long as it cannot have been leader.
   var startWithoutLeadership: Witness?
+  /// The roles that the process has entered in a line that declares logged steps.
+  var declaredRoles: [Role] = []
 
   /// The current term, if no step without a line can have changed it.
   var exactTerm: Term? { term?.logged.contains(.termChange) == true ? term?.value : nil }
@@ -104,4 +106,10 @@ struct LineCheck {
   var rejection: (shown: Statement, nearMiss: NearMiss, step: MissingStep, causes: [Witness])?
 
   func areOne(_ a: ServerID, _ b: ServerID) -> Bool { symbols.canonical(a) == symbols.canonical(b) }
+
+  /// Whether a server that has voted may show this vote in the same term; it may not show that it has none.
+  func mayVote(for candidate: ServerID?, votedFor: ServerID) -> Bool {
+    guard let candidate else { return false }
+    return RaftCondition.mayVote(for: symbols.canonical(candidate), votedFor: symbols.canonical(votedFor))
+  }
 }

@@ -94,7 +94,7 @@ extension PartialServer {
     guard let known = vote else { return }
     check.facts += 1
     guard known.value.term == ballot.term, let given = known.value.candidate,
-      ballot.candidate.map({ check.areOne($0, given) }) != true
+      !check.mayVote(for: ballot.candidate, votedFor: given)
     else { return }
     reject(
       statement, NearMiss(.voteIsKept, expected: .server(given), found: .server(ballot.candidate)),

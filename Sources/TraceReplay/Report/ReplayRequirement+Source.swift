@@ -30,4 +30,18 @@ extension ReplayRequirement {
       }
     return names.map { "Sources/TraceReplay/Rules/\($0).swift" }
   }
+
+  /// The file that checks the requirement in server logs, from the package's root; nil if they are not checked for it.
+  package var partialSourceFile: String? {
+    let name: String? =
+      switch self {
+      case .termDoesNotFall, .termIsExplained, .candidateRaisesTerm: "PartialTerms"
+      case .voteIsAsked, .voteIsKept: "PartialVotes"
+      case .candidateYieldsToLeader, .leaderKeepsLog, .senderIsLeader, .senderIsCandidate,
+        .leaderWasCandidate, .leaderHasVotes, .campaignerIsFollowerOrCandidate:
+        "PartialRoles"
+      default: nil
+      }
+    return name.map { "Sources/TraceReplay/Partial/\($0).swift" }
+  }
 }

@@ -53,6 +53,21 @@ public struct ReplayRule: Hashable, Sendable {
   /// Whether `ReplayRequirement` has no case for it.
   package var isExtended: Bool { extended != nil }
 
+  /// The leader's variable for a follower that the requirement constrains, if it is about replication progress.
+  package var progressVariable: String? {
+    switch extended {
+    case .matchWasAcknowledged?, .matchWithinLog?, .matchDoesNotFall?: "matchIndex"
+    case .nextAboveMatch?: "nextIndex"
+    default: nil
+    }
+  }
+
+  /// What a reader must know about a requirement that some safe implementations do not meet.
+  package var caveat: String? {
+    guard extended == .matchDoesNotFall || extended == .nextAboveMatch else { return nil }
+    return "This alone does not break safety: raft.tla lets a late response lower nextIndex and matchIndex."
+  }
+
   /// The file with the model's version of the step, from the package's root.
   package var stepFile: String { extended?.details.step.file ?? requirement.step.sourceFile }
 
@@ -60,6 +75,9 @@ public struct ReplayRule: Hashable, Sendable {
   package var sourceFiles: [String] {
     extended.map { ["Sources/TraceReplay/Rules/\($0.details.file).swift"] } ?? requirement.sourceFiles
   }
+
+  /// The file that tests the requirement in server logs, if they are checked for it.
+  package var partialSourceFile: String? { extended == nil ? requirement.partialSourceFile : nil }
 
   /// The function that both the replay and the model call to evaluate the requirement, if there is one.
   package var sharedCondition: (function: String, file: String)? {

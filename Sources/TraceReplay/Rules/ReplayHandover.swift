@@ -34,10 +34,7 @@ extension Replay {
       latest.position.index <= commit
     else { return }
     findings.tested()
-    let members = symbols[latest.configuration]
-    guard !(members.voters + members.outgoingVoters + members.learners).contains(line.event.server) else {
-      return
-    }
+    guard isOutsideConfiguration(line.event.server, line) else { return }
     findings.refute(
       line, .leads(term),
       [NearMiss(extended: .removedLeaderStepsDown, expected: .role(.follower), found: .role(.leader))],

@@ -44,14 +44,22 @@ extension Replay {
     }
     if let earlier, match < earlier {
       // The follower may have a new disk, or may have been added again in a change that the trace does not show.
+      // A leader may also drop the progress of a server that is not a member.
       let mayBeNew = line.dialect.reusesIdentities || match == .zero && !line.showsConfiguration
-      return mayBeNew ? [] : miss(.matchDoesNotFall, earlier)
+      return mayBeNew || isOutsideConfiguration(follower, line) ? [] : miss(.matchDoesNotFall, earlier)
     }
     if line.showsEveryCause, let acknowledged = acknowledgedIndex(of: follower, line), match > acknowledged {
       return miss(.matchWasAcknowledged, acknowledged)
     }
     if let last = servers[s].log.last, match > last { return miss(.matchWithinLog, last) }
     return []
+  }
+
+  /// Whether a server is known not to be a member of the configuration in use.
+  func isOutsideConfiguration(_ server: ServerID, _ line: ReplayLine) -> Bool {
+    guard let configuration = servers[line.slot].configuration else { return false }
+    let members = symbols[configuration]
+    return !(members.voters + members.outgoingVoters + members.learners).contains(server)
   }
 
   /// Tests a heartbeat that makes its receiver commit without a consistency check, as etcd's heartbeats do.

@@ -155,6 +155,20 @@ struct LogReplayTests {
     try expect(lines, lacks: .voteRequest, .voteIsAsked, table: try table("voteRequest"))
   }
 
+  @Test("An application may announce a win after the library has logged the step-down")
+  func lateAnnouncement() throws {
+    let steps = [
+      #"entering candidate state: node="Node at a:1 [Candidate]" term=2"#,
+      #"entering leader state: leader="Node at a:1 [Leader]""#,
+      #"entering follower state: follower="Node at a:1 [Follower]" leader="#,
+      #"entering leader state: leader="Node at a:1 [Leader]""#,
+    ].enumerated().map { "2031-03-07T10:00:1\($0.offset + 1).100Z [INFO]  raft: \($0.element)" }
+    let late = "I0307 10:00:13.200000 raft_hashicorp.go:60 is leader true change event:  => a:1"
+    let result = try check(steps.prefix(3) + [late], isWhole: true)
+    #expect(result.report.events == 4 && result.verdict != .violates)
+    try expect(steps, lacks: .becomeCandidate, .leaderWasCandidate)
+  }
+
   @Test("An unknown step is an error that names its line")
   func unknownStep() {
     let error = #expect(throws: MappingError.self) { try table("[election]") }

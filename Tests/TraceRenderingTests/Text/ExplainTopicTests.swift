@@ -52,6 +52,11 @@ struct ExplainTopicTests {
   @Test("A requirement names the files that check it", arguments: ReplayRule.all)
   func requirementSource(_ rule: ReplayRule) throws {
     for file in rule.sourceFiles { #expect(try PackageFile.text(file).contains(".\(rule.name)")) }
+    let partialFiles = try ["Terms", "Votes", "Roles"].map {
+      "Sources/TraceReplay/Partial/Partial\($0).swift"
+    }
+    .filter { try PackageFile.text($0).contains(".\(rule.name)") }
+    #expect(partialFiles.first == rule.partialSourceFile)
     #expect(try PackageFile.text(rule.stepFile).contains(" func "))
     guard let shared = rule.sharedCondition else { return }
     #expect(try PackageFile.text(shared.file).contains(" func \(shared.function)"))

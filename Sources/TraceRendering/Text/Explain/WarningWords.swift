@@ -283,7 +283,7 @@ extension WarningWords {
         causes:
           "Either lines were filtered out or lost, or the server violated Raft. If the logs are whole, --complete makes this a violation.",
         remedy:
-          "Get the unfiltered log, including its rotated files, and check it with --complete. Do not use --complete if the log level changed while the server ran."
+          "Get the unfiltered log, including its rotated files, and check it with --complete. Do not use --complete if the log level changed while the server ran. The option has no effect on a file with lines that cannot be parsed or assigned to a server."
       )
     case .clockSkew:
       self.init(

@@ -11,10 +11,20 @@ extension Sentences {
 
   /// Why a refuted line is wrong, on one line and without a full stop.
   public func sentence(_ refutation: Refutation) -> String {
-    let shown = sentence(refutation.shown, of: refutation.server)
+    let shown = wrongStep(of: refutation)
     guard let nearest = refutation.nearMisses.first else { return "\(shown), which no step of Raft explains" }
     let missing = refutation.missingStep.map { "; \(absence(of: $0))" } ?? ""
     return "\(shown), but \(nearest.rule.stepName) \(sentence(nearest))\(missing)"
+  }
+
+  /// What a refuted line shows that Raft does not allow.
+  ///
+  /// For replication progress that is the leader's new index, and not the event that carries it.
+  func wrongStep(of refutation: Refutation) -> String {
+    guard let nearest = refutation.nearMisses.first, let variable = nearest.rule.progressVariable,
+      let follower = nearest.follower, case .index(let index)? = nearest.found
+    else { return sentence(refutation.shown, of: refutation.server) }
+    return "\(name(refutation.server))'s \(variable) for \(name(follower)) is \(index)"
   }
 
   /// What the replay could not judge, and why.

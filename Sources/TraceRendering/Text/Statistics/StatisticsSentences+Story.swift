@@ -16,7 +16,8 @@ extension StatisticsSentences {
     switch story.cause {
     case .unknown: return nil
     case .wrongStep(let witness):
-      let step = sentences.sentence(witness.statement, of: witness.server)
+      var step = sentences.sentence(witness.statement, of: witness.server)
+      if case .refutation(let refutation) = story.subject { step = sentences.wrongStep(of: refutation) }
       return CauseWords(text: "\(step), which Raft does not allow here.", isCertain: true)
     case .restarts(let servers):
       let who = Numerals.list(servers.map { name($0) }.sorted(by: NaturalOrder.isBefore), "or")

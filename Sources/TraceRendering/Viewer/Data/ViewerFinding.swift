@@ -64,7 +64,7 @@ struct ViewerFinding {
       details = [("Rule:", "\(rule.sentence) (\(rule.reference)).")]
     case .step(let refutation):
       headline =
-        sentences.sentence(refutation.shown, of: refutation.server) + ", which Raft does not allow here"
+        sentences.wrongStep(of: refutation) + ", which Raft does not allow here"
       details = refutation.nearMisses.prefix(2).map { nearMiss in
         let requirement = nearMiss.rule
         let server =

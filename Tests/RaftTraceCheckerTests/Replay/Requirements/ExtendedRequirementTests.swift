@@ -182,6 +182,16 @@ struct ExtendedRequirementTests {
     #expect(try rejected(pair.shared + pair.wrong, divergences: pair.divergences, showsMessages: false) == [])
   }
 
+  @Test("A leader may reset the progress of a server that is not a member")
+  func nonMember() throws {
+    let lines = [Self.ack(2), Self.match(2), Self.match(0)]
+    let ofOutsider = lines.map {
+      $0.replacing(#""from":"b""#, with: #""from":"d""#).replacing(#"{"b":"#, with: #"{"d":"#)
+    }
+    #expect(try rejected(Self.leader + lines, divergences: "") == ["8 matchDoesNotFall"])
+    #expect(try rejected(Self.leader + ofOutsider, divergences: "") == [])
+  }
+
   @Test("A follower that obeys a wrong heartbeat is not blamed")
   func sender() throws {
     let state = #"{"currentTerm":2,"role":"follower","lastLogIndex":1,"commitIndex":0}"#
