@@ -12,7 +12,7 @@ struct Clock {
     let reports = group.troubles([.clockDifference])
     var offsets: [Finding] = []
     var areBounded = false
-    for (i, first) in group.servers.enumerated() {
+    for (i, first) in group.servers.enumerated() where !group.offsets.isEmpty {
       for second in group.servers[(i + 1)...] {
         let bounds = group.offsets.bounds(from: first.server, to: second.server)
         guard bounds.isConsistent, let lower = bounds.lower, let upper = bounds.upper else { continue }

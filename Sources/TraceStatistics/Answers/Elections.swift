@@ -164,8 +164,11 @@ struct Elections {
   }
 
   private func storm() -> Finding? {
-    let excused = excused
-    return group.servers.compactMap { longestStorm(of: $0, excused) }.max {
+    let excused = excused.sorted()
+    let lasting = group.leaderTerms.filter {
+      $0.begin.duration(to: $0.last ?? $0.begin).value ?? 0 > options.stormWindow / 3
+    }.map(\.term).sorted()
+    return group.servers.compactMap { longestStorm(of: $0, excused, lasting: lasting) }.max {
       ($0.count ?? 0) < ($1.count ?? 0)
     }
   }
@@ -177,7 +180,7 @@ struct Elections {
   ///
   /// Those that a server passes over may be older than its lines, and so may the term of its first one. They count where it had seen
   /// the election of the term before them, and they came no faster than timers fire: then lines are left out, as in an excerpt.
-  private func rises(of history: ServerRecord, _ excused: Set<Term>) -> [Rise] {
+  private func rises(of history: ServerRecord, _ excused: [Term]) -> [Rise] {
     // Every cluster begins with a first term.
     var latest = max(history.segments.first?.term ?? .zero, Term(1))
     var latestRise: Stamp?
@@ -190,10 +193,12 @@ struct Elections {
         let time = latestRise?.duration(to: segment.begin).value,
         step <= time / Self.timeoutMinimum
       {
-        count = Int(step) - excused.count { $0 > latest && $0 < term }
+        count = Int(step) - excused.count(between: latest, and: term)
       }
       (latest, latestRise) = (term, segment.begin)
-      if !excused.contains(term), group.period.overlaps([segment.begin.position]) {
+      if excused.dropFirst(excused.partitioningIndex { $0 >= term }).first != term,
+        group.period.overlaps([segment.begin.position])
+      {
         rises.append((term, segment.begin, count))
       }
     }
@@ -204,14 +209,13 @@ struct Elections {
   private static let timeoutMinimum: Int64 = 150_000_000
 
   /// The stretch of one server's lines in which most terms began, any three in a row within the window.
-  private func longestStorm(of history: ServerRecord, _ excused: Set<Term>) -> Finding? {
+  ///
+  /// Both lists of terms are sorted.
+  private func longestStorm(of history: ServerRecord, _ excused: [Term], lasting: [Term]) -> Finding? {
     let rises = rises(of: history, excused)
-    let lasting = group.leaderTerms.filter {
-      $0.begin.duration(to: $0.last ?? $0.begin).value ?? 0 > options.stormWindow / 3
-    }.map(\.term)
     // A leader that lasted ends a storm.
     func isDense(_ i: Int) -> Bool {
-      !lasting.contains { $0 > rises[i - 1].term && $0 < rises[i].term }
+      lasting.count(between: rises[i - 1].term, and: rises[i].term) == 0
         && (rises[i - 1].stamp.duration(to: rises[i].stamp).value ?? 0) / Int64(rises[i].count)
           <= options.stormWindow
     }
@@ -246,5 +250,12 @@ struct Elections {
       $0.duration = DurationBounds(lower: duration, upper: duration, clock: history.server)
       $0.evidence = [rises[best.from].stamp.position, rises[best.to].stamp.position]
     }
+  }
+}
+
+extension [Term] {
+  /// The number of sorted terms that lie strictly between two terms, of which the first is the lower.
+  fileprivate func count(between low: Term, and high: Term) -> Int {
+    partitioningIndex { $0 >= high } - partitioningIndex { $0 > low }
   }
 }

@@ -43,6 +43,9 @@ struct ClockOffsets {
     close(over: servers.map(\.server))
   }
 
+  /// Whether no two clocks are related.
+  var isEmpty: Bool { delays.isEmpty }
+
   private mutating func pairVotes(_ servers: [ServerRecord]) {
     var sent: [Sending: Int64?] = [:]
     var received: [Sending: Int64?] = [:]

@@ -49,12 +49,7 @@ struct FollowingSegments {
   /// The segments without a term that began in a period of the common clock, after `sortByTime`.
   func placesWithoutTerm(of leader: ServerID, from: Int64, to end: Int64) -> [Place] {
     let all = byTime[leader] ?? []
-    var (low, high) = (0, all.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if all[middle].begin < from { low = middle + 1 } else { high = middle }
-    }
-    return all[low...].prefix { $0.begin < end }.map(\.place)
+    return all[all.partitioningIndex { $0.begin >= from }...].prefix { $0.begin < end }.map(\.place)
   }
 
   /// - Parameter shifts: for each server, what turns its clock into the common one, in nanoseconds.
