@@ -9,6 +9,8 @@ struct LineOrder {
   private var rises = 0
   private var falls = 0
   private var equals = 0
+  /// In nanoseconds. A date without a year is read as one in 2000, and must not be compared with a full date.
+  private static let startOf2001: Int64 = 978_307_200_000_000_000
 
   /// Whether the times of the lines fall as a rule: twice at least, or once in an excerpt that has
   /// lines of one time, and in which no time rises.
@@ -16,7 +18,7 @@ struct LineOrder {
     var order = LineOrder()
     for line in prefix.nonEmptyLines {
       if let time = TimeText.first(in: line.span) {
-        order.add(time, to: \.dated)
+        order.add(time, to: time < startOf2001 ? \.undated : \.dated)
       } else if let time = TimeText.syslogDate(in: line.span) {
         order.add(time, to: \.undated)
       }

@@ -39,6 +39,12 @@ import Testing
     #expect(try Self.terms([Self.lines[0], later, Self.lines[0]]).map(\.line) == [1, 2, 3])
   }
 
+  @Test("A date without a year is not earlier than a full date")
+  func mixedDates() {
+    let text = "2031-03-07T10:00:10Z a\n2031-03-07T10:00:10Z b\nI0307 10:00:13.200000 c\n"
+    #expect(!LineOrder.isNewestFirst(Array(text.utf8)))
+  }
+
   @Test("Nanoseconds since 1970 are times too")
   func nanoseconds() {
     let lines = (0..<6).map {
