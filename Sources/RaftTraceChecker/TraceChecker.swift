@@ -47,7 +47,7 @@ public struct TraceChecker {
       switch note {
       case .gap: noteGap(dialect: batch.dialect, input: source)
       case .assumedStart: suspicions.hasAssumedStarts = true
-      case .unread: break
+      case .unread, .unreadElection: break
       }
     }
     if properties?.hasViolationWithPayloads == true { symbols.payloadTexts.forgetsOldCommands = false }

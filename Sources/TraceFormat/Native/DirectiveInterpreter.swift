@@ -30,6 +30,9 @@ struct DirectiveInterpreter {
       section = TraceSection(source: directive.source, notes: [.assumedStart(location: strings[.at])])
       if tally.assumedStarts.count < ReadingTally.assumedStartMaximum { tally.assumedStarts.append(line) }
     case .unread: section.notes = [.unread(reason: strings[.reason] ?? "")]
+    case .unreadElection:
+      section = TraceSection(source: directive.source, notes: [.unreadElection(location: strings[.at])])
+      tally.unreadElectionLines.add(.lostInConversion, line: line)
     case .sameServer: symbols.unite(server, other)
     case .alias: symbols.addOtherName(strings[.name] ?? "", of: server)
     case .ambiguous: symbols.doubt(server, other)

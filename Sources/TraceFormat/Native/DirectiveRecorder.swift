@@ -36,6 +36,8 @@ struct DirectiveRecorder {
       return NativeDirective(.gap, source: source, [.at: location])
     case .assumedStart(let location): return NativeDirective(.assumedStart, source: source, [.at: location])
     case .unread(let reason): return NativeDirective(.unread, [.reason: reason])
+    case .unreadElection(let location):
+      return NativeDirective(.unreadElection, source: source, [.at: location])
     }
   }
 

@@ -3,12 +3,12 @@
 /// Normative: `Documentation/TraceFormat.md`.
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
-    case source, gap, assumedStart, unread, sameServer, alias, ambiguous, displayName, reversed
+    case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName, reversed
 
     fileprivate var required: [DirectiveKey] {
       switch self {
       case .source: [.dialect]
-      case .gap, .assumedStart: []
+      case .gap, .assumedStart, .unreadElection: []
       case .unread: [.reason]
       case .sameServer, .ambiguous: [.server, .other]
       case .alias: [.server, .name]
@@ -20,7 +20,7 @@ struct NativeDirective: Equatable {
     fileprivate var optional: [DirectiveKey] {
       switch self {
       case .source: [.source]
-      case .gap, .assumedStart: [.source, .at]
+      case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
       case .unread, .sameServer, .alias, .ambiguous, .reversed: []
       }

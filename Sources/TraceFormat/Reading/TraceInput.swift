@@ -260,6 +260,9 @@ public struct TraceInput {
     files[next].tally.unreadElectionLines.add(sources[next].unread)
     if batch.dialect.isOrdered { sources[next].wasOrdered = true }
     if sources[next].hasEnded { batch.doubts = doubts(of: next) }
+    for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {
+      batch.notes.append((batch.source, .unreadElection(location: "\(name):\(lines.firstLine)")))
+    }
     for event in events[start...] { sources[next].progress.advance(past: event) }
     symbols.logOwners.note(events[start...])
     if sources[next].hasEnded { goOn(from: next) } else { queue.add(next, at: sources[next].progress) }

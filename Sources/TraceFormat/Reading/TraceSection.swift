@@ -6,6 +6,8 @@ package enum ReadingNote: Equatable, Sendable {
   case assumedStart(location: String?)
   /// Part of the input was not read, for this reason.
   case unread(reason: String)
+  /// Lines about elections were not read. The location is that of the first.
+  case unreadElection(location: String?)
 }
 
 /// The origin of the latest batch of a file that was converted from several sources.

@@ -10,6 +10,8 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case unparsed
     /// The message is known, but the text around it is not.
     case unknownFormat
+    /// A converted trace records that its input had such lines.
+    case lostInConversion
   }
 
   package private(set) var count = 0

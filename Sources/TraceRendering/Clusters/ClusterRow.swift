@@ -84,7 +84,8 @@ package struct ClusterRow: Sendable {
     case nil: break
     }
     if let warning = result.diagnosis.warnings.first {
-      return (warning.name.rawValue, StatisticsSentences(context).title(warning))
+      let label = result.report.isGuess ? "a guess: " : ""
+      return (warning.name.rawValue, label + StatisticsSentences(context).title(warning))
     }
     let report = result.report
     guard report.verdict == .conforms else {

@@ -31,6 +31,8 @@ extension CheckReport.Reservation {
         + "Pass one file per server, or keep the pod or host name on each line."
     case .truncated: "may be truncated. Pass the whole log, including its final newline."
     case .unparsed: "is malformed. Repair the line, or copy the log again."
+    case .lostInConversion:
+      "records that the conversion could not read such lines. Check the original logs to see why."
     case .unknownFormat:
       "has an election message in an unknown wrapper or line format. Pass the log as the server wrote it."
     }
