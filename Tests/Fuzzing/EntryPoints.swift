@@ -1,3 +1,18 @@
+import Foundation
+
+/// Writes more seeds to the folder that FORM_SEEDS names, and exits, instead of fuzzing.
+@_cdecl("LLVMFuzzerInitialize")
+public func initialize(_ count: UnsafeMutableRawPointer, _ arguments: UnsafeMutableRawPointer) -> CInt {
+  let environment = ProcessInfo.processInfo.environment
+  guard let folder = environment["FORM_SEEDS"] else { return 0 }
+  do {
+    try FormSeeds.write(to: folder, step: environment["STEP"].flatMap { Int($0) } ?? 1)
+  } catch {
+    fatalError("\(error)")
+  }
+  exit(0)
+}
+
 /// Reads one input; libFuzzer reports it if this traps, hangs or exhausts memory.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func testOneInput(_ data: UnsafePointer<UInt8>, _ size: Int) -> CInt {

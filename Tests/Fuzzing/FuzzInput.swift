@@ -56,8 +56,12 @@ struct FuzzInput {
     guard !files.isEmpty else { return }
     var options = ReadingOptions(table: table, skipsBadLines: !length.isMultiple(of: 4))
     options.assumesWholeLogs = length.isMultiple(of: 3)
-    let sources = files.enumerated().map { ByteSource(bytes: $1, name: "n\($0 + 1).log") }
-    let result = try TraceChecker.check(sources: sources, options: CheckOptions(reading: options))
+    // Archives and folders are opened by their paths.
+    let stored = files.enumerated().map { StoredFile("n\($0 + 1).log", $1) }
+    guard let folder = try? ScratchFolder(stored) else { fatalError("cannot write to the temporary folder") }
+    defer { withExtendedLifetime(folder) {} }
+    let paths = length.isMultiple(of: 5) ? [folder.path] : stored.map { "\(folder.path)/\($0.path)" }
+    let result = try TraceChecker.check(paths: paths, options: CheckOptions(reading: options))
     _ = (result.violations, result.servers, result.readErrors.map(\.description))
   }
 }
