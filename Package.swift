@@ -79,7 +79,8 @@ let package = Package(
     library("TraceReplay", ["TraceCore", "TraceEvidence"]),
 
     library(
-      "TraceFormat", ["TraceCore", "TraceIO", "MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
+      "TraceFormat",
+      ["TraceCore", "TraceEvidence", "TraceIO", "MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
     library(
       "RaftTraceChecker",
       [

@@ -6,6 +6,8 @@ public struct InputFiles: Sendable {
   public enum Omission: Equatable, Sendable {
     /// Files of a folder or an archive that no format recognizes, such as notes beside the logs.
     case unrecognized(names: [String], folder: String)
+    /// Sub-folders with traces that may be from another run than the files beside them, such as `old/`.
+    case subfolders(names: [String], folder: String)
     case namedTwice(String)
     /// A file with the same content as an earlier one, such as `n1 (1).log`.
     case copy(String, of: String)
@@ -18,7 +20,8 @@ public struct InputFiles: Sendable {
   /// Keeps the members of archives readable by their paths.
   private var tree: InputTree
 
-  /// - Throws: `unreadable` for a folder or an archive that holds no trace.
+  /// - Throws: `unreadable` for a folder or an archive that holds no trace; `malformed` if its sub-folders may be
+  ///   separate runs.
   public init(_ paths: [String], options: ReadingOptions = ReadingOptions()) throws(ReadingError) {
     try self.init(paths, options: options, limits: InputLimits())
   }
@@ -66,7 +69,9 @@ public struct InputFiles: Sendable {
     if !selection.skippedNames.isEmpty {
       omissions.append(.unrecognized(names: selection.skippedNames, folder: name))
     }
-    return selection.traces
+    let run = try RunSelection(selection.traces, below: name, options: options)
+    if !run.skippedFolders.isEmpty { omissions.append(.subfolders(names: run.skippedFolders, folder: name)) }
+    return run.traces
   }
 }
 
@@ -77,6 +82,10 @@ extension InputFiles.Omission: CustomStringConvertible {
       "\(ReadingError.escape(folder)): skipped \(names.count) files in no known format, such as \(ReadingError.escape(names[0]))"
     case .unrecognized(let names, let folder):
       "\(ReadingError.escape(folder)): skipped files in no known format: \(names.map { ReadingError.escape($0) }.joined(separator: ", "))"
+    case .subfolders(let names, let folder):
+      "\(ReadingError.escape(folder)): skipped sub-folders that may be from another run: "
+        + names.prefix(5).map { ReadingError.escape($0) }.joined(separator: ", ")
+        + (names.count > 5 ? " and \(names.count - 5) more" : "") + "; pass them as arguments to read them"
     case .namedTwice(let path): "\(ReadingError.escape(path)) was given twice; it is read only once"
     case .copy(let path, let original):
       "\(ReadingError.escape(path)) is a copy of \(ReadingError.escape(original)) and is skipped"
