@@ -168,6 +168,7 @@ public struct TraceChecker {
       verdict: Verdict(results, conformance), events: events, servers: slots.servers,
       groups: slots.groupCount,
       properties: results, violations: findings.flatMap { $1.violations }, conformance: conformance)
+    report.lineOrder = LineOrder(symbols)
     if replay?.isInOrder == false || conformance?.partial != nil { report.leadWithLowestTerm() }
     if conformance?.refutations.isEmpty ?? true { report.leadWithLoss() }
     report.doubtfulServers = report.servers.filter(symbols.isDoubtful)

@@ -35,7 +35,7 @@ struct CauseSearch {
         let line = loss.linesThatDate[0]
         // A later line of the same log gives the order even if the clocks disagree.
         let isEarlier =
-          precedes(line) || story.contains { $0.position.file == line.file && $0.position >= line }
+          precedes(line) || story.contains { $0.position.file == line.file && isNotAfter(line, $0.position) }
         return isEarlier && explains(loss, violation.clash)
       }
       if !losses.isEmpty { return .lostState(losses, isCertain: losses.contains(where: isProven)) }
@@ -70,7 +70,7 @@ struct CauseSearch {
         add(step(event, .context))
       }
     }
-    return Self.ordered(steps)
+    return ordered(steps)
   }
 
   /// Whether a loss concerns the term or index that the violation is about.
@@ -95,11 +95,18 @@ struct CauseSearch {
   private func isProven(_ loss: Finding) -> Bool {
     let line = loss.linesThatDate[0]
     return report.violations.contains { $0.witnesses.contains { $0.position == line } }
-      && (proof + context).contains { $0.position.file == line.file && $0.position >= line }
+      && (proof + context).contains { $0.position.file == line.file && isNotAfter(line, $0.position) }
+  }
+
+  /// Compares lines of one file by their order, and lines of different files by their timestamps; false if there are none.
+  private func isNotAfter(_ line: SourcePosition, _ other: SourcePosition) -> Bool {
+    if line.file == other.file { return report.lineOrder.rank(line) <= report.lineOrder.rank(other) }
+    guard let time = line.time, let otherTime = other.time else { return false }
+    return time <= otherTime
   }
 
   /// Whether a line comes before the end of the proof.
-  private func precedes(_ line: SourcePosition) -> Bool { proof.contains { line.isNotAfter($0.position) } }
+  private func precedes(_ line: SourcePosition) -> Bool { proof.contains { isNotAfter(line, $0.position) } }
 
   /// The elections that the proof rests on; if it names none, the last one before its end.
   private var elections: [Witness] {
@@ -110,7 +117,7 @@ struct CauseSearch {
   }
 
   /// Whether a line comes after the beginning of the proof.
-  private func follows(_ line: SourcePosition) -> Bool { proof.contains { $0.position.isNotAfter(line) } }
+  private func follows(_ line: SourcePosition) -> Bool { proof.contains { isNotAfter($0.position, line) } }
 
   /// Those elections, and the votes of other servers that decided them.
   private var context: [Witness] {
@@ -129,11 +136,11 @@ struct CauseSearch {
   /// There are none in a complete trace, because the replay would have found state that was lost.
   private var suspectRestarts: [Witness] {
     guard report.conformance?.completeEvents ?? 0 == 0,
-      let election = elections.max(by: { !$1.position.isNotAfter($0.position) })
+      let election = elections.max(by: { !isNotAfter($1.position, $0.position) })
     else { return [] }
     let restarts = events.filter { event in
       guard case .started = event.statement, isRestart(event.position) else { return false }
-      return event.position.isNotAfter(election.position) && follows(event.position)
+      return isNotAfter(event.position, election.position) && follows(event.position)
     }
     return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
   }
@@ -173,10 +180,10 @@ struct CauseSearch {
   }
 
   /// Merges the files by timestamp and keeps each file's lines in order; without timestamps, the proof keeps its own order.
-  private static func ordered(_ steps: [ViolationStory.Step]) -> [ViolationStory.Step] {
-    guard canOrder(steps.map(\.position)) else { return steps }
+  private func ordered(_ steps: [ViolationStory.Step]) -> [ViolationStory.Step] {
+    guard Self.canOrder(steps.map(\.position)) else { return steps }
     var latest: [FileID: WallTime] = [:]
-    let byLine = steps.sorted { $0.position < $1.position }
+    let byLine = steps.sorted { report.lineOrder.rank($0.position) < report.lineOrder.rank($1.position) }
     guard Set(steps.map(\.position.file)).count > 1 else { return byLine }
     let keyed = byLine.map { step -> (time: WallTime, step: ViolationStory.Step) in
       let own = step.position.time ?? WallTime(nanoseconds: 0)
@@ -201,15 +208,6 @@ extension Witness {
     case .followsLeader(let leader, let term): CauseSearch.Election(leader: leader, term: term)
     default: nil
     }
-  }
-}
-
-extension SourcePosition {
-  /// Compares lines of one file by their order, and lines of different files by their timestamps; false if there are none.
-  fileprivate func isNotAfter(_ other: SourcePosition) -> Bool {
-    if file == other.file { return self <= other }
-    guard let time, let otherTime = other.time else { return false }
-    return time <= otherTime
   }
 }
 

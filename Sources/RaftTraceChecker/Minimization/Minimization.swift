@@ -100,11 +100,11 @@ public struct TraceSize: Hashable, Sendable {
 }
 
 extension TraceSize {
-  init(of trace: RecordedTrace, steps: Int? = nil) {
+  init(of trace: RecordedTrace, _ symbols: TraceSymbols, steps: Int? = nil) {
     var servers: Set<ServerID> = []
     var terms: Set<Term> = []
     for line in trace.lines {
-      servers.insert(line.event.server)
+      servers.insert(symbols.canonical(line.event.server))
       if case .known(let term) = line.event.observation.currentTerm { terms.insert(term) }
       if case .known(let term)? = line.event.kind.messageTerm { terms.insert(term) }
     }

@@ -41,7 +41,7 @@ extension Minimizer {
     minimizer.approach = approach
     minimizer.knowsMutations = knowsMutations
     guard var minimization = minimizer.run(progress: progress) else { return nil }
-    minimization.before = TraceSize(of: trace, steps: minimization.before.steps)
+    minimization.before = TraceSize(of: trace, symbols, steps: minimization.before.steps)
     if case .untouched = minimization.method { minimization.method = .evidence }
     return minimization
   }

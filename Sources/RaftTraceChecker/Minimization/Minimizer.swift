@@ -141,7 +141,8 @@ public struct Minimizer {
     }
     let minimality = seemsMinimal ? minimality(of: result, &effort, progress) : .unverified
     return Minimization(
-      target: target, method: .evidence, before: TraceSize(of: trace), after: TraceSize(of: result),
+      target: target, method: .evidence, before: TraceSize(of: trace, symbols),
+      after: TraceSize(of: result, symbols),
       result: result, report: finalReport, oracleCalls: effort.calls, isOneMinimal: minimality.isVerified)
   }
 
@@ -212,8 +213,10 @@ public struct Minimizer {
       steps: outcome.executed.map { Minimization.RerunStep($0.step.action, isDeviation: $0.deviates) },
       names: names.byNumber)
     return Minimization(
-      target: target, method: .rerun(description), before: TraceSize(of: trace, steps: schedule.steps.count),
-      after: TraceSize(of: result, steps: outcome.executed.count), result: result, report: finalReport,
+      target: target, method: .rerun(description),
+      before: TraceSize(of: trace, symbols, steps: schedule.steps.count),
+      after: TraceSize(of: result, symbols, steps: outcome.executed.count), result: result,
+      report: finalReport,
       oracleCalls: search.oracleCalls, isOneMinimal: minimality.isVerified,
       conditionStepCount: minimality.conditionStepCount)
   }
@@ -222,7 +225,7 @@ public struct Minimizer {
   private func untouched(
     _ report: CheckReport, steps: Int? = nil, _ calls: Int, _ minimality: Minimality = .unverified
   ) -> Minimization {
-    let size = TraceSize(of: trace, steps: steps)
+    let size = TraceSize(of: trace, symbols, steps: steps)
     return Minimization(
       target: target, method: .untouched, before: size, after: size, result: trace, report: report,
       oracleCalls: calls, isOneMinimal: minimality.isVerified,

@@ -25,7 +25,8 @@ extension CheckReport {
       let line = first.firstUnexplained,
       let loss = violations.firstIndex(where: {
         guard let cut = $0.firstUnexplained, cut.file == line.file else { return false }
-        return $0.property == .committedNeverOverwritten && $0.group == first.group && cut <= line
+        return $0.property == .committedNeverOverwritten && $0.group == first.group
+          && lineOrder.rank(cut) <= lineOrder.rank(line)
       })
     else { return }
     violations.insert(violations.remove(at: loss), at: 0)

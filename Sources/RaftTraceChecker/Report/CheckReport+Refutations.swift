@@ -16,7 +16,7 @@ extension CheckReport {
     }
   }
 
-  /// The first violation of each property of which a line stands further down in the refuted line's file, with that line.
+  /// The first violation of each property that has a later line in the refuted line's file, with that line.
   ///
   /// A property that leads back to the refuted line itself is no consequence of it. Lines of other files have no
   /// proven order, so they are not told to come later.
@@ -25,19 +25,19 @@ extension CheckReport {
     var told = Set(others.filter { $0.firstUnexplained == refutation.position }.map(\.property))
     var consequences: [(position: SourcePosition, violation: Violation)] = []
     for violation in others where !told.contains(violation.property) {
-      guard let position = violation.completion(in: refutation.position.file),
-        position.line > refutation.position.line
+      guard let position = violation.completion(in: refutation.position.file, lineOrder),
+        lineOrder.rank(position).line > lineOrder.rank(refutation.position).line
       else { continue }
       told.insert(violation.property)
       consequences.append((position, violation))
     }
-    return consequences.sorted { $0.position.line < $1.position.line }
+    return consequences.sorted { lineOrder.rank($0.position).line < lineOrder.rank($1.position).line }
   }
 }
 
 extension Violation {
   /// The last of its lines in a file: before that line was written, the violation could not be seen.
-  fileprivate func completion(in file: FileID) -> SourcePosition? {
-    witnesses.map(\.position).filter { $0.file == file }.max { $0.line < $1.line }
+  fileprivate func completion(in file: FileID, _ order: LineOrder) -> SourcePosition? {
+    witnesses.map(\.position).filter { $0.file == file }.max { order.rank($0).line < order.rank($1).line }
   }
 }

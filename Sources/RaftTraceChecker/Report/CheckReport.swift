@@ -34,6 +34,8 @@ public struct CheckReport: Sendable {
   public var conformance: ConformanceResult?
   /// Why the verdict cannot be `conforms`, whatever the properties say.
   package internal(set) var reservation: Reservation?
+  /// The order in which the cited lines of each file happened.
+  package internal(set) var lineOrder = LineOrder()
 
   public init(
     verdict: Verdict, events: Int, servers: [ServerID], groups: Int, properties: [PropertyResult],

@@ -48,7 +48,8 @@ struct HistoryMinimization {
     let resultReport = result.check(symbols: symbols)
     guard target.isShown(by: resultReport) else { return nil }
     return Minimization(
-      target: target, method: .evidence, before: TraceSize(of: trace), after: TraceSize(of: result),
+      target: target, method: .evidence, before: TraceSize(of: trace, symbols),
+      after: TraceSize(of: result, symbols),
       result: result,
       report: resultReport, oracleCalls: candidateCount + 1, isOneMinimal: proof.isMinimal)
   }

@@ -146,12 +146,13 @@ struct StorySections {
       let name = violation.property.rawValue + (count > 1 ? " (\(Numerals.times(count)))" : "")
       let group = violation.group == story.group ? "" : "(group \(sentences.name(violation.group)))"
       return EventRows.Row(
-        position: violation.lastLine,
+        position: violation.lastLine(screen.report.lineOrder),
         text: [
           TextSpan(name + ":", .heading), TextSpan(sentences.sentence(violation.clash)), TextSpan(group),
         ])
     }
-    if screen.rows.places.isOneFile { rows.sort { $0.position?.line ?? .max < $1.position?.line ?? .max } }
+    func rank(_ row: EventRows.Row) -> UInt32 { row.position.map(screen.report.lineOrder.rank)?.line ?? .max }
+    if screen.rows.places.isOneFile { rows.sort { rank($0) < rank($1) } }
     var date = story.steps.last?.position.time.flatMap(screen.rows.clock.date)
     screen.rows.write(rows, maximum: 2, date: &date, to: &page)
   }
@@ -163,8 +164,9 @@ struct StorySections {
 
 extension Violation {
   /// The line that completes the proof.
-  fileprivate var lastLine: SourcePosition? {
+  fileprivate func lastLine(_ order: LineOrder) -> SourcePosition? {
     let positions = witnesses.map(\.position)
-    return positions.allSatisfy { $0.file == positions[0].file } ? positions.max() : positions.last
+    return positions.allSatisfy { $0.file == positions[0].file }
+      ? positions.max { order.rank($0) < order.rank($1) } : positions.last
   }
 }
