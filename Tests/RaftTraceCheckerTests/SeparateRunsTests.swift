@@ -58,7 +58,7 @@ import TraceFormat
   @Test func `A folder per server and folders that continue each other keep their violations`() throws {
     #expect(try outcome([Self.trace("a/t", ["a": 1]), Self.trace("b/t", ["b": 1])]) == "violates")
     let days = [
-      Self.trace("mon/t", ["a": 1, "b": 2]), Self.trace("tue/a", ["a": 3]), Self.trace("tue/b", ["b": 3]),
+      Self.trace("mon/t", ["a": 1, "b": 2]), Self.trace("tue/t", ["c": 3, "d": 3, "a": 4]),
     ]
     #expect(try outcome(days) == "violates")
   }
