@@ -21,6 +21,8 @@ struct EntryOrder {
 
     var hasDirection: Bool { rises + falls > 0 }
     var isMixed: Bool { min(rises, falls) >= 2 && min(rises, falls) * 3 > max(rises, falls) }
+    /// Whether more steps go against the direction than a clock that is set back now and then explains.
+    var isUnsorted: Bool { min(rises, falls) >= 2 && min(rises, falls) * 10 > max(rises, falls) }
   }
 
   private let isSearchResult: Bool
@@ -55,7 +57,7 @@ struct EntryOrder {
       return isFalling ? .newestFirst : .oldestFirst
     }
     let stepsBack = isFalling ? betweenStreams.rises : betweenStreams.falls
-    if withinStreams.isMixed || stepsBack > 0 { return .scattered }
+    if withinStreams.isUnsorted || stepsBack > 0 { return .scattered }
     return isFalling ? .newestFirst : .oldestFirst
   }
 
