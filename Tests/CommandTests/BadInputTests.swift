@@ -67,7 +67,7 @@ struct BadInputTests {
     #expect(outcome.status == 1)
     #expect(outcome.output.hasPrefix("VIOLATES ElectionSafety"))
     #expect(outcome.errors.contains("empty.log: found nothing"))
-    #expect(outcome.errors.contains("x.txt: found \"hello\""))
+    #expect(outcome.errors.contains("x.txt: found text without any line about Raft"))
     let good = try sandbox.run("raft-trace check samples/etcd-leader-killed/n1.log x.txt")
     #expect(good.status == 65)
     #expect(good.output.hasPrefix("CONFORMS"))

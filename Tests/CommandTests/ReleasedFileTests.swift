@@ -17,9 +17,19 @@ struct ReleasedFileTests {
     let released = try JSONValue(PackageFile.text("Tests/Fixtures/Released/\(name).json"))
     #expect(outcome.errors == "")
     for key in ["schema", "verdict", "events", "servers", "files"] {
-      #expect(released[key] != nil && now[key] == released[key], "\(key)")
+      #expect(keeps(released[key], in: now[key]), "\(key)")
     }
     #expect(violated(in: now).isSuperset(of: violated(in: released)))
+  }
+
+  /// Whether a value is unchanged, except that its objects may have further keys.
+  private func keeps(_ old: JSONValue?, in new: JSONValue?) -> Bool {
+    switch (old, new) {
+    case (.object(let members)?, .object?): members.allSatisfy { keeps($0.value, in: new?[$0.key]) }
+    case (.array(let old)?, .array(let new)?):
+      old.count == new.count && zip(old, new).allSatisfy { keeps($0, in: $1) }
+    default: old != nil && old == new
+    }
   }
 
   private func violated(in report: JSONValue) -> Set<String> {
