@@ -9,7 +9,7 @@ struct LineOrder {
   private var rises = 0
   private var falls = 0
   private var equals = 0
-  /// In nanoseconds. A date without a year is read as one in 2000, and must not be compared with a full date.
+  /// A date without a year is read as one in 2000, and must not be compared with a full date.
   private static let startOf2001: Int64 = 978_307_200_000_000_000
 
   /// Whether the times of the lines fall as a rule: twice at least, or once in an excerpt that has

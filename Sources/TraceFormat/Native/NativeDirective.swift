@@ -3,7 +3,8 @@
 /// Normative: `Documentation/TraceFormat.md`.
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
-    case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName, reversed
+    case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,
+      reversed
 
     fileprivate var required: [DirectiveKey] {
       switch self {
