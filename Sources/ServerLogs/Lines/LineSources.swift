@@ -66,7 +66,7 @@ struct LineSources {
     latest = source
   }
 
-  /// The lines of other sources than the latest line's that wait for their server in vain, in no particular order.
+  /// Removes and returns the other sources' lines whose server is still unknown, in no particular order.
   mutating func releaseWaiting() -> [WaitingLines.Line] {
     defer { others = [:] }
     return others.values.flatMap(\.waiting.all)

@@ -57,7 +57,7 @@ struct WaitingLines {
     lines = []
   }
 
-  /// Takes note that the lines wait in vain; returns them.
+  /// Stops waiting for the lines' server to be named, and returns the lines.
   mutating func giveUp() -> [Line] {
     isBroken = isWaiting
     defer { (lines, earlier) = ([], []) }

@@ -95,7 +95,7 @@ final class OrderedEntries: EntryReader {
     return ReadingError(file: name, kind: kind)
   }
 
-  /// Queues the held entries, and numbers them anew unless they keep or exactly reverse their order.
+  /// Queues the held entries, and renumbers them unless they keep or exactly reverse their order.
   private func deliver(_ indices: [Int]) {
     queue = indices.reversed()
     if indices.elementsEqual(held.indices) { return }

@@ -1,7 +1,7 @@
 package import RaftTraceChecker
 import TraceFormat
 
-/// The findings of a check that follows its input, for people.
+/// The text output of `check --follow`.
 package struct LiveText {
   private let report: CheckReport
   private let context: ReportContext
