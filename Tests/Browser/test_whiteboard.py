@@ -145,7 +145,8 @@ def test_search_can_be_cancelled(page, server):
     visit(page, server, "servers=5")
     page.get_by_role("combobox", name="Time limit").select_option("120")
     press(page, "Break it for me")
-    expect(page.locator("#search-status")).to_contain_text("states")
+    # The breadth-first stage can end before the page asks for its progress.
+    expect(page.locator("#search-status")).to_contain_text(re.compile(r"search: [\d,]+ (states|walks)"))
     press(page, "Cancel the search")
     expect(page.locator("#search-status")).to_have_text("Search cancelled.")
 
