@@ -8,10 +8,37 @@ let strict: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
   // Debug information is a large part of the time of an optimized build.
   .unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release)),
+  // Finding types by their mangled names searches the whole executable for conformances, which is slow for a small input.
+  .unsafeFlags(
+    ["-Xfrontend", "-disable-concrete-type-metadata-mangled-name-accessors"], .when(configuration: .release)),
+  // The run-time checks for overlapping access cost more than reading a line. The tests run with them.
+  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
-/// Lets other targets inline and specialize the small and generic functions that run once for each line or event.
-let inlinable: [SwiftSetting] = [.unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))]
+/// Whether other targets may also inline `package` functions, which the usual cross-module optimization leaves out.
+///
+/// The option needs a flag for the linker, so it is limited to the tested compiler, and is not imposed on packages that
+/// fetch this one. Documentation/Performance.md has the details.
+#if os(Linux) && compiler(>=6.3) && !compiler(>=6.4)
+  let inlinesEverything = !Context.packageDirectory.contains("/checkouts/")
+#else
+  let inlinesEverything = false
+#endif
+
+/// Lets other targets inline and specialize the functions that run once for each line or event.
+let inlinable: [SwiftSetting] = [
+  .unsafeFlags(
+    [inlinesEverything ? "-enable-cmo-everything" : "-cross-module-optimization"],
+    .when(configuration: .release))
+]
+
+/// With `-enable-cmo-everything`, each target exports its own copy of the same specializations of the standard library.
+let allowsCopies: [LinkerSetting] =
+  inlinesEverything
+  ? [.unsafeFlags(["-Xlinker", "--allow-multiple-definition"], .when(configuration: .release))] : []
+
+/// SwiftPM rebuilds a target only when a direct dependency changes, so targets name those whose code they inline.
+let inlined: [Target.Dependency] = ["TraceCore", "TraceIO", "TraceEvidence"]
 
 /// The tests spend most of their time in a few targets, so a debug build optimizes those, unless RAFT_TRACE_UNOPTIMIZED is set.
 let hot: [SwiftSetting] =
@@ -22,9 +49,11 @@ let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
 
 func library(
   _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
-  settings: [SwiftSetting] = []
+  settings: [SwiftSetting] = [], linking: [LinkerSetting] = []
 ) -> Target {
-  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + settings)
+  .target(
+    name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + settings,
+    linkerSettings: linking)
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
@@ -61,43 +90,45 @@ let package = Package(
     .target(name: "BuiltInMappings", exclude: ["Mappings"]),
     .target(name: "ViewerAssets", exclude: ["Page"]),
     .target(name: "WhiteboardAssets", exclude: ["Page"]),
-    library("TraceCore", settings: inlinable + hot),
+    library("TraceCore", settings: inlinable + hot, linking: allowsCopies),
     library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
     library("TraceIO", ["TraceCore", "CArchive", "CZlib", "CZstd"], settings: inlinable),
     library("RaftModel", ["TraceCore"], settings: hot),
     library("TraceEvidence", ["TraceCore"], settings: inlinable),
     library("TraceComparison", ["TraceCore"]),
-    library("MappingSyntax", ["TraceIO", .product(name: "Yams", package: "Yams")]),
+    library("MappingSyntax", ["TraceCore", "TraceIO", .product(name: "Yams", package: "Yams")]),
 
-    library("ServerLogs", ["TraceIO", "MappingSyntax", "BuiltInMappings"]),
+    library("ServerLogs", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
     library(
-      "SpecTraces", ["TraceIO", "MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"]),
-    library("SystemTraces", ["TraceIO", "ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
+      "SpecTraces", ["TraceCore", "TraceIO", "MappingSyntax", "ProtobufDecoding"],
+      exclude: ["FizzBee/fizzbee.proto"]),
+    library(
+      "SystemTraces", ["TraceCore", "TraceIO", "ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
     library("RaftExploration", ["TraceCore", "RaftModel"], settings: hot),
     library("TraceStatistics", ["TraceCore", "TraceEvidence"]),
     library("TraceReplay", ["TraceCore", "TraceEvidence"]),
 
     library(
       "TraceFormat",
-      ["TraceCore", "TraceEvidence", "TraceIO", "MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
+      inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
     library(
       "RaftTraceChecker",
-      [
-        "TraceFormat", "RaftModel", "RaftExploration", "TraceComparison", "TraceEvidence", "TraceReplay",
+      inlined + [
+        "TraceFormat", "RaftModel", "RaftExploration", "TraceComparison", "TraceReplay",
         "TraceStatistics",
       ]),
-    library("TraceRendering", ["TraceFormat", "RaftModel", "RaftTraceChecker", "ViewerAssets"]),
+    library("TraceRendering", inlined + ["TraceFormat", "RaftModel", "RaftTraceChecker", "ViewerAssets"]),
     library(
       "ExplorerServer",
-      [
+      inlined + [
         "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
       ]),
     library("GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
     .executableTarget(
       name: "raft-trace",
-      dependencies: [
+      dependencies: inlined + [
         "TraceFormat", "RaftModel", "RaftTraceChecker", "TraceRendering", "ExplorerServer",
         .target(name: "GraphvizLayout", condition: graphviz),
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
