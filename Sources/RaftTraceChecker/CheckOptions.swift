@@ -8,6 +8,8 @@ public struct CheckOptions: Sendable {
   public var properties: [PropertyName]?
   /// How to analyze leaders, elections and progress in the same pass; nil checks only safety, which is faster.
   public var statistics: StatisticsOptions? = StatisticsOptions()
+  /// Whether a long input is checked on other threads while it is read; the result is the same.
+  public var usesThreads: Bool
 
   public init(
     reading: ReadingOptions = ReadingOptions(), layers: Set<CheckLayer> = Set(CheckLayer.allCases),
@@ -16,5 +18,6 @@ public struct CheckOptions: Sendable {
     self.reading = reading
     self.layers = layers
     self.properties = properties
+    usesThreads = Platform.processorCount > 1
   }
 }

@@ -15,7 +15,25 @@ struct CheckPass {
 
   mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
     checker.consider(events, in: batch)
-    for event in events { collector?.consider(event, dialect: batch.dialect) }
+    collector?.consider(events, dialect: batch.dialect)
+  }
+
+  /// Takes in a whole input; the checker and the statistics each get a thread if the options allow it.
+  mutating func consider(_ input: inout TraceInput) {
+    let (checker, collector) = (Separate(checker), Separate(collector))
+    input.forEachBatch(
+      passTo: [
+        { checker.value.consider($0, in: $1) }, { collector.value?.consider($0, dialect: $1.dialect) },
+      ],
+      usesThreads: options.usesThreads)
+    (self.checker, self.collector) = (checker.value, collector.value)
+  }
+
+  /// Holds a value that one thread changes while another changes the other.
+  private final class Separate<Value> {
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
   }
 }
 

@@ -89,7 +89,7 @@ extension TraceChecker {
   ) throws(ReadingError) -> CheckResult {
     var input = try TraceInput(sources: sources, options: options.reading, symbols: symbols)
     var pass = CheckPass(options, symbols: symbols)
-    input.forEachBatch { pass.consider($0, in: $1) }
+    pass.consider(&input)
     return pass.finish(input)
   }
 }

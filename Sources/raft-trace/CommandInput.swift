@@ -32,6 +32,17 @@ struct CommandInput {
     return trace
   }
 
+  /// Reads the trace as `read` does, while another thread analyzes its events.
+  func analyze(symbols: TraceSymbols, with analysis: @escaping TraceInput.Analysis) throws -> TraceInput {
+    let trace = try ProgressMeter.reading(files.paths) {
+      var trace = try open(symbols: symbols)
+      trace.forEachBatch(passTo: [analysis], usesThreads: Platform.processorCount > 1)
+      return trace
+    }
+    Console.say(errorsOf: trace, continued: options.skipsBadLines)
+    return trace
+  }
+
   func open(_ rereadable: RereadableFiles? = nil, symbols: TraceSymbols) throws -> TraceInput {
     try TraceInput(sources: rereadable?.sources() ?? files.open(), options: options, symbols: symbols)
   }

@@ -2,6 +2,7 @@ extension RandomAccessCollection {
   /// The index of the first element that satisfies a predicate, found by binary search; `endIndex` if there is none.
   ///
   /// The predicate must hold for every element after one for which it holds. To bisect over numbers, call it on a range.
+  @inlinable
   package func partitioningIndex(where holds: (Element) -> Bool) -> Index {
     var (low, count) = (startIndex, count)
     while count > 0 {

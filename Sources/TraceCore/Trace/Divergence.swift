@@ -97,6 +97,7 @@ public struct DivergenceSet: OptionSet, Hashable, Sendable, BitwiseCopyable {
   public var all: [Divergence] { Divergence.allCases.filter(contains) }
 
   private static func bit(of divergence: Divergence) -> UInt32 {
-    1 << UInt32(Divergence.allCases.firstIndex(of: divergence) ?? 0)
+    // A case without a payload is stored as its position. A search of `allCases` would run several times for each event.
+    1 << UInt32(unsafeBitCast(divergence, to: UInt8.self))
   }
 }

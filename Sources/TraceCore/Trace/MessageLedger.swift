@@ -2,9 +2,11 @@
 ///
 /// Traces give messages no identifiers, so they are matched by content. Of several equal ones, the first sent is the first received.
 package struct MessageLedger<Sending> {
-  private struct Key: Hashable {
+  private struct Key: MixedKey {
     var group: GroupID
     var message: Message
+
+    var mixed: UInt64 { message.mixed ^ UInt64(group.rawValue) }
   }
 
   /// The number of recent sendings that are remembered at least; nil remembers all.

@@ -29,18 +29,19 @@ package struct PayloadTexts {
 
   /// Whether a writer must keep client values whole, because a verdict may depend on their content.
   package var needsWholeValues = false
-  /// Whether old commands may be forgotten to make room.
-  ///
-  /// Otherwise new ones are ignored once the table is full.
-  package var forgetsOldCommands = true
   /// Whether the number of commands is limited.
   ///
   /// A caller that holds the whole trace in memory needs no limit.
   package var isBounded = true
 
+  private let gate: ChangeGate
+  /// Whether the table is full and its commands must be kept, so that new ones are ignored.
+  private var isClosed = false
   private var recent = Table()
   private var older = Table()
   private var values = Table()
+
+  init(gate: ChangeGate) { self.gate = gate }
 
   package subscript(digest: PayloadHash) -> Text? { values[digest] ?? recent[digest] ?? older[digest] }
 
@@ -72,7 +73,10 @@ package struct PayloadTexts {
   private mutating func note(_ text: Span<UInt8>, for digest: PayloadHash, isExact: Bool) {
     guard !recent.contains(digest) else { return }
     if isBounded, recent.count >= Self.generationMaximum {
-      guard forgetsOldCommands else { return }
+      if isClosed { return }
+      gate.waitForAnalyses()
+      isClosed = gate.keepsOldCommands
+      if isClosed { return }
       swap(&recent, &older)
       recent.removeAll()
     }

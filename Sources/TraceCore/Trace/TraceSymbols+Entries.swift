@@ -23,7 +23,7 @@ extension TraceSymbols {
     guard !exports.isEmpty, let export = exports[self[position.file]], export.locator.renumbers,
       position.file != export.locatedFile
     else { return nil }
-    let file = export.locatedFile ?? FileID(fileNames.addAgain(position.file.rawValue))
+    let file = export.locatedFile ?? FileID(tables.fileNames.addAgain(position.file.rawValue))
     exports[self[file]]?.locatedFile = file
     let (line, entry) = export.locator.place(of: position.line)
     var place = SourcePosition(file: file, line: line, state: entry > 0 ? entry : position.state)

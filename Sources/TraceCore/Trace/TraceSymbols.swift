@@ -1,41 +1,67 @@
 /// What the interned numbers of a trace stand for: its servers, groups, files, memberships and other names.
 ///
 /// One for all readers of an input, so that `n1` is the same server in every file. A class, because readers share and
-/// extend it; it is not touched by more than one thread.
+/// extend it. Only one thread may use it, except that the package's own analyses look up names under a `ChangeGate`.
 public final class TraceSymbols {
-  public internal(set) var serverNames = NameTable()
-  public internal(set) var groupNames = NameTable()
-  public package(set) var fileNames = NameTable()
-  public internal(set) var names = NameTable()
-  public private(set) var configurations: [Configuration] = []
-  /// The text of commands and client values, by their digests.
-  package var payloadTexts = PayloadTexts()
+  /// What an analysis may look up while another thread reads on.
+  struct Tables {
+    var serverNames = NameTable()
+    var groupNames = NameTable()
+    var fileNames = NameTable()
+    var names = NameTable()
+    var configurations: [Configuration] = []
+    var configurationNumbers: [Configuration: UInt32] = [:]
+    var identityChanges: [IdentityChange] = []
+    var turnedFiles: Set<FileID> = []
+    var parts: Set<FileID> = []
+    var partsOfSources: [FileID: [Int: FileID]] = [:]
+    /// The server whose name is `clientsName`.
+    var clients: ServerID?
+    /// For each server that stands for others, those others.
+    var united: [ServerID: [ServerID]] = [:]
+    /// For each server that turned out to be another one, that one.
+    var unions: [ServerID: ServerID] = [:]
+    var detailCount = 0
+    var displayNames: [ServerID: NameID] = [:]
+    /// Addresses and other names that the lines of others gave to servers.
+    var otherNames: [ServerID: [String]] = [:]
+    /// Servers that shared a name with another one, such as an address that was reassigned.
+    var doubtful: Set<ServerID> = []
+  }
+
+  package let gate = ChangeGate()
+  private var storedTables = Tables()
+  /// Every change passes the gate, so a lookup that usually finds its value must not use a mutating method.
+  var tables: Tables {
+    @inline(__always) _read { yield storedTables }
+    _modify {
+      gate.waitForAnalyses()
+      yield &storedTables
+    }
+  }
+
+  public var serverNames: NameTable { tables.serverNames }
+  public var groupNames: NameTable { tables.groupNames }
+  public var fileNames: NameTable { tables.fileNames }
+  public var names: NameTable { tables.names }
+  public var configurations: [Configuration] { tables.configurations }
   /// What was learned about servers and files, in order; a writer records it beside the events.
-  package private(set) var identityChanges: [IdentityChange] = []
+  package var identityChanges: [IdentityChange] { tables.identityChanges }
+
+  // Analyses use the following only at the end of the input, or while no other thread reads it.
+
+  /// The text of commands and client values, by their digests.
+  package var payloadTexts: PayloadTexts
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
   /// Whether a timestamp had no time zone, so that times are shown as written and not as UTC.
   package var hasLocalTimes = false
   /// Whether any source's events are guesses, so that every output must say so.
   package var hasGuesses = false
-  private var turnedFiles: Set<FileID> = []
-  private var parts: Set<FileID> = []
-  private var partsOfSources: [FileID: [Int: FileID]] = [:]
   /// By the name of the oldest file of a rotated log, the others in their order.
   var sequels: [String: [Sequel]] = [:]
   /// By file name, where the entries of an export are, and the file number of positions that were already located.
   var exports: [String: (locator: any EntryLocator, locatedFile: FileID?)] = [:]
-  /// By the server that stands for them, all others that are the same.
-  private var united: [ServerID: [ServerID]] = [:]
-  private var configurationNumbers: [Configuration: UInt32] = [:]
-  private var detailCount = 0
-  private var displayNames: [ServerID: NameID] = [:]
-  /// Addresses and other names that the lines of others gave to servers.
-  private var otherNames: [ServerID: [String]] = [:]
-  /// Servers of which one name was another's too, as the address of a machine that was given away.
-  private var doubtful: Set<ServerID> = []
-  /// Of servers that turned out to be another one, which.
-  private var unions: [ServerID: ServerID] = [:]
 
   /// The group of an input that has only one.
   public static let defaultGroup = GroupID(0)
@@ -44,44 +70,69 @@ public final class TraceSymbols {
   public static let clientsName = "(clients)"
 
   public init() {
-    _ = groupNames.intern("default")
+    payloadTexts = PayloadTexts(gate: gate)
+    _ = storedTables.groupNames.intern("default")
   }
 
-  public func server(_ name: Span<UInt8>) -> ServerID { ServerID(serverNames.intern(name)) }
-  public func server(_ name: String) -> ServerID { ServerID(serverNames.intern(name)) }
-  public func group(_ name: Span<UInt8>) -> GroupID { GroupID(groupNames.intern(name)) }
-  public func group(_ name: String) -> GroupID { GroupID(groupNames.intern(name)) }
-  public func file(_ name: String) -> FileID { FileID(fileNames.intern(name)) }
+  public func server(_ name: Span<UInt8>) -> ServerID {
+    storedTables.serverNames.number(of: name).map { ServerID($0) } ?? addServer(name)
+  }
+
+  @inline(never)
+  private func addServer(_ name: Span<UInt8>) -> ServerID {
+    let server = ServerID(tables.serverNames.intern(name))
+    if self[server] == Self.clientsName { tables.clients = server }
+    return server
+  }
+
+  public func group(_ name: Span<UInt8>) -> GroupID {
+    GroupID(tables.groupNames.number(of: name) ?? tables.groupNames.intern(name))
+  }
+
+  package func file(_ name: Span<UInt8>) -> FileID {
+    FileID(tables.fileNames.number(of: name) ?? tables.fileNames.intern(name))
+  }
+
+  public func server(_ name: String) -> ServerID { server(Array(name.utf8).span) }
+  public func group(_ name: String) -> GroupID { group(Array(name.utf8).span) }
+  public func file(_ name: String) -> FileID { file(Array(name.utf8).span) }
+
   /// A part of a file whose lines are not ordered against those of its other parts; named as the file.
   public func part(of file: FileID) -> FileID {
-    let part = FileID(fileNames.addAgain(file.rawValue))
-    if turnedFiles.contains(file) { turnedFiles.insert(part) }
-    parts.insert(part)
+    let part = FileID(tables.fileNames.addAgain(file.rawValue))
+    if tables.turnedFiles.contains(file) { tables.turnedFiles.insert(part) }
+    tables.parts.insert(part)
     return part
   }
 
   /// The part of a file that one source has; the same number at every call.
   package func part(of file: FileID, forSource source: Int) -> FileID {
-    let known = partsOfSources[file]?[source] ?? part(of: file)
-    partsOfSources[file, default: [:]][source] = known
+    let known = tables.partsOfSources[file]?[source] ?? part(of: file)
+    tables.partsOfSources[file, default: [:]][source] = known
     return known
   }
 
   /// Whether `part(of:)` made this number.
-  package func isPart(_ file: FileID) -> Bool { !parts.isEmpty && parts.contains(file) }
+  package func isPart(_ file: FileID) -> Bool { !tables.parts.isEmpty && tables.parts.contains(file) }
 
   /// Takes note that the file's events come from its last line to its first.
   package func noteTurned(_ file: FileID) {
-    if turnedFiles.insert(file).inserted { identityChanges.append(.reversed(file)) }
+    if tables.turnedFiles.insert(file).inserted { tables.identityChanges.append(.reversed(file)) }
   }
+
+  /// Whether the events of any file come from its last line to its first.
+  package var hasTurnedFiles: Bool { !tables.turnedFiles.isEmpty }
 
   /// A number that grows with the events of a file as they happened; that of such a number is the line.
   public func ordinal(ofLine line: UInt32, in file: FileID) -> UInt32 {
-    turnedFiles.contains(file) ? .max - line : line
+    tables.turnedFiles.contains(file) ? .max - line : line
   }
 
-  public func name(_ name: Span<UInt8>) -> NameID { NameID(names.intern(name)) }
-  public func name(_ name: String) -> NameID { NameID(names.intern(name)) }
+  public func name(_ name: Span<UInt8>) -> NameID {
+    NameID(tables.names.number(of: name) ?? tables.names.intern(name))
+  }
+
+  public func name(_ name: String) -> NameID { self.name(Array(name.utf8).span) }
 
   /// A program's own words, without their middle where they are long: an error names its cause last.
   ///
@@ -99,9 +150,9 @@ public final class TraceSymbols {
   }
 
   private func shortDetail(_ text: Span<UInt8>) -> NameID? {
-    if let number = names.number(of: text) { return NameID(number) }
-    guard !text.isEmpty, detailCount < Self.detailMaximum else { return nil }
-    detailCount += 1
+    if let number = tables.names.number(of: text) { return NameID(number) }
+    guard !text.isEmpty, tables.detailCount < Self.detailMaximum else { return nil }
+    tables.detailCount += 1
     return name(text)
   }
 
@@ -119,96 +170,101 @@ public final class TraceSymbols {
   }
 
   /// Whether the name stands for clients and not for a server.
-  public func areClients(_ server: ServerID) -> Bool { self[server] == Self.clientsName }
+  public func areClients(_ server: ServerID) -> Bool { server == tables.clients }
 
   public func configuration(_ configuration: Configuration) -> ConfigurationID {
-    if let number = configurationNumbers[configuration] { return ConfigurationID(number) }
-    let number = UInt32(configurations.count)
-    configurations.append(configuration)
-    configurationNumbers[configuration] = number
+    if let number = tables.configurationNumbers[configuration] { return ConfigurationID(number) }
+    let number = UInt32(tables.configurations.count)
+    tables.configurations.append(configuration)
+    tables.configurationNumbers[configuration] = number
     return ConfigurationID(number)
   }
 
   /// Remembers a server's name for people, as a trace tells it; nil takes it back.
-  public func setDisplayName(_ name: NameID?, of server: ServerID) { displayNames[canonical(server)] = name }
+  public func setDisplayName(_ name: NameID?, of server: ServerID) {
+    tables.displayNames[canonical(server)] = name
+  }
 
   /// The display name that a trace gave the server, if any.
-  package func declaredDisplayName(_ server: ServerID) -> NameID? { displayNames[canonical(server)] }
+  package func declaredDisplayName(_ server: ServerID) -> NameID? { tables.displayNames[canonical(server)] }
 
   /// Remembers a name for people, unless the server has one, or the name is another's.
   ///
   /// A machine that is made anew keeps its name, but is another server.
   package func offerDisplayName(_ name: NameID, of server: ServerID) {
     let known = canonical(server)
-    guard displayNames[known] == nil, !displayNames.values.contains(name) else { return }
-    displayNames[known] = name
+    guard tables.displayNames[known] == nil, !tables.displayNames.values.contains(name) else { return }
+    tables.displayNames[known] = name
   }
 
   /// Remembers an address or another name by which others know the server.
   package func addOtherName(_ name: String, of server: ServerID) {
-    guard otherNames[server]?.contains(name) != true else { return }
-    otherNames[server, default: []].append(name)
-    identityChanges.append(.alias(server, name))
+    guard tables.otherNames[server]?.contains(name) != true else { return }
+    tables.otherNames[server, default: []].append(name)
+    tables.identityChanges.append(.alias(server, name))
   }
 
   /// The names by which lines call the server, its identity first.
-  public func allNames(of server: ServerID) -> [String] { [self[server]] + (otherNames[server] ?? []) }
+  public func allNames(of server: ServerID) -> [String] { [self[server]] + (tables.otherNames[server] ?? []) }
 
   /// Whether lines gave the server a name of its own besides its identity.
   func hasOtherName(_ server: ServerID) -> Bool {
     let known = canonical(server)
-    return otherNames.keys.contains { canonical($0) == known }
+    return tables.otherNames.keys.contains { canonical($0) == known }
   }
 
   /// Remembers that two servers had one name: whose the lines are that use it cannot be told.
   package func doubt(_ a: ServerID, _ b: ServerID) {
     let servers = [canonical(a), canonical(b)]
-    guard !doubtful.isSuperset(of: servers) else { return }
-    doubtful.formUnion(servers)
-    identityChanges.append(.ambiguous(servers[0], with: servers[1]))
+    guard !tables.doubtful.isSuperset(of: servers) else { return }
+    tables.doubtful.formUnion(servers)
+    tables.identityChanges.append(.ambiguous(servers[0], with: servers[1]))
   }
 
   /// Whether lines of the server may be another's.
   public func isDoubtful(_ server: ServerID) -> Bool {
-    !doubtful.isEmpty && doubtful.contains { canonical($0) == canonical(server) }
+    !tables.doubtful.isEmpty && tables.doubtful.contains { canonical($0) == canonical(server) }
   }
 
   /// Remembers that two servers are one, which was first known by two names.
   public func unite(_ a: ServerID, _ b: ServerID) {
     let (first, second) = (canonical(a), canonical(b))
     guard first != second else { return }
-    unions[first] = second
-    identityChanges.append(.sameServer(first, as: second))
-    united[second, default: []] += [first] + (united.removeValue(forKey: first) ?? [])
-    if displayNames[second] == nil { displayNames[second] = displayNames[first] }
+    tables.unions[first] = second
+    tables.identityChanges.append(.sameServer(first, as: second))
+    tables.united[second, default: []] += [first] + (tables.united.removeValue(forKey: first) ?? [])
+    if tables.displayNames[second] == nil { tables.displayNames[second] = tables.displayNames[first] }
   }
 
   /// Runs a closure, and then takes back the unions of servers that it made.
   ///
   /// Conclusions that are drawn before the input has ended must not affect how the rest is read.
   package func withProvisionalUnions<Result>(_ body: () -> Result) -> Result {
-    let saved = (unions, united, displayNames, identityChanges)
-    defer { (unions, united, displayNames, identityChanges) = saved }
+    let saved = (tables.unions, tables.united, tables.displayNames, tables.identityChanges)
+    defer { (tables.unions, tables.united, tables.displayNames, tables.identityChanges) = saved }
     return body()
   }
 
   /// The others that turned out to be this server, under which earlier events may name it.
-  public func namesakes(of server: ServerID) -> [ServerID] { united[server] ?? [] }
+  public func namesakes(of server: ServerID) -> [ServerID] { tables.united[server] ?? [] }
+
+  /// Whether any server turned out to be another one.
+  package var hasUnions: Bool { !tables.unions.isEmpty }
 
   /// The server that stands for all that are the same as this one.
   public func canonical(_ server: ServerID) -> ServerID {
     var server = server
-    while let next = unions[server] { server = next }
+    while let next = tables.unions[server] { server = next }
     return server
   }
 
   /// The identity that the source uses for the server.
-  public subscript(server: ServerID) -> String { serverNames[server.rawValue] }
-  public subscript(group: GroupID) -> String { groupNames[group.rawValue] }
-  public subscript(file: FileID) -> String { fileNames[file.rawValue] }
-  public subscript(name: NameID) -> String { names[name.rawValue] }
+  public subscript(server: ServerID) -> String { tables.serverNames[server.rawValue] }
+  public subscript(group: GroupID) -> String { tables.groupNames[group.rawValue] }
+  public subscript(file: FileID) -> String { tables.fileNames[file.rawValue] }
+  public subscript(name: NameID) -> String { tables.names[name.rawValue] }
   public subscript(configuration: ConfigurationID) -> Configuration {
-    configurations[Int(configuration.rawValue)]
+    tables.configurations[Int(configuration.rawValue)]
   }
 
   /// The server's name for people where one was told, otherwise its identity.
@@ -216,7 +272,7 @@ public final class TraceSymbols {
   /// A server that was known by two names has one here, whichever of them a line used.
   public func displayName(_ server: ServerID) -> String {
     let known = canonical(server)
-    if let name = displayNames[known] { return self[name] }
+    if let name = tables.displayNames[known] { return self[name] }
     let identity = self[known]
     return Self.isAddress(identity) ? plainName(of: known) : FileServers.displayName(identity)
   }
@@ -242,7 +298,7 @@ public final class TraceSymbols {
   /// Whether only the name of its log tells the server: others may call it by a name that no line joins with it.
   public func isNamedByFile(_ server: ServerID) -> Bool {
     let known = canonical(server)
-    return otherNames[known] == nil && self[known].hasPrefix(FileServers.prefix)
+    return tables.otherNames[known] == nil && self[known].hasPrefix(FileServers.prefix)
   }
 
   /// Whether what tells the server from others of its file is a guess.

@@ -15,8 +15,11 @@ public struct VolatileState: Hashable, Sendable {
     progress: [FollowerProgress] = [], transferTarget: Observed<ServerID?> = .unknown,
     votesGranted: Observed<[ServerID]> = .unknown
   ) {
-    self.progress = progress.filter { $0.nextIndex.isKnown || $0.matchIndex.isKnown }
-      .sorted { $0.follower < $1.follower }
+    func isShown(_ one: FollowerProgress) -> Bool { one.nextIndex.isKnown || one.matchIndex.isKnown }
+    let isNormal = progress.indices.allSatisfy {
+      isShown(progress[$0]) && ($0 == 0 || progress[$0 - 1].follower < progress[$0].follower)
+    }
+    self.progress = isNormal ? progress : progress.filter(isShown).sorted { $0.follower < $1.follower }
     self.transferTarget = transferTarget
     self.votesGranted = votesGranted.map { $0.sorted() }
   }

@@ -9,7 +9,7 @@ extension WallTime {
     guard let day = cursor.day(text), cursor.skip("Tt ", text), let second = cursor.secondOfDay(text),
       let nanosecond = cursor.fraction(text), let offset = cursor.offset(text), cursor.position == text.count
     else { return nil }
-    let moment = Int128(day * 86_400 + second - offset) * 1_000_000_000 + Int128(nanosecond)
+    let moment = Int128(day * 86_400 + second - offset) &* 1_000_000_000 &+ Int128(nanosecond)
     guard let nanoseconds = Int64(exactly: moment) else { return nil }
     self.init(nanoseconds: nanoseconds)
   }
@@ -103,6 +103,7 @@ private struct TimeCursor {
   }
 
   /// Passes over one of the marks; false, and stays, where none of them comes.
+  @inline(__always)
   mutating func skip(_ marks: StaticString, _ text: Span<UInt8>) -> Bool {
     guard position < text.count else { return false }
     for i in 0..<marks.utf8CodeUnitCount where marks.utf8Start[i] == text[position] {
@@ -112,6 +113,7 @@ private struct TimeCursor {
     return false
   }
 
+  @inline(__always)
   private mutating func digits(_ count: Int, _ text: Span<UInt8>) -> Int64? {
     guard position + count <= text.count else { return nil }
     var value: Int64 = 0

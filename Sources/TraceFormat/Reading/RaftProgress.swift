@@ -7,9 +7,11 @@ struct RaftProgress: Comparable {
     a.term != b.term ? a.term < b.term : a.index < b.index
   }
 
-  mutating func advance(past event: TraceEvent) {
-    if let term = event.observation.currentTerm.value, term > self.term { self.term = term }
-    if let index = event.shownIndex, index > self.index { self.index = index }
+  mutating func advance(past events: Span<TraceEvent>) {
+    for i in events.indices {
+      if let term = events[i].observation.currentTerm.value, term > self.term { self.term = term }
+      if let index = events[i].shownIndex, index > self.index { self.index = index }
+    }
   }
 }
 

@@ -27,7 +27,7 @@ public struct TraceInput {
   /// The files that have more to give, except one that is being read.
   var queue = FileQueue()
   private let options: ReadingOptions
-  private let symbols: TraceSymbols
+  let symbols: TraceSymbols
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
   private var sourceCount = 0
 
@@ -263,7 +263,7 @@ public struct TraceInput {
     for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {
       batch.notes.append((batch.source, .unreadElection(location: "\(name):\(lines.firstLine)")))
     }
-    for event in events[start...] { sources[next].progress.advance(past: event) }
+    sources[next].progress.advance(past: events.span.extracting(start...))
     symbols.logOwners.note(events[start...])
     if sources[next].hasEnded { goOn(from: next) } else { queue.add(next, at: sources[next].progress) }
     if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }

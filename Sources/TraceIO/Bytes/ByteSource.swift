@@ -14,6 +14,8 @@ public final class ByteSource: ByteStream {
 
   private var stream: BufferedStream
   private let expansion: Expansion
+  /// Held by the stream until its end.
+  private weak var content: ContentStream?
 
   /// Opens a file, a member such as `bundle.tgz/n1/etcd.log`, or standard input if the path is `-`.
   ///
@@ -45,8 +47,9 @@ public final class ByteSource: ByteStream {
   ) {
     self.name = name
     expansion = Expansion(of: name, limits: limits)
-    stream = BufferedStream(
-      ContentStream(stored, name: name, windowLength: windowLength, expansion: expansion), name: name)
+    let content = ContentStream(stored, name: name, windowLength: windowLength, expansion: expansion)
+    stream = BufferedStream(content, name: name)
+    self.content = content
   }
 
   /// Moves the next decompressed bytes into a buffer that is not empty; returns their number, 0 at the end.
@@ -86,8 +89,9 @@ public final class ByteSource: ByteStream {
 
   /// Consumes bytes while they expand far more than logs do, and throws if they exceed the limit.
   ///
-  /// This finds a decompression bomb much faster than a search through its lines would.
+  /// This finds a decompression bomb much faster than a search through its lines would. Nothing may have been read before.
   package func requireBoundedExpansion() throws(ReadingError) {
+    content?.readsAhead = false
     var chunk = [UInt8](repeating: 0, count: 1 << 20)
     var length = 0
     while length < 2 * chunk.count || expansion.isSuspicious, let count = try? read(into: &chunk, from: 0),

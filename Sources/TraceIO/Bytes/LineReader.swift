@@ -24,6 +24,9 @@ public final class LineReader {
   /// The number of bytes that are examined to detect a format: enough to get past a server's messages at start-up.
   package static let probeLength = 256 << 10
 
+  /// The bytes of one read are searched several times, so they should stay in the processor's cache.
+  private static let readLengthMaximum = 128 << 10
+
   /// The length in bytes of the buffer, which grows with the longest line.
   public var bufferLength: Int { buffer.count }
 
@@ -58,7 +61,7 @@ public final class LineReader {
     var fault: LogEntry.Fault?
   }
 
-  /// Reads `bufferLength` bytes at a time; the buffer grows up to twice the longest line.
+  /// Reads at most `bufferLength` bytes at a time; the buffer grows up to twice the longest line.
   public init(
     _ source: ByteSource, lineLengthMaximum: Int = lineLengthMaximumDefault, bufferLength: Int = 1 << 20
   ) {
@@ -279,7 +282,11 @@ public final class LineReader {
       }
       makeRoom()
       let end = unread.upperBound
-      let count = try source.read(into: &buffer, from: end)
+      let room = end..<min(buffer.count, end + Self.readLengthMaximum)
+      let count = try buffer.withUnsafeMutableBufferPointer { (buffer) throws(ReadingError) in
+        try source.read(
+          into: UnsafeMutableRawBufferPointer(UnsafeMutableBufferPointer(rebasing: buffer[room])))
+      }
       unread = unread.lowerBound..<end + count
       sourceHasEnded = count == 0
     } catch {

@@ -193,6 +193,31 @@ package enum Platform {
     return UnsafeRawPointer(found) - base
   }
 
+  /// The offset of the first occurrence of a text of two or more bytes, whose second byte is searched for.
+  package static func firstOffset(of text: StaticString, in bytes: Span<UInt8>) -> Int? {
+    let text = UnsafeRawBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount)
+    return bytes.withUnsafeBytes { bytes in
+      var start = 0
+      while start + text.count <= bytes.count,
+        let offset = firstOffset(of: text[1], in: UnsafeRawBufferPointer(rebasing: bytes[(start + 1)...]))
+      {
+        if bytes[(start + offset)...].starts(with: text) { return start + offset }
+        start += offset + 1
+      }
+      return nil
+    }
+  }
+
+  /// Whether bytes begin with others, found by the C library's vectorized comparison.
+  package static func bytes(_ bytes: Span<UInt8>, beginWith prefix: Span<UInt8>) -> Bool {
+    bytes.withUnsafeBytes { bytes in
+      prefix.withUnsafeBytes { prefix in
+        guard let a = bytes.baseAddress, let b = prefix.baseAddress else { return prefix.isEmpty }
+        return prefix.count <= bytes.count && memcmp(a, b, prefix.count) == 0
+      }
+    }
+  }
+
   /// Whether there are bytes and all are zero, found by the C library's vectorized comparison.
   package static func isAllZero(_ bytes: UnsafeRawBufferPointer) -> Bool {
     guard let base = bytes.baseAddress, bytes.first == 0 else { return false }
@@ -248,7 +273,24 @@ package enum Platform {
     return ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
   }
 
-  package static var processorCount: Int { max(1, Int(sysconf(CInt(_SC_NPROCESSORS_ONLN)))) }
+  /// The number of processors that this process may run on.
+  package static let processorCount = max(
+    1, allowedProcessorCount ?? Int(sysconf(CInt(_SC_NPROCESSORS_ONLN))))
+
+  /// Counts the bits of the affinity mask on Linux, where Swift cannot call `sched_getaffinity`.
+  private static var allowedProcessorCount: Int? {
+    guard let descriptor = try? openForReading("/proc/self/status") else { return nil }
+    defer { try? close(descriptor) }
+    var bytes = [UInt8](repeating: 0, count: 8192)
+    let lines = bytes[..<max(0, systemRead(descriptor, &bytes, bytes.count))].split(
+      separator: UInt8(ascii: "\n"))
+    let label = "Cpus_allowed:".utf8
+    guard let mask = lines.first(where: { $0.starts(with: label) })?.dropFirst(label.count) else {
+      return nil
+    }
+    let online = Int(sysconf(CInt(_SC_NPROCESSORS_ONLN)))
+    return min(online, mask.reduce(0) { $0 + (JSONString.hexadecimalValue($1)?.nonzeroBitCount ?? 0) })
+  }
 
   package typealias SignalHandler = @convention(c) (CInt) -> Void
 
@@ -269,6 +311,9 @@ package enum Platform {
     }
     signal(SIGXFSZ, SIG_IGN)
   }
+
+  /// Ends the process with an exit status.
+  package static func terminate(status: CInt) -> Never { exit(status) }
 
   /// Ends the process as a signal does by default; safe in a signal handler.
   package static func terminate(by number: CInt) {

@@ -6,6 +6,7 @@ import TraceRendering
 /// Reports leaders, elections, restarts and the problems that servers logged, without checking safety.
 struct Stats: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "stats",
     abstract: "Show leaders, outages, failed elections and restarts, with their causes.",
     discussion: """
       Examples:
@@ -91,9 +92,7 @@ struct Stats: ParsableCommand {
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
     options.window = window.window
     var collector = StatisticsCollector(symbols: symbols, options: options)
-    let trace = try input.read(symbols: symbols) { events, batch in
-      for event in events { collector.consider(event, dialect: batch.dialect) }
-    }
+    let trace = try input.analyze(symbols: symbols) { collector.consider($0, dialect: $1.dialect) }
     return (collector.finish(trace.files, symbols), trace)
   }
 

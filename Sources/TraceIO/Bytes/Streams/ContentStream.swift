@@ -5,9 +5,12 @@ final class ContentStream: ByteStream {
   private var stream: BufferedStream
   private let expansion: Expansion
   private var hasLayers = false
+  /// Whether another thread may decompress the file; then nobody else may look at the expansion.
+  var readsAhead: Bool
 
   init(_ stored: any ByteStream, name: String, windowLength: Int, expansion: Expansion) {
     self.expansion = expansion
+    readsAhead = stored is FileStream
     stream = BufferedStream(expansion.counting(stored), name: name, windowLength: windowLength)
   }
 
@@ -23,6 +26,7 @@ final class ContentStream: ByteStream {
             expected: "a single file; specify a member, as in ARCHIVE/n1/server.log"))
       }
       stream = content.stream
+      if readsAhead, content.depth > 0 { stream = BufferedStream(ReadAheadStream(stream), name: stream.name) }
       if let decoder = UTF16Decoder(recognizing: stream) {
         stream = BufferedStream(DecodedStream(stream, decoder), name: stream.name)
       }

@@ -33,6 +33,11 @@ enum ShellPrompt {
     }
   }
 
+  /// A quick test that rejects most lines of logs: an idle prompt has at most four words.
+  static func mayBeIdle(_ line: UnsafeRawBufferPointer) -> Bool {
+    line.indices.count { line[$0] > 0x20 && line[$0] < 0x7f && ($0 == 0 || line[$0 - 1] == 0x20) } <= 4
+  }
+
   /// The number of words of the prompt, and whether it could as well begin a comment.
   private static func prompt(in words: [Substring]) -> (length: Int, isComment: Bool)? {
     guard let first = words.first else { return nil }

@@ -76,6 +76,7 @@ final class TextStream: ByteStream {
     while start > lowest, bytes[start - 1] != 0x0a { start -= 1 }
     let isWholeLine = start == 0 || bytes[start - 1] == 0x0a
     return isWholeLine && start < end
+      && ShellPrompt.mayBeIdle(UnsafeRawBufferPointer(rebasing: bytes[start..<end - 1]))
       && ShellPrompt(UnsafeRawBufferPointer(rebasing: bytes[start..<end - 1])) == .idle
       ? start : end
   }

@@ -1,0 +1,113 @@
+import Dispatch
+
+/// Passes batches of events to analyses that each run on a thread of their own, while the caller's thread reads on.
+///
+/// Every analysis gets every batch, in order. Memory is bounded because the reader waits for a free parcel.
+final class BatchPipeline {
+  /// Consecutive batches that are handed over together, because waking a thread costs as much as checking many events.
+  ///
+  /// The reader changes a parcel only while no analysis has it.
+  private final class Parcel: @unchecked Sendable {
+    /// The first `batches.count` arrays are in use; the others keep their storage for later.
+    var events: [[TraceEvent]] = []
+    var batches: [TraceInput.Batch] = []
+    var weight = 0
+    let analyses = DispatchGroup()
+
+    func pass(to analysis: TraceInput.Analysis) {
+      for i in batches.indices { analysis(events[i], batches[i]) }
+    }
+
+    func removeAll() {
+      batches.removeAll(keepingCapacity: true)
+      weight = 0
+    }
+  }
+
+  private static let parcelWeight = 1024
+  private static let parcelCount = 4
+
+  private let analyses: [(run: TraceInput.Analysis, queue: DispatchQueue)]
+  private let parcels = (0..<parcelCount).map { _ in Parcel() }
+  /// The number of the parcel that is being filled.
+  private var current = 0
+  private var mayBeRunning = false
+  /// Whether an analysis is running on this thread, where it may pass the gate of the symbols.
+  private var isDraining = false
+
+  init(_ analyses: [TraceInput.Analysis]) {
+    self.analyses = analyses.map { ($0, DispatchQueue(label: "raft-trace.analysis")) }
+  }
+
+  /// Takes the events of a batch, and leaves an empty array in their place.
+  func add(_ events: inout [TraceEvent], in batch: TraceInput.Batch) {
+    var parcel = parcels[current]
+    if parcel.weight >= Self.parcelWeight {
+      send(parcel)
+      parcel = parcels[current]
+    }
+    parcel.weight += events.count + 1
+    if parcel.events.count == parcel.batches.count { parcel.events.append([]) }
+    swap(&events, &parcel.events[parcel.batches.count])
+    parcel.batches.append(batch)
+    events.removeAll(keepingCapacity: true)
+  }
+
+  /// Returns when all batches have been analyzed; those that were not handed over yet are analyzed on this thread.
+  func drain() {
+    if mayBeRunning {
+      for parcel in parcels { parcel.analyses.wait() }
+      mayBeRunning = false
+    }
+    let parcel = parcels[current]
+    guard !parcel.batches.isEmpty, !isDraining else { return }
+    isDraining = true
+    // Batch by batch, because an analysis on this thread may change the symbols that the next one sees.
+    for i in parcel.batches.indices {
+      for analysis in analyses { analysis.run(parcel.events[i], parcel.batches[i]) }
+    }
+    parcel.removeAll()
+    isDraining = false
+  }
+
+  private func send(_ parcel: Parcel) {
+    for (run, queue) in analyses {
+      nonisolated(unsafe) let run = run
+      queue.async(group: parcel.analyses) { parcel.pass(to: run) }
+    }
+    mayBeRunning = true
+    current = (current + 1) % parcels.count
+    parcels[current].analyses.wait()
+    parcels[current].removeAll()
+  }
+}
+
+extension TraceInput {
+  /// Takes in the events of one batch. It may look up symbols, but change them only for the events of clients.
+  package typealias Analysis = (_ events: [TraceEvent], _ batch: Batch) -> Void
+
+  /// Reads the input to its end and passes each batch to the analyses, with the same outcome for any number of threads.
+  ///
+  /// The positions of the events have their times.
+  package mutating func forEachBatch(passTo analyses: [Analysis], usesThreads: Bool) {
+    let (pipeline, gate) = (BatchPipeline(analyses), symbols.gate)
+    gate.wait = pipeline.drain
+    defer { gate.wait = nil }
+    var events: [TraceEvent] = []
+    while let batch = read(into: &events) {
+      var hasClients = false
+      for i in events.indices {
+        events[i].position.time = events[i].time.value
+        switch events[i].kind {
+        case .clientCalled, .clientReturned: hasClients = true
+        default: break
+        }
+      }
+      // The analysis of a history uses the text of its values, which the reader changes without waiting.
+      if hasClients { pipeline.drain() }
+      pipeline.add(&events, in: batch)
+      if hasClients || !usesThreads { pipeline.drain() }
+    }
+    pipeline.drain()
+  }
+}

@@ -1,0 +1,74 @@
+import RaftModel
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("Checking on other threads changes no result")
+struct ThreadedCheckTests {
+  private func check(_ bytes: [UInt8], usesThreads: Bool) throws -> CheckResult {
+    var options = CheckOptions()
+    options.usesThreads = usesThreads
+    return try TraceChecker.check(sources: [ByteSource(bytes: bytes, name: "t.ndjson")], options: options)
+  }
+
+  private func trace(of model: RaftModel, steps: Int) -> [UInt8] {
+    var options = SimulationOptions()
+    (options.stepMaximum, options.stopsAtViolation) = (steps, false)
+    var simulator = Simulator(model, options)
+    let symbols = TraceSymbols()
+    var trace = BehaviorTrace(of: model, symbols: symbols)
+    trace.begin(simulator.state)
+    while let step = simulator.next() { trace.record(step) }
+    var writer = NativeTraceWriter(symbols: symbols, dialect: BehaviorTrace.dialect)
+    for event in trace.events { writer.write(event) }
+    return writer.takeBytes()
+  }
+
+  @Test("Long runs of faulty rules", arguments: ["vote-twice", "commit-no-quorum", "swap-two-servers"])
+  func longRun(mutation: String) throws {
+    let bytes = trace(of: try #require(MutationCatalogue.named(mutation)).model, steps: 5000)
+    let (one, several) = (try check(bytes, usesThreads: false), try check(bytes, usesThreads: true))
+    #expect(one.report.events > 5000)
+    #expect(one.verdict == .violates)
+    #expect(several.report.properties == one.report.properties)
+    #expect(several.report.conformance == one.report.conformance)
+    #expect(several.violations == one.violations)
+    #expect(several.diagnosis.warnings == one.diagnosis.warnings)
+    #expect(
+      several.diagnosis.statistics?.groups.map(\.leaders) == one.diagnosis.statistics?.groups.map(\.leaders))
+  }
+
+  @Test("Each analysis sees every batch in order, with the symbols of that moment")
+  func symbolsOfTheMoment() throws {
+    let lines = (0..<20_000).map { #"{"event":"observed","server":"n\#($0 / 3000)"}"# }
+    func seen(usesThreads: Bool) throws -> [[[Int]]] {
+      let symbols = TraceSymbols()
+      let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
+      var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
+      var (first, second): ([[Int]], [[Int]]) = ([], [])
+      func note(_ events: [TraceEvent]) -> [Int] {
+        [Int(events.last?.position.line ?? 0), symbols.servers.count]
+      }
+      input.forEachBatch(
+        passTo: [{ events, _ in first.append(note(events)) }, { events, _ in second.append(note(events)) }],
+        usesThreads: usesThreads)
+      return [first, second]
+    }
+    let expected = try seen(usesThreads: false)
+    #expect(expected[0].first == [256, 1] && expected[0].last == [20_000, 7])
+    #expect(try seen(usesThreads: true) == expected)
+  }
+
+  @Test("A violation keeps the text of its commands, however many follow")
+  func textOfCommands() throws {
+    func applied(_ server: String, _ index: Int, _ command: String) -> String {
+      #"{"event":"applied","server":"\#(server)","index":\#(index),"payload":"\#(command)"}"# + "\n"
+    }
+    let later = (2..<140_000).map { applied("n1", $0, "c\($0)") }.joined()
+    let result = try check(
+      Array((applied("n1", 1, "x=1") + applied("n2", 1, "x=2") + later).utf8), usesThreads: true)
+    #expect(result.violations.map(\.name) == ["StateMachineSafety"])
+    #expect(result.symbols.text(of: PayloadHash(of: Array("x=2".utf8).span)) == "x=2")
+  }
+}
