@@ -41,7 +41,8 @@ public struct TraceChecker {
 
   /// Takes in the events of a batch, with its gaps and assumed restarts.
   public mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
-    for event in events { consider(event, dialect: batch.dialect, input: batch.source) }
+    let events = events.span
+    for i in events.indices { consider(events[i], dialect: batch.dialect, input: batch.source) }
     doubts.add(batch.doubts)
     for (source, note) in batch.notes {
       switch note {
@@ -50,47 +51,61 @@ public struct TraceChecker {
       case .unread, .unreadElection: break
       }
     }
-    if properties?.hasViolationWithPayloads == true { symbols.payloadTexts.forgetsOldCommands = false }
+    if properties?.hasViolationWithPayloads == true { symbols.gate.keepsOldCommands = true }
   }
 
   /// Takes in the next event of a source with this dialect.
   ///
   /// - Parameter input: distinguishes the sources of one trace, as `TraceInput.Batch.source` does.
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int = 0) {
+    guard event.position.time == event.time.value else {
+      var stamped = event
+      stamped.position.time = event.time.value
+      return consider(stamped: stamped, dialect, input)
+    }
+    consider(stamped: event, dialect, input)
+  }
+
+  /// Takes in an event whose position has its time; only the rare kinds are copied.
+  private mutating func consider(stamped event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     events += 1
-    var stamped = event
-    stamped.position.time = event.time.value
     guard !dialect.isGuess else {
       _ = slots.slot(of: event, input: input)
       if guessed == nil { guessed = GuessedEvents() }
-      guessed?.consider(stamped)
+      guessed?.consider(event)
       return
     }
-    let kind = event.kind
-    identity.consider(asRead: stamped)
-    suspicions.consider(asRead: stamped)
-    guard var event = Self.judged(stamped) else { return takeDiagnostic(stamped, dialect, input) }
-    if clients.accepts(&event, dialect: dialect, input: input, symbols) { takeClients(event, dialect, input) }
-    suspicions.consider(ofServerOrClient: event)
-    // Clients are not servers, and nothing about a server follows from their lines.
-    if event.clientOperation != nil, symbols.areClients(event.server) { return }
-    let slot = take(event, dialect, input)
-    guard dialect.isComplete else {
-      partialReplay?.consider(event, slot: slot, dialect: dialect, input: input)
-      return
+    identity.consider(asRead: event)
+    suspicions.consider(asRead: event)
+    switch event.kind {
+    case .troubleReported:
+      if event.observation.isEmpty { return takeDiagnostic(event, dialect, input) }
+      // A verdict may rest only on the state that a diagnostic shows.
+      var state = event
+      state.kind = .observed
+      judge(state, dialect, input)
+      // The replay must know that it may have been logged while a message was being handled.
+      if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
+    case .clientCalled, .clientReturned:
+      var event = event
+      if clients.accepts(&event, dialect: dialect, input: input, symbols) {
+        takeClients(event, dialect, input)
+      }
+      // Clients are not servers, and nothing about a server follows from their lines.
+      if symbols.areClients(event.server) { return suspicions.consider(ofServerOrClient: event) }
+      judge(event, dialect, input)
+      if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
+    default:
+      judge(event, dialect, input)
+      if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
     }
-    // A diagnostic may be logged while a message is being handled.
-    if case .troubleReported = kind { event.kind = kind }
-    replay?.consider(event, dialect: dialect, input: input)
   }
 
-  /// The part of an event that a verdict may rest on: of a diagnostic, only the state that it shows.
-  private static func judged(_ event: TraceEvent) -> TraceEvent? {
-    guard case .troubleReported = event.kind else { return event }
-    guard !event.observation.isEmpty else { return nil }
-    var event = event
-    event.kind = .observed
-    return event
+  /// Passes an event of a server to everything except the replay of complete sources.
+  private mutating func judge(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+    suspicions.consider(ofServerOrClient: event)
+    let slot = take(event, dialect, input)
+    if !dialect.isComplete { partialReplay?.consider(event, slot: slot, dialect: dialect, input: input) }
   }
 
   /// Takes in a diagnostic without state, which whole logs may turn from a suspected vote into a proven one.
@@ -119,15 +134,21 @@ public struct TraceChecker {
         TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start), dialect,
         input)
     }
+    show(event, slot: slot, dialect)
+    lives[slot].advance(past: event)
+    if event.isStart { partialReplay?.restart(slot: slot) }
+    return slot
+  }
+
+  /// The context shares the incarnation's storage, so it must be gone before the incarnation changes.
+  @inline(never)
+  private mutating func show(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
     let context = EventContext(
       slot: slot, life: lives[slot], dialect: dialect, group: Int(event.group.rawValue), symbols: symbols)
     identity.consider(event, context)
     suspicions.consider(event, context)
-    if let vote = voteTerms.confirmed(by: event, slot) { properties?.consider(vote, context) }
+    if let vote = voteTerms.confirmed(by: event, slot) { properties?.consider(vote.event, context) }
     properties?.consider(event, context)
-    lives[slot].advance(past: event)
-    if event.isStart { partialReplay?.restart(slot: slot) }
-    return slot
   }
 
   /// Takes in that a line of an input could not be read: whatever its servers were doing, they may have restarted there.

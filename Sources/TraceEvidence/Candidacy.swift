@@ -1,7 +1,7 @@
 package import TraceCore
 
 /// A server's campaign in a term.
-package struct Candidacy: Hashable {
+package struct Candidacy: MixedKey {
   package var group: Int
   package var server: ServerID
   package var term: Term
@@ -11,4 +11,6 @@ package struct Candidacy: Hashable {
     self.server = server
     self.term = term
   }
+
+  package var mixed: UInt64 { term.rawValue.mixed ^ UInt64(group) << 32 ^ UInt64(server.rawValue) }
 }

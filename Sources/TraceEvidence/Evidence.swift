@@ -33,6 +33,7 @@ package struct CandidateLog {
 
 extension TraceEvent {
   /// The message that was sent or arrived, if the event is about one.
+  @inline(__always)
   package var message: Message? {
     switch kind {
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),
@@ -49,6 +50,12 @@ extension TraceEvent {
     return false
   }
 
+  /// Whether the server becomes leader.
+  package var isElection: Bool {
+    if case .roleChanged(.leader) = kind { return true }
+    return false
+  }
+
   /// Whether no line shows the event: a start is supposed where lines could not be read.
   package var isUnseen: Bool { position.line == 0 }
 
@@ -62,18 +69,16 @@ extension TraceEvent {
   }
 
   /// The role that the event shows its server to have, in the term that it shows.
+  @inline(__always)
   package var shownRole: Role? {
     if case .roleChanged(let role) = kind, observation.moment == .after { return role }
     return observation.role.value
   }
 
   /// Every leadership that the line shows.
+  @inline(__always)
   package func forEachLeadership(_ body: (Leadership) -> Void) {
-    if let message, let term = message.term.value, message.body.comesFromLeader {
-      body(
-        Leadership(
-          leader: message.source, term: term, directness: message.source == server ? .acting : .believed))
-    }
+    if let leadership = leadershipOfSender { body(leadership) }
     if case .roleChanged(.leader) = kind, let term = termAfter ?? candidateTerm {
       body(Leadership(leader: server, term: term, directness: .won))
     }
@@ -89,28 +94,36 @@ extension TraceEvent {
     }
   }
 
-  /// Every vote of its own server that the line shows; pre-votes are no votes.
-  package func forEachOwnVote(_ body: (OwnVote) -> Void) {
-    if observation.moment == .before { observedVote.map(body) }
+  /// The server's vote in its state and the vote that the event gives, in the order in which they happened.
+  ///
+  /// Pre-votes are no votes.
+  package var ownVotes: (OwnVote?, OwnVote?) {
+    observation.moment == .before ? (observedVote, givenVote) : (givenVote, observedVote)
+  }
+
+  private var givenVote: OwnVote? {
     switch kind {
     case .voteDecided(let vote):
-      if vote.isGranted, !vote.isPreVote, let term = vote.term.value {
-        body(OwnVote(candidate: vote.candidate, term: term, isImplied: false))
-      }
+      guard vote.isGranted, !vote.isPreVote, let term = vote.term.value else { return nil }
+      return OwnVote(candidate: vote.candidate, term: term, isImplied: false)
     case .messageSent(let message):
-      if case .requestVoteResponse(let response) = message.body, response.voteGranted == .known(true),
+      guard case .requestVoteResponse(let response) = message.body, response.voteGranted == .known(true),
         let term = message.term.value, let candidate = message.destination.value
-      {
-        body(OwnVote(candidate: candidate, term: term, isImplied: false))
-      }
+      else { return nil }
+      return OwnVote(candidate: candidate, term: term, isImplied: false)
     case .roleChanged(.candidate):
       // A specification may let a candidate ask itself for its vote, and shows that it has given none yet.
-      if let term = termAfter, observation.votedFor != .known(nil) {
-        body(OwnVote(candidate: server, term: term, isImplied: true))
-      }
-    default: break
+      guard let term = termAfter, observation.votedFor != .known(nil) else { return nil }
+      return OwnVote(candidate: server, term: term, isImplied: true)
+    default: return nil
     }
-    if observation.moment == .after { observedVote.map(body) }
+  }
+
+  /// The leadership that a message shows if only a leader sends it.
+  private var leadershipOfSender: Leadership? {
+    guard let message, let term = message.term.value, message.body.comesFromLeader else { return nil }
+    return Leadership(
+      leader: message.source, term: term, directness: message.source == server ? .acting : .believed)
   }
 
   private var observedVote: OwnVote? {
@@ -152,6 +165,7 @@ extension TraceEvent {
   }
 
   /// The commit index that the line shows its server to have.
+  @inline(__always)
   package var shownCommit: LogIndex? {
     if case .committed(let commit) = kind { return commit.index }
     return observation.commitIndex.value
@@ -177,6 +191,7 @@ extension Observation {
   ///
   /// Some servers show an empty log as 0 although a snapshot covers more; without the snapshot's index a 0 tells nothing then,
   /// unless the server has never been in a term.
+  @inline(__always)
   package var lastHeldIndex: LogIndex? {
     guard let last = lastLogIndex.value else { return nil }
     if last == .zero, !snapshotIndex.isKnown, currentTerm != .known(.zero) { return nil }

@@ -10,7 +10,8 @@ public struct Stamp: Hashable, Sendable, BitwiseCopyable {
     self.time = time
   }
 
-  package init(_ event: TraceEvent) { self.init(position: event.position, time: event.time) }
+  @inline(__always)
+  package init(_ event: borrowing TraceEvent) { self.init(position: event.position, time: event.time) }
 
   /// Nanoseconds from this line to a later one of the same server; unknown where a time is, or where the clock went back.
   package func duration(to later: Stamp) -> Observed<Int64> {

@@ -2,13 +2,46 @@ public import TraceCore
 
 /// A line that proves part of a violation: where it stands, whose it is, and what it states.
 public struct Witness: Hashable, Sendable {
-  public var position: SourcePosition
-  public var server: ServerID
-  public var statement: Statement
+  /// Keeps the large value out of line, because every property looks at its stored witnesses for each event.
+  private final class Contents: Sendable {
+    let position: SourcePosition
+    let server: ServerID
+    let statement: Statement
+
+    init(_ position: SourcePosition, _ server: ServerID, _ statement: Statement) {
+      (self.position, self.server, self.statement) = (position, server, statement)
+    }
+  }
+
+  private var contents: Contents
+
+  public var position: SourcePosition {
+    get { contents.position }
+    set { contents = Contents(newValue, server, statement) }
+  }
+
+  /// The server whose line it is.
+  public var server: ServerID {
+    get { contents.server }
+    set { contents = Contents(position, newValue, statement) }
+  }
+
+  public var statement: Statement {
+    get { contents.statement }
+    set { contents = Contents(position, server, newValue) }
+  }
 
   public init(position: SourcePosition, server: ServerID, statement: Statement) {
-    self.position = position
-    self.server = server
-    self.statement = statement
+    contents = Contents(position, server, statement)
+  }
+
+  public static func == (a: Witness, b: Witness) -> Bool {
+    a.position == b.position && a.server == b.server && a.statement == b.statement
+  }
+
+  public func hash(into hasher: inout Hasher) {
+    hasher.combine(position)
+    hasher.combine(server)
+    hasher.combine(statement)
   }
 }

@@ -13,19 +13,22 @@ package struct Replay {
   var sent = SentMessages()
   /// By input.
   private var kinds: [Int: ShownKinds] = [:]
+  private var lastKinds: (input: Int, kinds: ShownKinds)?
   var findings = ReplayFindings()
 
-  private var slots: [SlotKey: Int] = [:]
-  private var lastSlot: (key: SlotKey, slot: Int)?
+  /// The lines of a server in several files are not ordered, so each file's are followed by themselves.
+  private var slots: [HistoryKey: Int] = [:]
+  private var lastSlot: (key: HistoryKey, slot: Int)?
+  /// The slots of each group in each input, in ascending order.
+  private var clusters: [Cluster: [Int]] = [:]
   /// Whether the lines of all servers come in one order, cause before effect.
   package private(set) var isInOrder = true
 
-  /// The lines of a server in several files are not ordered, so each file's are followed by themselves.
-  private struct SlotKey: Hashable {
+  private struct Cluster: MixedKey {
     var input: Int
     var group: GroupID
-    var server: ServerID
-    var file: FileID
+
+    var mixed: UInt64 { UInt64(input) << 32 ^ UInt64(group.rawValue) }
   }
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
@@ -33,11 +36,14 @@ package struct Replay {
   /// Takes in the next event of a server whose source is complete; `PartialReplay` takes the others.
   package mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int) {
     findings.begin(event)
-    if !dialect.isOrdered || input != servers.first?.input ?? input { isInOrder = false }
     let slot = slot(of: event, input)
-    kinds[input, default: ShownKinds()].note(event.kind)
+    if !dialect.isOrdered || input != servers[0].input { isInOrder = false }
+    if lastKinds?.input != input { lastKinds = (input, kinds[input] ?? ShownKinds()) }
+    var shown = lastKinds?.kinds ?? ShownKinds()
+    shown.note(event.kind)
+    if shown != lastKinds?.kinds { (kinds[input], lastKinds) = (shown, (input, shown)) }
     let line = ReplayLine(
-      event: event, dialect: dialect, kinds: kinds[input] ?? ShownKinds(), slot: slot,
+      event: event, dialect: dialect, kinds: shown, slot: slot,
       isContinued: servers[slot].position == event.position, termBefore: servers[slot].term,
       roleBefore: servers[slot].role, configurationBefore: servers[slot].configuration)
     // What goes on beside the handling of a message shows the server as it was.
@@ -98,11 +104,12 @@ package struct Replay {
   }
 
   private mutating func slot(of event: TraceEvent, _ input: Int) -> Int {
-    let key = SlotKey(input: input, group: event.group, server: event.server, file: event.position.file)
+    let key = HistoryKey(event, input: input)
     if let lastSlot, lastSlot.key == key { return lastSlot.slot }
     let slot = slots[key] ?? servers.count
     if slot == servers.count {
       slots[key] = slot
+      clusters[Cluster(input: input, group: event.group), default: []].append(slot)
       servers.append(ReplayedServer(group: event.group, server: event.server, input: input))
       servers[slot].loseTerm()
       servers[slot].isToldVaguely = true
@@ -112,10 +119,21 @@ package struct Replay {
     return slot
   }
 
+  /// The slots of the servers of the same group whose lines are in the same input.
+  func peerSlots(of s: Int) -> [Int] {
+    clusters[Cluster(input: servers[s].input, group: servers[s].group)] ?? []
+  }
+
+  /// The first of those slots that belongs to a server.
+  func slot(of server: ServerID, beside s: Int) -> Int? {
+    peerSlots(of: s).first { servers[$0].server == server }
+  }
+
   /// Whether a line shows its server as it was before it adopted the term of the message that it just got.
   private func precedesAdoption(_ line: ReplayLine) -> Bool {
-    let server = servers[line.slot]
-    guard server.causeIsFresh, let from = server.adopted?.from ?? server.lost?.termBeforeAdoption else {
+    let s = line.slot
+    guard servers[s].causeIsFresh, let from = servers[s].adopted?.from ?? servers[s].lost?.termBeforeAdoption
+    else {
       return false
     }
     return line.event.observation.currentTerm.value.map { $0 == from } ?? true

@@ -45,7 +45,7 @@ struct ReplayedServer {
   /// The last term that the present life has led.
   var ledTerm: Term?
   /// What the server was told last, and what follows from it.
-  var cause: TraceEvent?
+  var cause: ReceivedMessage?
   /// Whether only background events have been logged since the cause.
   var causeIsFresh = false
   /// The highest term that the server was told since a line showed its own; it may have followed, or not.
@@ -102,6 +102,12 @@ struct ReplayedServer {
     following = ReplayedFollowing()
     following.isWhole = false
   }
+}
+
+/// A message and the line in which it arrived.
+struct ReceivedMessage {
+  var message: Message
+  var position: SourcePosition
 }
 
 /// What was known of a server before a line that does not show its term.
@@ -182,7 +188,6 @@ struct ReplayedFollowing {
     var reach: LogIndex
     var previous: LogPosition
     var own: Term?
-    var request: TraceEvent
   }
 
   private static let requestMaximum = 64
@@ -208,7 +213,13 @@ struct ReplayedLines {
   var vote: Witness?
   var role: Witness?
   var commit: Witness?
-  var log: Witness?
+  /// The line that showed the end of the log, or else the start.
+  var log: Witness? {
+    logEnd.map { Witness(position: $0.position, server: $0.server, statement: .logEnd($0.end)) } ?? start
+  }
+  /// Almost every line shows it, so it becomes a witness only when that is needed.
+  var logEnd: (position: SourcePosition, server: ServerID, end: LogEnd)?
+  var start: Witness?
   /// The line in which the leader proposed its latest configuration.
   var proposal: Witness?
   /// The line in which the answer arrives that acknowledges most entries.

@@ -7,30 +7,42 @@ struct SentMessages {
   /// How many messages are compared field by field, where lines show less than all of them.
   private static let comparisonMaximum = 1 << 22
 
-  private var messages = MessageLedger<Void>()
+  /// A reference, so that the set's free buckets are small and growing it moves no message.
+  private final class Key: MixedKey {
+    let message: Message
+    let mixed: UInt64
+
+    init(message: Message) { (self.message, mixed) = (message, message.mixed) }
+
+    static func == (a: Key, b: Key) -> Bool { a.mixed == b.mixed && a.message == b.message }
+
+    func hash(into hasher: inout Hasher) { hasher.combine(mixed) }
+  }
+
+  private var messages: Set<Key> = []
   private var hasForgotten = false
   private var comparisons = 0
 
   mutating func note(_ message: Message) {
-    if hasForgotten || messages.isWaiting(message) { return }
-    messages.send(message, ())
-    if messages.distinctCount > Self.messageMaximum { forget() }
+    if hasForgotten { return }
+    messages.insert(Key(message: message))
+    if messages.count > Self.messageMaximum { forget() }
   }
 
   /// Whether a message may have been sent; nil where that is not known any more.
   mutating func contains(_ message: Message) -> Bool? {
     if hasForgotten { return nil }
-    if messages.isWaiting(message) { return true }
-    comparisons += messages.distinctCount
+    if messages.contains(Key(message: message)) { return true }
+    comparisons += messages.count
     if comparisons > Self.comparisonMaximum {
       forget()
       return nil
     }
-    return messages.isWaiting(agreeingWith: message)
+    return messages.contains { $0.message.agrees(with: message) }
   }
 
   private mutating func forget() {
-    messages = MessageLedger()
+    messages = []
     hasForgotten = true
   }
 }

@@ -4,7 +4,7 @@ import TraceCore
 ///
 /// A source that shows no event of a kind may leave all of them out, so what such an event would have told may have
 /// happened between two lines that do not show its outcome.
-struct ShownKinds {
+struct ShownKinds: Equatable {
   /// Whether each change of role has its line.
   private(set) var tellsRoles = false
   /// Whether each campaign has its line.

@@ -38,7 +38,7 @@ extension ReplayedServer {
     guard isCarryingOut else { return false }
     if pending?.mayEnd(at: index) == true || pendingSnapshot?.lastIncludedIndex == index { return true }
     // Whoever wins an election may begin with an entry of its own.
-    guard case .requestVoteResponse = cause?.message?.body else { return false }
+    guard case .requestVoteResponse = cause?.message.body else { return false }
     return role == .candidate && index == log.last?.next
   }
 }

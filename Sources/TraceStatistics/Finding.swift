@@ -63,6 +63,14 @@ public struct Finding: Hashable, Sendable {
     self.kind = kind
     change(&self)
   }
+
+  /// Uses only the fields that usually tell findings apart.
+  public func hash(into hasher: inout Hasher) {
+    hasher.combine(kind)
+    hasher.combine(server)
+    hasher.combine(term)
+    hasher.combine(evidence)
+  }
 }
 
 /// Why a leader was deposed, or why a campaign failed.

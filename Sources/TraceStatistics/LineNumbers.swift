@@ -14,6 +14,11 @@ struct LineNumbers {
     return position
   }
 
+  /// Whether `turned` would return the event unchanged.
+  func keeps(_ event: TraceEvent) -> Bool {
+    event.position.time == event.time.value && turned(event.position).line == event.position.line
+  }
+
   func turned(_ event: TraceEvent) -> TraceEvent {
     var event = event
     event.position = turned(event.position)
@@ -22,6 +27,7 @@ struct LineNumbers {
   }
 
   func turned(_ group: StatisticsReport.Group) -> StatisticsReport.Group {
+    guard symbols.hasTurnedFiles else { return group }
     var group = group
     for i in group.answers.indices {
       group.answers[i].findings = group.answers[i].findings.map(turned)

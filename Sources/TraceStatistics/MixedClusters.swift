@@ -6,15 +6,14 @@ struct MixedClusters {
   private var membership = InferredMembership()
 
   mutating func consider(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols) {
-    guard dialect.mixesClusters else { return }
-    var event = event
-    if case .troubleReported(let report) = event.kind, report.trouble == .leaderAssumed,
+    let context = EventContext(
+      slot: 0, life: ServerIncarnation(), dialect: dialect, group: 0, symbols: symbols)
+    guard case .troubleReported(let report) = event.kind, report.trouble == .leaderAssumed,
       let leader = report.peer.value
-    {
-      event.kind = .leaderObserved(leader)
-    }
-    membership.consider(
-      event, EventContext(slot: 0, life: ServerIncarnation(), dialect: dialect, group: 0, symbols: symbols))
+    else { return membership.consider(event, context) }
+    var observed = event
+    observed.kind = .leaderObserved(leader)
+    membership.consider(observed, context)
   }
 
   mutating func settle(_ symbols: TraceSymbols) { membership.settle(symbols) }

@@ -5,16 +5,10 @@ public import TraceCore
 /// Events of one server in one file must come in the order of its lines; the rest may come in any order. What is kept grows
 /// with servers, terms and restarts, up to a maximum, and not with the length of the trace.
 public struct StatisticsCollector {
-  private struct Key: Hashable {
-    var group: GroupID
-    var server: ServerID
-    var file: FileID
-  }
-
   private let symbols: TraceSymbols
   private let options: StatisticsOptions
-  private var places: [Key: Int] = [:]
-  private var lastPlace: (key: Key, place: Int)?
+  private var places: [HistoryKey: Int] = [:]
+  private var lastPlace: (key: HistoryKey, place: Int)?
   private var tracks: [ServerTrack] = []
   private var clusters = MixedClusters()
   private var missingEntries: [GroupID: MissingEntries] = [:]
@@ -33,11 +27,22 @@ public struct StatisticsCollector {
       filesOfClients.insert(event.position.file)
       return
     }
-    clusters.consider(event, dialect, symbols)
+    if dialect.mixesClusters { clusters.consider(event, dialect, symbols) }
+    let numbers = LineNumbers(symbols: symbols)
+    if numbers.keeps(event) { follow(event, dialect) } else { follow(numbers.turned(event), dialect) }
+  }
+
+  /// Takes in the events of a batch.
+  package mutating func consider(_ events: [TraceEvent], dialect: SourceDialect) {
+    let events = events.span
+    for i in events.indices { consider(events[i], dialect: dialect) }
+  }
+
+  /// Takes in an event of a server whose position has its time, and a number that grows with each line.
+  private mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
     let place = place(of: event)
     tracks[place].isComplete = dialect.isComplete
     tracks[place].isOfDisk = dialect.durability == .atOnce
-    let event = LineNumbers(symbols: symbols).turned(event)
     let configuration = tracks[place].configuration
     tracks[place].consider(event)
     if let id = tracks[place].configuration, id != configuration {
@@ -113,7 +118,7 @@ public struct StatisticsCollector {
   }
 
   private mutating func place(of event: TraceEvent) -> Int {
-    let key = Key(group: event.group, server: event.server, file: event.position.file)
+    let key = HistoryKey(event)
     if let lastPlace, lastPlace.key == key { return lastPlace.place }
     let place = places[key] ?? tracks.count
     if place == tracks.count {

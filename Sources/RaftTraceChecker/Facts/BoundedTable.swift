@@ -1,80 +1,95 @@
-/// A key that mixes itself into 64 bits, the same in every run.
-protocol MixedKey: Equatable {
-  var mixed: UInt64 { get }
-}
+import TraceFormat
 
 /// A table that holds a limited number of keys; a full set of four forgets the key that was used least recently.
 ///
 /// It keeps a check's memory independent of the trace's length: what is forgotten can no longer be compared, so forgetting
 /// loses a violation at worst and never makes one.
 struct BoundedTable<Key: MixedKey, Value> {
-  private struct Slot {
-    var key: Key
-    var value: Value
-    var used: UInt64
+  /// Refers to an entry. Slots are small, so that a set fits a cache line and growing moves no entry.
+  private struct Slot: BitwiseCopyable {
+    /// When the key was used last; 0 if the slot is free.
+    var used: UInt64 = 0
+    /// The low bits of `Key.mixed`.
+    var hash: UInt32 = 0
+    var entry: UInt32 = 0
   }
 
   private static var ways: Int { 4 }
+  private static var smallCount: Int { 4096 }
 
-  private var slots: [Slot?]
+  private var slots: [Slot]
+  private var keys: [Key] = []
+  private var values: [Value] = []
   private let capacity: Int
   private var clock: UInt64 = 0
 
   /// - Parameter capacity: the most keys, a power of two; a small table grows up to it.
   init(capacity: Int) {
     self.capacity = capacity
-    slots = Array(repeating: nil, count: min(capacity, 256))
+    slots = Array(repeating: Slot(), count: min(capacity, 256))
   }
 
   /// The value of a key; nil if the table never had it or has forgotten it.
-  subscript(key: Key) -> Value? {
-    let first = firstSlot(for: key)
-    return slots[first..<first + Self.ways].first { $0?.key == key }??.value
-  }
+  subscript(key: Key) -> Value? { slot(holding: key).map { values[Int(slots[$0].entry)] } }
 
   /// Gives the value of a key to change in place, made by `initial` if the key is not in the table.
+  @inline(__always)
   mutating func update<Result>(
     _ key: Key, initial: @autoclosure () -> Value, _ change: (inout Value) -> Result
   ) -> Result {
+    let i = slot(holding: key) ?? insert(key, initial())
     clock += 1
-    let i = index(for: key)
-    if slots[i]?.key != key { slots[i] = Slot(key: key, value: initial(), used: clock) }
-    slots[i]?.used = clock
-    return change(&slots[i]!.value)
+    slots[i].used = clock
+    return change(&values[Int(slots[i].entry)])
   }
 
-  /// The slot that holds the key, or the one to put it in.
-  private mutating func index(for key: Key) -> Int {
-    while true {
-      let first = firstSlot(for: key)
-      var oldest = first
-      for i in first..<first + Self.ways {
-        guard let slot = slots[i] else { return i }
-        if slot.key == key { return i }
-        if slot.used < slots[oldest]?.used ?? 0 { oldest = i }
-      }
-      if slots.count >= capacity { return oldest }
-      grow()
+  private func slot(holding key: Key) -> Int? {
+    let hash = UInt32(truncatingIfNeeded: key.mixed)
+    return set(for: hash).first {
+      slots[$0].hash == hash && slots[$0].used != 0 && keys[Int(slots[$0].entry)] == key
     }
   }
 
-  private func firstSlot(for key: Key) -> Int {
-    (Int(truncatingIfNeeded: key.mixed) & (slots.count / Self.ways - 1)) * Self.ways
+  /// Adds a key, in place of the oldest of its set if the table cannot grow, and returns its slot.
+  private mutating func insert(_ key: Key, _ value: Value) -> Int {
+    let hash = UInt32(truncatingIfNeeded: key.mixed)
+    while slots[oldestSlot(for: hash)].used != 0, slots.count < capacity { grow() }
+    let i = oldestSlot(for: hash)
+    if slots[i].used == 0 {
+      // Reserved memory costs nothing until it is used, but doubling would copy all values and touch it twice.
+      if values.count == Self.smallCount { values.reserveCapacity(capacity) }
+      slots[i].entry = UInt32(keys.count)
+      keys.append(key)
+      values.append(value)
+    } else {
+      keys[Int(slots[i].entry)] = key
+      values[Int(slots[i].entry)] = value
+    }
+    slots[i].hash = hash
+    return i
+  }
+
+  /// A free slot counts as the oldest.
+  private func oldestSlot(for hash: UInt32) -> Int {
+    let set = set(for: hash)
+    return set.reduce(set.lowerBound) { slots[$1].used < slots[$0].used ? $1 : $0 }
+  }
+
+  private func set(for hash: UInt32) -> Range<Int> {
+    let first = (Int(hash) & (slots.count / Self.ways - 1)) * Self.ways
+    return first..<first + Self.ways
   }
 
   private mutating func grow() {
     let old = slots
-    slots = Array(repeating: nil, count: old.count * 2)
-    for case let slot? in old { slots[index(for: slot.key)] = slot }
+    slots = Array(repeating: Slot(), count: old.count * 2)
+    for slot in old where slot.used != 0 { slots[oldestSlot(for: slot.hash)] = slot }
   }
 }
 
-extension UInt64 {
-  /// Spreads every bit over all others (the finalizer of MurmurHash3).
-  var mixed: UInt64 {
-    var z = self
-    z = (z ^ (z >> 33)) &* 0xff51_afd7_ed55_8ccd
-    z = (z ^ (z >> 33)) &* 0xc4ce_b9fe_1a85_ec53
-    return z ^ (z >> 33)
-  }
+extension LogIndex {
+  /// The bits of a key in a `BoundedTable`, for this index of one of several logs.
+  ///
+  /// Consecutive indices get consecutive sets, so the table fills evenly and its memory is used in order.
+  func spread(inLog log: UInt64) -> UInt64 { rawValue &+ (rawValue >> 12 ^ log.mixed).mixed }
 }

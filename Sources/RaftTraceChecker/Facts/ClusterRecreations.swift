@@ -6,6 +6,8 @@ import TraceFormat
 /// survives and the wiped servers talk to it again, the cluster is the same and they have broken their promises.
 struct ClusterRecreations {
   private var histories = SlotArray<DiskLossHistory?>(nil)
+  /// Whether a slot has a history, which is too large to look at for each event.
+  private var hasHistory = SlotArray<Bool>(false)
   private var slotCount = 0
   /// Of clusters that may have been founded anew, by file the lines at which a server began with nothing.
   private var blankStarts: [GroupMember: [FileID: [UInt32]]] = [:]
@@ -31,7 +33,8 @@ struct ClusterRecreations {
     guard context.dialect.durability == .onEvidence, !context.dialect.isComplete else { return }
     let slot = context.slot
     let line = context.symbols.ordinal(ofLine: event.position.line, in: event.position.file)
-    if histories[slot] == nil {
+    if !hasHistory[slot] {
+      hasHistory[slot] = true
       histories[slot] = DiskLossHistory(event, at: line, dialect: context.dialect)
       slotCount = max(slotCount, slot + 1)
     }

@@ -34,8 +34,10 @@ struct CommitFrontier<Mark: Comparable> {
     facts.replaceSubrange(start..<end, with: CollectionOfOne(Fact(mark: mark, commit: commit)))
   }
 
-  private func isImplied(_ mark: Mark, _ bound: Term) -> Bool {
-    if let last = facts.last, last.commit.bound <= bound { return last.mark >= mark }
+  /// Whether a commit through this mark, in a term of at most this bound, would add nothing.
+  func isImplied(_ mark: Mark, _ bound: Term) -> Bool {
+    let last = facts.count - 1
+    if last >= 0, facts[last].commit.bound <= bound { return facts[last].mark >= mark }
     let i = position(of: bound)
     if i < facts.count, facts[i].commit.bound == bound, facts[i].mark >= mark { return true }
     return i > 0 && facts[i - 1].mark >= mark

@@ -32,7 +32,16 @@ struct CommitLedger {
     var latest: (term: Term, index: LogIndex, witness: Witness)?
   }
 
+  /// All that a state shows about commits.
+  private struct State: Equatable {
+    var term: Term
+    var commitIndex: Observed<LogIndex>
+    var logEnd: LogEnd
+  }
+
   private var pending = SlotArray<Pending>(Pending())
+  /// The state on each server's previous line, if its commits came from that state alone.
+  private var settled = SlotArray<State?>(nil)
 
   /// The commits whose term an event bounds: the one with the highest index, and the one with the latest entry term.
   struct Bounded {
@@ -40,9 +49,23 @@ struct CommitLedger {
     var latest: CommitFact?
   }
 
+  /// Whether an event shows only the commits that its server's previous line showed; otherwise `consider` must take it in.
+  func repeats(_ event: TraceEvent, _ context: EventContext) -> Bool {
+    guard let state = Self.state(of: event) else { return false }
+    return state == settled[context.slot]
+  }
+
+  /// Nil unless the event shows its term, and commits nothing itself.
+  private static func state(of event: TraceEvent) -> State? {
+    guard let term = event.observation.currentTerm.value, event.committedEntry == nil else { return nil }
+    return State(term: term, commitIndex: event.observation.commitIndex, logEnd: event.observation.logEnd)
+  }
+
   /// Takes in an event.
   mutating func consider(_ event: TraceEvent, _ context: EventContext) -> Bounded {
     if event.isStart { pending[context.slot] = Pending() }
+    let isPending = pending[context.slot].highest != nil || pending[context.slot].latest != nil
+    settled[context.slot] = isPending ? nil : Self.state(of: event)
     note(event.observation.commitIndex.value, event, context)
     note(event.observation.committedLast, event, context)
     guard event.observation.moment == .before else {
@@ -99,9 +122,10 @@ extension Observation {
 
 extension TraceEvent {
   /// The commit that a leader tells in its request, in the leader's term at the latest.
-  var commitOfLeader: CommitFact? {
+  func commitOfLeader(unless isKnown: (LogIndex, Term) -> Bool) -> CommitFact? {
     guard let message, case .appendEntriesRequest(let request) = message.body,
-      let index = request.leaderCommit.value, index > .zero, let term = message.term.value
+      let index = request.leaderCommit.value, index > .zero, let term = message.term.value,
+      !isKnown(index, term)
     else { return nil }
     let isOwn = message.source == server
     return CommitFact(

@@ -51,6 +51,8 @@ struct ElectionLedger {
   private var latest = SlotArray<Leadership?>(nil)
   /// The terms in which a server's present life campaigned and is not shown to have won.
   private var openTerms = SlotArray<[Term]>([])
+  /// The log that was recorded last for each server as a leader, which most of its lines only repeat.
+  private var leadersLogs = SlotArray<(server: ServerID, term: Term, end: LogEnd)?>(nil)
 
   /// Takes in an event.
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
@@ -90,6 +92,7 @@ struct ElectionLedger {
       records[Candidacy(group: context.group, server: event.server, term: term)]?.own[context.slot] = nil
     }
     openTerms[context.slot] = []
+    leadersLogs[context.slot] = nil
   }
 
   private mutating func note(_ log: CandidateLog, _ event: TraceEvent, _ context: EventContext) {
@@ -114,9 +117,15 @@ struct ElectionLedger {
   private mutating func noteLeadersLog(_ event: TraceEvent, _ context: EventContext) {
     let end = event.observation.logEnd
     let led = event.shownRole == .leader ? event.termAfter : nil
-    guard let term = led ?? (event.kind == .roleChanged(.leader) ? event.candidateTerm : nil),
+    guard let term = led ?? (event.isElection ? event.candidateTerm : nil),
       let last = end.term.value, last < term
     else { return }
+    if let known = leadersLogs[context.slot], known.server == event.server, known.term == term,
+      known.end == end
+    {
+      return
+    }
+    leadersLogs[context.slot] = (event.server, term, end)
     let witness = event.witness(.logEnd(end))
     var log = CampaignLog(term: (last, witness))
     if let index = end.index.value { log.index = (index, witness) }

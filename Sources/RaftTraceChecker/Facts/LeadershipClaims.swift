@@ -45,7 +45,7 @@ struct LeadershipClaims {
       for (election, claim) in lonely[slot] { note(claim, election) }
       lonely[slot] = []
     }
-    guard event.kind == .roleChanged(.leader), let term = terms[slot] else { return }
+    guard event.isElection, let term = terms[slot] else { return }
     let election = Election(group: event.group, term: term)
     if termLines[slot] == event.position, !event.observation.currentTerm.isKnown {
       stated[election, default: []].insert(event.server)

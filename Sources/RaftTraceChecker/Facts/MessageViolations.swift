@@ -24,8 +24,14 @@ struct MessageViolations {
   private var ofLastingMembership: [GroupID: Held] = [:]
   /// The only membership that the lines of a group show; nil where there are several.
   private var memberships: [GroupID: ConfigurationID?] = [:]
+  /// What was noted last, which most lines only repeat.
+  private var latest: (GroupID, ConfigurationID)?
+  private var latestGroupWithMessage: GroupID?
 
-  mutating func noteMessage(in group: GroupID) { groupsWithMessages.insert(group) }
+  mutating func noteMessage(in group: GroupID) {
+    if group != latestGroupWithMessage { groupsWithMessages.insert(group) }
+    latestGroupWithMessage = group
+  }
 
   /// Takes in which memberships a line shows.
   mutating func noteMemberships(of event: TraceEvent) {
@@ -38,8 +44,10 @@ struct MessageViolations {
   }
 
   private mutating func note(_ configuration: ConfigurationID, _ group: GroupID) {
+    if let latest, latest == (group, configuration) { return }
+    latest = (group, configuration)
     guard let known = memberships[group] else { return memberships[group] = .some(configuration) }
-    if known != configuration { memberships[group] = .some(nil) }
+    if known != nil, known != configuration { memberships[group] = .some(nil) }
   }
 
   /// Counts a fact that could have refuted the property.

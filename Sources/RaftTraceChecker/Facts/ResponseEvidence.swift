@@ -12,7 +12,9 @@ struct ResponseEvidence {
   }
 
   /// Takes in all of another evidence.
-  mutating func note(_ other: ResponseEvidence) { indices.merge(other.indices, uniquingKeysWith: max) }
+  mutating func note(_ other: ResponseEvidence) {
+    if !other.indices.isEmpty { indices.merge(other.indices, uniquingKeysWith: max) }
+  }
 
   /// Whether a server may have said yes to everything up to an index.
   func maySayYes(_ server: ServerID, through index: LogIndex = LogIndex(.max)) -> Bool {

@@ -4,12 +4,7 @@ import TraceFormat
 ///
 /// Lines of one server in two files are not ordered, so each file has a history of its own.
 struct ServerSlots {
-  struct Key: Hashable {
-    var input: Int
-    var group: GroupID
-    var server: ServerID
-    var file: FileID
-  }
+  typealias Key = HistoryKey
 
   private let symbols: TraceSymbols
   private var slots: [Key: Int] = [:]
@@ -40,12 +35,16 @@ struct ServerSlots {
 
   /// The slot of an event's server; nil if it has none yet.
   func knownSlot(of event: TraceEvent, input: Int) -> Int? {
-    slots[Key(input: input, group: event.group, server: event.server, file: event.position.file)]
+    slots[Key(event, input: input)]
   }
 
   mutating func slot(of event: TraceEvent, input: Int) -> Int {
-    let key = Key(input: input, group: event.group, server: event.server, file: event.position.file)
+    let key = Key(event, input: input)
     if let latest, latest.key == key { return latest.slot }
+    if let slot = slots[key], groups.contains(event.group) {
+      latest = (key, slot)
+      return slot
+    }
     let slot = slots[key] ?? slotOfNamesake(key) ?? slots.count
     slots[key] = slot
     // A process reports its name regardless of which groups it has.

@@ -1,18 +1,24 @@
 /// Values by small dense numbers, each made on first use.
 struct SlotArray<Value> {
-  private var values: [Value] = []
-  private let initial: Value
+  /// The last element is never changed, and stands for all later slots.
+  private var values: [Value]
 
-  init(_ initial: Value) { self.initial = initial }
+  init(_ initial: Value) { values = [initial] }
 
+  // A getter or `_read` would copy the whole value to read one field. The address is valid while `self` is borrowed.
   subscript(slot: Int) -> Value {
-    // Many values are large, and a getter would copy one to read a single field.
-    _read {
-      if slot < values.count { yield values[slot] } else { yield initial }
+    @inline(__always) unsafeAddress {
+      precondition(slot >= 0, "slots are counted from 0")
+      return values.withUnsafeBufferPointer { $0.baseAddress.unsafelyUnwrapped + min(slot, $0.count &- 1) }
     }
-    _modify {
-      while values.count <= slot { values.append(initial) }
+    @inline(__always) _modify {
+      if slot >= values.count &- 1 { extend(through: slot) }
       yield &values[slot]
     }
+  }
+
+  @inline(never)
+  private mutating func extend(through slot: Int) {
+    values += repeatElement(values[values.count - 1], count: slot + 2 - values.count)
   }
 }

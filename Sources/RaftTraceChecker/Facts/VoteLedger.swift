@@ -45,6 +45,13 @@ struct VoteLedger {
     return vote.term == term ? vote : others[key(slot, term)]
   }
 
+  /// Whether the server holds this very vote, given in the event's own incarnation, so that recording it would change nothing.
+  @inline(__always)
+  func holds(_ shown: OwnVote, incarnation: UInt32, slot: Int) -> Bool {
+    current[slot]?.term == shown.term && current[slot]?.candidate == shown.candidate
+      && current[slot]?.incarnation == incarnation && current[slot]?.isImplied == false
+  }
+
   /// Records a vote that a line shows.
   ///
   /// - Returns: the earlier vote of the same term for another candidate, if there is one.
@@ -72,7 +79,8 @@ struct VoteLedger {
 
   /// Records proof that the current vote is on disk: a completed write, or another server's reply to the candidate.
   mutating func noteDurability(_ event: TraceEvent, _ context: EventContext) {
-    guard let vote = current[context.slot], vote.incarnation == context.life.incarnation, !vote.isDurable
+    guard current[context.slot]?.isDurable == false, let vote = current[context.slot],
+      vote.incarnation == context.life.incarnation
     else { return }
     if case .persisted(let write) = event.kind, write.coversTermAndVote {
       current[context.slot]?.isDurable = true

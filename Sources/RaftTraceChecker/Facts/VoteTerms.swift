@@ -6,32 +6,41 @@ import TraceFormat
 /// the vote's term when it turns to the next request; so if that finds it in the same term still, the vote was of that.
 struct VoteTerms {
   /// The last vote of each server whose term is not decided yet, with the term that it would have.
-  private var open = SlotArray<TraceEvent?>(nil)
+  private var open = SlotArray<Vote?>(nil)
+
+  /// A vote and the line that shows it.
+  struct Vote {
+    var group: GroupID
+    var server: ServerID
+    var position: SourcePosition
+    var decision: VoteDecision
+
+    var event: TraceEvent {
+      TraceEvent(group: group, server: server, position: position, kind: .voteDecided(decision))
+    }
+  }
 
   /// Takes in a line of a server.
   ///
   /// - Returns: the vote of an earlier line, with the term that this one confirms.
-  mutating func confirmed(by event: TraceEvent, _ slot: Int) -> TraceEvent? {
+  mutating func confirmed(by event: TraceEvent, _ slot: Int) -> Vote? {
     let decided = decide(event, slot)
     guard case .voteDecided(var vote) = event.kind, vote.isGranted, !vote.isPreVote, !vote.term.isKnown,
       event.observation.moment == .after, event.observation.currentTerm.isKnown
     else { return decided }
     vote.term = event.observation.currentTerm
-    open[slot] = TraceEvent(
-      group: event.group, server: event.server, position: event.position, kind: .voteDecided(vote))
+    open[slot] = Vote(group: event.group, server: event.server, position: event.position, decision: vote)
     return decided
   }
 
-  private mutating func decide(_ event: TraceEvent, _ slot: Int) -> TraceEvent? {
-    guard let earlier = open[slot], case .voteDecided(let vote) = earlier.kind,
-      earlier.position != event.position
-    else { return nil }
+  private mutating func decide(_ event: TraceEvent, _ slot: Int) -> Vote? {
+    guard let earlier = open[slot], earlier.position != event.position else { return nil }
     if event.isStart {
       open[slot] = nil
       return nil
     }
     guard event.observation.currentTerm.isKnown else { return nil }
-    guard event.observation.currentTerm == vote.term else {
+    guard event.observation.currentTerm == earlier.decision.term else {
       open[slot] = nil
       return nil
     }

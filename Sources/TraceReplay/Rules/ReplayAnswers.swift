@@ -9,13 +9,11 @@ extension Replay {
   mutating func noteAnswer(_ message: Message, _ line: ReplayLine) {
     guard line.dialect.durability == .onEvidence, !line.dialect.reusesIdentities, line.dialect.isOrdered,
       line.showsEveryCause, message.source != line.event.server, let term = message.term.value,
-      let s = servers.firstIndex(where: {
-        $0.server == message.source && $0.group == line.event.group && $0.input == servers[line.slot].input
-      }),
+      let s = slot(of: message.source, beside: line.slot),
       // Of an earlier term, the entries may be gone since.
       servers[s].term == term
     else { return }
-    let witness = line.witness(.received(message))
+    var witness: Witness { line.witness(.received(message)) }
     switch message.body {
     case .requestVoteResponse(let response) where response.voteGranted == .known(true):
       servers[s].answered = AnsweredTerm(term: term, candidate: line.event.server, witness: witness)

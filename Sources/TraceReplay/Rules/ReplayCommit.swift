@@ -62,7 +62,7 @@ extension Replay {
   ) {
     let s = line.slot
     // A leader commits by acknowledgements; what else came last has nothing to do with it.
-    let isCause = servers[s].role != .leader || servers[s].cause?.message?.body.type == .appendEntriesResponse
+    let isCause = servers[s].role != .leader || servers[s].cause?.message.body.type == .appendEntriesResponse
     findings.refute(
       line, .commitIs(shown), misses,
       because: [servers[s].lines.role, servers[s].lines.commit, isCause ? causeWitness(s) : nil] + more)

@@ -191,10 +191,10 @@ extension EntryBatch {
   }
 }
 
-extension TraceEvent {
+extension ReceivedMessage {
   /// The entry that a leader's request brings at an index, where it is shown.
   fileprivate func sentEntry(at index: LogIndex) -> LogEntry? {
-    guard case .appendEntriesRequest(let request) = message?.body else { return nil }
+    guard case .appendEntriesRequest(let request) = message.body else { return nil }
     return request.entries.entries.first { $0.index == index }
   }
 }

@@ -11,7 +11,9 @@ extension Replay {
       return line.tellsEndOfLog ? () : loseEnd(line)
     }
     let term = line.event.observation.lastLogTerm.value
-    defer { servers[s].lines.log = line.witness(.logEnd(line.event.observation.logEnd)) }
+    defer {
+      servers[s].lines.logEnd = (line.event.position, line.event.server, line.event.observation.logEnd)
+    }
     let isFollowed = line.dialect.showsMessages || line.kinds.tellsLogs || servers[s].role == .leader
     if servers[s].isToldVaguely || !isFollowed { servers[s].log.forget(behind: servers[s].commitFloor) }
     guard let last = servers[s].log.last else {

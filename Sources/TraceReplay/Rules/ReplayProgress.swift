@@ -25,7 +25,7 @@ extension Replay {
     guard !misses.isEmpty else { return }
     var shown = Statement.leads(term)
     if case .messageReceived(let message) = line.event.kind { shown = .received(message) }
-    let isCause = servers[s].cause?.message?.source == follower
+    let isCause = servers[s].cause?.message.source == follower
     let cause = isCause ? causeWitness(s) : nil
     let acknowledgement = acknowledgementWitness(of: follower, line)
     findings.refute(

@@ -8,7 +8,7 @@ extension Replay {
     let s = line.slot
     checkSent(message, line)
     noteAnswer(message, line)
-    servers[s].cause = line.event
+    servers[s].cause = ReceivedMessage(message: message, position: line.event.position)
     if message.body.bindsReceiver {
       servers[s].toldTerm = max(servers[s].toldTerm, message.term.value ?? Term(.max))
     }
@@ -30,8 +30,8 @@ extension Replay {
   /// A message that arrives was sent, by a server whose lines are there too, since it began.
   private mutating func checkSent(_ message: Message, _ line: ReplayLine) {
     guard line.dialect.isOrdered, line.dialect.showsMessages,
-      let sender = peers(of: line.slot).first(where: { $0.server == message.source }),
-      let since = sender.seenSince, let term = message.term.value, term > since,
+      let sender = slot(of: message.source, beside: line.slot),
+      let since = servers[sender].seenSince, let term = message.term.value, term > since,
       !message.body.isUntraced(by: line), let wasSent = sent.contains(message)
     else { return }
     findings.tested()
@@ -127,7 +127,7 @@ extension Replay {
         ReplayedFollowing.Refusal(
           reach: pending.reach,
           previous: LogPosition(term: pending.previousTerm ?? .zero, index: previous),
-          own: servers[s].log.term(at: previous), request: line.event))
+          own: servers[s].log.term(at: previous)))
     } else {
       servers[s].following.accept(pending.reach)
       servers[s].following.leaderCommit = max(servers[s].following.leaderCommit, leaderCommit)

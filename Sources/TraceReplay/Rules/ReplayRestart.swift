@@ -27,7 +27,7 @@ extension Replay {
     server.configuration = shown.configuration.value
     server.lines.role = line.witness(.started(Recovered(shown)))
     server.lines.vote = server.lines.role
-    server.lines.log = server.lines.role
+    server.lines.start = server.lines.role
     servers[s] = server
     if server.role == .leader, let term = server.term { leaders.begin(term, server.group, slot: s) }
   }

@@ -38,7 +38,7 @@ extension Replay {
   private mutating func checkYields(_ line: ReplayLine) {
     let s = line.slot
     if line.event.observation.moment == .before || line.isBackground, servers[s].causeIsFresh { return }
-    guard let cause = servers[s].cause, let message = cause.message, message.body.isSentByFollowedLeader,
+    guard let message = servers[s].cause?.message, message.body.isSentByFollowedLeader,
       message.source != servers[s].server, message.term == Observed(servers[s].term)
     else { return }
     findings.tested()
@@ -159,7 +159,7 @@ extension Replay {
   ///
   /// A line that shows its server before what it tells leaves open what the server is after it.
   func peers(of s: Int) -> [ReplayedServer] {
-    servers.filter { $0.group == servers[s].group && $0.input == servers[s].input }.map { peer in
+    peerSlots(of: s).map { servers[$0] }.map { peer in
       if peer.isUpToDate { return peer }
       var peer = peer
       peer.loseTerm()

@@ -85,7 +85,7 @@ extension Replay {
     if keepsRole(shown, line) { return refuteKeptRole(shown, line) }
     if campaigns(line) { return campaign(from: term, to: shown, line) }
     leaveLeadership(s)
-    let isTold = servers[s].cause?.message.map { tells($0, shown, line) } ?? false
+    let isTold = servers[s].cause.map { tells($0.message, shown, line) } ?? false
     if !isTold, !servers[s].mayFollowUnseenCause, line.showsEveryCause, line.kinds.tellsRoles,
       line.shownRole == .follower || line.shownRole == .learner
     {
@@ -93,7 +93,7 @@ extension Replay {
         line, .inTerm(shown),
         [
           NearMiss(
-            .termIsExplained, expected: .term(servers[s].cause?.message?.term.value ?? term),
+            .termIsExplained, expected: .term(servers[s].cause?.message.term.value ?? term),
             found: .term(shown)),
           NearMiss(
             .candidateRaisesTerm, expected: .role(.candidate), found: line.shownRole.map { .role($0) }),
@@ -159,8 +159,8 @@ extension Replay {
     let s = line.slot
     findings.tested()
     var misses: [NearMiss] = []
-    let told = servers[s].cause?.message?.term.value
-    let isToldVaguely = servers[s].cause?.message != nil && told == nil
+    let told = servers[s].cause?.message.term.value
+    let isToldVaguely = servers[s].cause != nil && told == nil
     if shown != term.next, told.map({ $0.next != shown }) ?? !isToldVaguely,
       line.showsEveryCause, line.kinds.tellsRoles
     {
@@ -184,8 +184,9 @@ extension Replay {
 
   /// The message that a server got last, as a witness.
   func causeWitness(_ s: Int) -> Witness? {
-    guard let cause = servers[s].cause, let message = cause.message else { return nil }
-    return cause.witness(.received(message))
+    servers[s].cause.map {
+      Witness(position: $0.position, server: servers[s].server, statement: .received($0.message))
+    }
   }
 }
 

@@ -99,14 +99,14 @@ extension Replay {
   private func missOfAskedVote(for candidate: ServerID, _ line: ReplayLine) -> NearMiss? {
     let s = line.slot
     if servers[s].mayFollowUnseenCause { return nil }
-    guard let cause = servers[s].cause, let message = cause.message,
+    guard let message = servers[s].cause?.message,
       case .requestVoteRequest(let request) = message.body, message.source == candidate,
       message.term.value.map({ $0 == servers[s].term }) ?? true
     else {
-      let asked = servers[s].cause?.message.flatMap { message in
+      let asked = (servers[s].cause?.message).flatMap { message in
         if case .requestVoteRequest = message.body { message.source } else { nil }
       }
-      guard asked == candidate, let own = servers[s].term, let term = servers[s].cause?.message?.term.value
+      guard asked == candidate, let own = servers[s].term, let term = servers[s].cause?.message.term.value
       else {
         return NearMiss(.voteIsAsked, expected: .server(candidate), found: .server(asked))
       }

@@ -28,7 +28,9 @@ struct EarlierLeaders {
 
   /// By the leader's own lines.
   private mutating func addOwn(of history: ServerRecord) {
-    for (i, segment) in history.segments.enumerated() where segment.leads && segment.ledTerm == nil {
+    for i in history.segments.indices where history.segments[i].role == .leader {
+      let segment = history.segments[i]
+      guard segment.leads, segment.ledTerm == nil else { continue }
       let next = i + 1 < history.segments.count ? history.segments[i + 1] : nil
       let lost = next.flatMap { history.trouble(endingLeadershipFrom: segment.begin, to: $0.begin) }
       let reason = next.map { lost?.endReason ?? history.reason(ofEndOf: segment, at: $0) }

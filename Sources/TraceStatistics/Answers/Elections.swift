@@ -185,9 +185,10 @@ struct Elections {
     var latest = max(history.segments.first?.term ?? .zero, Term(1))
     var latestRise: Stamp?
     var rises: [Rise] = []
-    for (i, segment) in history.segments.enumerated() {
+    for i in history.segments.indices {
       if history.startsLife(i) { latestRise = nil }
-      guard let term = segment.term, term > latest else { continue }
+      guard let term = history.segments[i].term, term > latest else { continue }
+      let segment = history.segments[i]
       var count = 1
       if case let step = term.rawValue - latest.rawValue, step > 1,
         let time = latestRise?.duration(to: segment.begin).value,

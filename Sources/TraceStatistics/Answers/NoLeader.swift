@@ -244,7 +244,8 @@ struct NoLeader {
 extension Array where Element: Hashable {
   /// The elements without repetition, in the order of their first appearance.
   package var uniqued: [Element] {
-    var seen: Set<Element> = []
+    if count <= 8 { return indices.filter { !self[..<$0].contains(self[$0]) }.map { self[$0] } }
+    var seen = Set<Element>(minimumCapacity: Swift.min(count, 1 << 12))
     return filter { seen.insert($0).inserted }
   }
 }

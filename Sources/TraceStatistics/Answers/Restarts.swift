@@ -33,14 +33,17 @@ struct Restarts {
   ) -> (Finding, Finding?, Finding?) {
     let milestone = history.milestones[begin]
     let first = history.segmentPlaces[milestone.stamp.position] ?? 0
-    let sameLine = history.segments[first...].prefix { $0.begin == milestone.stamp }.count
-    let before = history.segments[..<(sameLine > 0 ? first + sameLine : history.segments.count)].last {
-      $0.end == milestone.stamp
+    let sameLine = (first..<history.segments.count).prefix { history.segments[$0].begin == milestone.stamp }
+      .count
+    let segments = history.segments
+    let before = (0..<(sameLine > 0 ? first + sameLine : segments.count)).last {
+      segments[$0].end == milestone.stamp
     }
-    let back = history.segments[first...].first {
-      $0.firstMilestone >= place && $0.isUp && $0.leader != nil
-        && $0.begin.position != milestone.stamp.position
-    }
+    .map { segments[$0] }
+    let back = (first..<segments.count).first { i in
+      segments[i].firstMilestone >= place && segments[i].isUp && segments[i].leader != nil
+        && segments[i].begin.position != milestone.stamp.position
+    }.map { segments[$0] }
     let next = history.milestones[(place + 1)...].first { $0.isStart }
     var restart = Finding(.restarted)
     restart.server = history.server
@@ -95,7 +98,8 @@ extension ServerRecord {
   fileprivate func isFollowedByTwin(_ place: Int) -> Bool {
     guard place + 1 < milestones.count, case .start(let state) = milestones[place + 1].kind,
       !state.currentTerm.isKnown, !state.lastLogIndex.isKnown,
-      let segment = segments.first(where: {
+      let first = segmentPlaces[milestones[place].stamp.position],
+      let segment = segments[first...].prefix(while: { $0.firstMilestone <= place }).first(where: {
         $0.firstMilestone == place && $0.begin == milestones[place].stamp
       }),
       segment.last == segment.begin, segment.end == milestones[place + 1].stamp

@@ -22,12 +22,14 @@ struct ClockOffsets {
     var to: ServerID
   }
 
-  private struct Sending: Hashable {
+  private struct Sending: MixedKey {
     var from: ServerID
     /// Nil of a request to all.
     var to: ServerID?
     var term: Term
     var isRequest: Bool
+
+    var mixed: UInt64 { term.rawValue.mixed ^ UInt64(high: from.rawValue, low: to?.rawValue ?? .max) }
   }
 
   /// In nanoseconds.

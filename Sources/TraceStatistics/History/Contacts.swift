@@ -10,6 +10,11 @@ struct Contact {
     first = stamp
     last = stamp
   }
+
+  fileprivate mutating func add(_ stamp: Stamp) {
+    count += 1
+    last = stamp
+  }
 }
 
 /// Which messages a server's own lines show, by the other end.
@@ -25,7 +30,6 @@ struct Contacts {
   mutating func takeAnswer(of server: ServerID, _ stamp: Stamp) { Self.note(&answered, server, stamp) }
 
   private static func note(_ contacts: inout [ServerID: Contact], _ server: ServerID, _ stamp: Stamp) {
-    contacts[server, default: Contact(stamp)].count += 1
-    contacts[server]?.last = stamp
+    contacts[server, default: Contact(stamp)].add(stamp)
   }
 }

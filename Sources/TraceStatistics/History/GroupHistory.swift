@@ -200,7 +200,7 @@ struct GroupHistory {
       let isLogged = own.contains { !$0.isOfDisk }
       var record = ServerRecord(server)
       for track in own where !(isLogged && track.isOfDisk) {
-        record.append(track, symbols.canonical)
+        record.append(track, symbols)
       }
       for track in own where isLogged && track.isOfDisk { record.appendDisk(track) }
       return record

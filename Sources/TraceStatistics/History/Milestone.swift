@@ -2,8 +2,9 @@ import TraceCore
 
 /// One of the few lines of a server that elections, restarts and memberships are made of.
 struct Milestone {
+  /// The large cases are stored out of line, because a long run has many milestones.
   enum Kind {
-    case start(recovered: Observation)
+    indirect case start(recovered: Observation)
     case stop
     case crash
     /// In the term that rose with it, where the line shows that, or in the one after the term that it tells.
@@ -15,10 +16,11 @@ struct Milestone {
     /// With the end of the log that the request tells.
     case asked(ServerID?, isPreVote: Bool, term: Observed<Term>, log: LogEnd)
     /// With the ends of both logs, as far as the line shows them.
-    case heard(from: ServerID, isPreVote: Bool, term: Observed<Term>, logs: (candidate: LogEnd, own: LogEnd))
+    indirect case heard(
+      from: ServerID, isPreVote: Bool, term: Observed<Term>, logs: (candidate: LogEnd, own: LogEnd))
     case answered(by: ServerID, isPreVote: Bool, isGranted: Observed<Bool>)
     /// With what the voter knew then.
-    case decided(VoteDecision, VoterState)
+    indirect case decided(VoteDecision, VoterState)
     case transferSent(to: ServerID?)
     case transferReceived(from: ServerID)
     case configuration(ConfigurationID, index: LogIndex?)

@@ -60,11 +60,13 @@ struct Segment {
   }
 
   /// Whether the server and the segment's own state say that it leads.
+  @inline(__always)
   var leads: Bool { isUp && role == .leader }
 
   var isCampaigning: Bool { isUp && (role == .candidate || role == .preCandidate) }
 
   /// The term that the server led, where a line shows it.
+  @inline(__always)
   var ledTerm: Term? { leads && !termIsFilledIn ? term : nil }
 
   /// The last line that shows the process alive, be it one on a trouble.

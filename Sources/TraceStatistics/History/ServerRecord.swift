@@ -41,16 +41,22 @@ struct ServerRecord {
 
   init(_ server: ServerID) { self.server = server }
 
-  mutating func append(_ track: ServerTrack, _ canonical: (ServerID) -> ServerID) {
+  mutating func append(_ track: ServerTrack, _ symbols: TraceSymbols) {
+    let canonical = symbols.canonical
     if !files.contains(track.file) { files.append(track.file) }
     isOfDisk = isOfDisk && track.isOfDisk && !track.isComplete
     isComplete = isComplete && track.isComplete
     eventCount += track.eventCount
     leftOut += track.leftOut + track.troubles.leftOut
     let offset = milestones.count
-    milestones += track.milestones.map { $0.renamed(canonical) }
     memberships += track.milestones.filter { if case .configuration = $0.kind { true } else { false } }
-    segments += track.segments.map { $0.renamed(canonical, offset) }
+    if milestones.isEmpty, segments.isEmpty, !symbols.hasUnions {
+      // These arrays are most of the memory of a long run, so they are shared if nothing in them changes.
+      (milestones, segments) = (track.milestones, track.segments)
+    } else {
+      milestones += track.milestones.map { $0.renamed(canonical) }
+      segments += track.segments.map { $0.renamed(canonical, offset) }
+    }
     for i in segments.count - track.segments.count..<segments.count
     where segmentPlaces[segments[i].begin.position] == nil {
       segmentPlaces[segments[i].begin.position] = i

@@ -29,7 +29,7 @@ extension ServerTrack {
 
   /// What a start recovers is not applied yet, and no lag.
   private mutating func noteApplied(_ event: TraceEvent, _ stamp: Stamp) {
-    if event.kind == .start {
+    if event.isStart {
       applies.reset()
     } else if let applied = event.observation.lastApplied.value,
       let commit = event.observation.commitIndex.value

@@ -36,7 +36,7 @@ extension ServerTrack {
     commit = index
     noteProgress(stamp)
     let i = segments.count - 1
-    guard segments[i].leads else { return }
+    guard leads else { return }
     noteLeading(stamp)
     work.showsCommits = true
     if segments[i].firstCommit == nil, segments[i].begin != stamp,

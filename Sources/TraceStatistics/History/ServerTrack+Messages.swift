@@ -128,7 +128,7 @@ extension ServerTrack {
 
   /// Only the leader of a term sends such a message, however late it comes.
   private mutating func hear(leader: ServerID, of shown: Term, _ stamp: Stamp) {
-    if let current, current.leader == leader, current.term == shown, current.leaderTermIsShown { return }
+    if self.leader == leader, term == shown, segments[segments.count - 1].leaderTermIsShown { return }
     let leadership = Candidacy(group: 0, server: leader, term: shown)
     guard heardLeaders[leadership] == nil else { return }
     if heardLeaders.count < Self.segmentMaximum { heardLeaders[leadership] = stamp } else { leftOut += 1 }

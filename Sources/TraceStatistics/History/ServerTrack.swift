@@ -66,7 +66,7 @@ struct ServerTrack {
   /// Reads one member without copying the segment, as this runs for every event.
   var term: Term? { segments.isEmpty ? nil : segments[segments.count - 1].term }
   var role: Role? { segments.isEmpty ? nil : segments[segments.count - 1].role }
-  var leads: Bool { !segments.isEmpty && segments[segments.count - 1].leads }
+  var leads: Bool { role == .leader && segments[segments.count - 1].isUp }
 
   mutating func consider(_ event: TraceEvent) {
     let stamp = Stamp(event)
@@ -145,7 +145,17 @@ struct ServerTrack {
   mutating func enter(role: Role?, term: Term?, leader: ServerID?, isUp: Bool = true, _ stamp: Stamp) {
     let i = segments.count - 1
     if segments[i].isUp == isUp, self.role == role, self.term == term, self.leader == leader { return }
-    let present = segments[i]
+    change(role: role, term: term, leader: leader, isUp: isUp, stamp)
+  }
+
+  /// Most lines change nothing, and must not pay for the stack space of the segments that are made here.
+  @inline(never)
+  private mutating func change(role: Role?, term: Term?, leader: ServerID?, isUp: Bool, _ stamp: Stamp) {
+    let i = segments.count - 1
+    let present = (
+      isUp: segments[i].isUp, role: self.role, term: self.term, leader: self.leader, begin: segments[i].begin,
+      leads: leads
+    )
     let fillsIn =
       present.isUp == isUp && (present.role == nil || present.role == role)
       && (present.term == nil || present.term == term) && (present.leader == nil || present.leader == leader)
@@ -173,21 +183,26 @@ struct ServerTrack {
     push(Segment(isUp: isUp, role: role, term: term, leader: leader, at: stamp))
   }
 
-  mutating func push(_ segment: Segment) {
-    var segment = segment
+  /// Begins another segment; there must be one before it.
+  mutating func push(_ segment: consuming Segment) {
+    let i = segments.count - 1
     // A new life has what its start recovers.
-    if milestones.last.map({ !$0.isStart || $0.stamp != segment.begin }) ?? true {
-      segment.lastIndex = segments.last?.lastIndex
-      segment.lastIndexAt = segments.last?.lastIndexAt
-      // Who tells that it has no leader tells of the next one too.
-      if let last = segments.last, last.isUp, last.leader == nil, last.leaderDenied != nil,
-        segment.leader == nil
-      {
+    let begin = segment.begin
+    if milestones.last.map({ !$0.isStart || $0.stamp != begin }) ?? true {
+      segment.lastIndex = segments[i].lastIndex
+      segment.lastIndexAt = segments[i].lastIndexAt
+      // A server that reports having no leader will also report its next one.
+      if segments[i].isUp, segments[i].leader == nil, segments[i].leaderDenied != nil, segment.leader == nil {
         segment.leaderDenied = segment.begin
       }
     }
-    segment.firstMilestone =
-      milestones.count - milestones.reversed().prefix { $0.stamp == segment.begin }.count
+    var first = milestones.count
+    while first > 0, milestones[first - 1].stamp == segment.begin { first -= 1 }
+    segment.firstMilestone = first
+    // Growing in larger steps copies less, and memory that is reserved but not used costs nothing.
+    if segments.count == segments.capacity, segments.count >= 64 {
+      segments.reserveCapacity(4 * segments.count)
+    }
     segments.append(segment)
   }
 

@@ -18,13 +18,24 @@ struct WarningRules {
   private static let unwrittenMaximum: UInt64 = 16
 
   private let group: GroupHistory
-  private let byKind: [FindingKind: [Finding]]
+  private let answers: [StatisticsAnswer]
+  private let places: [FindingKind: [(answer: Int, finding: Int)]]
   private let options: StatisticsOptions
 
   init(_ group: GroupHistory, _ answers: [StatisticsAnswer], _ options: StatisticsOptions) {
     self.group = group
     self.options = options
-    byKind = Dictionary(grouping: answers.flatMap(\.findings).uniqued, by: \.kind)
+    // Findings are large, so only those of the kinds that a rule asks for are copied and compared.
+    var places: [FindingKind: [(answer: Int, finding: Int)]] = [:]
+    for a in answers.indices {
+      for f in answers[a].findings.indices { places[answers[a].findings[f].kind, default: []].append((a, f)) }
+    }
+    (self.answers, self.places) = (answers, places)
+  }
+
+  /// The findings of a kind, each once; nil if there is none.
+  private func distinct(_ kind: FindingKind) -> [Finding]? {
+    places[kind]?.map { answers[$0.answer].findings[$0.finding] }.uniqued
   }
 
   /// The warnings, most serious first.
@@ -76,7 +87,7 @@ struct WarningRules {
     }
   }
 
-  private func all(_ kinds: FindingKind...) -> [Finding] { kinds.flatMap { byKind[$0] ?? [] } }
+  private func all(_ kinds: FindingKind...) -> [Finding] { kinds.flatMap { distinct($0) ?? [] } }
 
   private func reports(_ troubles: TroubleReport.Trouble...) -> [Finding] {
     troubles.flatMap { trouble in all(.troubled).filter { $0.trouble == trouble } }

@@ -30,13 +30,13 @@ struct AppliedLeCommit: FactProperty {
     if let index = event.observation.lastApplied.value, let baseline = applied[context.slot].baseline,
       index > baseline
     {
-      note(index, event.witness(.appliedThrough(index)), context)
+      note(index, .appliedThrough(index), event, context)
     }
     if let commit = event.shownCommit, let highest = applied[context.slot].highest {
       findings.tested()
       if highest.index > commit { violate(highest, commit, event, &findings) }
     }
-    if case .applied(let entry) = event.kind { note(entry.index, event.witness(.applied(entry)), context) }
+    if case .applied(let entry) = event.kind { note(entry.index, .applied(entry), event, context) }
   }
 
   private mutating func noteBaseline(_ event: TraceEvent, _ context: EventContext) {
@@ -49,9 +49,11 @@ struct AppliedLeCommit: FactProperty {
     }
   }
 
-  private mutating func note(_ index: LogIndex, _ witness: Witness, _ context: EventContext) {
+  private mutating func note(
+    _ index: LogIndex, _ statement: @autoclosure () -> Statement, _ event: TraceEvent, _ context: EventContext
+  ) {
     guard index > applied[context.slot].highest?.index ?? .zero else { return }
-    applied[context.slot].highest = (index, witness)
+    applied[context.slot].highest = (index, event.witness(statement()))
   }
 
   private func violate(

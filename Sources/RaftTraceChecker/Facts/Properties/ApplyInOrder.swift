@@ -20,7 +20,7 @@ struct ApplyInOrder: FactProperty {
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     switch event.kind {
     case .start, .snapshotInstalled: last[context.slot] = nil
-    case .applied(let entry): judge(entry, event, context, &findings)
+    case .applied(let entry) where context.dialect.isComplete: judge(entry, event, context, &findings)
     default: break
     }
   }
@@ -29,7 +29,7 @@ struct ApplyInOrder: FactProperty {
     _ entry: LogEntry, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
     let witness = event.witness(.applied(entry))
-    if let known = last[context.slot], context.dialect.isComplete {
+    if let known = last[context.slot] {
       findings.tested()
       if entry.index <= known.index {
         findings.violate(

@@ -22,6 +22,8 @@ struct IdentityStable: FactProperty {
   }
 
   private var durable = SlotArray<Durable>(Durable())
+  /// Whether all that the server's previous line showed was on disk.
+  private var wasDurable = SlotArray<Bool>(false)
   private var shownTerm = SlotArray<(Term, Witness)?>(nil)
   private var shownCommit = SlotArray<(LogIndex, Witness)?>(nil)
 
@@ -63,19 +65,23 @@ struct IdentityStable: FactProperty {
 
   private mutating func note(_ event: TraceEvent, _ context: EventContext) {
     let isDurable = event.isStart || context.dialect.durability == .atOnce
+    var hasChanged = event.isStart
     if let term = event.observation.currentTerm.value, term != shownTerm[context.slot]?.0 {
+      hasChanged = true
       let isStart = event.isStart
       shownTerm[context.slot] = (
         term, event.witness(isStart ? .started(Recovered(event.observation)) : .inTerm(term))
       )
     }
     if let commit = event.shownCommit, commit > shownCommit[context.slot]?.0 ?? .zero {
+      hasChanged = true
       shownCommit[context.slot] = (commit, event.witness(.committed(commit, entryTerm: .unknown)))
     }
-    if isDurable {
+    if isDurable, hasChanged || !wasDurable[context.slot] {
       durable[context.slot].term = shownTerm[context.slot]
       durable[context.slot].committed = shownCommit[context.slot]
     }
+    wasDurable[context.slot] = isDurable
     noteProof(event, context)
   }
 

@@ -42,10 +42,14 @@ struct LeaderCompleteness: FactProperty {
   private var olderCommits = SlotArray<Commits>(Commits())
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    let bounded = ledger.consider(event, context)
-    if let commit = bounded.highest { note(commit, context.group) }
-    if let commit = bounded.latest { note(commit, context.group) }
-    if let commit = event.commitOfLeader { commits[context.group].byIndex.insert(commit, mark: commit.index) }
+    if !ledger.repeats(event, context) {
+      let bounded = ledger.consider(event, context)
+      if let commit = bounded.highest { note(commit, context.group) }
+      if let commit = bounded.latest { note(commit, context.group) }
+    }
+    if let commit = event.commitOfLeader(unless: { commits[context.group].byIndex.isImplied($0, $1) }) {
+      commits[context.group].byIndex.insert(commit, mark: commit.index)
+    }
     if let commit = ownEntries.commit(by: event, context) { note(commit, context.group) }
     elections.consider(event, context)
   }

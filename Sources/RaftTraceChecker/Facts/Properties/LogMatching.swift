@@ -21,7 +21,7 @@ struct LogMatching: FactProperty {
     var position: LogPosition
 
     var mixed: UInt64 {
-      (position.index.rawValue ^ (position.term.rawValue.mixed &+ UInt64(group)).mixed).mixed
+      position.index.spread(inLog: position.term.rawValue.mixed &+ UInt64(group))
     }
   }
 

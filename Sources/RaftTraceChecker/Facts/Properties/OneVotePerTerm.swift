@@ -37,16 +37,25 @@ struct OneVotePerTerm: FactProperty {
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     ledger.forgetReusedIdentity(event, context)
-    event.forEachOwnVote { vote in
-      if vote.isImplied, context.dialect.divergences.contains(.asksItself) { return }
-      findings.tested()
-      guard let earlier = ledger.record(vote, by: event, context) else { return }
-      judge(vote, earlier, event, context)
-    }
+    let (first, second) = event.ownVotes
+    if let first { consider(first, event, context, &findings) }
+    if let second { consider(second, event, context, &findings) }
     ledger.noteDurability(event, context)
     if let vote = event.countedVote { count(vote, event, context, &findings) }
   }
 
+  private mutating func consider(
+    _ vote: OwnVote, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
+    if vote.isImplied, context.dialect.divergences.contains(.asksItself) { return }
+    findings.tested()
+    guard !ledger.holds(vote, incarnation: context.incarnation(of: event), slot: context.slot),
+      let earlier = ledger.record(vote, by: event, context)
+    else { return }
+    judge(vote, earlier, event, context)
+  }
+
+  @inline(never)
   private mutating func judge(
     _ vote: OwnVote, _ earlier: VoteLedger.Vote, _ event: TraceEvent, _ context: EventContext
   ) {
@@ -103,7 +112,10 @@ struct OneVotePerTerm: FactProperty {
     let ordered = proven.map { ballot, violation in
       let second = violation.witnesses.last?.position
       let file = second.map { names.symbols[$0.file] } ?? ""
-      return (order: (ballot.group, ballot.term, file, second?.line ?? 0), violation: violation)
+      return (
+        order: (ballot.group, ballot.term, file, second?.line ?? 0, second?.state ?? 0, ballot.voter),
+        violation: violation
+      )
     }
     for (_, violation) in ordered.sorted(by: { $0.order < $1.order }) { findings.violate(violation) }
   }

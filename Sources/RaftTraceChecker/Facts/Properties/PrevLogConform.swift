@@ -120,7 +120,7 @@ struct PrevLogConform: FactProperty {
     _ request: AppendEntriesRequest, _ event: TraceEvent, _ context: EventContext
   ) -> Mismatch? {
     guard let previous = request.prevLog.value, previous.index > .zero else { return nil }
-    let witness = event.witness(.askedToAppend(after: previous))
+    var witness: Witness { event.witness(.askedToAppend(after: previous)) }
     if let own = context.life.log.term(at: previous.index) {
       return own == previous.term ? nil : Mismatch(previous: previous, own: own, witness: witness)
     }
@@ -139,13 +139,10 @@ struct PrevLogConform: FactProperty {
       message.destination != .known(event.server),
       message.term == Observed(follower.term), !follower.hasVagueRequest
     else { return }
-    let answered = follower.requests.filter { $0.reaches == index }
-    guard let mismatch = answered.last?.mismatch else {
-      if !answered.isEmpty { findings.tested() }
-      return
-    }
+    guard let latest = follower.requests.last(where: { $0.reaches == index }) else { return }
     findings.tested()
-    guard answered.allSatisfy({ $0.mismatch != nil }),
+    guard let mismatch = latest.mismatch,
+      follower.requests.allSatisfy({ $0.reaches != index || $0.mismatch != nil }),
       let highestCommit = event.observation.commitIndex.value ?? follower.log.end, index > highestCommit
     else { return }
     findings.violate(

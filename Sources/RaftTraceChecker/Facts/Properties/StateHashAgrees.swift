@@ -16,7 +16,7 @@ struct StateHashAgrees: FactProperty {
     var group: Int
     var index: LogIndex
 
-    var mixed: UInt64 { (index.rawValue ^ UInt64(group).mixed).mixed }
+    var mixed: UInt64 { index.spread(inLog: UInt64(group)) }
   }
 
   private struct Hashed {

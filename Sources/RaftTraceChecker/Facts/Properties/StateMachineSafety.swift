@@ -20,7 +20,7 @@ struct StateMachineSafety: FactProperty {
     var group: Int
     var index: LogIndex
 
-    var mixed: UInt64 { (index.rawValue ^ UInt64(group).mixed).mixed }
+    var mixed: UInt64 { index.spread(inLog: UInt64(group)) }
   }
 
   /// What was first shown of the entry at an index: its term and its payload, each with the line that showed it.

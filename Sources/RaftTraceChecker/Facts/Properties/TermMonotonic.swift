@@ -27,9 +27,12 @@ struct TermMonotonic: FactProperty {
     if context.mayBeNewServer(event) { durable[context.slot] = nil }
     // What a start recovers is no more than the first term shown behind it.
     if event.isStart { shown[context.slot] = event.isUnseen ? nil : durable[context.slot] }
-    let earlier = shown[context.slot]
     if let term = event.observation.currentTerm.value, event.isStart || !isBeforeLoading(term, context) {
-      compare(term, with: earlier, event, context, &findings)
+      if term == shown[context.slot]?.term, !event.isStart {
+        findings.tested()
+      } else {
+        compare(term, with: shown[context.slot], event, context, &findings)
+      }
     }
     noteDurability(event, context)
   }
@@ -39,13 +42,13 @@ struct TermMonotonic: FactProperty {
     term == .zero && context.life.term == nil
   }
 
+  @inline(never)
   private mutating func compare(
     _ term: Term, with earlier: Mark?, _ event: TraceEvent, _ context: EventContext,
     _ findings: inout Findings
   ) {
     if let earlier {
       findings.tested()
-      if term == earlier.term, !event.isStart { return }
       if term < earlier.term { violate(from: earlier, to: term, event, &findings) }
     }
     shown[context.slot] = Mark(term: term, witness: event.witness(statement(of: event, term)))

@@ -24,17 +24,30 @@ struct VoteDurable: FactProperty {
     if event.observation.moment == .before || event.isStart {
       compareObserved(event, context, &findings)
     }
-    event.forEachOwnVote { vote in
-      if vote.isImplied, context.dialect.divergences.contains(.asksItself) { return }
-      let known = ledger.vote(of: context.slot, in: vote.term)
-      if known?.incarnation != nil, known?.incarnation != context.incarnation(of: event) { findings.tested() }
-      guard let earlier = ledger.record(vote, by: event, context), earlier.isDurable,
-        earlier.incarnation != context.incarnation(of: event)
-      else { return }
-      violate(earlier, now: vote.candidate, event, context, &findings)
+    let (first, second) = event.ownVotes
+    let incarnation = context.incarnation(of: event)
+    if let first, !ledger.holds(first, incarnation: incarnation, slot: context.slot) {
+      record(first, event, context, &findings)
+    }
+    if let second, !ledger.holds(second, incarnation: incarnation, slot: context.slot) {
+      record(second, event, context, &findings)
     }
     if event.observation.moment == .after, !event.isStart { compareObserved(event, context, &findings) }
     ledger.noteDurability(event, context)
+  }
+
+  /// Records a vote, and compares it with the one that an earlier incarnation gave in its term.
+  @inline(never)
+  private mutating func record(
+    _ vote: OwnVote, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
+    if vote.isImplied, context.dialect.divergences.contains(.asksItself) { return }
+    let known = ledger.vote(of: context.slot, in: vote.term)
+    if known?.incarnation != nil, known?.incarnation != context.incarnation(of: event) { findings.tested() }
+    guard let earlier = ledger.record(vote, by: event, context), earlier.isDurable,
+      earlier.incarnation != context.incarnation(of: event)
+    else { return }
+    violate(earlier, now: vote.candidate, event, context, &findings)
   }
 
   /// Compares a shown "voted for nobody" with the vote that the term had.

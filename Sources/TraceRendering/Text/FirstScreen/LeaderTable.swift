@@ -38,6 +38,7 @@ struct LeaderTable {
   ///
   /// - Parameter withRestarts: false if the caller lists the restarts itself.
   func writeNotes(withRestarts: Bool, to page: inout TextPage) {
+    guard room.notes > 0 else { return }
     let notes = [outage] + (withRestarts ? restarts : []) + [ending, skew]
     for note in notes.compactMap({ $0 }).prefix(room.notes) {
       page.flow(note, hanging: 2, maximum: room.textLines)
@@ -45,18 +46,24 @@ struct LeaderTable {
   }
 
   private func findings(_ question: StatisticsQuestion, _ kinds: [FindingKind]) -> [Finding] {
-    group.answer(question)?.findings.filter { kinds.contains($0.kind) } ?? []
+    let all = group.answer(question)?.findings ?? []
+    return all.indices.filter { kinds.contains(all[$0].kind) }.map { all[$0] }
   }
 
   /// The rows that fit: unplanned changes before planned ones, and recent ones first.
   private var chosen: [ElectedLeader] {
     let all = group.leaders
     guard all.count > room.leaders else { return all }
-    func isUnplanned(_ row: ElectedLeader) -> Bool {
-      row.change.map { ![.transfer, .stopped, .removal].contains($0.reason) } ?? false
+    func isUnplanned(_ i: Int) -> Bool {
+      switch all[i].change?.reason {
+      case .transfer, .stopped, .removal: false
+      default: all[i].change?.kind != nil
+      }
     }
-    let ranked = all.indices.reversed().sorted { isUnplanned(all[$0]) && !isUnplanned(all[$1]) }
-    return ranked.prefix(room.leaders).sorted().map { all[$0] }
+    let unplanned = Array(all.indices.reversed().lazy.filter(isUnplanned).prefix(room.leaders))
+    let planned = all.indices.reversed().lazy.filter { !isUnplanned($0) }.prefix(
+      room.leaders - unplanned.count)
+    return (unplanned + planned).sorted().map { all[$0] }
   }
 
   private func writeTable(_ leaders: [ElectedLeader], to page: inout TextPage) {
@@ -92,14 +99,16 @@ struct LeaderTable {
   }
 
   private var outage: [TextSpan]? {
-    let gaps = group.leaders.filter { $0.change != nil && $0.rivals.isEmpty }.map(\.gap)
-    func length(_ gap: Finding) -> Int64? {
-      gap.duration?.upper.value ?? gap.estimate ?? gap.duration?.lower.value
+    // The rows are large and this runs for each attempt at a layout, so it works with their indices.
+    let all = group.leaders
+    let gaps = all.indices.filter { all[$0].change?.kind != nil && all[$0].rivals.isEmpty }
+    func length(_ i: Int) -> Int64 {
+      all[i].gap.duration?.upper.value ?? all[i].gap.estimate ?? all[i].gap.duration?.lower.value ?? 0
     }
-    guard let longest = gaps.max(by: { length($0) ?? 0 < length($1) ?? 0 }), let term = longest.term,
-      length(longest) ?? 0 >= Self.outageMinimum, let text = words.length(ofGap: longest, isBrief: true)
+    guard let longest = gaps.max(by: { length($0) < length($1) }), let term = all[longest].gap.term,
+      length(longest) >= Self.outageMinimum, let text = words.length(ofGap: all[longest].gap, isBrief: true)
     else { return nil }
-    let isLongest = gaps.count > 1 && gaps.allSatisfy { $0.duration?.upper.isKnown == true }
+    let isLongest = gaps.count > 1 && gaps.allSatisfy { all[$0].gap.duration?.upper.isKnown == true }
     let sentence =
       isLongest
       ? "The longest time without a leader was \(text), before term \(term)."
@@ -108,17 +117,20 @@ struct LeaderTable {
   }
 
   private var restarts: [[TextSpan]?] {
-    let all = findings(.restarts, [.restarted])
+    let answer = group.answer(.restarts)?.findings ?? []
+    let all = answer.indices.filter { answer[$0].kind == .restarted }
     guard all.count > Self.restartMaximum, room.notes != .max else {
-      return all.map { restart in
+      return all.map { answer[$0] }.map { restart in
         guard let line = restart.line, let server = restart.server else { return nil }
         return [TextSpan("\(words.name(server)) restarted\(at(line))\(words.recovered(restart)).")] + [
           rows.place(line)
         ]
       }
     }
-    let servers = all.compactMap(\.server).uniqued
-    let last = all.compactMap(\.line).max { $0.time?.nanoseconds ?? 0 < $1.time?.nanoseconds ?? 0 }
+    let servers = all.compactMap { answer[$0].server }.uniqued
+    let last = all.compactMap { answer[$0].line }.max {
+      $0.time?.nanoseconds ?? 0 < $1.time?.nanoseconds ?? 0
+    }
     let when = last?.time.map { ", the last at \(rows.clock.time($0))" } ?? ""
     return [
       [TextSpan("There were \(Numerals.grouped(all.count)) restarts of \(words.names(servers))\(when).")]
