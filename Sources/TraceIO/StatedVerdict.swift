@@ -18,7 +18,7 @@ package struct StatedVerdict: Hashable, Sendable {
 
   /// Recognizes the verdict lines of TLC, FizzBee and `go test`; nil for any other line.
   package init?(_ bytes: Span<UInt8>, line: Int) {
-    guard bytes.count > 8, Self.openings.contains(where: { Self.begins(bytes, with: $0) }) else { return nil }
+    guard Self.mayBeStated(in: bytes) else { return nil }
     let text = bytes.withUnsafeBufferPointer {
       String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self)
     }
@@ -42,13 +42,16 @@ package struct StatedVerdict: Hashable, Sendable {
   }
 
   /// Rejects almost every line without allocating.
-  private static func begins(_ bytes: Span<UInt8>, with opening: (UInt8, UInt8)) -> Bool {
-    bytes[0] == opening.0 && bytes[1] == opening.1
+  @inline(__always)
+  static func mayBeStated(in bytes: Span<UInt8>) -> Bool {
+    guard bytes.count > 8 else { return false }
+    switch (Unicode.Scalar(bytes[0]), Unicode.Scalar(bytes[1])) {
+    case ("-", "-"), ("A", "c"), ("D", "E"), ("D", "e"), ("E", "r"), ("F", "A"), ("I", "n"), ("T", "e"):
+      return true
+    default: return false
+    }
   }
 
-  private static let openings = ["--", "Ac", "DE", "De", "Er", "FA", "In", "Te"].map { word in
-    (Array(word.utf8)[0], Array(word.utf8)[1])
-  }
   private static let livenessFailures: [[Substring]] = [
     ["Deadlock", "reached."], ["DEADLOCK", "detected"], ["Temporal", "properties", "were", "violated."],
     ["FAILED:", "Liveness"],

@@ -6,7 +6,7 @@ extension NativeEventParser {
     messageBatch = NativeBatch()
     try scanner.enterObject(line)
     let start = scanner.position
-    while let key = try scanner.nextKey(vocabularies.messageKeys, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.messageKeys, seen: &seen, line) {
       try readField(key, line)
     }
     draft.message.type = try type(for: seen, column: start)
@@ -15,7 +15,7 @@ extension NativeEventParser {
 
   private mutating func readField(_ key: MessageKey, _ line: Span<UInt8>) throws(ReadingError) {
     switch key {
-    case .type: messageShape = try scanner.word(of: vocabularies.messages, line)
+    case .type: messageShape = try scanner.word(of: NativeVocabularies.messages, line)
     case .from: draft.message.source = .known(try server(line))
     case .to: draft.message.destination = .known(try server(line))
     case .term: draft.message.term = .known(try scanner.term(line))

@@ -3,14 +3,25 @@ extension NativeEventParser {
   mutating func readObservation(
     _ moment: Observation.Moment, _ line: Span<UInt8>
   ) throws(ReadingError) {
+    let (place, start) = (Int(draft.server.value?.rawValue ?? 0) % observations.count, scanner.position)
+    if scanner.skip(observations[place], line) {
+      draft.observation = observations[place].value
+    } else {
+      draft.observation = Observation()
+      try readState(line)
+      observations[place].remember(draft.observation, of: line.extracting(start..<scanner.position))
+    }
     draft.observation.moment = moment
+  }
+
+  private mutating func readState(_ line: Span<UInt8>) throws(ReadingError) {
     var seen: KeySet<ObservationKey> = []
     try scanner.enterObject(line)
-    while let key = try scanner.nextKey(vocabularies.observationKeys, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.observationKeys, seen: &seen, line) {
       switch key {
       case .currentTerm: draft.observation.currentTerm = .known(try scanner.term(line))
       case .votedFor: draft.observation.votedFor = .known(try serverOrNone(line))
-      case .role: draft.observation.role = .known(try scanner.word(of: vocabularies.roles, line))
+      case .role: draft.observation.role = .known(try scanner.word(of: NativeVocabularies.roles, line))
       case .leader: draft.observation.leader = .known(try serverOrNone(line))
       case .lastLogIndex: draft.observation.lastLogIndex = .known(try scanner.index(line))
       case .lastLogTerm: draft.observation.lastLogTerm = .known(try scanner.term(line))

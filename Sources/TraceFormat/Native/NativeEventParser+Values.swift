@@ -1,7 +1,15 @@
 /// The values that are more than a number or a word.
 extension NativeEventParser {
   mutating func server(_ line: Span<UInt8>) throws(ReadingError) -> ServerID {
-    try scanner.string(line).withUTF8(in: line) { symbols.server($0) }
+    if let number = scanner.knownString(in: knownServers.numbers, line) {
+      return knownServers.servers[number]
+    }
+    let name = try scanner.string(line)
+    let server = name.withUTF8(in: line) { symbols.server($0) }
+    if !name.hasEscapes, knownServers.hasRoom(for: server) {
+      knownServers.add(server, named: name.text(in: line))
+    }
+    return server
   }
 
   /// A server, or none where `null` says so.
@@ -63,7 +71,7 @@ extension NativeEventParser {
   mutating func loggedSteps(_ line: Span<UInt8>) throws(ReadingError) -> LoggedSteps {
     var steps: [LoggedStep] = []
     try scanner.enterArray(line)
-    while try scanner.nextElement(line) { steps.append(try scanner.word(of: vocabularies.steps, line)) }
+    while try scanner.nextElement(line) { steps.append(try scanner.word(of: NativeVocabularies.steps, line)) }
     return LoggedSteps(steps)
   }
 
@@ -78,7 +86,7 @@ extension NativeEventParser {
     }
     guard text[line.start - 1] == UInt8(ascii: ":") else { return nil }
     let name = text.extracting(first: line.start - 1)
-    return SourcePosition(file: FileID(symbols.fileNames.intern(name)), line: line.value, state: state)
+    return SourcePosition(file: symbols.file(name), line: line.value, state: state)
   }
 
   /// The number that a text ends with, and where it begins; not one that begins with 0, and not at the text's start.
@@ -133,7 +141,7 @@ extension NativeEventParser {
     var seen: KeySet<EntryKey> = []
     try scanner.enterObject(line)
     let start = scanner.position
-    while let key = try scanner.nextKey(vocabularies.entryKeys, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.entryKeys, seen: &seen, line) {
       switch key {
       case .index: index = try scanner.index(line)
       case .term: term = .known(try scanner.term(line))
@@ -149,13 +157,22 @@ extension NativeEventParser {
   }
 
   mutating func configuration(_ line: Span<UInt8>) throws(ReadingError) -> ConfigurationID {
+    let start = scanner.position
+    if !scanner.skip(latestConfiguration, line) {
+      let configuration = try members(line)
+      latestConfiguration.remember(configuration, of: line.extracting(start..<scanner.position))
+    }
+    return latestConfiguration.value
+  }
+
+  private mutating func members(_ line: Span<UInt8>) throws(ReadingError) -> ConfigurationID {
     var voters: [ServerID]?
     var outgoingVoters: [ServerID] = []
     var learners: [ServerID] = []
     var seen: KeySet<ConfigurationKey> = []
     try scanner.enterObject(line)
     let start = scanner.position
-    while let key = try scanner.nextKey(vocabularies.configurationKeys, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.configurationKeys, seen: &seen, line) {
       switch key {
       case .voters: voters = try servers(line)
       case .outgoingVoters: outgoingVoters = try servers(line)

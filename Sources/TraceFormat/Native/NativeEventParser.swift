@@ -1,9 +1,13 @@
 /// The grammar of an event's line: fills a draft key by key and refuses what does not belong.
 struct NativeEventParser {
   let symbols: TraceSymbols
-  let vocabularies = NativeVocabularies()
   var scanner = NativeScanner()
   var draft = EventDraft()
+
+  /// The latest state of each server; servers whose numbers differ by a multiple of the count share a place.
+  var observations = [ParsedObject](repeating: ParsedObject(placeholder: Observation()), count: 8)
+  var knownServers = KnownServers()
+  var latestConfiguration = ParsedObject(placeholder: ConfigurationID(0))
 
   var messageBatch = NativeBatch()
   var messageShape: MessageShape?
@@ -37,7 +41,7 @@ struct NativeEventParser {
     reset()
     var seen: KeySet<EventKey> = []
     try scanner.enterObject(line)
-    while let key = try scanner.nextKey(vocabularies.eventKeys, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.eventKeys, seen: &seen, line) {
       try readValue(of: key, line)
     }
     try scanner.end(line)
@@ -83,10 +87,10 @@ struct NativeEventParser {
 
   private mutating func readValue(of key: EventKey, _ line: Span<UInt8>) throws(ReadingError) {
     switch key {
-    case .event: shape = try scanner.word(of: vocabularies.events, line)
+    case .event: shape = try scanner.word(of: NativeVocabularies.events, line)
     case .server: draft.server = .known(try server(line))
     case .group: draft.group = try group(line)
-    case .role: draft.role = .known(try scanner.word(of: vocabularies.roles, line))
+    case .role: draft.role = .known(try scanner.word(of: NativeVocabularies.roles, line))
     case .candidate: draft.candidate = .known(try server(line))
     case .leader: draft.leader = .known(try server(line))
     case .name: draft.displayName = .known(try name(line))
@@ -107,14 +111,14 @@ struct NativeEventParser {
     case .client: draft.client = .known(try name(line))
     case .request: draft.request = .known(try scanner.number(line))
     case .action:
-      draft.action = try scanner.word(of: vocabularies.actions, line)
+      draft.action = try scanner.word(of: NativeVocabularies.actions, line)
       draft.isAppend = !draft.action.isKnown
     case .key: draft.key = .known(try name(line))
-    case .outcome: draft.outcome = .known(try scanner.word(of: vocabularies.outcomes, line))
-    case .readMethod: draft.readMethod = .known(try scanner.word(of: vocabularies.readMethods, line))
+    case .outcome: draft.outcome = .known(try scanner.word(of: NativeVocabularies.outcomes, line))
+    case .readMethod: draft.readMethod = .known(try scanner.word(of: NativeVocabularies.readMethods, line))
     case .begin: draft.leaseBegin = .known(try scanner.time(line))
     case .end: draft.leaseEnd = .known(try scanner.time(line))
-    case .trouble: draft.trouble = .known(try scanner.word(of: vocabularies.troubles, line))
+    case .trouble: draft.trouble = .known(try scanner.word(of: NativeVocabularies.troubles, line))
     case .peer: draft.peer = .known(try server(line))
     case .duration: draft.duration = .known(try scanner.number(line))
     case .detail: draft.detail = Observed(try scanner.string(line).withUTF8(in: line) { symbols.detail($0) })

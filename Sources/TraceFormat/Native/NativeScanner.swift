@@ -9,7 +9,22 @@ struct NativeScanner {
   init(position: Int = 0) { json = JSONScanner(position: position) }
 
   /// The next key of an object; nil where it consumes the object's end.
+  @inline(__always)
   mutating func nextKey<Key>(
+    _ keys: NativeVocabulary<Key>, seen: inout KeySet<Key>, _ line: Span<UInt8>
+  ) throws(ReadingError) -> Key? {
+    var trial = json
+    guard let number = trial.knownKey(in: keys.numbers, line), case let key = keys.values[number],
+      seen.insert(key)
+    else {
+      return try unusualKey(keys, seen: &seen, line)
+    }
+    json = trial
+    return key
+  }
+
+  @inline(never)
+  private mutating func unusualKey<Key>(
     _ keys: NativeVocabulary<Key>, seen: inout KeySet<Key>, _ line: Span<UInt8>
   ) throws(ReadingError) -> Key? {
     guard let word = try scan(line, { json, line throws(JSONError) in try json.nextKey(line) }) else {
@@ -77,7 +92,19 @@ struct NativeScanner {
   mutating func word<Value>(
     of vocabulary: NativeVocabulary<Value>, _ line: Span<UInt8>
   ) throws(ReadingError) -> Value {
-    try vocabulary.value(line, try string(line))
+    if let number = json.knownString(in: vocabulary.numbers, line) { return vocabulary.values[number] }
+    return try vocabulary.value(line, try string(line))
+  }
+
+  /// Consumes a string if it is one of some words that need no escapes, and returns its number.
+  @inline(__always)
+  mutating func knownString(in words: KeyNumbers, _ line: Span<UInt8>) -> Int? {
+    json.knownString(in: words, line)
+  }
+
+  /// Consumes an object if its text is that of an earlier one.
+  mutating func skip<Value>(_ earlier: ParsedObject<Value>, _ line: Span<UInt8>) -> Bool {
+    json.skipObject(earlier.text.span, line)
   }
 
   /// The number of a source or a part.

@@ -1,12 +1,23 @@
 /// What an event shows of its server's state.
 extension NativeTraceWriter {
   /// Writes nothing where nothing is shown after the event.
-  mutating func writeObservation(_ observation: Observation) {
+  mutating func writeObservation(_ observation: Observation, of server: ServerID) {
     guard observation != Observation() else { return }
     switch observation.moment {
     case .before: json.key("before")
     case .after: json.key("after")
     }
+    // The text of a state hash can change, and a writer that collects servers must see them.
+    let hasText = observation.stateHash.value.map { symbols.payloadTexts[$0] != nil } ?? false
+    guard !hasText, mentionedServers == nil else { return writeState(observation) }
+    let (place, start) = (Int(server.rawValue) % observations.count, json.bytes.count)
+    if observations[place].value == observation { return json.value(json: observations[place].text) }
+    writeState(observation)
+    let text = json.bytes[start...]
+    observations[place].remember(observation, of: text.span)
+  }
+
+  private mutating func writeState(_ observation: Observation) {
     json.beginObject()
     write("currentTerm", observation.currentTerm)
     write("votedFor", observation.votedFor)

@@ -8,6 +8,9 @@ public struct NativeTraceWriter {
   /// The servers that were written, if they are being collected.
   var mentionedServers: Set<ServerID>?
 
+  /// The latest state of each server with its text; servers whose numbers differ by a multiple of the count share a place.
+  var observations = [ParsedObject](repeating: ParsedObject(placeholder: Observation()), count: 8)
+
   private let file: FileID?
   /// The number of the line that is written next.
   private var line: UInt32 = 2
@@ -41,8 +44,10 @@ public struct NativeTraceWriter {
   public mutating func takeBytes() -> [UInt8] {
     if expectsBatches { requireLatestVersion() }
     headerWasTaken = true
-    defer { json.bytes = [] }
-    return json.bytes
+    let bytes = json.bytes
+    json.bytes = []
+    json.bytes.reserveCapacity(min(bytes.count + bytes.count / 8, 1 << 21))
+    return bytes
   }
 
   /// Raises the version in the header, unless the caller has already taken it.
@@ -58,7 +63,7 @@ public struct NativeTraceWriter {
     write("server", event.server)
     if event.group != TraceSymbols.defaultGroup { write("group", event.group) }
     writeDetails(of: event.kind)
-    writeObservation(event.observation)
+    writeObservation(event.observation, of: event.server)
     if let state = event.volatileState { write(state) }
     if case .known(let clock) = event.clock { write("clock", clock) }
     write("time", event.time)

@@ -1,22 +1,25 @@
 /// The words that may stand at one place of the native format: looked up by bytes, listed in errors.
-struct NativeVocabulary<Value: Sendable>: Sendable {
+final class NativeVocabulary<Value: Sendable>: Sendable {
   /// What stands at the place, as "a role".
   let title: String
   private let words: [String]
-  private let table: ByteKeyTable<Value>
+  let numbers: KeyNumbers
+  /// By the numbers of the words.
+  let values: [Value]
 
   init(_ title: String, _ pairs: [(String, Value)]) {
     self.title = title
     words = pairs.map { $0.0 }
-    table = ByteKeyTable(pairs)
+    numbers = KeyNumbers(words)
+    values = pairs.map { $0.1 }
   }
 
   /// What a scanned string stands for.
   ///
   /// - Throws: which word was found and which would have been the nearest; without file and line.
   func value(_ line: Span<UInt8>, _ word: JSONString) throws(ReadingError) -> Value {
-    guard let value = table.value(line, word) else { throw unknown(line, word) }
-    return value
+    guard let number = numbers.number(line, word) else { throw unknown(line, word) }
+    return values[number]
   }
 
   private func unknown(_ line: Span<UInt8>, _ word: JSONString) -> ReadingError {
@@ -35,7 +38,7 @@ struct NativeVocabulary<Value: Sendable>: Sendable {
 
 extension NativeVocabulary where Value: RawRepresentable<String> & CaseIterable {
   /// Every case under its raw value.
-  init(_ title: String, of values: Value.AllCases) {
+  convenience init(_ title: String, of values: Value.AllCases) {
     self.init(title, values.map { ($0.rawValue, $0) })
   }
 }

@@ -8,9 +8,22 @@ extension JSONScanner {
   }
 
   /// Consumes a string; the position is that of its opening quotation mark.
+  @inline(__always)
   mutating func stringBehindQuote(_ bytes: Span<UInt8>) throws(JSONError) -> JSONString {
     let start = position + 1
-    var offset = start
+    let end = Self.endOfPlainBytes(bytes, from: start)
+    guard end < bytes.count, bytes[end] == UInt8(ascii: "\"") else {
+      return try string(bytes, plainUpTo: end)
+    }
+    position = end + 1
+    return JSONString(range: start..<end, hasEscapes: false)
+  }
+
+  /// Consumes a string that has escapes, other characters than ASCII, or an error.
+  @inline(never)
+  private mutating func string(_ bytes: Span<UInt8>, plainUpTo end: Int) throws(JSONError) -> JSONString {
+    let start = position + 1
+    var offset = end
     var hasEscapes = false
     while true {
       offset = Self.endOfPlainBytes(bytes, from: offset)

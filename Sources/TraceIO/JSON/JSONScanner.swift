@@ -28,7 +28,7 @@ public struct JSONScanner: Sendable {
   /// The number of objects and arrays that are open.
   public private(set) var depth = 0
   /// The object or array entered last has not been asked for a key or an element yet.
-  private var isAtFirst = false
+  var isAtFirst = false
 
   public init(position: Int = 0, toleratesInvalidUTF8: Bool = false) {
     self.position = position

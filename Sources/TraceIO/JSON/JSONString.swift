@@ -101,7 +101,7 @@ public struct JSONString: Equatable, Sendable {
 
 extension JSONString {
   /// Lends the decoded bytes; copies them only where there are escapes.
-  @inline(__always)
+  @inlinable @inline(__always)
   package func withUTF8<Result>(in line: Span<UInt8>, _ body: (Span<UInt8>) -> Result) -> Result {
     guard hasEscapes else { return body(line.extracting(range)) }
     let decoded = utf8(in: line)

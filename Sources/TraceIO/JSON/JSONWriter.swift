@@ -72,6 +72,13 @@ public struct JSONWriter: Sendable {
     needsComma = true
   }
 
+  /// Writes a value that is already JSON.
+  package mutating func value(json text: [UInt8]) {
+    prepareForValue()
+    bytes.append(contentsOf: text)
+    needsComma = true
+  }
+
   public mutating func value(_ value: Bool) { literal(value ? "true" : "false") }
 
   public mutating func null() { literal("null") }
@@ -134,6 +141,7 @@ public struct JSONWriter: Sendable {
   }
 
   /// Writes what separates the next key or value from what stands before it.
+  @inline(__always)
   private mutating func prepareForValue() {
     if isBehindKey {
       isBehindKey = false

@@ -57,7 +57,9 @@ public struct ReadingTally: Hashable, Sendable {
   /// Takes in a line that is not an event, in case it states a verdict.
   package mutating func noteRemark(_ bytes: Span<UInt8>, line: Int) {
     tests.consider(bytes, line: line)
-    if statedVerdict == nil { statedVerdict = StatedVerdict(bytes, line: line) }
+    if StatedVerdict.mayBeStated(in: bytes), statedVerdict == nil {
+      statedVerdict = StatedVerdict(bytes, line: line)
+    }
   }
 
   public init() {}
