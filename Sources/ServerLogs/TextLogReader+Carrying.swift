@@ -39,6 +39,7 @@ extension TextLogReader {
   }
 
   /// How far the line shows its server to be, by what its rule sets or by its holes.
+  @inline(__always)
   func progress(of owner: LineOwner, _ rule: Int) -> FileParts.Progress {
     var progress = FileParts.Progress()
     for event in matcher.mapping.rules[rule].events {

@@ -34,14 +34,10 @@ extension TextLogReader {
   /// Takes what a line of the shape tells, and what the pattern's holes took, for the facts of the latest line.
   mutating func takeFacts(ofPattern pattern: Int? = nil, _ shape: Int, _ bytes: Span<UInt8>) throws(LineFault)
   {
-    // Apart from the reader while they are added, so that its matcher need not be copied.
-    var facts = LineFacts()
-    swap(&facts, &self.facts)
-    defer { swap(&facts, &self.facts) }
     facts.clear()
     try facts.add(ofShape: shape, bytes, matcher, names)
     if let pattern { try facts.add(ofPattern: pattern, shape, bytes, matcher, names) }
-    if let pattern { addFrame(to: &facts, rule: matcher.mapping.patterns[pattern].rule) }
+    if let pattern { addFrame(rule: matcher.mapping.patterns[pattern].rule) }
     if hasCollectorTimes == nil, facts.value(of: .time) != nil || collectorTime != nil {
       hasCollectorTimes = facts.value(of: .time) == nil
     }
@@ -93,6 +89,7 @@ extension TextLogReader {
   }
 
   /// Whether a line that names no server would be of the very one whose vote it refuses.
+  @inline(__always)
   private func refusesItself(_ server: ServerID, _ rule: Int) -> Bool {
     guard facts.value(of: .event(.server)) == nil, let candidate = facts.value(of: .event(.candidate)),
       matcher.mapping.rules[rule].events.contains(where: {

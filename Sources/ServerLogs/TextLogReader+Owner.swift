@@ -60,6 +60,7 @@ extension TextLogReader {
   /// The server with the group that the line is of: the one it names, or else that of the server's cluster.
   ///
   /// Lines that use different names of one server have one owner, as soon as any line has told that they are one.
+  @inline(__always)
   func owner(_ server: ServerID, rule: Int? = nil) -> LineOwner {
     let named =
       rule.flatMap { matcher.mapping.rules[$0].group }.map { symbols.group($0) }
@@ -70,6 +71,7 @@ extension TextLogReader {
   }
 
   /// The group that the latest line names, by any of its names.
+  @inline(__always)
   var groupOfLine: GroupID? {
     facts.value(of: .event(.group)).map { groupAliases[GroupID(UInt32($0))] ?? GroupID(UInt32($0)) }
   }

@@ -6,9 +6,10 @@ extension TextLogReader {
     guard !matcher.mapping.isOfKnownSystem else { return }
     if case .rule(_, let first) = outcome, lastReading != .noRule {
       let pattern = matcher.mapping.patterns[first]
+      let literals = pattern.template.literals
       let events = matcher.mapping.rules[pattern.rule].events
       guard events.count == 1, events[0].name == .observed, !pattern.template.endsInFixedText,
-        !RaftWords.mentionsCheckedStep(pattern.template.literals.span)
+        !RaftWords.mentionsCheckedStep(literals.span)
       else { return }
     }
     // The keys of a structured line are no part of its message.

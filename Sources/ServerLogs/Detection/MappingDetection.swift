@@ -63,11 +63,10 @@ package struct MappingDetection {
     let detection = MappingDetection(prefix, excluding: [])
     for candidate in detection.candidates where candidate.bound > 0 {
       let mapping = LogMappings.mapping(at: candidate.number)
-      var passages = KeywordSearch()
-      for keyword in mapping.patterns.compactMap(\.template.keyword)
-      where keyword.count >= passageLengthMinimum && RaftWords.occur(in: keyword.span) {
-        passages.add(keyword)
-      }
+      let passages = KeywordSearch(
+        mapping.patterns.compactMap(\.template.keyword).filter { keyword in
+          keyword.count >= passageLengthMinimum && RaftWords.occur(in: keyword.span)
+        })
       if let line = detection.lines.first(where: { passages.occurs(in: $0.bytes.span) }) {
         return (mapping.name, line.bytes)
       }

@@ -15,22 +15,24 @@ struct MappingKeywords: Sendable {
 
   static let builtIn = MappingKeywords(LogMappings.files.map(\.yaml))
 
-  private var search = KeywordSearch()
+  private let search: KeywordSearch
   /// What each keyword shows, by its number.
-  private var meanings: [Hits] = []
+  private let meanings: [Hits]
 
   init(_ files: [[UInt8]]) {
     precondition(files.count <= UInt64.bitWidth, "each mapping has a bit")
+    var (keywords, meanings): ([ArraySlice<UInt8>], [Hits]) = ([], [])
     for (number, yaml) in files.enumerated() {
-      yaml.withUnsafeBufferPointer { yaml in
-        var scanner = Scanner(yaml: yaml)
+      yaml.withUnsafeBufferPointer { text in
+        var scanner = Scanner(yaml: text)
         while let keyword = scanner.next() {
-          search.add(UnsafeBufferPointer(rebasing: yaml[keyword]))
+          keywords.append(yaml[keyword])
           meanings.append(
             Hits(any: 1 << number, long: keyword.count >= Self.longLengthMinimum ? 1 << number : 0))
         }
       }
     }
+    (search, self.meanings) = (KeywordSearch(keywords), meanings)
   }
 
   /// The mappings whose keywords occur in a line.
@@ -51,14 +53,19 @@ struct MappingKeywords: Sendable {
 
     mutating func next() -> Range<Int>? {
       while position < yaml.count {
-        let (byte, before) = (yaml[position], position == 0 ? UInt8(ascii: "\n") : yaml[position - 1])
-        let beginsValue =
-          before <= UInt8(ascii: " ") || before == UInt8(ascii: "[") || before == UInt8(ascii: "{")
+        let byte = yaml[position]
         position += 1
-        guard beginsValue else { continue }
+        guard byte == UInt8(ascii: "l") || byte >= UInt8(ascii: "\"") && byte <= UInt8(ascii: "'") else {
+          continue
+        }
+        let before = position == 1 ? UInt8(ascii: "\n") : yaml[position - 2]
+        guard before <= UInt8(ascii: " ") || before == UInt8(ascii: "[") || before == UInt8(ascii: "{") else {
+          continue
+        }
         var keyword = 0..<0
         if byte == UInt8(ascii: "#") {
-          while position < yaml.count, yaml[position] != UInt8(ascii: "\n") { position += 1 }
+          let rest = UnsafeRawBufferPointer(UnsafeBufferPointer(rebasing: yaml[position...]))
+          position += Platform.firstOffset(of: UInt8(ascii: "\n"), in: rest) ?? rest.count
         } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
           keyword = longestLiteral(before: byte)
         } else if byte == UInt8(ascii: "l") {

@@ -32,13 +32,19 @@ enum FieldKind: Hashable, Sendable {
   var words: [(word: String, value: UInt64)]? {
     switch self {
     case .boolean: [("true", 1), ("false", 0)]
-    case .role: Role.allCases.map { ("\($0)", UInt64($0.rawValue)) }
+    case .role: Self.roles
     case .messageType: MessageType.allCases.enumerated().map { ($1.rawValue, UInt64($0)) }
     case .action: ClientOperation.Action.allCases.map { ("\($0)", UInt64($0.rawValue)) }
     case .outcome: ClientOperation.Outcome.allCases.map { ("\($0)", UInt64($0.rawValue)) }
-    case .trouble: TroubleReport.Trouble.allCases.map { ("\($0)", UInt64($0.rawValue)) }
+    case .trouble: Self.troubles
     case .number, .server, .serverOrNobody, .servers, .group, .name, .detail, .digest, .time, .duration: nil
     }
+  }
+
+  // Naming a case takes reflection, and a mapping asks for these words in many rules.
+  private static let roles = Role.allCases.map { (word: "\($0)", value: UInt64($0.rawValue)) }
+  private static let troubles = TroubleReport.Trouble.allCases.map {
+    (word: "\($0)", value: UInt64($0.rawValue))
   }
 
   /// What an error calls a value of the kind.

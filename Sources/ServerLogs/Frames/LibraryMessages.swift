@@ -47,16 +47,15 @@ final class LibraryMessages: Sendable {
     }
     let patterns = mapping.patterns.map(\.template)
     let needsPatterns = shapeWordings.contains { !$0.hasKeyword }
-    var (keywords, keysInText) = (KeywordSearch(), Set<String>())
-    for template in mapping.libraryShapes.map(\.prefix) + (needsPatterns ? patterns : []) {
-      if let keyword = template.keyword { keywords.add(keyword) }
-    }
+    let marked = mapping.libraryShapes.map(\.prefix) + (needsPatterns ? patterns : [])
+    keywords = KeywordSearch(marked.compactMap(\.keyword))
+    var keysInText = Set<String>()
     for template in patterns {
       for part in template.parts where template.literal(part).contains(UInt8(ascii: "=")) {
         keysInText.formUnion(FrameField.all(in: Array(template.literal(part))).map(\.key))
       }
     }
-    (self.keywords, self.keysInText) = (keywords, keysInText)
+    self.keysInText = keysInText
   }
 
   /// Whether a shape has fixed text of its own, such as `RAFT [`, which shows where the library's part begins.

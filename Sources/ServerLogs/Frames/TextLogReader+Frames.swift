@@ -33,7 +33,7 @@ extension TextLogReader {
   var sourceOfFrame: LineSource? { frames.frame?.server.map { LineSource(name: $0, kind: .word) } }
 
   /// Adds the time and the group of the latest line's frame to its facts, where the message has none.
-  mutating func addFrame(to facts: inout LineFacts, rule: Int) {
+  mutating func addFrame(rule: Int) {
     guard let frame = frames.frame else { return }
     if let time = frame.time, facts.value(of: .time) == nil,
       collectorTime == nil || time.hasYear && frame.mayHideOwner

@@ -2,12 +2,12 @@
 struct ElectionPhrases {
   /// Shorter texts also occur in unrelated lines.
   private static let lengthMinimum = 12
-  private static let words = ["leader", "candidate", "vot", "elect"]
+  private static let words = ["leader", "candidate", "vot", "elect"].map { Array($0.utf8) }
 
-  private var search = KeywordSearch()
+  private let search: KeywordSearch
 
   init(_ mapping: LogMapping) {
-    for phrase in Self.phrases(of: mapping.patterns, mapping.rules) { search.add(phrase) }
+    search = KeywordSearch(Self.phrases(of: mapping.patterns, mapping.rules))
   }
 
   /// Takes from each election rule the longest fixed text that has a word about elections.
@@ -15,8 +15,9 @@ struct ElectionPhrases {
     var phrases: [ArraySlice<UInt8>] = []
     for pattern in patterns where rules[pattern.rule].isAboutElection {
       let texts = pattern.template.parts.map { Array(pattern.template.literal($0)) }.filter { text in
-        let lowercase = String(decoding: text, as: UTF8.self).lowercased()
-        return text.count >= Self.lengthMinimum && Self.words.contains { lowercase.contains($0) }
+        guard text.count >= Self.lengthMinimum else { return false }
+        let lowercase = text.map { $0 &- UInt8(ascii: "A") < 26 ? $0 | 0x20 : $0 }
+        return Self.words.contains { word in lowercase.indices.contains { lowercase.span.has(word, at: $0) } }
       }
       guard let longest = texts.max(by: { $0.count < $1.count }) else { continue }
       let phrase = longest.drop { $0 == UInt8(ascii: " ") }

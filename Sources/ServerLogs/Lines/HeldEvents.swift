@@ -13,6 +13,7 @@ struct HeldEvents {
 
   /// Adds an event to the output, behind those of its server that it proves to be earlier.
   mutating func add(_ event: TraceEvent, rule: Int, mayPrecedeStart: Bool, to output: inout [TraceEvent]) {
+    if held.isEmpty, !mayPrecedeStart { return output.append(event) }
     if case .troubleReported = event.kind, held.contains(where: { Self.areOfOne($0.event, event) }) {
       // It tells nothing of the life that it is in.
       held.append(Held(event: event, rule: -1))

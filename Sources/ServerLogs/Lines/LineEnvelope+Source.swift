@@ -42,12 +42,11 @@ extension LineEnvelope {
 
   /// The file that the lines behind `==> n1.log <==` are of: so `head` and `tail` show several.
   static func heading(_ line: Span<UInt8>) -> LineSource? {
-    let (begin, end) = (Array("==> ".utf8), Array(" <==".utf8))
-    guard line.count > begin.count + end.count, line.count <= lengthMaximum,
-      begin.indices.allSatisfy({ line[$0] == begin[$0] }),
-      end.indices.allSatisfy({ line[line.count - end.count + $0] == end[$0] })
+    let mark = 4
+    guard line.count > 2 * mark, line.count <= lengthMaximum, has("==> ", line, at: 0),
+      has(" <==", line, at: line.count - mark)
     else { return nil }
-    return LineSource(name: bytes(line.extracting(begin.count..<line.count - end.count)), kind: .collector)
+    return LineSource(name: bytes(line.extracting(mark..<line.count - mark)), kind: .collector)
   }
 
   /// The host, the program and the process's number in `host name[digits]: ` and `host name: `.

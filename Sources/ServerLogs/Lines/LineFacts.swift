@@ -69,13 +69,16 @@ struct LineFacts {
   mutating func add(
     _ template: Template, _ captures: ArraySlice<Capture>, of text: Span<UInt8>, names: ServerAliases
   ) throws(LineFault) {
-    for (i, capture) in zip(template.holes.indices, captures) where template.holes[i].target != .ignored {
+    for i in 0..<min(template.holes.count, captures.count) {
+      if case .ignored = template.holes[i].target { continue }
+      let capture = captures[captures.startIndex + i]
       if capture.isTooLarge { throw .numberTooLarge(ReadingError.quote(text.extracting(capture.range))) }
       add(template.holes[i], capture, text, names)
     }
   }
 
   /// Adds what a line of the shape tells, whatever its message.
+  @inline(__always)
   mutating func add(
     ofShape number: Int, _ line: Span<UInt8>, _ matcher: borrowing LineMatcher, _ names: ServerAliases
   ) throws(LineFault) {
@@ -83,12 +86,14 @@ struct LineFacts {
     if mapping.shapes[number].layout == .text {
       try add(mapping.shapes[number].prefix, matcher.prefixCaptures[...], of: line, names: names)
     }
-    for i in mapping.shapes[number].keys.indices {
+    for i in mapping.shapes[number].keys.indices
+    where matcher.values.hasValue(mapping.shapes[number].keys[i].slot) {
       try add(mapping.shapes[number].keys[i], of: line, matcher.values, names)
     }
   }
 
   /// Adds what the pattern's holes took from the line that the matcher has matched last, and those of its rule's keys.
+  @inline(__always)
   mutating func add(
     ofPattern number: Int, _ shape: Int, _ line: Span<UInt8>, _ matcher: borrowing LineMatcher,
     _ names: ServerAliases
@@ -112,6 +117,7 @@ struct LineFacts {
   }
 
   /// Adds what a key of the line tells; nothing where the line has no such key or another text there.
+  @inline(__always)
   mutating func add(
     _ key: KeyTemplate, of line: Span<UInt8>, _ values: LineValues, _ names: ServerAliases
   ) throws(LineFault) {

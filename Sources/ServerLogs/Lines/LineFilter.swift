@@ -1,5 +1,6 @@
 /// Rejects lines that cannot matter to a mapping by searching for its fixed words, before any format or timestamp is parsed.
 final class LineFilter: Sendable {
+  private let words: [ArraySlice<UInt8>]
   private let keywords: KeywordSearch
   /// Whether a rejected line has none of the mapping's formats; otherwise it is only known to match no rule.
   let rejectsOtherShapesOnly: Bool
@@ -9,21 +10,31 @@ final class LineFilter: Sendable {
     let (shapes, patterns, rules, keys) = (mapping.shapes, mapping.patterns, mapping.rules, mapping.keys)
     // A line that matches no rule may still show its process or its server.
     let serverKeys = shapes.flatMap(\.serverKeys).map { Array(keys[$0.slot].utf8)[...] }
+    // Longer words make the search faster, and a key of JSON has quotation marks.
+    let serverWords = shapes.flatMap { shape in
+      shape.serverKeys.map {
+        Array((shape.layout == .json ? "\"\(keys[$0.slot])\"" : keys[$0.slot]).utf8)[...]
+      }
+    }
     let words: [ArraySlice<UInt8>]
     if !shapes.contains(where: \.tellsLife), serverKeys.allSatisfy(Self.isSearchable),
       let ruleWords = Self.words(of: patterns, rules, keys)
     {
-      (words, rejectsOtherShapesOnly) = (ruleWords + serverKeys, false)
+      (words, rejectsOtherShapesOnly) = (ruleWords + serverWords, false)
     } else {
       (words, rejectsOtherShapesOnly) = (shapes.compactMap(\.prefix.keyword), true)
       guard words.count == shapes.count else { return nil }
     }
     // A damaged line about an election must be counted.
-    var (keywords, seen) = (KeywordSearch(), Set<ArraySlice<UInt8>>())
-    for word in words + ElectionPhrases.phrases(of: patterns, rules) where seen.insert(word).inserted {
-      keywords.add(word)
-    }
-    self.keywords = keywords
+    var seen = Set<ArraySlice<UInt8>>()
+    self.words = (words + ElectionPhrases.phrases(of: patterns, rules)).filter { seen.insert($0).inserted }
+    keywords = KeywordSearch(self.words)
+  }
+
+  /// A filter that rejects the same lines, faster if they are like those of the sample.
+  init(_ filter: LineFilter, tunedTo sample: KeywordSearch.Sample) {
+    (words, rejectsOtherShapesOnly) = (filter.words, filter.rejectsOtherShapesOnly)
+    keywords = KeywordSearch(words, sample: sample)
   }
 
   /// Whether the line can be skipped.

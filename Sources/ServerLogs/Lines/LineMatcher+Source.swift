@@ -2,8 +2,9 @@ extension LineMatcher {
   /// Whether a process begins with the line that was matched last; nil where it follows no rule.
   func begins(_ outcome: Outcome) -> Bool? {
     guard case .rule(_, let pattern) = outcome else { return nil }
-    let rule = mapping.rules[mapping.patterns[pattern].rule]
-    return rule.ownerFollows || rule.beginsProcess || rule.isStart
+    let rule = mapping.patterns[pattern].rule
+    return mapping.rules[rule].ownerFollows || mapping.rules[rule].beginsProcess
+      || mapping.rules[rule].isStart
   }
 
   /// The program or the host that the line's prefix names; nil where it has no hole for them, or nothing stands there.

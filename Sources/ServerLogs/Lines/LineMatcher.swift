@@ -37,12 +37,30 @@ struct LineMatcher {
   private var mayBeCollected: Bool { collectorSearches != 0 }
   /// How many more lines are matched in full, so that collectors' prefixes and quotations are found also on lines without a rule.
   private var unfilteredLines = 2000
+  private var filter: TunedFilter?
+  private var latestMessage = KnownMessage()
+
+  /// A message without values, as structured logs repeat them, and the first pattern that matches its text.
+  private struct KnownMessage {
+    private var text: [UInt8] = []
+    private(set) var firstPattern = 0
+
+    func isEqual(to other: Span<UInt8>) -> Bool {
+      text.count == other.count && Platform.bytes(other, beginWith: text.span)
+    }
+
+    mutating func remember(_ message: Span<UInt8>, firstPattern: Int) {
+      message.withUnsafeBufferPointer { text.replaceSubrange(text.indices, with: $0) }
+      self.firstPattern = firstPattern
+    }
+  }
 
   /// Begins to match lines; a file that has no line in a quotation among so many `searches` is taken to have none.
   init(_ mapping: LogMapping, searches: Int = 5000) {
     self.mapping = mapping
     self.searches = searches
     values = LineValues(keys: mapping.keys)
+    filter = mapping.filter.map(TunedFilter.init)
   }
 
   /// Throws where a line begins as a JSON object and is none.
@@ -63,8 +81,8 @@ struct LineMatcher {
   mutating func skips(_ line: Span<UInt8>) -> Bool {
     if unfilteredLines > 0 { unfilteredLines -= 1 }
     let isSettled = unfilteredLines == 0 && searches != nil && collectorSearches != nil
-    guard isSettled || mapping.filter?.rejectsOtherShapesOnly == true else { return false }
-    return mapping.filter?.rejects(line) ?? false
+    guard isSettled || filter?.rejectsOtherShapesOnly == true else { return false }
+    return filter?.rejects(line) ?? false
   }
 
   /// Matches a library's own part of a line; `fields` are the frame's, and supply the keys that the text does not have.
@@ -269,17 +287,25 @@ struct LineMatcher {
     // What a terminal puts behind a message is left out only where no rule takes it with it.
     var found: Int?
     var isTrimmed = false
+    var known = KnownMessage()
+    swap(&known, &latestMessage)
     while true {
       var latest: Int?
       let next = withMessage(shape, line) { message -> Int? in
         let end = isTrimmed ? PageText.end(of: message) : message.count
         if isTrimmed, end == message.count { return nil }
-        return mapping.dispatch.first(for: message.extracting(0..<end), behind: last) { number in
+        let text = message.extracting(0..<end)
+        let isKnown = last == nil && known.isEqual(to: text)
+        var isFirstMatch = last == nil && !isKnown
+        return mapping.dispatch.first(for: text, behind: isKnown ? known.firstPattern - 1 : last) { number in
           let shared = mapping.sharedBeginnings.count(of: number, with: latest)
           latest = number
-          return messages.matches(
-            mapping.patterns[number].template, sharing: shared, message.extracting(0..<end))
-            && hasKeys(ofRule: mapping.patterns[number].rule, line, &messages.captures)
+          guard messages.matches(mapping.patterns[number].template, sharing: shared, text) else {
+            return false
+          }
+          if isFirstMatch, messages.captures.isEmpty { known.remember(text, firstPattern: number) }
+          isFirstMatch = false
+          return hasKeys(ofRule: mapping.patterns[number].rule, line, &messages.captures)
         }
       }
       found = next ?? nil
@@ -287,6 +313,7 @@ struct LineMatcher {
       isTrimmed = true
     }
     swap(&messages, &self.messages)
+    swap(&known, &latestMessage)
     return found
   }
 

@@ -62,8 +62,12 @@ struct LineShape: Sendable {
 }
 
 /// What a key of a line must hold, and what its holes fill.
-struct KeyTemplate: Sendable {
+///
+/// A class, so that using one for a line does not retain each of its template's arrays.
+final class KeyTemplate: Sendable {
   /// The slot of the key in `LineValues`.
   let slot: Int
-  var template: Template
+  let template: Template
+
+  init(slot: Int, template: Template) { (self.slot, self.template) = (slot, template) }
 }

@@ -28,7 +28,7 @@ struct LineValues {
   }
 
   mutating func clear() {
-    for i in slots.indices { slots[i].place = .absent }
+    slots.withUnsafeMutableBufferPointer { for i in $0.indices { $0[i].place = .absent } }
     if !decoded.isEmpty { decoded.removeAll(keepingCapacity: true) }
   }
 
@@ -40,8 +40,13 @@ struct LineValues {
     var scanner = JSONScanner(toleratesInvalidUTF8: true)
     try scanner.enterObject(line)
     while let key = try scanner.nextKey(line) {
-      let object = paths.isEmpty ? nil : paths.object(line, key, in: KeyPaths.root)
-      try scan(&scanner, into: keys.value(line, key), object, line)
+      let slot = keys.value(line, key)
+      if scanner.skipWhiteSpace(line) == UInt8(ascii: "\"") {
+        let string = try scanner.string(line)
+        if let slot { set(slot, to: string, in: line) }
+      } else {
+        try scan(&scanner, into: slot, paths.isEmpty ? nil : paths.object(line, key, in: KeyPaths.root), line)
+      }
     }
     try scanner.end(line)
   }
@@ -115,6 +120,7 @@ struct LineValues {
   }
 
   /// Whether the line has the key.
+  @inline(__always)
   func hasValue(_ slot: Int) -> Bool { slots[slot].place != .absent }
 
   /// Lends a value; nil where the line has none.

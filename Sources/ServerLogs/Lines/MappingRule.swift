@@ -6,6 +6,8 @@ struct MappingRule: Sendable {
   let keys: [KeyTemplate]
   /// The events that such a line shows; none where the line is only known.
   let events: [EventRule]
+  /// Whether one of them is a start; stored, because computing it would copy the rule for each line.
+  let isStart: Bool
   /// The variables that lose their value.
   let forgets: [Int]
   /// What is kept in variables behind the line.
@@ -35,9 +37,6 @@ struct MappingRule: Sendable {
   var isConditional: Bool {
     needsLife || !conditions.isEmpty || keys.contains { $0.template.isConditional }
   }
-
-  /// Whether the line shows that a new life of its server begins.
-  var isStart: Bool { events.contains { $0.name == .start } }
 }
 
 /// One event of a line.
@@ -75,10 +74,14 @@ struct Setting: Sendable {
   let source: Source
 }
 
-/// One template of a rule.
-struct MappingPattern: Sendable {
+/// One template of a rule; a class for the same reason as `KeyTemplate`.
+final class MappingPattern: Sendable {
   let template: Template
   let rule: Int
   /// Whether a line that matches may follow another rule all the same.
   let isConditional: Bool
+
+  init(template: Template, rule: Int, isConditional: Bool) {
+    (self.template, self.rule, self.isConditional) = (template, rule, isConditional)
+  }
 }

@@ -12,9 +12,14 @@ extension MappingLoader {
     var keys = try keyTemplates(fields["keys"])
     let events = try events(fields, of: node)
     for i in lines.indices { lines[i].1.settleFields(for: events.map(\.name)) }
-    for i in keys.indices { keys[i].template.settleFields(for: events.map(\.name)) }
+    for i in keys.indices {
+      var template = keys[i].template
+      template.settleFields(for: events.map(\.name))
+      keys[i] = KeyTemplate(slot: keys[i].slot, template: template)
+    }
     let rule = MappingRule(
-      line: node.line, keys: keys, events: events, forgets: try forgets(fields["forget"]),
+      line: node.line, keys: keys, events: events, isStart: events.contains { $0.name == .start },
+      forgets: try forgets(fields["forget"]),
       keeps: try keeps(fields["keep"]), conditions: try conditions(fields["where"], of: events.map(\.name)),
       needsLife: try needsLife(fields["needsLife"]),
       ownerFollows: try fields["ownerFollows"]?.boolean() ?? false,

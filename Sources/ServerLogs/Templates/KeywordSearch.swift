@@ -1,38 +1,73 @@
 /// Finds any of a set of fixed texts in one pass over a line.
 ///
-/// Each keyword is filed under four of its bytes. A window of four bytes rolls over the line, and a keyword is compared only where
-/// the window's hash is in the table. The cost per byte does not depend on the number of keywords.
+/// The search hashes a window of four bytes at every few positions of the line, and compares a keyword only where the hash is in a
+/// table. Each keyword is filed under as many consecutive windows as the search skips, so one of them is always looked at. The
+/// cost per byte does not depend on the number of keywords, and falls with the length of the shortest.
 struct KeywordSearch: Sendable {
   /// The length of the window, and so of the shortest keyword.
-  static let lengthMinimum = 4
+  static var lengthMinimum: Int { 4 }
 
   private struct Entry: BitwiseCopyable {
-    /// The keyword's place in `bytes`.
-    var start: Int
-    var count: Int
-    /// The number of the keyword's bytes up to the end of its window.
-    var lead: Int
+    var keyword: UInt32
+    /// The number of the keyword's bytes before the window.
+    var lead: UInt32
     var window: UInt32
     /// The number of the next entry with the same hash, plus one; 0 at the end of the chain.
     var next: UInt32
   }
 
-  private static var hashBits: UInt32 { 13 }
+  /// The filter has few false hits, each of which costs a mispredicted branch, and still fits the first cache.
+  private static var filterBits: UInt32 { 15 }
+  private static var chainBits: UInt32 { 11 }
+  private static var strideMaximum: Int { 6 }
 
+  /// All keywords, and where each of them ends.
   private var bytes: [UInt8] = []
+  private var ends: [Int] = []
   private var entries: [Entry] = []
-  private var chains = [UInt32](repeating: 0, count: 1 << hashBits)
+  /// 1 for each hash that a keyword has; bytes are looked up in half the time of bits.
+  private var filter = [UInt8](repeating: 0, count: 1 << filterBits)
+  private var chains = [UInt32](repeating: 0, count: 1 << chainBits)
+  /// The distance between two windows that are looked at.
+  private let stride: Int
 
-  /// Adds a keyword of at least `lengthMinimum` bytes; keywords are numbered from 0 in the order of the calls.
-  mutating func add(_ keyword: some Collection<UInt8>) {
-    let start = bytes.count
-    bytes.append(contentsOf: keyword)
-    precondition(bytes.count - start >= Self.lengthMinimum, "a keyword fills the window")
-    let (window, end) = bytes.withUnsafeBufferPointer { Self.rarestWindow(in: $0, from: start) }
-    let slot = Self.slot(of: window)
-    entries.append(
-      Entry(start: start, count: bytes.count - start, lead: end - start, window: window, next: chains[slot]))
-    chains[slot] = UInt32(entries.count)
+  /// How often each window occurs in some lines, by its hash.
+  struct Sample {
+    fileprivate var counts = [UInt8](repeating: 0, count: 1 << filterBits)
+
+    mutating func add(_ line: Span<UInt8>) {
+      for position in Swift.stride(from: 0, through: min(line.count, 1024) - lengthMinimum, by: 1) {
+        let slot = Int(hash(of: line.bytes.unsafeLoadUnaligned(fromByteOffset: position, as: UInt32.self)))
+        if counts[slot] < .max { counts[slot] += 1 }
+      }
+    }
+  }
+
+  /// Takes keywords of at least `lengthMinimum` bytes, which are numbered from 0.
+  ///
+  /// - Parameter sample: lines like those that will be searched. It makes the search faster, and never changes its result.
+  init(_ keywords: [ArraySlice<UInt8>], sample: Sample? = nil) {
+    let shortest = keywords.lazy.map(\.count).min() ?? .max
+    precondition(shortest >= Self.lengthMinimum, "a keyword fills the window")
+    stride = min(Self.strideMaximum, shortest - Self.lengthMinimum + 1)
+    entries.reserveCapacity(keywords.count * stride)
+    for keyword in keywords {
+      keyword.withUnsafeBytes { keyword in
+        let first =
+          sample.map { Self.rarestWindows(of: keyword, count: stride, in: $0) }
+          ?? Self.rarestPart(of: keyword, length: stride + Self.lengthMinimum - 1)
+        for lead in first..<first + stride {
+          let window = keyword.loadUnaligned(fromByteOffset: lead, as: UInt32.self)
+          let (hash, slot) = (Self.hash(of: window), Self.chain(of: window))
+          filter[Int(hash)] = 1
+          entries.append(
+            Entry(keyword: UInt32(ends.count), lead: UInt32(lead), window: window, next: chains[slot]))
+          chains[slot] = UInt32(entries.count)
+        }
+        bytes += keyword
+        ends.append(bytes.count)
+      }
+    }
   }
 
   /// Whether any keyword occurs in the text.
@@ -43,51 +78,79 @@ struct KeywordSearch: Sendable {
   /// - Returns: whether the closure ended the search.
   @discardableResult @inline(__always)
   func search(_ text: Span<UInt8>, until isEnough: (Int) -> Bool) -> Bool {
-    text.withUnsafeBufferPointer { text in
-      chains.withUnsafeBufferPointer { chains in
-        guard let line = text.baseAddress, let chains = chains.baseAddress else { return false }
-        let count = text.count
-        var (window, end): (UInt32, Int) = (0, 0)
-        while end < count {
-          window = window &<< 8 | UInt32(line[end])
-          end &+= 1
-          var link = chains[Self.slot(of: window)]
-          while link != 0 {
-            let entry = entries[Int(link) - 1]
-            if entry.window == window, has(entry, in: text, windowEnd: end), isEnough(Int(link) - 1) {
-              return true
-            }
-            link = entry.next
-          }
+    var start = 0
+    while let position = nextCandidate(in: text, from: start) {
+      let window = text.bytes.unsafeLoadUnaligned(fromByteOffset: position, as: UInt32.self)
+      var link = chains[Self.chain(of: window)]
+      while link != 0 {
+        let entry = entries[Int(link) - 1]
+        if entry.window == window, has(entry, in: text, at: position), isEnough(Int(entry.keyword)) {
+          return true
         }
-        return false
+        link = entry.next
       }
+      start = position + stride
     }
+    return false
   }
 
-  private func has(_ entry: Entry, in text: UnsafeBufferPointer<UInt8>, windowEnd: Int) -> Bool {
-    let start = windowEnd - entry.lead
-    guard start >= 0, start + entry.count <= text.count else { return false }
-    var i = 0
-    while i < entry.count, text[start + i] == bytes[entry.start + i] { i += 1 }
-    return i == entry.count
+  /// The next window whose hash is in the filter.
+  @inline(__always)
+  private func nextCandidate(in text: Span<UInt8>, from start: Int) -> Int? {
+    let (filter, bytes, stride, last) = (filter.span, text.bytes, stride, text.count &- Self.lengthMinimum)
+    var position = start
+    // Four windows share one branch.
+    while position &+ 3 &* stride <= last {
+      var hits: UInt8 = 0
+      for i in 0..<4 { hits |= Self.lookUp(position &+ i &* stride, bytes, filter) }
+      if hits != 0 { break }
+      position &+= 4 &* stride
+    }
+    while position <= last {
+      if Self.lookUp(position, bytes, filter) != 0 { return position }
+      position &+= stride
+    }
+    return nil
+  }
+
+  /// The filter's entry for the window at a position, which must lie within the bytes.
+  @inline(__always)
+  private static func lookUp(_ position: Int, _ bytes: RawSpan, _ filter: Span<UInt8>) -> UInt8 {
+    let hash = hash(of: bytes.unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: UInt32.self))
+    return filter[unchecked: Int(hash)]
+  }
+
+  private func has(_ entry: Entry, in text: Span<UInt8>, at position: Int) -> Bool {
+    let (number, start) = (Int(entry.keyword), position - Int(entry.lead))
+    let keyword = (number == 0 ? 0 : ends[number - 1])..<ends[number]
+    return start >= 0 && Platform.bytes(text.extracting(start...), beginWith: bytes.span.extracting(keyword))
   }
 
   @inline(__always)
-  private static func slot(of window: UInt32) -> Int { Int((window &* 0x9e37_79b1) &>> (32 &- hashBits)) }
+  private static func hash(of window: UInt32) -> UInt32 { (window &* 0x9e37_79b1) &>> (32 &- filterBits) }
 
-  /// The window of a keyword that is least likely in other text, and where it ends.
-  private static func rarestWindow(in bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> (UInt32, Int) {
-    var best: (window: UInt32, end: Int, rarity: Int) = (0, 0, -1)
-    var (window, sum, i): (UInt32, Int, Int) = (0, 0, start)
-    while i < bytes.count {
-      window = window &<< 8 | UInt32(bytes[i])
-      sum += rarity(of: bytes[i])
-      if i - lengthMinimum >= start { sum -= rarity(of: bytes[i - lengthMinimum]) }
-      i += 1
-      if i - start >= lengthMinimum, sum > best.rarity { best = (window, i, sum) }
+  private static func chain(of window: UInt32) -> Int { Int(hash(of: window) &>> (filterBits &- chainBits)) }
+
+  /// The start of the consecutive windows of a keyword that a sample has least often.
+  private static func rarestWindows(of keyword: UnsafeRawBufferPointer, count: Int, in sample: Sample) -> Int
+  {
+    let counts = (0...keyword.count - lengthMinimum).map {
+      Int(sample.counts[Int(hash(of: keyword.loadUnaligned(fromByteOffset: $0, as: UInt32.self)))])
     }
-    return (best.window, best.end)
+    let sums = (0...counts.count - count).map { counts[$0..<$0 + count].reduce(0, +) }
+    return sums.indices.min { sums[$0] < sums[$1] } ?? 0
+  }
+
+  /// The start of the part of a keyword that is least likely in other text.
+  private static func rarestPart(of keyword: UnsafeRawBufferPointer, length: Int) -> Int {
+    var best = (start: 0, rarity: -1)
+    var sum = 0
+    for i in 0..<keyword.count {
+      sum += rarity(of: keyword[i])
+      if i >= length { sum -= rarity(of: keyword[i - length]) }
+      if i + 1 >= length, sum > best.rarity { best = (i + 1 - length, sum) }
+    }
+    return best.start
   }
 
   private static func rarity(of byte: UInt8) -> Int {
@@ -102,10 +165,10 @@ struct KeywordSearch: Sendable {
 extension UInt8 {
   /// Whether a logger writes this byte as it is, also inside a JSON string or a quoted value.
   var isNeverEscaped: Bool {
-    guard self >= 0x20, self < 0x7f else { return false }
-    return self != UInt8(ascii: "\"") && self != UInt8(ascii: "\\") && self != UInt8(ascii: "'")
-      && self != UInt8(ascii: "<") && self != UInt8(ascii: ">") && self != UInt8(ascii: "&")
-      && self != UInt8(ascii: "=") && self != UInt8(ascii: "/")
+    switch Unicode.Scalar(self) {
+    case "\"", "\\", "'", "<", ">", "&", "=", "/": false
+    default: self >= 0x20 && self < 0x7f
+    }
   }
 }
 

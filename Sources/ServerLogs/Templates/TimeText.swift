@@ -95,10 +95,15 @@ enum TimeText {
   private struct Scanner {
     var position: Int
 
+    @inline(__always)
     mutating func digits(_ count: Int, _ text: Span<UInt8>) -> Int? {
-      guard text.endOfDigits(from: position) - position >= count else { return nil }
+      guard position + count <= text.count else { return nil }
       var value = 0
-      for i in position..<position + count { value = value * 10 + Int(text[i] - UInt8(ascii: "0")) }
+      for i in position..<position + count {
+        let digit = text[i] &- UInt8(ascii: "0")
+        guard digit <= 9 else { return nil }
+        value = value &* 10 &+ Int(digit)
+      }
       position += count
       return value
     }

@@ -4,13 +4,14 @@ package enum StateFormatRecognition {
   package static func isTLCText(_ prefix: Span<UInt8>) -> Bool {
     var start = 0
     while start < prefix.count {
-      var end = start
-      while end < prefix.count, prefix[end] != UInt8(ascii: "\n") { end += 1 }
+      let rest = prefix.extracting(start...)
+      let end =
+        start + (rest.withUnsafeBytes { Platform.firstOffset(of: UInt8(ascii: "\n"), in: $0) } ?? rest.count)
       let line = prefix.extracting(start..<end)
       if begins(line, with: "@!@!@STARTMSG ") || begins(line, with: "TLC2 Version ") { return true }
       if begins(line, with: "Error: The behavior up to this point is:") { return true }
-      if let header = TLCHeader(line),
-        begins(prefix.extracting(min(end + 1, prefix.count)..<prefix.count), with: #"/\ "#)
+      if begins(prefix.extracting(min(end + 1, prefix.count)..<prefix.count), with: #"/\ "#),
+        let header = TLCHeader(line)
       {
         return header.number > 0
       }

@@ -3,15 +3,8 @@ extension CCFTraceReader {
   ///
   /// True where one of the lines has the tag, a known function and the server's id.
   public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    let scanner = CCFLineScanner(symbols: TraceSymbols())
-    var start = 0
-    while start < prefix.count {
-      var end = start
-      while end < prefix.count, prefix[end] != UInt8(ascii: "\n") { end += 1 }
-      if isTraceLine(prefix.extracting(start..<end), scanner) { return true }
-      start = end + 1
-    }
-    return false
+    lazy var scanner = CCFLineScanner(symbols: TraceSymbols())
+    return prefix.hasLine(withKey: #""function""#) { isTraceLine($0, scanner) }
   }
 
   private static func isTraceLine(_ bytes: Span<UInt8>, _ scanner: CCFLineScanner) -> Bool {

@@ -4,15 +4,8 @@ extension EtcdRaftTraceReader {
   /// True where one of the lines has the tag, an event's name, the server's id and the role in etcd's words: others
   /// write traces with the same tag.
   public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    var scanner = EtcdRaftLineScanner(symbols: TraceSymbols())
-    var start = 0
-    while start < prefix.count {
-      var end = start
-      while end < prefix.count, prefix[end] != UInt8(ascii: "\n") { end += 1 }
-      if isTraceLine(prefix.extracting(start..<end), &scanner) { return true }
-      start = end + 1
-    }
-    return false
+    lazy var scanner = EtcdRaftLineScanner(symbols: TraceSymbols())
+    return prefix.hasLine(withKey: #""role""#) { isTraceLine($0, &scanner) }
   }
 
   private static func isTraceLine(_ bytes: Span<UInt8>, _ scanner: inout EtcdRaftLineScanner) -> Bool {

@@ -51,15 +51,16 @@ import Testing
     #expect(rejects("etcd", #"{"msg":"x","local-member-id":"2a"}"#) == false)
   }
 
-  @Test("The keyword search agrees with a plain search")
-  func search() {
+  @Test("The keyword search agrees with a plain search", arguments: [4, 5, 7, 12], [false, true])
+  func search(shortest: Int, isTuned: Bool) {
     var random = SeededRandom(seed: 29)
     func text(_ count: Int) -> [UInt8] { (0..<count).map { _ in random.element(of: Array("ab Z".utf8)) } }
-    let keywords = (0..<30).map { text(4 + $0 % 4) }
-    var search = KeywordSearch()
-    for keyword in keywords { search.add(keyword) }
-    for length in 0..<200 {
-      let line = text(length % 40)
+    let keywords = (0..<30).map { text(shortest + $0 % 4) }
+    var sample = KeywordSearch.Sample()
+    sample.add(text(100).span)
+    let search = KeywordSearch(keywords.map { $0[...] }, sample: isTuned ? sample : nil)
+    for length in 0..<400 {
+      let line = text(length % 41) + (length % 3 == 0 ? [] : random.element(of: keywords)) + text(length % 7)
       var found: Set<Int> = []
       search.search(line.span) { keyword in
         found.insert(keyword)
