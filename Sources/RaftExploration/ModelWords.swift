@@ -6,6 +6,12 @@ struct ModelWords {
   let symbols: TraceSymbols
   private let servers: [ServerID]
   private let client: NameID
+  private let latest = Latest()
+
+  /// The configuration that was translated last, which almost every event repeats.
+  private final class Latest {
+    var configuration: (Membership, ConfigurationID)?
+  }
 
   /// - Parameter names: what the servers are called, by number; n1, n2, … if nil.
   init(symbols: TraceSymbols, serverCount: Int, names: [String]? = nil) {
@@ -20,12 +26,14 @@ struct ModelWords {
   /// A configuration; unknown for a server that knows none.
   func configuration(_ membership: Membership) -> Observed<ConfigurationID> {
     guard !membership.voters.isEmpty else { return .unknown }
-    return .known(
-      symbols.configuration(
-        Configuration(
-          voters: membership.voters.map { self[$0] },
-          outgoingVoters: membership.outgoingVoters.map { self[$0] },
-          learners: membership.learners.map { self[$0] })))
+    if let (known, id) = latest.configuration, known == membership { return .known(id) }
+    let id = symbols.configuration(
+      Configuration(
+        voters: membership.voters.map { self[$0] },
+        outgoingVoters: membership.outgoingVoters.map { self[$0] },
+        learners: membership.learners.map { self[$0] }))
+    latest.configuration = (membership, id)
+    return .known(id)
   }
 
   func entry(_ entry: ServerLog.Entry, at index: LogIndex) -> LogEntry {

@@ -66,17 +66,16 @@ public struct Simulator {
     judge(step)
     let network = state.network
     inFlight.removeAll { !network.contains($0) }
-    inFlight += network.packets.filter { !inFlight.contains($0) }
+    for i in 0..<network.count where !inFlight.contains(network[i]) { inFlight.append(network[i]) }
     return step
   }
 
   private mutating func judge(_ step: Step) {
-    let properties = model.properties
     var broken: [Int] = []
     model.judge(unbroken, before: step.before, step.action, after: step.after) { place, judgement in
       guard case .violated(let reason) = judgement else { return }
       broken.append(unbroken[place])
-      breaks.append(Break(invariant: properties[unbroken[place]], reason: reason, step: stepCount))
+      breaks.append(Break(invariant: model.properties[unbroken[place]], reason: reason, step: stepCount))
     }
     if !broken.isEmpty { unbroken.removeAll { broken.contains($0) } }
   }
@@ -189,7 +188,7 @@ public struct Simulator {
     return Step(before: state, action: action, after: after)
   }
 
-  private mutating func anyServer() -> ServerID? { random.element(of: Array(state.allServers)) }
+  private mutating func anyServer() -> ServerID? { ServerID(UInt32(random.below(state.serverCount))) }
 
   private mutating func anyLeader() -> ServerID? {
     random.element(of: state.allServers.filter { state[$0].role == .leader })

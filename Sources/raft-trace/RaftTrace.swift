@@ -44,6 +44,9 @@ struct RaftTrace: ParsableCommand {
     do {
       var command = try parseAsRoot()
       try command.run()
+    } catch let status as ExitCode {
+      // `exit(withError:)` would first prepare the help text.
+      Platform.terminate(status: status.rawValue)
     } catch let error as ReadingError {
       exit(withError: Console.fail(error.description, ExitStatus(error)))
     } catch OutputError.closedPipe {

@@ -44,7 +44,10 @@ public enum Judgement: Equatable, Sendable {
 
 extension Invariant {
   /// The name in reports: that of the type and of its file.
-  public static var name: String { String(describing: Self.self) }
+  public static var name: String {
+    // `String(describing:)` gives the same text, after searching the whole executable for conformances.
+    _typeName(Self.self, qualified: false)
+  }
 }
 
 extension ServerID {

@@ -6,6 +6,7 @@ import TraceRendering
 /// Checks traces and prints a report.
 struct Check: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "check",
     abstract: "Check logs or traces against Raft, and report what happened and why.",
     discussion: """
       Examples:

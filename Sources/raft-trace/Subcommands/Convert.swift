@@ -5,6 +5,7 @@ import TraceRendering
 /// Reads traces of any format and writes one of another.
 struct Convert: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "convert",
     abstract: "Convert logs or traces to NDJSON, or for TLA+ tools, ShiViz or Perfetto.",
     discussion: """
       Examples:

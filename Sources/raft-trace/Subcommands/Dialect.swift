@@ -6,6 +6,7 @@ import TraceRendering
 /// It has no `run()`, so running it prints its help.
 struct Dialect: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "dialect",
     abstract: "List the parameters of the --dialect option.",
     discussion: """
       Examples:

@@ -6,6 +6,7 @@ import TraceRendering
 /// Compares two traces: where they first differ and what differs there.
 struct Diff: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "diff",
     abstract: "Compare two traces and show where each server first differs.",
     discussion: """
       Examples:

@@ -5,6 +5,7 @@ import TraceRendering
 /// Explains any name that a command prints.
 struct Explain: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "explain",
     abstract: "Explain a property or any other name that a command prints.",
     discussion: """
       Examples:

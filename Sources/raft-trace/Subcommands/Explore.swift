@@ -7,6 +7,7 @@ import TraceRendering
 /// Visits every state of a model within bounds and judges every step.
 struct Explore: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "explore",
     abstract: "Check every state of a small model cluster, within bounds.",
     discussion: """
       Examples:

@@ -5,6 +5,7 @@ import TraceRendering
 /// Lists the formats that are read, and tests a mapping on a log.
 struct Formats: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "formats",
     abstract: "List the input formats, or draft and test a mapping for a new log format.",
     discussion: """
       Examples:

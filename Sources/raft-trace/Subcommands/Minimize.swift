@@ -6,6 +6,7 @@ import TraceRendering
 /// Makes of a trace that violates something the smallest one found that violates the same.
 struct Minimize: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "minimize",
     abstract: "Reduce a trace to a small one that shows the same violation.",
     discussion: """
       Examples:

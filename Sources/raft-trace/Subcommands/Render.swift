@@ -6,6 +6,7 @@ import TraceRendering
 /// Draws a trace, with its violation marked.
 struct Render: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "render",
     abstract: "Draw a trace as a state graph, a space-time diagram or a timeline.",
     discussion: """
       Examples:

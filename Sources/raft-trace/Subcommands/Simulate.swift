@@ -7,6 +7,7 @@ import TraceRendering
 /// Makes traces: runs the model at random, with the faults of a real network.
 struct Simulate: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "simulate",
     abstract: "Simulate a cluster with random faults and write its trace.",
     discussion: """
       Examples:
@@ -74,16 +75,20 @@ struct Simulate: ParsableCommand {
     dialect.showsMessages = aspects.contains(.messages)
     var writer = NativeTraceWriter(symbols: symbols, dialect: dialect, producer: "raft-trace simulate")
     var count = 0
+    // The first part is long, because an event in it can still raise the header's version. Later parts stay in the cache.
+    var partLength = 1 << 20
     func write() throws {
       for event in trace.events {
-        guard var shown = aspects.shown(of: event) else { continue }
+        guard var shown = dialect.isComplete ? event : aspects.shown(of: event) else { continue }
         shown.position.line = 0
         if shown.kind == .start, !dialect.isComplete { shown.alwaysLogs = aspects.loggedSteps }
         writer.write(shown)
         count += 1
       }
       trace.events.removeAll(keepingCapacity: true)
-      if writer.byteCount > 1 << 20 { try file.write(writer.takeBytes()) }
+      guard writer.byteCount > partLength else { return }
+      try file.write(writer.takeBytes())
+      partLength = 1 << 16
     }
     trace.begin(simulator.state, clock: clock)
     try write()

@@ -5,6 +5,7 @@ import TraceRendering
 /// Writes the viewer for a trace and opens it.
 struct View: ParsableCommand {
   static let configuration = CommandConfiguration(
+    commandName: "view",
     abstract: "Step through a trace in the browser, starting at what went wrong.",
     discussion: """
       Examples:
