@@ -16,7 +16,7 @@ RELEASE = .build/release/raft-trace
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-swift test-browser test-spark spark-tools fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-swift test-browser test-spark spark-tools benchmark fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -55,6 +55,11 @@ test-spark: spark-tools $(if $(RAFT_TRACE),,build)
 spark-tools:
 	@integrations/spark/install
 
+# The tables of Documentation/Performance.md. Run it on an idle machine.
+benchmark: release
+	@Benchmarks/Speed/install
+	.build-benchmark/bin/python Benchmarks/Speed/speed.py $(RELEASE) $(BENCHMARK_FLAGS)
+
 # The diagrams and screenshots of the README and the manual.
 images: build tools
 	$(TRACE) render $(LOGS) --view sequence -o $(IMAGES)/space-time.svg
@@ -91,7 +96,7 @@ without-graphviz: dependencies
 lint: tools spark-tools
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
 	@Packaging/require-tool shellcheck shellcheck
-	shellcheck .ci/run Tests/Browser/install integrations/spark/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
+	shellcheck .ci/run Tests/Browser/install integrations/spark/install Benchmarks/Speed/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
 	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/*/Page
 	@Packaging/require-tool tsc node-typescript
@@ -100,6 +105,8 @@ lint: tools spark-tools
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest|diagram_inputs)' Tests/Browser
 	$(PYTOOL)/ruff check integrations/spark
 	$(PYTOOL)/mypy --strict --cache-dir .build-spark/mypy --python-executable .build-spark/bin/python integrations/spark/*.py
+	$(PYTOOL)/ruff check Benchmarks/Speed
+	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy Benchmarks/Speed
 
 # Chromium, Playwright, Mermaid and the Python linters.
 tools:
@@ -114,4 +121,4 @@ protobuf:
 	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser .build-spark dist raft-trace-demo*
+	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark dist raft-trace-demo*

@@ -1,0 +1,108 @@
+"""Builds the benchmark's inputs: a simulated trace, and real logs whose busy period is repeated up to a size."""
+
+import gzip
+import re
+import shutil
+import subprocess
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from itertools import count
+from pathlib import Path
+
+LOGS = Path(__file__).parent / "logs"
+MEGABYTE = 1_000_000
+INDEX = re.compile(r'(index":)(\d+)')
+
+
+@dataclass(frozen=True)
+class System:
+    """How to lengthen the logs of one system."""
+
+    name: str
+    timestamp: re.Pattern[str]
+    time_format: str
+    # The log is cut before the first line with this text.
+    shutdown: str
+    # Whether a line belongs to the steady load that is repeated.
+    is_load: Callable[[str], bool]
+
+
+def is_etcd_load(line: str) -> bool:
+    """Whether a line is about a client's write; the first entries only set up the cluster."""
+    index = re.search(r'"(?:entry-)?index":(\d+)', line)
+    return ('"msg":"Apply' in line or '"msg":"apply' in line or '"request stats"' in line) and (not index or int(index[1]) > 7)
+
+
+def is_nats_load(line: str) -> bool:
+    """Whether a line is about a client's connection or a ping."""
+    return " - cid:" in line or "Ping Timer" in line
+
+
+ETCD = System("etcd", re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d"), "%Y-%m-%dT%H:%M:%S", "shutting down", is_etcd_load)
+NATS = System("nats", re.compile(r"\d{4}/\d\d/\d\d \d\d:\d\d:\d\d"), "%Y/%m/%d %H:%M:%S", "Trapped", is_nats_load)
+
+# Both recorded runs are shorter than this, and have fewer entries.
+PERIOD = timedelta(seconds=10)
+ENTRIES = 400
+
+
+def repetitions(system: System, load: str) -> Iterator[str]:
+    """The load again and again, each time with later timestamps and higher indices."""
+    times = {text: datetime.strptime(text, system.time_format) for text in system.timestamp.findall(load)}
+    # Each match leaves its two groups in the list, so every third piece is an index.
+    pieces = INDEX.split(load)
+    indices = [int(piece) for piece in pieces[2::3]]
+    for number in count(1):
+        pieces[2::3] = [str(index + number * ENTRIES) for index in indices]
+        text = "".join(pieces)
+        for old, time in times.items():
+            text = text.replace(old, (time + number * PERIOD).strftime(system.time_format))
+        yield text
+
+
+def long_logs(system: System, megabytes: int, folder: Path) -> list[Path]:
+    """Writes the logs of three servers, which together have about the given size."""
+    paths = [folder / f"{system.name}-{megabytes}" / f"n{server}.log" for server in (1, 2, 3)]
+    if all(path.exists() for path in paths):
+        return paths
+    heads: list[str] = []
+    for path in paths:
+        text = gzip.decompress((LOGS / system.name / f"{path.name}.gz").read_bytes()).decode()
+        heads.append(text[: text.rindex("\n", 0, text.index(system.shutdown)) + 1])
+    loads = ["".join(filter(system.is_load, head.splitlines(keepends=True))) for head in heads]
+    rounds = megabytes * MEGABYTE // sum(map(len, loads))
+    paths[0].parent.mkdir(parents=True, exist_ok=True)
+    for path, head, load in zip(paths, heads, loads, strict=True):
+        partial = path.with_suffix(".partial")
+        with partial.open("w") as file:
+            file.write(head)
+            file.writelines(text for _, text in zip(range(rounds), repetitions(system, load), strict=False))
+        partial.rename(path)
+    return paths
+
+
+def compressed(paths: list[Path]) -> list[Path]:
+    """Writes a gzip copy of each file."""
+    copies = [path.with_name(f"{path.name}.gz") for path in paths]
+    for path, copy in zip(paths, copies, strict=True):
+        if not copy.exists():
+            partial = copy.with_suffix(".partial")
+            with path.open("rb") as source, gzip.open(partial, "wb", compresslevel=6) as target:
+                shutil.copyfileobj(source, target)
+            partial.rename(copy)
+    return copies
+
+
+def simulation(steps: int) -> list[str]:
+    """The arguments of a run with faults; snapshots let the log grow without limit."""
+    return ["simulate", "--seed", "1", "--features", "snapshots", "--steps", str(steps)]
+
+
+def native_trace(binary: Path, steps: int, folder: Path) -> Path:
+    """Writes a complete native trace."""
+    path = folder / f"native-{steps}.ndjson"
+    if not path.exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        subprocess.run([binary, *simulation(steps), "-o", path], check=True, capture_output=True)
+    return path

@@ -1,0 +1,159 @@
+"""Measures raft-trace beside ripgrep, jq and orjson on the same files, and prints Markdown tables."""
+
+import argparse
+import os
+import platform
+import re
+import subprocess
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from importlib.metadata import version
+from pathlib import Path
+from statistics import median
+
+from inputs import ETCD, MEGABYTE, NATS, compressed, long_logs, native_trace, simulation
+from measure import Command, measure, ratio
+
+ROOT = Path(__file__).resolve().parents[2]
+STEPS = 200_000
+LOG_MEGABYTES = 60
+PARSE = "import orjson, sys\nfor line in open(sys.argv[1], 'rb'): orjson.loads(line)"
+
+Row = Sequence[str]
+
+
+@dataclass(frozen=True)
+class Setup:
+    """What is measured, how often, and where the inputs are kept."""
+
+    binary: Path
+    baseline: Path | None
+    runs: int
+    folder: Path
+
+    def native(self, steps: int = STEPS) -> list[Path]:
+        return [native_trace(self.binary, steps, self.folder)]
+
+    def etcd(self, megabytes: int = LOG_MEGABYTES) -> list[Path]:
+        return long_logs(ETCD, megabytes, self.folder)
+
+    def nats(self, megabytes: int = LOG_MEGABYTES) -> list[Path]:
+        return long_logs(NATS, megabytes, self.folder)
+
+
+def size(paths: Iterable[Path]) -> str:
+    return f"{sum(path.stat().st_size for path in paths) / MEGABYTE:,.0f} MB"
+
+
+def milliseconds(seconds: Sequence[float]) -> str:
+    return f"{median(seconds) * 1000:,.0f} ms"
+
+
+def peers(setup: Setup) -> Iterator[Row]:
+    """CPU time beside a tool that only searches or parses the same files."""
+    native, etcd, nats = setup.native(), setup.etcd(), setup.nats()
+    sample = sorted((ROOT / "samples/etcd-two-leaders").glob("n?.log"))
+    search = ["rg", "-ci", "term|vote|leader|commit"]
+    cases: list[tuple[str, str, list[Path], int, str, list[str]]] = [
+        ("check", f"native trace, {size(native)}", native, 0, "orjson", [sys.executable, "-c", PARSE]),
+        ("check", f"etcd debug logs, {size(etcd)}", etcd, 0, "rg", search),
+        ("stats", f"etcd debug logs, {size(etcd)}", etcd, 0, "rg", search),
+        ("check", f"NATS debug logs, {size(nats)}", nats, 0, "rg", search),
+        ("check", "the 500-line sample", sample, 1, "jq", ["jq", "-c", "."]),
+    ]
+    yield ["work", "CPU time", "peak memory", "peer", "peer's CPU time", "ratio"]
+    for subcommand, title, paths, status, name, peer in cases:
+        ours, theirs = measure([Command([setup.binary, subcommand, *paths], status), Command([*peer, *paths])], setup.runs)
+        yield [
+            f"`{subcommand}`, {title}",
+            milliseconds(ours.cpu),
+            f"{ours.memory:.0f} MiB",
+            name,
+            milliseconds(theirs.cpu),
+            f"{ratio(ours.cpu, theirs.cpu):.2f}×",
+        ]
+
+
+def cores(setup: Setup) -> Iterator[Row]:
+    """Wall time on one and on two processors; the reports must be identical."""
+    if len(os.sched_getaffinity(0)) < 2:
+        raise SystemExit("The table 'cores' needs two processors.")
+    yield ["`check`", "one core", "two cores", "speed-up"]
+    cases = {
+        "native trace": setup.native(),
+        "native trace, gzip": compressed(setup.native()),
+        "etcd debug logs": setup.etcd(),
+        "etcd debug logs, gzip": compressed(setup.etcd()),
+        "NATS debug logs": setup.nats(),
+    }
+    for title, paths in cases.items():
+        one, two = measure([Command([setup.binary, "check", "--details", *paths], processors=n) for n in (1, 2)], setup.runs)
+        if one.output != two.output:
+            raise SystemExit(f"{title}: the report depends on the number of processors")
+        yield [title, milliseconds(one.wall), milliseconds(two.wall), f"{ratio(one.wall, two.wall):.2f}×"]
+
+
+def growth(setup: Setup) -> Iterator[Row]:
+    """Time and memory at ten times the input."""
+    yield ["`check`", "input", "CPU time", "peak memory"]
+    cases = {
+        "native trace": (setup.native(), setup.native(10 * STEPS)),
+        "etcd debug logs": (setup.etcd(), setup.etcd(10 * LOG_MEGABYTES)),
+    }
+    for title, inputs in cases.items():
+        costs = measure([Command([setup.binary, "check", *paths]) for paths in inputs], min(setup.runs, 3))
+        for paths, cost in zip(inputs, costs, strict=True):
+            yield [title, size(paths), milliseconds(cost.cpu), f"{cost.memory:.0f} MiB"]
+
+
+def model(setup: Setup) -> Iterator[Row]:
+    """Steps and distinct states per CPU second, beside another build if one is given."""
+    binaries = [setup.binary, *([setup.baseline] if setup.baseline else [])]
+    yield ["work", "per CPU second", "peak memory", *(["baseline", "speed-up"] if setup.baseline else [])]
+    for words in (simulation(STEPS), ["explore", "--restarts", "0", "--no-symmetry"]):
+        costs = measure([Command([binary, *words]) for binary in binaries], min(setup.runs, 3))
+        states = re.search(rb"([\d,]+) distinct", costs[0].output) if words[0] == "explore" else None
+        amount, unit = (int(states[1].replace(b",", b"")), "states") if states else (STEPS, "steps")
+        rates = [f"{round(amount / median(cost.cpu), -3):,.0f} {unit}" for cost in costs]
+        comparison = [rates[1], f"{ratio(costs[1].cpu, costs[0].cpu):.1f}×"] if setup.baseline else []
+        yield [f"`{' '.join(words)}`", rates[0], f"{costs[0].memory:.0f} MiB", *comparison]
+
+
+TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {"peers": peers, "cores": cores, "growth": growth, "model": model}
+
+
+def machine() -> str:
+    """The processor and the versions of the peers."""
+    processor = re.search(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text())
+    tools = [subprocess.run([tool, "--version"], capture_output=True, text=True, check=True).stdout for tool in ("rg", "jq")]
+    names = [*(text.splitlines()[0] for text in tools), f"orjson {version('orjson')} on Python {platform.python_version()}"]
+    return f"{processor[1] if processor else platform.machine()}, {len(os.sched_getaffinity(0))} cores; {', '.join(names)}."
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("binary", type=Path, help="an optimized raft-trace")
+    parser.add_argument("--table", action="append", choices=TABLES, help="print only this table; can be repeated")
+    parser.add_argument("--baseline", type=Path, help="another build, to which simulate and explore are compared")
+    parser.add_argument("--runs", type=int, default=11, help="timed runs of each command (default: %(default)s)")
+    parser.add_argument("--inputs", type=Path, default=ROOT / ".build-benchmark/inputs", help="where to keep the inputs")
+    arguments = parser.parse_args()
+    if arguments.runs < 1:
+        parser.error("--runs must be at least 1")
+    for path in filter(None, (arguments.binary, arguments.baseline)):
+        if not os.access(path, os.X_OK):
+            parser.error(f"{path} is not an executable")
+    baseline = arguments.baseline and arguments.baseline.resolve()
+    setup = Setup(arguments.binary.resolve(), baseline, arguments.runs, arguments.inputs)
+    print(machine())
+    for name in arguments.table or TABLES:
+        print()
+        for number, row in enumerate(TABLES[name](setup)):
+            print(f"| {' | '.join(row)} |", flush=True)
+            if number == 0:
+                print("|---" * len(row) + "|")
+
+
+if __name__ == "__main__":
+    main()
