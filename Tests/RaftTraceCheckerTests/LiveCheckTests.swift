@@ -36,8 +36,12 @@ private final class Watch {
 
   func remove(_ name: String) throws { try FileManager.default.removeItem(atPath: folder + name) }
 
-  func truncate(_ name: String, copyingTo copy: String? = nil) throws {
-    if let copy { try FileManager.default.copyItem(atPath: folder + name, toPath: folder + copy) }
+  func copy(_ name: String, to other: String) throws {
+    try FileManager.default.copyItem(atPath: folder + name, toPath: folder + other)
+  }
+
+  func truncate(_ name: String, copyingTo other: String? = nil) throws {
+    if let other { try copy(name, to: other) }
     let file = try FileHandle(forWritingTo: URL(filePath: folder + name))
     try file.truncate(atOffset: 0)
     try file.close()
@@ -212,6 +216,64 @@ struct LiveCheckTests {
     #expect(watch.news() == ["ElectionSafety n1.log.1:2 n2.log:2"])
     let result = try watch.finish().result
     #expect(result.report.events == 3 && result.wasReadToEnd)
+  }
+
+  @Test("A new log is followed although it has the identity of a rotated file that was deleted")
+  func reusedIdentity() throws {
+    let watch = try Watch(["a.log": header + leads("n1", 5)], paths: [""])
+    #expect(watch.news() == [])
+    try watch.move("a.log", to: "a.log.1")
+    try watch.append(role("follower", "n1", 6), to: "a.log")
+    #expect(watch.news() == [])
+    try watch.truncate("a.log.1")
+    try watch.move("a.log.1", to: "b.log")
+    try watch.append(header + leads("n2", 5), to: "b.log")
+    #expect(watch.news() == ["ElectionSafety a.log (before rotation 1):2 b.log:2"])
+  }
+
+  @Test("A copy for a rotation is not read as a second log, but a new log with a similar name is")
+  func slowCopy() throws {
+    let watch = try Watch(["n1.log": header + leads("n1", 1)], paths: [""])
+    #expect(watch.news() == [])
+    try watch.copy("n1.log", to: "n1.log.old")
+    try watch.append(header, to: "n1.log.second")
+    #expect(watch.news() == [])
+    try watch.truncate("n1.log")
+    try watch.append(leads("n2", 2), to: "n1.log.second")
+    #expect(watch.news() == [])
+    #expect(watch.news() == [])
+    #expect(try watch.finish().result.files.map(\.tally.events) == [1, 1])
+  }
+
+  @Test("A file that was rotated before the start is cited by its present name", arguments: [false, true])
+  func rotatedEarlier(isDeleted: Bool) throws {
+    let watch = try Watch(
+      ["a.log.1": header + leads("n1", 5), "a.log": header + leads("n3", 1)], paths: [""])
+    #expect(watch.news() == [])
+    if isDeleted { try watch.remove("a.log.1") } else { try watch.move("a.log.1", to: "a.log.2") }
+    try watch.move("a.log", to: "a.log.1")
+    try watch.append(leads("n2", 5), to: "a.log")
+    let place = isDeleted ? "a.log.1 (at the start):2" : "a.log.2:2"
+    #expect(watch.news() == ["ElectionSafety a.log:1 \(place)"])
+  }
+
+  @Test("Files that were rotated before the start are joined if their times agree", arguments: [true, false])
+  func joining(isInOrder: Bool) throws {
+    let lines = try PackageFile.text("samples/etcd-two-leaders/n3.log").split(separator: "\n").map {
+      $0 + "\n"
+    }
+    let (first, second) = (lines[..<102].joined(), lines[102...].joined())
+    let files = [
+      "n2.log": try PackageFile.text("samples/etcd-two-leaders/n2.log"),
+      "n3.log.1": isInOrder ? first : second, "n3.log": isInOrder ? second : first,
+    ]
+    let (news, result) = try Watch(files, paths: [""]).finish()
+    let whole = try TextFiles(files.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }).check()
+    #expect(result.report.events == whole.report.events)
+    #expect(result.violations.map(\.name) == whole.violations.map(\.name))
+    #expect(
+      news.contains { $0.hasPrefix("TermMonotonic n3.log.1:") && $0.contains(" n3.log:") } == isInOrder,
+      "\(news)")
   }
 
   @Test("A bad line is reported, and reading goes on")

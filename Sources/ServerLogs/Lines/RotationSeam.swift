@@ -24,6 +24,17 @@ package struct RotationSeam {
     (self.next, nextTime) = (next, time)
   }
 
+  /// Whether one file continues another by the times of their lines; reads the older one to its end.
+  package static func fits(between older: LineReader, and newer: LineReader) -> Bool {
+    guard var seam = RotationSeam(before: newer), !older.unwrapping.renumbers else { return false }
+    do throws(ReadingError) {
+      while let line = try older.next() { older.withBytes(of: line) { seam.consider($0, older.origin) } }
+    } catch {
+      return false
+    }
+    return seam.fits
+  }
+
   /// Takes note of a line of the earlier file.
   mutating func consider(_ line: Span<UInt8>, _ origin: LineOrigin) {
     guard let time = Self.time(of: line, origin) else { return }

@@ -19,7 +19,7 @@ package struct FollowedInput {
 
   /// - Throws: why a path cannot be opened.
   package init(paths: [String], options: ReadingOptions, symbols: TraceSymbols) throws(ReadingError) {
-    (self.paths, self.options, self.symbols) = (FollowedPaths(paths), options, symbols)
+    (self.paths, self.options, self.symbols) = (FollowedPaths(paths, options: options), options, symbols)
     aliases = ServerAliases(symbols: symbols)
     // One bad line must not end the watch.
     var tolerant = options
@@ -200,7 +200,14 @@ package struct FollowedInput {
   private mutating func detectFormat(of log: FollowedLog) -> Bool {
     guard log.hasNewHead, log.fault == nil else { return false }
     log.hasNewHead = false
-    let probe = options.table.lines(of: ByteSource(bytes: log.head, name: log.name), as: options.format)
+    let content = ByteSource(bytes: log.head, name: log.name)
+    if case let start = content.prefix(4), !log.head.starts(with: start) {
+      let reason =
+        "compressed or UTF-16 data cannot be followed while it is written; convert it to plain text first"
+      fail(log, ReadingError(file: log.name, kind: .unreadable(reason: reason)))
+      return false
+    }
+    let probe = options.table.lines(of: content, as: options.format)
     guard let format = options.format ?? format(of: probe) else { return false }
     guard format.canBeFollowed, !probe.needsWholeInput else {
       let subject = format.canBeFollowed ? "this kind of export" : "the format \(format.name)"

@@ -24,6 +24,8 @@ final class FollowedLog {
   private var header: [UInt8]?
   private var headNumber = 1
   private var isAtStartOfFile = true
+  /// Whether positions were ever cited under another name.
+  private var isRenamed = false
   private let feed = AppendedLines()
 
   private static let byteOrderMark: [UInt8] = [0xef, 0xbb, 0xbf]
@@ -80,9 +82,10 @@ final class FollowedLog {
 
   /// Makes positions cite the file that holds their line now.
   func locateRotatedFiles(in symbols: TraceSymbols) {
-    guard let file = lines.source as? GrowingFile, !lines.rotationOffsets.isEmpty else { return }
-    let earlier = file.earlierPaths.enumerated().map { $1 ?? "\(name) (before rotation \($0 + 1))" }
-    let sequels = zip(earlier + [name], [0] + lines.rotationOffsets).map {
+    let names = lines.source.presentNames
+    guard !names.isEmpty, names != [name] || isRenamed else { return }
+    isRenamed = true
+    let sequels = zip(names, [0] + lines.rotationOffsets).map {
       TraceSymbols.Sequel(file: symbols.file($0), offset: UInt32(clamping: $1))
     }
     symbols.setSequels(sequels, of: symbols.file(name))

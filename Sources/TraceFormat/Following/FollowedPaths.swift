@@ -1,13 +1,14 @@
 /// Opens the files and pipes that paths stand for, and later the files that appear in their folders.
 struct FollowedPaths {
   private let paths: [String]
+  private let options: ReadingOptions
   private var known: Set<String> = []
   private var isFirstScan = true
 
   /// How deep folders within a folder are searched; links may form a cycle.
   private static let depthMaximum = 8
 
-  init(_ paths: [String]) { self.paths = paths }
+  init(_ paths: [String], options: ReadingOptions) { (self.paths, self.options) = (paths, options) }
 
   /// Whether new files may appear.
   var hasFolders: Bool { paths.contains(where: Platform.isFolder) }
@@ -21,20 +22,30 @@ struct FollowedPaths {
       path != "-" && Platform.isFolder(path) ? Self.files(in: path).map { ($0, true) } : [(path, false)]
     }
     let all = known.union(candidates.map(\.0))
+    let predecessors =
+      isFirstScan ? JoinedFiles.predecessors(among: candidates.map(\.0), options: options) : [:]
+    known.formUnion(predecessors.values)
     var logs: [FollowedLog] = []
     for (path, isInFolder) in candidates where known.insert(path).inserted {
       let isRotated = Self.isRotated(path, among: all)
       // The lines of a file that is rotated later were read under its first name.
       if isRotated, !isFirstScan { continue }
-      if let identity = Platform.status(of: path)?.identity,
-        (open + logs).contains(where: { ($0.lines.source as? GrowingFile)?.hasRead(identity) == true })
-      {
-        continue
+      if Platform.status(of: path)?.kind == .regular, let file = try? OpenFile(path) {
+        if (open + logs).contains(where: { $0.lines.source.hasRead(file) }) { continue }
+        // The next scan looks again, because a new log is empty at first too.
+        if open.contains(where: { $0.lines.source.mayBeCopied(to: file) }) {
+          known.remove(path)
+          continue
+        }
       }
       do throws(ReadingError) {
         let name = path == "-" ? ByteSource.standardInputName : path
+        var parts = [try Self.open(path, isRotated: isRotated)]
+        for older in sequence(first: path, next: { predecessors[$0] }).dropFirst() {
+          parts.insert(try FinishedFile(path: older), at: 0)
+        }
         logs.append(
-          FollowedLog(try Self.open(path, isRotated: isRotated), name: name, isInFolder: isInFolder))
+          FollowedLog(parts.count > 1 ? JoinedFiles(parts) : parts[0], name: name, isInFolder: isInFolder))
       } catch {
         guard isInFolder, !isFirstScan else { throw error }
         known.remove(path)

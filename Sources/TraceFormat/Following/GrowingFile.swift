@@ -38,8 +38,13 @@ final class GrowingFile: LiveSource {
     return isReplaced ? try openSuccessor() : .nothingYet
   }
 
+  var presentNames: [String] {
+    guard rotationCount > 0 else { return [path] }
+    return earlierPaths.enumerated().map { $1 ?? "\(path) (before rotation \($0 + 1))" } + [path]
+  }
+
   /// The present path of each earlier file, oldest first; nil if it was deleted or compressed.
-  var earlierPaths: [String?] {
+  private var earlierPaths: [String?] {
     let files = Self.rotatedFiles(of: path)
     let recent = earlier.map { identity, end in
       // The number of a deleted file may have been given to a new one.
@@ -48,9 +53,18 @@ final class GrowingFile: LiveSource {
     return Array(repeating: nil, count: rotationCount - recent.count) + recent
   }
 
-  /// Whether a file holds lines that were already read from this path.
-  func hasRead(_ identity: Platform.Status.Identity) -> Bool {
-    identity == file.identity || earlier.contains { $0.identity == identity }
+  func hasRead(_ other: OpenFile) -> Bool {
+    // The number of a deleted file may have been given to a new one.
+    other.identity == file.identity
+      || earlier.contains { $0.identity == other.identity && $0.end.offset > 0 && other.has($0.end) }
+  }
+
+  func mayBeCopied(to other: OpenFile) -> Bool {
+    guard Self.isRotated(other.path, from: path) else { return false }
+    let head = other.head
+    return ([mark] + earlier.map(\.end)).contains {
+      $0.head.starts(with: head) || $0.offset > 0 && other.has($0)
+    }
   }
 
   private func openSuccessor() throws(ReadingError) -> LiveChunk {
@@ -81,7 +95,7 @@ final class GrowingFile: LiveSource {
   }
 
   /// Whether a path names a file that rotation made of a log, such as `n1.log.1` or `n1.log.old`.
-  static func isRotated(_ path: String, from log: String) -> Bool {
+  private static func isRotated(_ path: String, from log: String) -> Bool {
     let suffix = path.hasPrefix(log) ? path.dropFirst(log.count) : ""
     return path != log && (RotatedName(path).log == log || suffix.first.map(".-_~".contains) == true)
   }

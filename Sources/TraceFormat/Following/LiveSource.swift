@@ -2,12 +2,22 @@
 protocol LiveSource: AnyObject {
   /// The descriptor that becomes readable when there is more; nil if the source must be polled.
   var signalingDescriptor: CInt? { get }
+  /// The names under which a reader of the report finds the source's files now, oldest first; empty for a pipe.
+  var presentNames: [String] { get }
 
   func read() throws(ReadingError) -> LiveChunk
+  /// Whether a file is one of this source's files, under whichever name.
+  func hasRead(_ other: OpenFile) -> Bool
+  /// Whether a file's name and its content so far are those of a copy that is made for a rotation.
+  func mayBeCopied(to other: OpenFile) -> Bool
 }
 
 extension LiveSource {
   var signalingDescriptor: CInt? { nil }
+  var presentNames: [String] { [] }
+
+  func hasRead(_ other: OpenFile) -> Bool { false }
+  func mayBeCopied(to other: OpenFile) -> Bool { false }
 
   /// The most bytes of one chunk.
   static var chunkLength: Int { LineReader.probeLength }
@@ -53,19 +63,6 @@ final class LivePipe: LiveSource {
     var bytes = [UInt8](repeating: 0, count: 1 << 16)
     let count: Int
     do { count = try Platform.read(descriptor, into: &bytes) } catch { throw ReadingError(error, file: name) }
-    return count == 0 ? .end : .bytes(Array(bytes[..<count]))
-  }
-}
-
-/// A file that no longer grows, such as a compressed or rotated one.
-final class FinishedFile: LiveSource {
-  private let source: ByteSource
-
-  init(path: String) throws(ReadingError) { source = try ByteSource(path: path) }
-
-  func read() throws(ReadingError) -> LiveChunk {
-    var bytes = [UInt8](repeating: 0, count: Self.chunkLength)
-    let count = try source.read(into: &bytes, from: 0)
     return count == 0 ? .end : .bytes(Array(bytes[..<count]))
   }
 }

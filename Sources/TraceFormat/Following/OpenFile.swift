@@ -1,20 +1,22 @@
 /// A file that stays open for reading, even if it is renamed or deleted.
 final class OpenFile {
-  /// The last bytes that were read of a file, by which the file or a copy of it is recognized.
+  /// The first and the last bytes that were read of a file, by which the file or a copy of it is recognized.
   struct Mark {
-    private static let lengthMaximum = 1024
+    fileprivate static let lengthMaximum = 1024
 
     private(set) var offset = 0
+    private(set) var head: [UInt8] = []
     private(set) var tail: [UInt8] = []
 
     mutating func advance(past bytes: [UInt8]) {
       offset += bytes.count
+      head += bytes.prefix(Self.lengthMaximum - head.count)
       tail = Array((tail + bytes.suffix(Self.lengthMaximum)).suffix(Self.lengthMaximum))
     }
   }
 
   let identity: Platform.Status.Identity
-  private let path: String
+  let path: String
   private let descriptor: CInt
 
   /// - Throws: why the path cannot be opened, or that it is not a regular file.
@@ -50,6 +52,9 @@ final class OpenFile {
     bytes.removeFirst(mark.tail.count)
     return bytes
   }
+
+  /// The first bytes, as many as a mark keeps.
+  var head: [UInt8] { (try? bytes(after: Mark(), count: Mark.lengthMaximum)) ?? [] }
 
   func has(_ mark: Mark) -> Bool { (try? bytes(after: mark, count: 0)) != nil }
 }

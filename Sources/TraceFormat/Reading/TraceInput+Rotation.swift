@@ -2,11 +2,7 @@
 extension TraceInput {
   mutating func linkRotatedFiles() {
     let names = files.map { RotatedName($0.name) }
-    let candidates = files.indices.filter { i in
-      guard let mapping = files[i].format.mapping, !mapping.dialect.isComplete else { return false }
-      // Who runs tests of a program calls each run's log by its time.
-      return names[i].keepsStem || mapping.isOfKnownSystem
-    }
+    let candidates = files.indices.filter { files[$0].format.joinsFile(names[$0]) }
     for log in Dictionary(grouping: candidates, by: { [names[$0].log, files[$0].format.name] }).values {
       let order = log.sorted { names[$0].place < names[$1].place }
       for (older, newer) in zip(order, order.dropFirst())
@@ -31,5 +27,14 @@ extension TraceInput {
       return
     }
     (sources[next].reader, sources[next].head) = (reader, sources[file].head ?? file)
+  }
+}
+
+extension InputFormat {
+  /// Whether a file of this format and name may be one part of a rotated log.
+  func joinsFile(_ name: RotatedName) -> Bool {
+    guard let mapping, !mapping.dialect.isComplete else { return false }
+    // The logs of separate test runs of a program are often named by their times, like rotated files.
+    return name.keepsStem || mapping.isOfKnownSystem
   }
 }
