@@ -21,6 +21,8 @@ package struct Replay {
   private var lastSlot: (key: HistoryKey, slot: Int)?
   /// The slots of each group in each input, in ascending order.
   private var clusters: [Cluster: [Int]] = [:]
+  /// The first slot of each server in each group and input.
+  private var firstSlots: [Member: Int] = [:]
   /// Whether the lines of all servers come in one order, cause before effect.
   package private(set) var isInOrder = true
 
@@ -29,6 +31,13 @@ package struct Replay {
     var group: GroupID
 
     var mixed: UInt64 { UInt64(input) << 32 ^ UInt64(group.rawValue) }
+  }
+
+  private struct Member: MixedKey {
+    var cluster: Cluster
+    var server: ServerID
+
+    var mixed: UInt64 { cluster.mixed.mixed ^ UInt64(server.rawValue) }
   }
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
@@ -109,7 +118,9 @@ package struct Replay {
     let slot = slots[key] ?? servers.count
     if slot == servers.count {
       slots[key] = slot
-      clusters[Cluster(input: input, group: event.group), default: []].append(slot)
+      let member = Member(cluster: Cluster(input: input, group: event.group), server: event.server)
+      clusters[member.cluster, default: []].append(slot)
+      if firstSlots[member] == nil { firstSlots[member] = slot }
       servers.append(ReplayedServer(group: event.group, server: event.server, input: input))
       servers[slot].loseTerm()
       servers[slot].isToldVaguely = true
@@ -126,7 +137,7 @@ package struct Replay {
 
   /// The first of those slots that belongs to a server.
   func slot(of server: ServerID, beside s: Int) -> Int? {
-    peerSlots(of: s).first { servers[$0].server == server }
+    firstSlots[Member(cluster: Cluster(input: servers[s].input, group: servers[s].group), server: server)]
   }
 
   /// Whether a line shows its server as it was before it adopted the term of the message that it just got.

@@ -114,7 +114,7 @@ extension Replay {
     if line.dialect.showsMessages {
       return servers[s].leadership.match(of: server).map { $0 >= index } ?? false
     }
-    guard let peer = peers(of: s).first(where: { $0.server == server }), let term = peer.term,
+    guard let peer = peer(server, of: s), let term = peer.term,
       let own = servers[s].term
     else { return true }
     return term > own || peer.log.contains(servers[s].log.term(at: index), at: index) != false

@@ -131,7 +131,8 @@ extension Replay {
 
   /// Whether a leader of the server's term would have been seen.
   func isLeaderSeen(by s: Int, _ line: ReplayLine) -> Bool {
-    line.kinds.tellsRoles && peers(of: s).allSatisfy { $0.term != nil && $0.role != nil }
+    line.kinds.tellsRoles
+      && peerSlots(of: s).lazy.map(peer(at:)).allSatisfy { $0.term != nil && $0.role != nil }
   }
 
   mutating func truncate(from index: LogIndex, _ line: ReplayLine) {

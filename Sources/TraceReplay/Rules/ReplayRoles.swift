@@ -146,26 +146,25 @@ extension Replay {
       return election.isWhole ? { server in election.votes.contains { $0.server == server } } : nil
     }
     guard line.dialect.isOrdered, line.kinds.tellsVotes else { return nil }
-    let peers = peers(of: line.slot)
     return { server in
-      guard let peer = peers.first(where: { $0.server == server }), let known = peer.term else { return true }
+      guard let peer = peer(server, of: line.slot), let known = peer.term else { return true }
       if known != term { return known > term }
       guard case .known(let candidate) = peer.vote else { return true }
       return candidate == line.event.server
     }
   }
 
-  /// The servers of the same group whose lines stand in the same input.
-  ///
-  /// A line that shows its server before what it tells leaves open what the server is after it.
-  func peers(of s: Int) -> [ReplayedServer] {
-    peerSlots(of: s).map { servers[$0] }.map { peer in
-      if peer.isUpToDate { return peer }
-      var peer = peer
+  /// What is known of a server of the same group whose lines are in the same input.
+  func peer(_ server: ServerID, of s: Int) -> ReplayedServer? { slot(of: server, beside: s).map(peer(at:)) }
+
+  /// What is known of a server now; a line that shows the state before its event leaves the term and the log open.
+  func peer(at s: Int) -> ReplayedServer {
+    var peer = servers[s]
+    if !peer.isUpToDate {
       peer.loseTerm()
       peer.log = .unknown
-      return peer
     }
+    return peer
   }
 
   /// Loses sight of a leadership: it may last, and the log may grow.

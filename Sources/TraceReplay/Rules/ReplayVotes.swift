@@ -127,7 +127,7 @@ extension Replay {
   /// Where no message is shown, the candidate itself must be seen to campaign in the term.
   private func missOfSeenVote(for candidate: ServerID, _ line: ReplayLine) -> NearMiss? {
     let s = line.slot
-    guard let peer = peers(of: s).first(where: { $0.server == candidate }), let term = peer.term,
+    guard let peer = peer(candidate, of: s), let term = peer.term,
       let own = servers[s].term
     else { return nil }
     if term < own, line.kinds.tellsRoles {

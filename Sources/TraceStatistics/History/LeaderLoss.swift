@@ -65,10 +65,9 @@ extension ServerRecord {
   ///
   /// - Parameter isOnly: whether it is not shown to have led another one, so that a line need not name the term.
   func lastSign(of leaderTerm: LeaderTerm, isOnly: Bool) -> Stamp? {
-    segments.last {
-      $0.leader == leaderTerm.leader && $0.leaderSign != nil
-        && ($0.term == leaderTerm.term || isOnly && $0.term == nil)
-    }?.leaderSign
+    let terms: [Term?] = isOnly ? [leaderTerm.term, nil] : [leaderTerm.term]
+    let place = terms.compactMap { signPlaces[FollowedLeader(leader: leaderTerm.leader, term: $0)] }.max()
+    return place.flatMap { segments[$0].leaderSign }
   }
 
   /// The server's first line, where it starts with nothing and the cluster has had no time for a leader before this term.

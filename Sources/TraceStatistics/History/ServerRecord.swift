@@ -2,6 +2,12 @@ import TraceCore
 
 /// All that is kept of one server, its files one behind the other.
 struct ServerRecord {
+  /// A leader, and the term in which the server followed it if that is known.
+  struct FollowedLeader: Hashable {
+    var leader: ServerID
+    var term: Term?
+  }
+
   let server: ServerID
   var files: [FileID] = []
   var eventCount = 0
@@ -12,6 +18,8 @@ struct ServerRecord {
   var segments: [Segment] = []
   /// Which segment begins at a line.
   var segmentPlaces: [SourcePosition: Int] = [:]
+  /// The last segment that shows a leader at work in a term.
+  var signPlaces: [FollowedLeader: Int] = [:]
   var contacts = Contacts()
   var named: [ServerID: Stamp] = [:]
   /// Leaders of terms by messages that only they send, in the order of the lines.
@@ -57,9 +65,11 @@ struct ServerRecord {
       milestones += track.milestones.map { $0.renamed(canonical) }
       segments += track.segments.map { $0.renamed(canonical, offset) }
     }
-    for i in segments.count - track.segments.count..<segments.count
-    where segmentPlaces[segments[i].begin.position] == nil {
-      segmentPlaces[segments[i].begin.position] = i
+    for i in segments.count - track.segments.count..<segments.count {
+      if segmentPlaces[segments[i].begin.position] == nil { segmentPlaces[segments[i].begin.position] = i }
+      if let leader = segments[i].leader, segments[i].leaderSign != nil {
+        signPlaces[FollowedLeader(leader: leader, term: segments[i].term)] = i
+      }
     }
     lastConfiguration = track.configuration ?? lastConfiguration
     works.append(track.work)
