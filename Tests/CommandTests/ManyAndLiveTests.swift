@@ -57,6 +57,25 @@ struct ManyAndLiveTests {
     #expect(try sandbox.text(of: "out").contains("\nNext: "))
   }
 
+  @Test("The table says that a violating cluster was not read to its end, and why --strict fails")
+  func reasons() throws {
+    let sandbox = try Sandbox()
+    try sandbox.write(Self.header + Self.leads("n1"), to: "good")
+    try sandbox.write(Self.header + Self.leads("n1") + Self.leads("n2") + "{oops\n", to: "cut")
+    let cut = try sandbox.run("raft-trace check --each cut | tr -s ' \\n' ' '")
+    #expect(cut.output.contains("in term 2; not all input could be read"))
+    let strict = try sandbox.run("raft-trace check --each --strict good")
+    #expect(strict.status == 2 && strict.output.contains("fails because of --strict"))
+  }
+
+  @Test("Compressed data in a pipe is refused")
+  func compressedPipe() throws {
+    let sandbox = try Sandbox()
+    try sandbox.write(Self.header + Self.leads("n1"), to: "trace")
+    let outcome = try sandbox.run("gzip <trace | raft-trace check --follow - 2>&1")
+    #expect(outcome.status == 66 && outcome.output.contains("cannot be followed while it is written"))
+  }
+
   @Test("On a terminal, long work shows a progress bar and erases it")
   func progress() throws {
     let sandbox = try Sandbox()

@@ -33,7 +33,7 @@ SCHEMA = """
 """
 
 # The exit statuses of raft-trace.
-USAGE, MALFORMED_INPUT, INTERNAL_ERROR = 64, 65, 70
+USAGE, MALFORMED_INPUT, MISSING_INPUT, INTERNAL_ERROR = 64, 65, 66, 70
 
 Verdict = dict[str, Any]
 
@@ -65,7 +65,8 @@ class Checker:
         except subprocess.TimeoutExpired:
             return error_row(cluster, f"the check took more than {self.timeout} seconds", INTERNAL_ERROR)
         complaint = done.stderr.decode(errors="replace").strip()
-        if done.returncode == USAGE:
+        # A cluster that cannot be read still gets a line of JSON, so without one an option or a mapping is wrong.
+        if done.returncode in (USAGE, MALFORMED_INPUT, MISSING_INPUT) and not done.stdout:
             raise ValueError(complaint)
         try:
             return verdict_row(cluster, json.loads(done.stdout), servers)

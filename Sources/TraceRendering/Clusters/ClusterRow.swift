@@ -101,7 +101,9 @@ package struct ClusterRow: Sendable {
 
   /// What the verdict does not cover.
   private static func omissions(of result: CheckResult, _ context: ReportContext) -> String {
-    guard result.verdict != .violates else { return "" }
+    guard result.verdict != .violates else {
+      return result.wasReadToEnd ? "" : "; not all input could be read"
+    }
     let files = result.omissions.reduce(0) { count, omission in
       if case .unrecognized(let names, _) = omission { count + names.count } else { count }
     }

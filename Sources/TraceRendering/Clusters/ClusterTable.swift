@@ -9,6 +9,9 @@ package struct ClusterTable {
   /// The folder that holds all clusters, with its slash; the heading names it instead of each row.
   private let folder: String
 
+  /// The exit status of a check that conforms, but has not decided all that `--strict` demands.
+  private static let undecidedStatus = 2
+
   /// - Parameters:
   ///   - rows: worst first; at least one.
   ///   - checkOptions: the options with which a check of one cluster gives the same verdict.
@@ -35,6 +38,10 @@ package struct ClusterTable {
   private func page(rowCount: Int, linesPerRow: Int) -> TextPage {
     var page = TextPage(width: options.width)
     writeCounts(to: &page)
+    if let first = rows.first, first.standing >= .warned, first.exitStatus == Self.undecidedStatus {
+      page.flow(
+        [TextSpan("The command fails because of --strict: not all properties are observable.")], indent: 2)
+    }
     if rows.count > options.heightMaximum / 2 { writeFindingCounts(to: &page) }
     page.blank()
     write(rows.prefix(rowCount), linesPerRow: linesPerRow, to: &page)

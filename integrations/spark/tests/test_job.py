@@ -120,6 +120,9 @@ def test_a_check_that_dies_or_hangs_is_an_error_row(script, message, tmp_path):
     assert message in row["summary"]
 
 
-def test_a_wrong_option_fails_the_job(tree):
-    with pytest.raises(ValueError, match="Unknown option"):
-        Checker(BINARY, ["--no-such-option"]).check("split", str(tree / "split"), {})
+@pytest.mark.parametrize(
+    ("options", "message"), [(["--no-such-option"], "Unknown option"), (["--mapping", "missing.yaml"], "missing.yaml")]
+)
+def test_a_wrong_option_fails_the_job(tree, options, message):
+    with pytest.raises(ValueError, match=message):
+        Checker(BINARY, options).check("split", str(tree / "split"), {})
