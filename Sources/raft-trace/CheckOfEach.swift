@@ -11,9 +11,12 @@ struct CheckOfEach {
 
   func run() throws {
     let paths = command.input.files.uniqued
+    let jobs = command.jobs ?? Platform.processorCount
+    var options = try command.checkOptions()
+    // Further threads help only if the clusters leave processors idle.
+    if paths.count >= jobs { options.usesThreads = false }
     let rows = Self.check(
-      paths, options: try command.checkOptions(), policy: command.policy, withJSON: command.output == .json,
-      jobs: command.jobs ?? Platform.processorCount
+      paths, options: options, policy: command.policy, withJSON: command.output == .json, jobs: jobs
     ).sorted { Self.rank($0) < Self.rank($1) }
     if command.output == .json {
       for row in rows { try Console.write(row.json) }

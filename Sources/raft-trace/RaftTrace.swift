@@ -45,8 +45,7 @@ struct RaftTrace: ParsableCommand {
       var command = try parseAsRoot()
       try command.run()
     } catch let status as ExitCode {
-      // `exit(withError:)` would first prepare the help text.
-      Platform.terminate(status: status.rawValue)
+      NoArguments.exit(withError: status)
     } catch let error as ReadingError {
       exit(withError: Console.fail(error.description, ExitStatus(error)))
     } catch OutputError.closedPipe {
@@ -58,3 +57,6 @@ struct RaftTrace: ParsableCommand {
     }
   }
 }
+
+/// Exits quickly: `exit(withError:)` first prepares the help text of its type, which is slow for all subcommands.
+private struct NoArguments: ParsableArguments {}

@@ -1,6 +1,7 @@
 import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
+import TraceFormat
 
 @Suite("Skipping the lines of a long log loses no event")
 struct LongLogFilterTests {

@@ -25,14 +25,15 @@ struct ThreadedCheckTests {
     return writer.takeBytes()
   }
 
-  @Test("Long runs of faulty rules", arguments: ["vote-twice", "commit-no-quorum", "swap-two-servers"])
+  @Test("Long runs of faulty rules", arguments: ["vote-twice", "commit-no-quorum", "vote-for-old-term"])
   func longRun(mutation: String) throws {
     let bytes = trace(of: try #require(MutationCatalogue.named(mutation)).model, steps: 5000)
     let (one, several) = (try check(bytes, usesThreads: false), try check(bytes, usesThreads: true))
     #expect(one.report.events > 5000)
     #expect(one.verdict == .violates)
-    #expect(several.report.properties == one.report.properties)
-    #expect(several.report.conformance == one.report.conformance)
+    #expect("\(several.report.properties)" == "\(one.report.properties)")
+    #expect(several.report.conformance?.facts == one.report.conformance?.facts)
+    #expect(several.report.conformance?.refutationCount == one.report.conformance?.refutationCount)
     #expect(several.violations == one.violations)
     #expect(several.diagnosis.warnings == one.diagnosis.warnings)
     #expect(

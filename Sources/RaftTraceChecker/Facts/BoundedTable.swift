@@ -5,7 +5,9 @@ import TraceFormat
 /// It keeps a check's memory independent of the trace's length: what is forgotten can no longer be compared, so forgetting
 /// loses a violation at worst and never makes one.
 struct BoundedTable<Key: MixedKey, Value> {
-  /// Refers to an entry. Slots are small, so that a set fits a cache line and growing moves no entry.
+  /// Refers to an entry.
+  ///
+  /// Slots are small, so that a set fits a cache line and growing moves no entry.
   private struct Slot: BitwiseCopyable {
     /// When the key was used last; 0 if the slot is free.
     var used: UInt64 = 0

@@ -83,7 +83,9 @@ final class BatchPipeline {
 }
 
 extension TraceInput {
-  /// Takes in the events of one batch. It may look up symbols, but change them only for the events of clients.
+  /// Takes in the events of one batch.
+  ///
+  /// It may look up symbols, but change them only for the events of clients.
   package typealias Analysis = (_ events: [TraceEvent], _ batch: Batch) -> Void
 
   /// Reads the input to its end and passes each batch to the analyses, with the same outcome for any number of threads.

@@ -312,9 +312,6 @@ package enum Platform {
     signal(SIGXFSZ, SIG_IGN)
   }
 
-  /// Ends the process with an exit status.
-  package static func terminate(status: CInt) -> Never { exit(status) }
-
   /// Ends the process as a signal does by default; safe in a signal handler.
   package static func terminate(by number: CInt) {
     signal(number, SIG_DFL)

@@ -10,12 +10,14 @@ final class ReadAheadStream: ByteStream {
     var bytes: [UInt8] = []
     var result = Result<Int, ReadingError>.success(0)
     let done = DispatchGroup()
+    /// Unlike the global queue, a serial queue gets a thread even if parallel checks occupy all processors.
+    private let queue = DispatchQueue(label: "raft-trace.read-ahead")
 
     init(_ upstream: any ByteStream) { self.upstream = upstream }
 
     func start() {
       if bytes.isEmpty { bytes = [UInt8](repeating: 0, count: partLength) }
-      DispatchQueue.global().async(group: done) { [self] in
+      queue.async(group: done) { [self] in
         result = Result { () throws(ReadingError) in try upstream.read(into: &bytes, from: 0) }
       }
     }
