@@ -8,6 +8,7 @@ struct ReleasedFileTests {
     arguments: [
       ("converted-logs", "converted-logs.ndjson"), ("converted-history", "converted-history.ndjson"),
       ("minimized", "minimized.ndjson"), ("simulated", "simulated.ndjson"),
+      ("converted-states", "converted-states.itf.json"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
     ])
   func sameVerdict(name: String, arguments: String) throws {

@@ -2,7 +2,7 @@ extension SpecLayout.Candidate {
   /// Whether it gives a number for each of several keys.
   var hasNumbers: Bool {
     guard let pairs = value.pairs, !pairs.isEmpty else { return false }
-    return pairs.allSatisfy { $0.key.serverName != nil && $0.value.integer != nil }
+    return pairs.allSatisfy { $0.key.serverName != nil && $0.value.isNumber }
   }
 
   /// Whether it holds records with a term.
@@ -20,8 +20,8 @@ extension SpecConcept {
     case .role: value.name != nil || value.variant != nil || value["tag"] != nil
     case .log: value.pairs != nil
     case .votedFor: value.boolean == nil
-    case .commitIndex, .lastApplied: value.integer != nil || value["index"] != nil
-    case .snapshotIndex, .snapshotTerm, .logOffset, .currentTerm: value.integer != nil
+    case .commitIndex, .lastApplied: value.isNumber || value["index"] != nil
+    case .snapshotIndex, .snapshotTerm, .logOffset, .currentTerm: value.isNumber
     case .leader, .configuration, .votesGranted, .votesResponded, .nextIndex, .matchIndex, .messages, .action:
       true
     }

@@ -94,11 +94,11 @@ struct SpecMessage {
   }
 
   private func index(_ field: SpecMessageField) -> Observed<LogIndex> {
-    Observed(fields[field]?.integer.flatMap { reading.index($0) })
+    Observed(fields[field].flatMap { reading.index(in: $0) })
   }
 
   private func term(_ field: SpecMessageField) -> Observed<Term> {
-    Observed(fields[field]?.integer.flatMap { UInt64(exactly: $0) }.map { Term($0) })
+    Observed(fields[field]?.naturalNumber.map { Term($0) })
   }
 
   /// The entries of a request; without an index of their own they follow the previous one.

@@ -88,7 +88,7 @@ struct SpecReading {
 
   private func term(_ name: String, in state: SpecState) throws(StateError) -> Term {
     let value = layout.value(.currentTerm, of: name, in: state)
-    guard let number = value?.integer, let term = UInt64(exactly: number) else {
+    guard let term = value?.naturalNumber else {
       throw misfit(.currentTerm, of: name, value, "a term (an integer of at least 0)")
     }
     return Term(term)
@@ -120,7 +120,7 @@ struct SpecReading {
     _ concept: SpecConcept, of name: String, in state: SpecState
   ) throws(StateError) -> Observed<LogIndex> {
     guard let value = layout.value(concept, of: name, in: state) else { return .unknown }
-    guard let number = value.integer ?? value["index"]?.integer, let index = index(number) else {
+    guard let index = index(in: value["index"] ?? value) else {
       throw misfit(concept, of: name, value, "a log index (an integer of at least \(-indexShift))")
     }
     return .known(index)
@@ -130,6 +130,12 @@ struct SpecReading {
   func index(_ number: Int64) -> LogIndex? {
     let (sum, overflow) = number.addingReportingOverflow(indexShift)
     return overflow ? nil : UInt64(exactly: sum).map { LogIndex($0) }
+  }
+
+  /// The index that a value holds, as Raft counts; nil if it holds none.
+  func index(in value: SpecValue) -> LogIndex? {
+    if let number = value.integer { return index(number) }
+    return indexShift == 0 ? value.naturalNumber.map { LogIndex($0) } : nil
   }
 
   private func snapshot(of name: String, in state: SpecState) throws(StateError) -> Observed<LogPosition> {
@@ -205,14 +211,15 @@ struct SpecReading {
   }
 
   private func term(ofEntry entry: SpecValue) -> Observed<Term> {
-    let number: Int64? =
+    let number: UInt64? =
       switch entry {
-      case .integer(let number): number
-      case .sequence(let parts): parts.count == 2 ? parts[0].integer ?? parts[1].integer : nil
-      case .function: (entry.variant?.value ?? entry).field(vocabulary.entryFields[.term] ?? [])?.integer
+      case .integer: entry.naturalNumber
+      case .sequence(let parts): parts.count == 2 ? parts[parts[0].isNumber ? 0 : 1].naturalNumber : nil
+      case .function:
+        (entry.variant?.value ?? entry).field(vocabulary.entryFields[.term] ?? [])?.naturalNumber
       case .null, .boolean, .text, .set: nil
       }
-    return Observed(number.flatMap { UInt64(exactly: $0) }.map { Term($0) })
+    return Observed(number.map { Term($0) })
   }
 
   /// A digest of what is left of an entry without its term and index; unknown for an entry that is its term alone.
@@ -221,7 +228,7 @@ struct SpecReading {
     case .null, .boolean, .integer, .text, .set: return .unknown
     case .sequence(let parts):
       guard parts.count == 2 else { return .unknown }
-      return .known(digest(parts[parts[0].integer == nil ? 0 : 1]))
+      return .known(digest(parts[parts[0].isNumber ? 1 : 0]))
     case .function(let pairs):
       let position = (vocabulary.entryFields[.term] ?? []) + (vocabulary.entryFields[.index] ?? [])
       let rest = pairs.filter { pair in

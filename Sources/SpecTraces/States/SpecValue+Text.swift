@@ -1,29 +1,46 @@
 /// Values in the syntaxes of the tools.
 extension SpecValue {
-  /// Writes the value as ITF has it: sets, tuples and functions that are no records are marked.
-  package func writeITF(to json: inout JSONWriter) {
+  /// A term or an index.
+  ///
+  /// `integer` holds only half of their range. A larger number is kept in ITF's notation, which the writers recognize.
+  package static func natural(_ number: UInt64) -> SpecValue {
+    Int64(exactly: number).map { .integer($0) } ?? .function([Pair(.text("#bigint"), .text(String(number)))])
+  }
+
+  private var largeNatural: UInt64? {
+    guard case .function(let pairs) = self, pairs.count == 1 else { return nil }
+    return self["#bigint"]?.naturalNumber
+  }
+
+  /// Writes the value in the Informal Trace Format (Apalache ADR-015).
+  ///
+  /// ITF writes a record as an object and any other function as a `#map`. A `SpecValue` does not distinguish the two, so a
+  /// function whose keys can be field names counts as a record.
+  ///
+  /// - Parameter isMap: whether the value is a function that is not a record, whatever its keys are.
+  package func writeITF(to json: inout JSONWriter, isMap: Bool = false) {
+    if let digits = integerDigits { return Self.mark("#bigint", in: &json) { $0.value(digits) } }
     switch self {
-    case .null: json.value("null")
+    case .null, .integer: Self.mark("#unserializable", in: &json) { $0.value(textTLA) }
     case .boolean(let value): json.value(value)
-    case .integer(let value): Self.writeITF(value, to: &json)
     case .text(let text): json.value(text)
-    case .sequence(let values):
-      json.beginArray()
-      for value in values { value.writeITF(to: &json) }
-      json.endArray()
-    case .set(let values):
+    case .sequence(let values): Self.writeITF(values, to: &json)
+    case .set(let values): Self.mark("#set", in: &json) { Self.writeITF(values, to: &$0) }
+    case .function(let pairs) where isMap || pairs.isEmpty || !isRecord:
+      Self.mark("#map", in: &json) { Self.writeITF(pairs.map { .sequence([$0.key, $0.value]) }, to: &$0) }
+    case .function(let fields):
       json.beginObject()
-      json.key("#set")
-      json.beginArray()
-      for value in values { value.writeITF(to: &json) }
-      json.endArray()
+      for field in fields {
+        json.key(text: field.key.nameText ?? "")
+        field.value.writeITF(to: &json)
+      }
       json.endObject()
-    case .function(let pairs): Self.writeITF(pairs, to: &json)
     }
   }
 
   /// Writes the value as TLC's JSON module does: sets are arrays, and keys that are no strings are TLA+ text.
   package func writeTLC(to json: inout JSONWriter) {
+    if let number = largeNatural { return json.value(number) }
     switch self {
     case .null: json.value("null")
     case .boolean(let value): json.value(value)
@@ -48,7 +65,8 @@ extension SpecValue {
 
   /// The value in TLA+.
   var textTLA: String {
-    switch self {
+    if let number = largeNatural { return String(number) }
+    return switch self {
     case .null: "null"
     case .boolean(let value): value ? "TRUE" : "FALSE"
     case .integer(let value): String(value)
@@ -61,6 +79,10 @@ extension SpecValue {
     case .function(let pairs):
       "(\(pairs.map { "\($0.key.textTLA) :> \($0.value.textTLA)" }.joined(separator: " @@ ")))"
     }
+  }
+
+  private var integerDigits: String? {
+    if case .integer(let value) = self { String(value) } else { largeNatural.map { String($0) } }
   }
 
   private var nameText: String? {
@@ -76,36 +98,18 @@ extension SpecValue {
     }
   }
 
-  private static func writeITF(_ value: Int64, to json: inout JSONWriter) {
-    // What a double cannot hold exactly is marked (ITF, rule 3).
-    guard value.magnitude >= 1 << 53 else { return json.value(value) }
-    json.beginObject()
-    json.key("#bigint")
-    json.value(String(value))
-    json.endObject()
+  private static func writeITF(_ values: [SpecValue], to json: inout JSONWriter) {
+    json.beginArray()
+    for value in values { value.writeITF(to: &json) }
+    json.endArray()
   }
 
-  /// A function from names is written like a record; one from anything else as a map.
-  private static func writeITF(_ pairs: [Pair], to json: inout JSONWriter) {
-    if !pairs.isEmpty, pairs.allSatisfy({ $0.key.nameText.map { !$0.hasPrefix("#") } ?? false }) {
-      json.beginObject()
-      for pair in pairs {
-        json.key(text: pair.key.nameText ?? "")
-        pair.value.writeITF(to: &json)
-      }
-      json.endObject()
-      return
-    }
+  private static func mark(
+    _ mark: StaticString, in json: inout JSONWriter, _ value: (inout JSONWriter) -> Void
+  ) {
     json.beginObject()
-    json.key("#map")
-    json.beginArray()
-    for pair in pairs {
-      json.beginArray()
-      pair.key.writeITF(to: &json)
-      pair.value.writeITF(to: &json)
-      json.endArray()
-    }
-    json.endArray()
+    json.key(mark)
+    value(&json)
     json.endObject()
   }
 

@@ -1,7 +1,7 @@
-/// Writes states in the Informal Trace Format (Apalache ADR 15), one behind each step.
+/// Writes states in the Informal Trace Format (Apalache ADR-015), one after each step.
 ///
-/// The trace is surveyed first, because a state has all servers. `action_taken` names the event; `#meta` says which server it
-/// is of and from where it was read.
+/// The trace is surveyed first, because a state has all servers. A variable that is a function, of servers or of messages, is a
+/// `#map`. Every integer is a `#bigint`. `action_taken` names the event, and `#meta` gives its server and its source line.
 public struct ITFTraceWriter: TraceWriter {
   private let symbols: TraceSymbols
   private var sequence: StateSequence
@@ -69,7 +69,7 @@ public struct ITFTraceWriter: TraceWriter {
     json.endObject()
     for variable in sequence.variables {
       json.key(text: variable.rawValue)
-      sequence.value(of: variable).writeITF(to: &json)
+      sequence.value(of: variable).writeITF(to: &json, isMap: true)
     }
     json.endObject()
     // A state a line: whoever reads the file finds it by its line.

@@ -8,7 +8,7 @@ extension Message {
     return .function(
       [
         SpecValue.Pair(.text("mtype"), .text(body.type.rawValue)),
-        SpecValue.Pair(.text("mterm"), .integer(Int64(clamping: term.rawValue))),
+        SpecValue.Pair(.text("mterm"), .natural(term.rawValue)),
       ] + fields + [
         SpecValue.Pair(.text("msource"), .text(symbols.legibleName(source))),
         SpecValue.Pair(.text("mdest"), .text(symbols.legibleName(destination))),
@@ -71,6 +71,6 @@ extension MessageBody {
   }
 
   private func number(_ name: String, _ value: UInt64) -> SpecValue.Pair {
-    SpecValue.Pair(.text(name), .integer(Int64(clamping: value)))
+    SpecValue.Pair(.text(name), .natural(value))
   }
 }

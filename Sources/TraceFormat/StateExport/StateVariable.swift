@@ -31,10 +31,10 @@ extension RebuiltServer {
     of variable: StateVariable, entriesHaveValues: Bool, symbols: TraceSymbols
   ) -> SpecValue? {
     switch variable {
-    case .currentTerm: currentTerm.value.map { .integer(Int64(clamping: $0.rawValue)) }
+    case .currentTerm: currentTerm.value.map { .natural($0.rawValue) }
     case .state: role.value.map { .text($0.nameInTLA) }
     case .votedFor: votedFor.value.map { .text($0.map { symbols.legibleName($0) } ?? "Nil") }
-    case .commitIndex: commitIndex.value.map { .integer(Int64(clamping: $0.rawValue)) }
+    case .commitIndex: commitIndex.value.map { .natural($0.rawValue) }
     case .log: log.value.map { .sequence($0.map { $0.value(hasPayload: entriesHaveValues) }) }
     case .messages, .action, .stepsMayBeMissing: nil
     }
@@ -44,7 +44,7 @@ extension RebuiltServer {
 extension LogEntry {
   /// The record of an entry whose term is known.
   func value(hasPayload: Bool) -> SpecValue {
-    var fields = [SpecValue.Pair(.text("term"), .integer(Int64(clamping: (term.value ?? .zero).rawValue)))]
+    var fields = [SpecValue.Pair(.text("term"), .natural((term.value ?? .zero).rawValue))]
     if hasPayload, let payload = payload.value {
       fields.append(SpecValue.Pair(.text("value"), .text(payload.description)))
     }

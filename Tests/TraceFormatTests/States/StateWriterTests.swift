@@ -54,8 +54,12 @@ struct StateWriterTests {
 
   private func values(_ states: [JSONValue], _ variable: String, _ server: String) -> [String] {
     states.map { state in
-      switch state[variable]?[server] {
-      case .integer(let number)?: "\(number)"
+      guard case .array(let pairs)? = state[variable]?["#map"] else { return "?" }
+      let value = pairs.lazy.compactMap { pair -> JSONValue? in
+        guard case .array(let parts) = pair, parts[0] == .string(server) else { return nil }
+        return parts[1]
+      }.first
+      return switch value?["#bigint"] ?? value {
       case .string(let text)?: text
       case .array(let entries)?: "\(entries.count)"
       default: "?"
@@ -86,6 +90,29 @@ struct StateWriterTests {
       "stepsMayBeMissing",
     ]
     #expect(document["vars"] == .array(variables.map(JSONValue.string)))
+  }
+
+  @Test("Functions are maps, records are objects, sequences are lists, and integers are big integers")
+  func expressions() throws {
+    let log = try JSONValue(
+      ##"{"#map":[["n1",[{"term":{"#bigint":"1"},"value":"0000000000000007"}]],["n2",[]]]}"##)
+    #expect(states(try itf(election())).last?["log"] == log)
+  }
+
+  @Test("A term keeps all its digits", arguments: [1 << 53, 1 << 63, UInt64.max])
+  func largeTerm(term: UInt64) throws {
+    var trace = TraceBuilder()
+    trace.add("n1", .start) { ($0.currentTerm, $0.role) = (.known(Term(term)), .known(.follower)) }
+    #expect(values(states(try itf(trace)), "currentTerm", "n1").last == "\(term)")
+    var writer = ITFTraceWriter(symbols: trace.symbols, survey: survey(trace), dialect: trace.dialect)
+    writer.write(trace.events)
+    writer.finish()
+    var input = try TraceInput(
+      sources: [ByteSource(bytes: writer.takeBytes(), name: "t.itf.json")], options: ReadingOptions(),
+      symbols: TraceSymbols())
+    var terms: Set<Term> = []
+    input.forEachBatch { events, _ in terms.formUnion(events.compactMap(\.observation.currentTerm.value)) }
+    #expect(terms == [Term(term)])
   }
 
   @Test("A variable that is unknown of one server in one state is left out")
@@ -119,10 +146,10 @@ struct StateWriterTests {
       guard case .array(let pairs)? = state["messages"]?["#map"] else { return "?" }
       return pairs.map { pair in
         guard case .array(let parts) = pair else { return "?" }
-        return "\(parts[0]["mtype"] == .string("RequestVoteRequest"))×\(parts[1])"
+        return "\(parts[0]["mtype"] == .string("RequestVoteRequest"))×\(parts[1]["#bigint"] ?? .null)"
       }.joined()
     }
-    #expect(counts == ["", "true×integer(1)", "true×integer(2)", "true×integer(1)"])
+    #expect(counts == [""] + [1, 2, 1].map { "true×\(JSONValue.string("\($0)"))" })
     trace.send("n1", to: "n2", term: 1, .requestVoteRequest(RequestVoteRequest()))
     #expect(try itf(trace)["vars"].map { "\($0)".contains("messages") } == false)
   }
