@@ -19,6 +19,7 @@ extension CommandInput {
       limit: limit)
     try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: others ?? protected)
     Console.say("\(ReadingError.escape(output)): \(trace.extent)")
+    Console.say(ifInconclusive: result)
     return result.wasReadToEnd
   }
 

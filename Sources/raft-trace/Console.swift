@@ -1,5 +1,7 @@
 import ArgumentParser
+import RaftTraceChecker
 import TraceFormat
+import TraceRendering
 
 /// Standard output and standard error, written with checked system calls.
 ///
@@ -17,6 +19,11 @@ enum Console {
 
   /// Writes a line that is not a result: a warning, an error, progress.
   static func say(_ text: String) { try? write(text + "\n", to: Platform.standardError) }
+
+  /// Says why a check is inconclusive, for commands that print no report.
+  static func say(ifInconclusive result: CheckResult) {
+    if let reason = InconclusiveReason(result) { say("raft-trace: \(reason.sentences)") }
+  }
 
   /// Reports an error and returns the status to exit with.
   static func fail(_ text: String, _ status: ExitStatus) -> ExitCode {

@@ -92,7 +92,7 @@ extension CheckReport {
   }
 
   /// Why a guess decides nothing, as a clause.
-  private static let guessReason = "a guess from the log's wording"
+  package static let guessReason = "a guess from the log's wording"
 }
 
 extension ClusterWarning {

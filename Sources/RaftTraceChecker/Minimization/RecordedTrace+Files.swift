@@ -25,10 +25,12 @@ extension RecordedTrace {
         whole.dialects[number] = batch.dialect
         whole.lines += events.map { Line($0, input: number) }
       }
+      whole.doubts.add(batch.doubts)
       for case (let source, .gap) in batch.notes {
         if let number = numbers[source] { whole.gaps.append((before: whole.lines.count, input: number)) }
       }
     }
+    prefix?.doubts = whole.doubts
     return (whole, prefix)
   }
 

@@ -21,6 +21,8 @@ public struct RecordedTrace {
   public var gaps: [(before: Int, input: Int)] = []
   /// Whether it is what a minimization left: then it is a run that shows nothing but the violation.
   public var isMinimized = false
+  /// What reading found out that limits the conclusions about the whole trace.
+  var doubts = InputDoubts()
 
   public init(dialects: [SourceDialect] = []) { self.dialects = dialects }
 
@@ -28,6 +30,7 @@ public struct RecordedTrace {
   public func check(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) -> CheckReport
   {
     var checker = TraceChecker(symbols: symbols, layers: layers)
+    checker.doubts = doubts
     var nextGap = 0
     for (place, line) in lines.enumerated() {
       while nextGap < gaps.count, gaps[nextGap].before == place { noteGap(&nextGap, &checker) }

@@ -83,15 +83,13 @@ package struct ClusterRow: Sendable {
       return (name, "\(shown), which no step of Raft explains")
     case nil: break
     }
-    if let warning = result.diagnosis.warnings.first {
-      let label = result.report.isGuess ? "a guess: " : ""
-      return (warning.name.rawValue, label + StatisticsSentences(context).title(warning))
-    }
     let report = result.report
-    guard report.verdict == .conforms else {
-      let reason = report.events == 0 ? "no Raft events" : "too little information to check safety"
-      return (nil, report.reasonForGivingUp ?? reason)
+    let reason = InconclusiveReason(report, context: context)?.clause
+    if let warning = result.diagnosis.warnings.first {
+      let title = StatisticsSentences(context).title(warning)
+      return (warning.name.rawValue, title + (reason.map { "; no verdict: \($0)" } ?? ""))
     }
+    if let reason { return (nil, reason) }
     guard !report.properties.isEmpty else { return (nil, "the replay found no wrong step") }
     return (
       nil,

@@ -47,6 +47,9 @@ public struct ReportJSON {
   private func writeSummary(to writer: inout JSONWriter) {
     writer.member("schema", Self.schema)
     writer.member("verdict", report.verdict.rawValue)
+    if let reason = InconclusiveReason(report, context: context) {
+      writer.object("inconclusive") { reason.write(to: &$0) }
+    }
     if report.isGuess {
       writer.key("guess")
       writer.value(true)

@@ -4,15 +4,19 @@ import TraceFormat
 /// The report as SARIF 2.1.0 (OASIS), which code hosts and editors show beside the lines of a file.
 ///
 /// Each violation is a result at the first wrong line, with the lines of its proof as a code flow. Each warning is a result
-/// too. A property that was not observable has no line, so it is a notification of the run.
+/// too, and so is an inconclusive verdict, because a run without results is shown as a pass. A property that was not
+/// observable has no line, so it is a notification of the run.
 public struct ReportSARIF {
   private let report: CheckReport
   private let context: ReportContext
   private let version: String
   private let violations: [ReportedViolation]
   private let warnings: [ClusterWarning]
+  private let inconclusiveReason: InconclusiveReason?
   private let rules: [String]
   private let sentences: Sentences
+
+  private static let inconclusiveRule = "Inconclusive"
 
   /// - Parameter version: raft-trace's own.
   public init(_ report: CheckReport, context: ReportContext, version: String) {
@@ -21,10 +25,12 @@ public struct ReportSARIF {
     self.version = version
     violations = ReportedViolation.all(in: report)
     warnings = context.diagnosis(of: report).warnings
-    rules =
-      report.properties.map(\.name.rawValue)
-      + (report.conformance == nil ? [] : [ConformanceDescription.name])
-      + warnings.map(\.name.rawValue).uniqued
+    inconclusiveReason = InconclusiveReason(report, context: context)
+    var rules = report.properties.map(\.name.rawValue)
+    if report.conformance != nil { rules.append(ConformanceDescription.name) }
+    rules += warnings.map(\.name.rawValue).uniqued
+    if inconclusiveReason != nil { rules.append(Self.inconclusiveRule) }
+    self.rules = rules
     sentences = Sentences(symbols: context.symbols)
   }
 
@@ -50,8 +56,13 @@ public struct ReportSARIF {
     }
     run.array("invocations") { invocations in invocations.object { write(invocation: &$0) } }
     run.array("results") { results in
+      if let inconclusiveReason { results.object { write(inconclusiveReason, to: &$0) } }
       for violation in violations { results.object { write(violation, to: &$0) } }
       for warning in warnings { results.object { write(warning, to: &$0) } }
+    }
+    run.object("properties") { properties in
+      properties.member("verdict", report.verdict.rawValue)
+      if let inconclusiveReason { properties.object("inconclusive") { inconclusiveReason.write(to: &$0) } }
     }
   }
 
@@ -67,6 +78,11 @@ public struct ReportSARIF {
     for name in warnings.map(\.name).uniqued {
       let words = WarningWords(name)
       writeRule(name.rawValue, words.summary, "\(words.meaning) \(words.causes) \(words.remedy)", to: &writer)
+    }
+    if inconclusiveReason != nil {
+      writeRule(
+        Self.inconclusiveRule, "the check reached no verdict",
+        "The input proves no violation, and it does not support the verdict CONFORMS either.", to: &writer)
     }
   }
 
@@ -90,6 +106,20 @@ public struct ReportSARIF {
           }
         }
       }
+    }
+  }
+
+  /// Code hosts drop a result without a location, so a reason without a place points to the first file.
+  private func write(_ reason: InconclusiveReason, to result: inout JSONWriter) {
+    result.member("ruleId", Self.inconclusiveRule)
+    if let index = rules.firstIndex(of: Self.inconclusiveRule) { result.member("ruleIndex", index) }
+    result.member("level", "error")
+    result.object("message") {
+      $0.member("text", "\(reason.headline)." + (reason.explanation().map { " \($0)" } ?? ""))
+    }
+    guard let file = reason.place?.file ?? context.inputs.first?.file else { return }
+    result.array("locations") { locations in
+      locations.object { write(file: file, line: reason.place?.line ?? 1, to: &$0) }
     }
   }
 
@@ -139,9 +169,13 @@ public struct ReportSARIF {
 
   private func write(_ position: SourcePosition, to location: inout JSONWriter) {
     let position = context.symbols.located(position)
+    write(file: context.symbols[position.file], line: Int(position.line), to: &location)
+  }
+
+  private func write(file: String, line: Int, to location: inout JSONWriter) {
     location.object("physicalLocation") { place in
-      place.object("artifactLocation") { $0.member("uri", Self.uri(context.symbols[position.file])) }
-      if position.line > 0 { place.object("region") { $0.member("startLine", Int(position.line)) } }
+      place.object("artifactLocation") { $0.member("uri", Self.uri(file)) }
+      if line > 0 { place.object("region") { $0.member("startLine", line) } }
     }
   }
 

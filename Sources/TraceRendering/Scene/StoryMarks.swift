@@ -12,6 +12,8 @@ struct StoryMarks: Sendable {
   private(set) var property: String?
   /// What happened, without a full stop: "n2 and n3 were both elected leader in term 2".
   private(set) var headline: String
+  /// Why the verdict is inconclusive; nil if it is not.
+  let inconclusiveReason: String?
   /// The violated rule with its reference, as a sentence that begins with "Rule:".
   private(set) var rule: String?
   /// A sentence that begins with "Cause:" or "Probable cause:", or says that the trace does not show the cause.
@@ -30,7 +32,8 @@ struct StoryMarks: Sendable {
   init(_ result: CheckResult, includesWarnings: Bool = false) {
     let words = StatisticsSentences(ReportContext(result))
     let lines = LinePlaces(result.symbols)
-    headline = Self.verdict(of: result)
+    inconclusiveReason = InconclusiveReason(result)?.clause
+    headline = inconclusiveReason.map { "Inconclusive: \($0)" } ?? Self.verdict(of: result)
     if let story = result.diagnosis.story {
       describe(story, words, lines)
       markSteps(of: story, words, lines)
@@ -71,16 +74,12 @@ struct StoryMarks: Sendable {
   /// The log indices that the marked lines are about.
   var logIndices: [LogIndex] { all.flatMap(\.statements).compactMap(\.logIndex).uniqued }
 
+  /// The headline of a verdict that is not inconclusive.
   private static func verdict(of result: CheckResult) -> String {
-    switch result.verdict {
-    case .violates: return "Violates Raft"
-    case .inconclusive:
-      return "Inconclusive: " + (result.report.reasonForGivingUp ?? "too little information to check safety")
-    case .conforms:
-      let isSuspected = result.diagnosis.warnings.first?.name.category == .suspectedViolation
-      return "No \(isSuspected ? "proven " : "")safety violation"
-        + (result.wasReadToEnd ? "" : " in the part that was read")
-    }
+    guard result.verdict != .violates else { return "Violates Raft" }
+    let isSuspected = result.diagnosis.warnings.first?.name.category == .suspectedViolation
+    return "No \(isSuspected ? "proven " : "")safety violation"
+      + (result.wasReadToEnd ? "" : " in the part that was read")
   }
 
   private mutating func describe(_ story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces) {

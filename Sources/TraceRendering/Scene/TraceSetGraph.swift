@@ -7,6 +7,7 @@ package struct TraceSetGraph {
     /// The states up to the reported violation, each with the event that leads to it.
     var states: [(event: String, state: StateSketch)]
     var finding: FoldedGraph.Finding?
+    var inconclusiveReason: String?
     var omittedEventCount: Int
   }
 
@@ -35,6 +36,7 @@ package struct TraceSetGraph {
       Trace(
         states: [("", StateSketch(servers: path.initial))]
           + steps.map { ($0.step.label, StateSketch(servers: $0.servers)) }, finding: finding,
+        inconclusiveReason: selection.marks?.inconclusiveReason,
         omittedEventCount: selection.omission.total - selection.omission.shown))
   }
 
@@ -128,6 +130,12 @@ package struct TraceSetGraph {
       findings.isEmpty
       ? "No violation was found in \(count)"
       : "\(Numerals.grouped(findings.count)) of \(count) \(verb) a violation"
+    let reasons = traces.compactMap(\.inconclusiveReason)
+    if let first = reasons.first {
+      let others = Set(reasons).count > 1 ? ", among other reasons" : ""
+      graph.headline +=
+        "; \(Numerals.grouped(reasons.count)) \(reasons.count == 1 ? "is" : "are") inconclusive: \(first)\(others)"
+    }
     let omitted = traces.reduce(0) { $0 + $1.omittedEventCount }
     graph.summary =
       "showing \(count), \(graph.fold.words)"

@@ -69,6 +69,11 @@ public struct ReportContext {
     return Diagnosis(report, assumedStarts: assumedStarts)
   }
 
+  /// Whether the input has a tester's results and nothing from the servers.
+  func hasOnlyTestResults(_ report: CheckReport) -> Bool {
+    report.isGuess && report.events == 0 && inputs.contains { $0.tally.tests.isOfLab }
+  }
+
   /// Whether all inputs are server logs of a built-in format.
   var isOfLogs: Bool { inputs.allSatisfy { LogMappings.isBuiltIn($0.format) } }
 

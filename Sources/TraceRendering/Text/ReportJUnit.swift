@@ -1,10 +1,10 @@
 public import RaftTraceChecker
 import TraceFormat
 
-/// The report as JUnit's XML, which CI servers show: a test case for each property, the replay, the reading and the warnings.
+/// The report as JUnit XML for CI servers: a test case for the verdict, the reading, each property, the replay and the warnings.
 ///
-/// A violated property is a failure, one that was not observable is skipped with what is missing, and input that could not
-/// be read to its end is an error. The cases are the same in every run, so that a server can compare runs.
+/// A violated property is a failure, and a property that was not observable is skipped. An inconclusive verdict and input that
+/// could not be read to its end are errors. The cases are the same in every run, so that a server can compare runs.
 public struct ReportJUnit {
   private struct TestCase {
     var name: String
@@ -27,10 +27,9 @@ public struct ReportJUnit {
 
   /// The document, ended by a newline.
   public var text: String {
-    let cases =
-      [reading] + report.properties.map(property) + (report.conformance.map { [replay($0)] } ?? []) + [
-        warnings
-      ]
+    var cases = [conclusiveness, reading] + report.properties.map(property)
+    if let conformance = report.conformance { cases.append(replay(conformance)) }
+    cases.append(warnings)
     let counts = ["failure", "error", "skipped"].map { element in
       cases.count { $0.outcome?.element == element }
     }
@@ -56,6 +55,15 @@ public struct ReportJUnit {
     guard !outcome.lines.isEmpty else { return [opening + ">", "      \(element)/>", "    </testcase>"] }
     let text = outcome.lines.map(XMLText.escaped).joined(separator: "\n")
     return [opening + ">", "      \(element)>\(text)</\(outcome.element)>", "    </testcase>"]
+  }
+
+  /// CI servers count skipped cases as a pass, so an inconclusive verdict must be an error.
+  private var conclusiveness: TestCase {
+    var testCase = TestCase(name: "Conclusive", assertions: 1)
+    if let reason = InconclusiveReason(report, context: context) {
+      testCase.outcome = ("error", reason.headline, [reason.explanation()].compactMap { $0 })
+    }
+    return testCase
   }
 
   private var reading: TestCase {

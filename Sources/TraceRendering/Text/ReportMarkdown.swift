@@ -51,10 +51,9 @@ public struct ReportMarkdown {
     case (.violates, nil): return ["**VIOLATES Raft**", ""]
     case (.conforms, _): return ["**CONFORMS** – no safety violation", ""]
     case (.inconclusive, _):
-      return [
-        "**INCONCLUSIVE** – \(MarkdownText.escaped(report.reasonForGivingUp ?? "the trace has too little information to check any property"))",
-        "",
-      ]
+      guard let reason = InconclusiveReason(report, context: context) else { return [] }
+      let explanation = reason.explanation().map { [MarkdownText.escaped($0), ""] } ?? []
+      return ["**INCONCLUSIVE** – \(MarkdownText.escaped(reason.clause))", ""] + explanation
     }
   }
 

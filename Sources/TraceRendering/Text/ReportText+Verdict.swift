@@ -33,35 +33,16 @@ extension ReportText {
     return chosen + (report.conformance == nil ? "" : " or Raft's rules")
   }
 
-  /// Says that nothing could be decided, and what would have to be logged for that.
+  /// Says why nothing could be decided, and what would change that.
   func writeIndecision(to page: inout TextPage) {
-    let reason =
-      report.layers.contains(.facts) || report.reservation != nil
-      ? "– \(report.reasonForGivingUp ?? "the trace has too little information to check any property")"
-      : "– the trace has too little information to replay it against Raft's rules"
-    page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan(reason)], hanging: 4)
-    if let reservation = report.reservation {
-      page.flow([TextSpan(reservation.explanation(name: ReadingError.escape))], indent: 2)
-    } else if report.events == 0 {
-      page.flow([TextSpan(absence)], indent: 2)
+    guard let reason = inconclusiveReason else { return }
+    page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason.clause)")], hanging: 4)
+    if let explanation = reason.explanation(name: ReadingError.escape) {
+      page.flow([TextSpan(explanation)], indent: 2)
     } else {
       writeWishes(to: &page)
     }
     page.blank()
-  }
-
-  /// Why there is no event: the format is in doubt only where its reader had nothing to object to.
-  private var absence: String {
-    let badLines = context.tally.badLines
-    if badLines == 0, Set(context.inputs.map(\.format)) == ["tlc"] {
-      return
-        "TLC printed no behavior. It prints one only for an error, such as a violated invariant. To get one, add an invariant that is deliberately false."
-    }
-    if badLines == 0 { return "No line was recognized as a Raft event. Check the format and the log level." }
-    let stopped = context.inputs.contains { !$0.wasReadToEnd }
-    let lines = Numerals.count(badLines, "line")
-    return stopped
-      ? "Reading stopped before the first event." : "No event was found, and \(lines) could not be parsed."
   }
 
   private func writeWishes(to page: inout TextPage) {

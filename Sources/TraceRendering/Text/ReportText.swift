@@ -27,6 +27,8 @@ public struct ReportText {
     return (fitsScreen ? FirstScreen.page(self) : wholePage).text(options.colour)
   }
 
+  var inconclusiveReason: InconclusiveReason? { InconclusiveReason(report, context: context) }
+
   private var wholePage: TextPage {
     var page = TextPage(width: options.width)
     writeVerdict(to: &page)

@@ -74,6 +74,7 @@ package struct ViewerTrace {
     json.object { json in
       json.member("title", title)
       json.member("verdict", report.verdict.rawValue)
+      if let reason = InconclusiveReason(report, context: context) { json.member("reason", reason.clause) }
       writeReport(to: &json)
       json.member("kinds", EventCategory.allCases.map(\.plural))
       writeProperties(to: &json)

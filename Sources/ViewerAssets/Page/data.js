@@ -8,6 +8,7 @@
  * @typedef {object} TraceData
  * @property {string} title The names of the input files.
  * @property {'conforms'|'violates'|'inconclusive'} verdict
+ * @property {string} [reason] Why the verdict is inconclusive.
  * @property {string} headline The first sentence of the report.
  * @property {string} summary How much was checked.
  * @property {string[]} notices What the page leaves out, and what could not be read.

@@ -39,7 +39,7 @@ function bannerText(trace, finding) {
  * @param {import('./data.js').TraceData} trace
  */
 function shortVerdict(trace) {
-  return trace.verdict === 'conforms' ? trace.headline.split(', but ')[0] : 'safety is inconclusive';
+  return trace.verdict === 'conforms' ? trace.headline.split(', but ')[0] : `inconclusive: ${trace.reason}`;
 }
 
 /** The page for one trace. */

@@ -5,17 +5,24 @@ import TraceRendering
 
 extension Minimize {
   /// The violation to keep: the first of the report, or the one that was asked for.
-  func target(in report: CheckReport, wasReadToEnd: Bool) throws -> ViolationTarget {
+  func target(in report: CheckReport, context: ReportContext, wasReadToEnd: Bool) throws -> ViolationTarget {
     let targets = ViolationTarget.all(of: report)
     guard let property else {
-      guard let first = targets.first else { throw Self.nothing(in: report, wasReadToEnd: wasReadToEnd) }
+      guard let first = targets.first else {
+        // The unread part of the input may violate anything.
+        throw Console.fail(
+          "nothing to minimize: \(Self.nothingViolated(report, context))",
+          wasReadToEnd ? .nothingToMinimize : .malformedInput)
+      }
       say(others: targets, besides: first, report)
       return first
     }
     let isAskedFor = try Self.named(property, targets, report)
     if let target = targets.first(where: isAskedFor) { return target }
-    let what = targets.isEmpty ? Self.nothingViolated(report) : "it violates \(Self.names(targets, report))"
-    throw Console.fail("the trace does not violate \(property): \(what)", .nothingToMinimize)
+    let what =
+      targets.isEmpty ? Self.nothingViolated(report, context) : "it violates \(Self.names(targets, report))"
+    let claim = report.verdict == .inconclusive ? "proves no violation of" : "does not violate"
+    throw Console.fail("the trace \(claim) \(property): \(what)", .nothingToMinimize)
   }
 
   /// Whether a violation is of that name: a property, Conformance, or a requirement of the replay.
@@ -45,15 +52,9 @@ extension Minimize {
     )
   }
 
-  private static func nothing(in report: CheckReport, wasReadToEnd: Bool) -> ExitCode {
-    // Behind a line that could not be read anything may be violated.
-    Console.fail(
-      "nothing to minimize: \(nothingViolated(report))",
-      wasReadToEnd ? .nothingToMinimize : .malformedInput)
-  }
-
-  private static func nothingViolated(_ report: CheckReport) -> String {
-    "no violation was found; \(report.count(.held)) of \(report.properties.count) properties held, "
+  private static func nothingViolated(_ report: CheckReport, _ context: ReportContext) -> String {
+    if let reason = InconclusiveReason(report, context: context) { return reason.sentences }
+    return "no violation was found; \(report.count(.held)) of \(report.properties.count) properties held, "
       + "\(report.count(.notObservable)) not observable"
   }
 

@@ -90,8 +90,10 @@ struct Minimize: ParsableCommand {
     for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
     let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
     let symbols = TraceSymbols()
-    let (trace, whole, wasReadToEnd) = try read(input, files, symbols)
-    let wanted = try target(in: whole, wasReadToEnd: wasReadToEnd)
+    let (trace, whole, source) = try read(input, files, symbols)
+    let wanted = try target(
+      in: whole, context: ReportContext(symbols: symbols, inputs: source.files.map(ReportContext.Input.init)),
+      wasReadToEnd: source.wasReadToEnd)
 
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
     minimizer.approach = writesLogs ? .evidence : approach
@@ -153,7 +155,7 @@ struct Minimize: ParsableCommand {
   /// Reads the trace into memory and checks it.
   private func read(
     _ input: CommandInput, _ files: RereadableFiles?, _ symbols: TraceSymbols
-  ) throws -> (trace: RecordedTrace, report: CheckReport, wasReadToEnd: Bool) {
+  ) throws -> (trace: RecordedTrace, report: CheckReport, source: TraceInput) {
     symbols.payloadTexts.isBounded = false
     var source = try input.open(files, symbols: symbols)
     var (trace, prefix) = RecordedTrace.read(&source)
@@ -166,7 +168,7 @@ struct Minimize: ParsableCommand {
       (trace, report) = (prefix, early)
     }
     trace.isMinimized = source.files.indices.allSatisfy { source.producer(of: $0) == ResultTrace.producer }
-    return (trace, report, source.wasReadToEnd)
+    return (trace, report, source)
   }
 
   private func writeExcerpts(

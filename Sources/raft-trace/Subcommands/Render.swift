@@ -100,6 +100,7 @@ struct Render: ParsableCommand {
     }
     try OutputFile.write([(output, drawing.bytes)], protecting: input.protected)
     Console.say("\(ReadingError.escape(output)): \(drawing.summary)")
+    Console.say(ifInconclusive: result)
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
   }
 

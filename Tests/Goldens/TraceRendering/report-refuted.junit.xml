@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites tests="4" failures="2" errors="0">
-  <testsuite name="raft-trace" tests="4" failures="2" errors="0" skipped="0">
+<testsuites tests="5" failures="2" errors="0">
+  <testsuite name="raft-trace" tests="5" failures="2" errors="0" skipped="0">
+    <testcase classname="raft-trace" name="Conclusive" assertions="1"/>
     <testcase classname="raft-trace" name="Reading" assertions="1"/>
     <testcase classname="raft-trace" name="ElectionSafety" assertions="2">
       <failure message="n1 and n3 were both elected leader in term 1">at most one leader is elected in a given term (Raft §5.2)

@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites tests="5" failures="1" errors="0">
-  <testsuite name="raft-trace" tests="5" failures="1" errors="0" skipped="1">
+<testsuites tests="6" failures="1" errors="0">
+  <testsuite name="raft-trace" tests="6" failures="1" errors="0" skipped="1">
+    <testcase classname="raft-trace" name="Conclusive" assertions="1"/>
     <testcase classname="raft-trace" name="Reading" assertions="3"/>
     <testcase classname="raft-trace" name="ElectionSafety" assertions="41">
       <failure message="n1 and n3 were both elected leader in term 4">at most one leader is elected in a given term (Raft §5.2)

@@ -147,8 +147,7 @@ struct ReportReplayTests {
     fixture.conformance?.limits = [.incompleteSource(events: 30), .logRuns(maximum: 64)]
     #expect(
       fixture.wholeText == """
-        INCONCLUSIVE – the trace has too little information to replay it against Raft's
-            rules
+        INCONCLUSIVE – too little information to replay the trace
 
         Replayed 31 events from 3 servers: inconclusive; 0 requirements tested
           Not checked: 30 events come from sources that are not known to be complete

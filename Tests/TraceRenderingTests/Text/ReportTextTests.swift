@@ -108,7 +108,7 @@ struct ReportTextTests {
     #expect(fixture.text().contains("\nTo check more, log votes.\n"))
     #expect(
       fixture.wholeText == """
-        INCONCLUSIVE – the trace has too little information to check any property
+        INCONCLUSIVE – too little information to check safety
 
         To check more properties, log
           votes – for OneVotePerTerm and VoteDurable
@@ -141,7 +141,7 @@ struct ReportTextTests {
     #expect(
       fixture.text().hasPrefix(
         """
-        INCONCLUSIVE – the trace has too little information to check any property
+        INCONCLUSIVE – no Raft events were read
           No line was recognized as a Raft event. Check the format and the log level.
 
         Next: raft-trace formats

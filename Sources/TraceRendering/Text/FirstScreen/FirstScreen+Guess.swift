@@ -6,11 +6,6 @@ extension FirstScreen {
   /// The remarks that qualify the verdict.
   var qualifications: [String] { [guessRemark, unreadSteps].compactMap { $0 } }
 
-  /// Whether the input has a tester's results and nothing from the servers.
-  var hasOnlyTestResults: Bool {
-    report.isGuess && report.events == 0 && context.inputs.contains { $0.tally.tests.isOfLab }
-  }
-
   private var guessRemark: String? {
     guard report.isGuess else { return nil }
     guard report.events == 0 else { return TraceSymbols.guessNotice }

@@ -5,12 +5,10 @@ import TraceFormat
 extension FirstScreen {
   /// Writes what the verdict does not cover.
   func writeUnread(to page: inout TextPage) {
-    if report.verdict == .inconclusive, let reservation = report.reservation {
-      let text = reservation.explanation {
-        VisibleText.keepingEnd(of: rows.places.name($0), width: whole.options.width / 2)
-      }
-      page.flow([TextSpan(text, .undecided)], indent: 2, hanging: 4, maximum: 4)
+    let explanation = whole.inconclusiveReason?.explanation {
+      VisibleText.keepingEnd(of: rows.places.name($0), width: whole.options.width / 2)
     }
+    if let explanation { page.flow([TextSpan(explanation, .undecided)], indent: 2, hanging: 4, maximum: 4) }
     let remarks = unreadFiles + skippedLines + uncheckedServers
     let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
     for remark in shown { page.flow([TextSpan(remark, .undecided)], indent: 2, hanging: 4, maximum: 2) }
@@ -31,7 +29,7 @@ extension FirstScreen {
       case (true, false): return "\(shortName(input)): \(bad), and reading stopped early."
       case (false, false): return "\(shortName(input)): reading stopped early."
       case (false, true):
-        return input.tally.events == 0 && !hasOnlyTestResults
+        return input.tally.events == 0 && !context.hasOnlyTestResults(report)
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }

@@ -79,10 +79,7 @@ struct FirstScreen {
       let claim = isSuspected ? scope.replacing("no ", with: "no proven ", maxReplacements: 1) : scope
       heading = [TextSpan("CONFORMS", .held), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))")]
     case .inconclusive:
-      let reason =
-        hasOnlyTestResults
-        ? "the log has only the tester's results"
-        : report.reasonForGivingUp ?? "too little information to check safety"
+      let reason = whole.inconclusiveReason?.clause ?? ""
       heading = [TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason)\(outcome(but: ";"))")]
     }
     page.flow(heading, hanging: 4)
