@@ -72,9 +72,7 @@ struct LineHeader {
       defer { isFirst = false }
       defer { isWithinWord = line[start].isWordByte }
       guard line[start].isDigit, !isWithinWord else { continue }
-      if let date = TimeText.date(in: line.span, at: start) { return (start..<date.end, "{time}") }
-      if let end = endOfClock(from: start) { return (start..<end, "{_:word}") }
-      if let epoch = epoch(from: start) { return epoch }
+      if let time = placeholder(forTimeAt: start) { return time }
       if isFirst, let end = endOfCounter(from: start) { return (start..<end, "{_:int}") }
     }
     return nil
@@ -91,42 +89,28 @@ struct LineHeader {
     return end + 2
   }
 
-  /// The end of a time of day without a date, `06:55:54.123`.
-  private func endOfClock(from start: Int) -> Int? {
-    let form = Array("00:00:00".utf8)
-    guard start + form.count <= line.count else { return nil }
-    for i in form.indices {
-      guard form[i] == UInt8(ascii: "0") ? line[start + i].isDigit : line[start + i] == form[i] else {
+  /// The placeholder for the timestamp that begins at an offset, and the text that it takes.
+  private func placeholder(forTimeAt start: Int) -> (range: Range<Int>, hole: String)? {
+    guard let time = Template.date(in: line.span, at: start) ?? Timestamp.read(line.span, at: start),
+      time.hasSeconds
+    else { return nil }
+    switch time.spelling {
+    case .timeOfDay: return (start..<min(time.end, line.span.endOfWord(from: start)), "{_:word}")
+    case .unix(let unit):
+      guard line[start] == UInt8(ascii: "1"), time.end == line.count || !line[time.end].isWordByte else {
         return nil
       }
+      let hasFraction = line.span.endOfDigits(from: start) < time.end
+      return (start..<time.end, unit == .seconds && hasFraction ? "{time}" : "{time:\(unit.rawValue)}")
+    case .iso, .glog, .syslog, .monthFirst, .weekdayFirst, .numeric:
+      return Template.date(in: line.span, at: start).map { (start..<$0.end, "{time}") }
     }
-    var end = start + form.count
-    while end < line.count,
-      line[end].isDigit || line[end] == UInt8(ascii: ".") || line[end] == UInt8(ascii: ",")
-    {
-      end += 1
-    }
-    return end
   }
 
   /// The end of a number at the begin of a line that counts parts of seconds: `007441 `.
   private func endOfCounter(from start: Int) -> Int? {
     let end = line[start...].firstIndex { !$0.isDigit } ?? line.count
     return 5...12 ~= end - start && end < line.count && line[end] == UInt8(ascii: " ") ? end : nil
-  }
-
-  /// A count of seconds or parts of them since 1970, of our years.
-  private func epoch(from start: Int) -> (range: Range<Int>, hole: String)? {
-    var end = start
-    while end < line.count, line[end].isDigit { end += 1 }
-    let units = [10: "seconds", 13: "milliseconds", 16: "microseconds", 19: "nanoseconds"]
-    guard let unit = units[end - start], line[start] == UInt8(ascii: "1") else { return nil }
-    guard end == line.count || !line[end].isWordByte else { return nil }
-    if end + 1 < line.count, line[end] == UInt8(ascii: "."), line[end + 1].isDigit {
-      end += 1
-      while end < line.count, line[end].isDigit { end += 1 }
-    }
-    return (start..<end, "{time:\(unit)}")
   }
 
   /// The first word behind the time that names a level.

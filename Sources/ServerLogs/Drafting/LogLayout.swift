@@ -104,7 +104,11 @@ struct LogLayout {
   }
 
   private static func timeType(of value: [UInt8]) -> String? {
-    if TimeText.date(in: value.span, at: 0)?.end == value.count { return "date" }
+    if let time = Template.date(in: value.span, at: 0, endsText: true), time.end == value.count,
+      !value.allSatisfy(\.isDigit)
+    {
+      return "date"
+    }
     let digits = value.prefix { $0.isDigit }.count
     guard digits >= 9, value.dropFirst(digits).allSatisfy({ $0.isDigit || $0 == UInt8(ascii: ".") }) else {
       return nil

@@ -29,7 +29,9 @@ enum LineEnvelope {
 
   /// The time at the start of what a collector put before a line.
   static func time(of whole: Span<UInt8>) -> UInt64? {
-    TimeText.syslogDate(in: whole).map { UInt64(bitPattern: $0) } ?? TimeText.date(in: whole, at: 0)?.number
+    (Timestamp.readFixedWidth(whole) ?? Template.date(in: whole, at: 0)).map {
+      UInt64(bitPattern: $0.nanoseconds)
+    }
   }
 
   /// Behind `(name) (digits): ` at the start.
@@ -102,7 +104,7 @@ enum LineEnvelope {
 
   /// Behind `host name: ` where syslog's date stands before it.
   static func behindTag(_ line: Span<UInt8>) -> Int? {
-    guard TimeText.syslogDate(in: line) != nil else { return nil }
+    guard Timestamp.readFixedWidth(line)?.spelling == .syslog else { return nil }
     var blanks = 0
     for i in 16..<max(16, min(line.count, lengthMaximum)) where line[i] == UInt8(ascii: " ") {
       blanks += 1

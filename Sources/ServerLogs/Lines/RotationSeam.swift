@@ -50,7 +50,7 @@ package struct RotationSeam {
   }
 
   private static func time(of line: Span<UInt8>, _ origin: LineOrigin) -> Int64? {
-    origin.time ?? TimeText.first(in: line) ?? TimeText.syslogDate(in: line)
+    origin.time ?? Timestamp.first(in: line).flatMap { $0.hasDate ? $0.nanoseconds : nil }
   }
 }
 

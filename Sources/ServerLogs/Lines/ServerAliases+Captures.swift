@@ -4,9 +4,7 @@ extension ServerAliases {
   func value(of capture: Capture, as kind: FieldKind, _ type: HoleType, in text: Span<UInt8>) -> UInt64? {
     switch kind {
     case .time:
-      if type.element == .date, !TimeText.hasZone(text.extracting(capture.range)) {
-        symbols.hasLocalTimes = true
-      }
+      if capture.isLocalTime { symbols.hasLocalTimes = true }
       return capture.number
     case .number, .duration, .boolean, .role, .messageType, .action, .outcome, .trouble, .servers:
       return capture.number

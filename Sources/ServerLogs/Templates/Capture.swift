@@ -6,6 +6,15 @@ struct Capture: Sendable, BitwiseCopyable {
   var number: UInt64 = 0
   /// True for a number past 64 bits.
   var isTooLarge = false
+  /// True for a time whose offset from UTC is unknown.
+  var isLocalTime = false
 
   var range: Range<Int> { start..<end }
+}
+
+extension Capture {
+  init(_ time: Timestamp, at start: Int) {
+    self.init(
+      start: start, end: time.end, number: UInt64(bitPattern: time.nanoseconds), isLocalTime: !time.hasZone)
+  }
 }

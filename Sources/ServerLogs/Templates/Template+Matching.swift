@@ -49,7 +49,8 @@ extension Template {
         }
       return end.map { Capture(start: start, end: $0) }
     case .rest: return Capture(start: start, end: text.count)
-    case .date: return TimeText.date(in: text, at: start, endsText: next == parts.count)
+    case .date:
+      return Self.date(in: text, at: start, endsText: next == parts.count).map { Capture($0, at: start) }
     case .other: return capture(holes[Int(part.hole)].type, in: text, at: start, before: next)
     }
   }
@@ -59,15 +60,42 @@ extension Template {
     if type.isList { return list(type.element, in: text, at: start) }
     switch type.element {
     case .quoted: return quoted(in: text, at: start)
-    case .seconds: return TimeText.epoch(in: text, at: start, nanosecondsPerUnit: 1_000_000_000)
-    case .milliseconds: return TimeText.epoch(in: text, at: start, nanosecondsPerUnit: 1_000_000)
-    case .microseconds: return TimeText.epoch(in: text, at: start, nanosecondsPerUnit: 1000)
-    case .nanoseconds: return TimeText.epoch(in: text, at: start, nanosecondsPerUnit: 1)
+    case .seconds: return unixTime(in: text, at: start, .seconds)
+    case .milliseconds: return unixTime(in: text, at: start, .milliseconds)
+    case .microseconds: return unixTime(in: text, at: start, .microseconds)
+    case .nanoseconds: return unixTime(in: text, at: start, .nanoseconds)
     case .duration: return DurationText.duration(in: text, at: start)
     case .table(let table): return word(of: table, in: text, at: start)
     case .int, .decimalAsHex, .hex, .word, .text, .rest, .date:
       preconditionFailure("taken as Taking says")
     }
+  }
+
+  /// The timestamp that a `date` placeholder takes.
+  ///
+  /// Within a line it must begin with a digit, so that the date in a collector's prefix is not taken for the program's, and a word
+  /// after an ISO or glog timestamp is left to the template.
+  static func date(in text: Span<UInt8>, at start: Int, endsText: Bool = false) -> Timestamp? {
+    guard endsText || start < text.count && text[start].isDigit else { return nil }
+    if let time = Timestamp.readFixedWidth(text, at: start), !endsText || time.end == text.count {
+      return time
+    }
+    guard endsText || mayBeginDate(text, at: start), let time = Timestamp.read(text, at: start) else {
+      return nil
+    }
+    return time.hasDate && time.hasSeconds ? time : nil
+  }
+
+  /// A quick test that rejects most numbers: a date begins with many digits, or with a few and a separator.
+  private static func mayBeginDate(_ text: Span<UInt8>, at start: Int) -> Bool {
+    let end = text.endOfDigits(from: start)
+    guard end < text.count, end - start <= 4 else { return end - start >= 8 }
+    return text[end] >= UInt8(ascii: "-") && text[end] <= UInt8(ascii: "/")
+      || text[end] == UInt8(ascii: " ") && end - start <= 2
+  }
+
+  private func unixTime(in text: Span<UInt8>, at start: Int, _ unit: Timestamp.Unit) -> Capture? {
+    Timestamp.read(text, at: start, unit: unit).map { Capture($0, at: start) }
   }
 
   private func nonEmpty(_ start: Int, _ end: Int) -> Capture? {

@@ -17,12 +17,15 @@ package struct LineSource: Hashable {
   /// Two of them, or two processes, may be of one server or not.
   package var program: [UInt8] = []
   package var process: [UInt8] = []
+  /// The labels that separate clusters, such as a project and a namespace, joined by `/`; empty if the collector has none.
+  package var scope: [UInt8] = []
 
-  package init(name: [UInt8], kind: Kind, program: [UInt8] = [], process: [UInt8] = []) {
+  package init(name: [UInt8], kind: Kind, program: [UInt8] = [], process: [UInt8] = [], scope: [UInt8] = []) {
     self.name = name
     self.kind = kind
     self.program = program
     self.process = process
+    self.scope = scope
   }
 }
 
@@ -42,7 +45,7 @@ extension LineSource {
   }
 
   /// The source without what tells its programs apart.
-  package var place: LineSource { LineSource(name: name, kind: kind) }
+  package var place: LineSource { LineSource(name: name, kind: kind, scope: scope) }
 
   /// Whether it is the same process under another name: a journal has what it prints under that of the script that became it.
   ///

@@ -1,4 +1,6 @@
 /// Dates and times as RFC 3339 writes them, the internet's profile of ISO 8601.
+///
+/// This is the grammar of the native format's `time`, which rejects everything else. Times in logs and exports are read by `Timestamp`.
 extension WallTime {
   /// Reads `2024-04-05T15:35:29.6Z` or the same with an offset; nil for anything else.
   ///

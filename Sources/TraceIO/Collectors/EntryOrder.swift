@@ -170,7 +170,7 @@ struct EntryOrder {
   }
 
   private static func ownTime(of entry: LogEntry) -> Int64? {
-    CollectorTime.first(in: entry.text.span, limit: 256)
+    Timestamp.first(in: entry.text.span)?.nanoseconds
   }
 
   /// The first number that closely follows the word "term" or "currentTerm".

@@ -109,7 +109,7 @@ struct EntryFields {
   var origin: LineOrigin {
     var origin = LineOrigin()
     origin.source = source
-    origin.time = self[.time].flatMap { CollectorTime.value(of: $0.span) }
+    origin.time = self[.time].flatMap { Timestamp.read($0.span)?.nanoseconds }
     origin.isDelimited = true
     return origin
   }
@@ -134,6 +134,8 @@ struct EntryFields {
       program = namespace + (program.isEmpty ? [] : [UInt8(ascii: "/")] + program)
     }
     guard !name.isEmpty || !program.isEmpty else { return nil }
-    return LineSource(name: name, kind: .collector, program: program, process: self[.process] ?? [])
+    return LineSource(
+      name: name, kind: .collector, program: program, process: self[.process] ?? [],
+      scope: self[.namespace] ?? [])
   }
 }

@@ -155,7 +155,7 @@ final class JSONDocumentEntries: EntryReader {
     _ = try scanner.nextElement(bytes)
     let text = try scanner.string(bytes)
     var origin = labels ?? LineOrigin()
-    origin.time = CollectorTime.value(of: bytes.extracting(start..<bytes.count))
+    origin.time = Timestamp.read(bytes, at: start)?.nanoseconds
     origin.isDelimited = true
     evidence = .certain
     return LogEntry(

@@ -80,7 +80,7 @@ struct JSONEntry {
 
   /// Whether a text has a logger's frame of its own: it is JSON, or has a date near its start.
   static func isWholeLine(_ text: Span<UInt8>) -> Bool {
-    text.matches("{\"") || CollectorTime.first(in: text, limit: 16) != nil
+    text.matches("{\"") || Timestamp.first(in: text, limit: 16)?.hasDate == true
   }
 
   /// Where an object is within the record.

@@ -55,7 +55,23 @@ final class JournalEntries: EntryReader {
   }
 
   private static func time(ofHeading line: Span<UInt8>) -> Int64? {
-    CollectorTime.weekdayFirst(line).flatMap { line.matches(" [s=", at: $0.end) ? $0.nanoseconds : nil }
+    timestamp(of: line).flatMap { line.matches(" [s=", at: $0.end) ? $0.nanoseconds : nil }
+  }
+
+  /// The time at the start of a line, if it has a spelling of syslog or of one of journalctl's output modes.
+  static func timestamp(of line: Span<UInt8>) -> Timestamp? {
+    guard var time = Timestamp.readFixedWidth(line) ?? Timestamp.read(line) else { return nil }
+    switch time.spelling {
+    case .iso, .syslog, .monthFirst, .unix: return time
+    case .weekdayFirst:
+      // `Mon 2026-01-05 10:00:01 ACST`: the journal always names the zone, which the parser may not know.
+      guard let clock = Timestamp.readFixedWidth(line, at: 4), clock.spelling == .iso,
+        line.byte(clock.end).is(" ")
+      else { return nil }
+      time.end = line.skipping(from: clock.end + 1) { !$0.is(" ") }
+      return time
+    case .glog, .numeric, .timeOfDay: return nil
+    }
   }
 
   private func takeLine() throws(ReadingError) -> (line: [UInt8], isTerminated: Bool) {

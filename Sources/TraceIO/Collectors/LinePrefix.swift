@@ -42,15 +42,19 @@ package enum LinePrefix: CaseIterable {
     }
   }
 
+  private static func isoTime(_ line: Span<UInt8>) -> Timestamp? {
+    Timestamp.readFixedWidth(line).flatMap { $0.spelling == .iso ? $0 : nil }
+  }
+
   private static func timestamp(_ line: Span<UInt8>) -> Match? {
-    guard let time = CollectorTime.iso(line), time.end == line.count || line[time.end].isWhiteSpace else {
+    guard let time = isoTime(line), time.end == line.count || line[time.end].isWhiteSpace else {
       return nil
     }
     return Match(end: min(time.end + 1, line.count), time: time.nanoseconds)
   }
 
   private static func containerRuntime(_ line: Span<UInt8>) -> Match? {
-    guard let time = CollectorTime.iso(line) else { return nil }
+    guard let time = isoTime(line) else { return nil }
     let (isError, tag) = (line.matches(" stderr ", at: time.end), line.byte(time.end + 8))
     guard isError || line.matches(" stdout ", at: time.end), tag.is("F") || tag.is("P"),
       line.count == time.end + 9 || line.byte(time.end + 9).is(" ")
@@ -83,7 +87,7 @@ package enum LinePrefix: CaseIterable {
   }
 
   private static func labels(_ line: Span<UInt8>) -> Match? {
-    let time = CollectorTime.iso(line)
+    let time = isoTime(line)
     let start = time.map { $0.end + 1 } ?? 0
     guard line.byte(start).is("{"), line.byte(start + 1).isASCIILetter || line.matches("} ", at: start + 1)
     else { return nil }
@@ -106,9 +110,7 @@ package enum LinePrefix: CaseIterable {
   }
 
   private static func journal(_ line: Span<UInt8>) -> Match? {
-    let time =
-      CollectorTime.monthFirst(line) ?? CollectorTime.iso(line) ?? CollectorTime.weekdayFirst(line)
-      ?? CollectorTime.epoch(line)
+    let time = JournalEntries.timestamp(of: line)
     guard let end = time?.end ?? endOfUptime(line), line.byte(end).is(" ") else { return nil }
     var host = end + 1..<endOfName(line, from: end + 1)
     // `--no-hostname` leaves only the program.

@@ -11,6 +11,14 @@ extension Span<UInt8> {
     return true
   }
 
+  /// Whether the bytes begin with a text that is given in lower case.
+  func matchesIgnoringCase(_ text: StaticString) -> Bool {
+    guard text.utf8CodeUnitCount <= count else { return false }
+    for i in 0..<text.utf8CodeUnitCount
+    where (self[i].isASCIILetter ? self[i] | 0x20 : self[i]) != text.utf8Start[i] { return false }
+    return true
+  }
+
   /// The offset of the first occurrence of a character among the next `limit` bytes.
   func offset(of character: Unicode.Scalar, from start: Int = 0, limit: Int = .max) -> Int? {
     guard start < count else { return nil }
@@ -25,6 +33,13 @@ extension Span<UInt8> {
     var end = start
     while end < count, test(self[end]) { end += 1 }
     return end
+  }
+
+  /// The offset after the last byte before `end` that fails a test.
+  func skippingBack(from end: Int, while test: (UInt8) -> Bool) -> Int {
+    var start = end
+    while start > 0, test(self[start - 1]) { start -= 1 }
+    return start
   }
 
   /// The value of the decimal digits in a range; nil for anything else and on overflow.

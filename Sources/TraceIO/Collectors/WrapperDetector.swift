@@ -120,7 +120,8 @@ package struct WrapperDetector {
     switch kind {
     case .containerRuntime, .pod, .compose, .labels: return true
     case .journal:
-      return match.origin.source?.process.isEmpty == false || CollectorTime.monthFirst(line) != nil
+      let spelling = JournalEntries.timestamp(of: line)?.spelling
+      return match.origin.source?.process.isEmpty == false || spelling == .syslog || spelling == .monthFirst
     case .timestamp:
       let hasNanoseconds = match.end == 31 && line.matches("Z ", at: 29)
       return hasNanoseconds || JSONEntry.isWholeLine(line.extracting(match.end..<line.count))

@@ -53,6 +53,66 @@ import Testing
     #expect(Self.read("2031-03-02 18:05:01 CST")?.hasZone == false)
   }
 
+  private static func first(_ line: String) -> String? {
+    let bytes = Array(line.utf8)
+    return Timestamp.first(in: bytes.span).map { WallTime(nanoseconds: $0.nanoseconds).iso8601 }
+  }
+
+  private static func seconds(from start: String, to end: String) throws -> Int64? {
+    try #require(read(start)).distance(to: #require(read(end))).map { $0 / 1_000_000_000 }
+  }
+
+  @Test(
+    "The timestamp of a line is found in any spelling",
+    arguments: [
+      ("raft2031/03/22 18:05:01 INFO: a", "2031-03-22T18:05:01Z"),
+      ("[2031/03/22 19:05:01.000 +01:00] [INFO]", "2031-03-22T18:05:01Z"),
+      ("n1,03/22/2031 6:05:01 PM,text", "2031-03-22T18:05:01Z"),
+      ("03/22/31 18:05 text", "2031-03-22T18:05:00Z"),
+      ("2031-03-22T18:05:01.250_125+00:00 [a]", "2031-03-22T18:05:01.250125Z"),
+      ("Mar 22 08:05:01 pm-1 etcd[7]: a", "2000-03-22T08:05:01Z"),
+      ("I0322 18:05:01.5 2031 node.cpp:1] a", "2000-03-22T18:05:01.5Z"),
+      ("\u{1b}[90m18:05:01\u{1b}[0m INF a", "1970-01-01T18:05:01Z"),
+      ("1931969101,25,text", "2031-03-22T18:05:01Z"),
+      ("LIBRAFT   1931969101250000000 src/a.c:1 a", "2031-03-22T18:05:01.25Z"),
+      ("info 1931969101.25 a", "2031-03-22T18:05:01.25Z"),
+      (#"{"id":1831969101250,"ts":1931969101.25}"#, "2031-03-22T18:05:01.25Z"),
+      ("level=info time=1931969101250 msg=a", "2031-03-22T18:05:01.25Z"),
+    ])
+  func timestampOfLine(line: String, expected: String) {
+    #expect(Self.first(line) == expected)
+  }
+
+  @Test(
+    "IDs, indexes and addresses are not timestamps",
+    arguments: [
+      "server 1931969101250000000 became leader", "applied index=1931969101", "commit_ts=1931969101250",
+      "ID 1931969101250000000 starts", "1931969101abcdef became leader", "link 02:42:10:11:00:02 is up",
+      "peer fe80::10:20:30", "1000000001 entries", "2031-03-22 18:05", "2031-03-22 18:05:0",
+      String(repeating: "x ", count: 128) + "2031-03-22 18:05:01",
+    ])
+  func noTimestamp(line: String) {
+    #expect(Self.first(line) == nil)
+  }
+
+  @Test(
+    "Distances go the shorter way, and read both dates in the same order",
+    arguments: [
+      ("2031-03-22T18:05:01Z", "2031-03-22T19:05:03+01:00", 2), ("Dec 31 23:59:59", "Jan  1 00:00:01", 2),
+      ("0101 00:00:01", "1231 23:59:59", -2), ("Feb 28 23:59:59", "Mar  1 00:00:01", 2),
+      ("Feb 29 23:59:59", "Mar  1 00:00:01", 2), ("Feb 28 23:59:59", "Feb 29 00:00:01", 2),
+      ("23:59:59", "00:00:01", 2), ("12/11/2031 23:59:59", "13/11/2031 00:00:01", 2),
+      ("11/30/2031 23:59:59", "12/01/2031 00:00:01", 2), ("03/02/2031 23:59:59", "04/02/2031 00:00:01", 2),
+      ("12/01/2031 00:00:00", "01/02/2031 00:00:00", nil),
+      ("11/23/2031 00:00:00", "23/11/2031 00:00:00", nil),
+      ("Mar 22 18:05:01", "2031-03-22 18:05:01", nil), ("18:05:01", "Mar 22 18:05:01", nil),
+      ("2031-03-22 18:05:01", "2031-03-22T18:05:01+08:00", nil),
+      ("1700-01-01T00:00:00Z", "2200-01-01T00:00:00Z", nil),
+    ] as [(String, String, Int64?)])
+  func distance(start: String, end: String, expected: Int64?) throws {
+    #expect(try Self.seconds(from: start, to: end) == expected)
+  }
+
   @Test("Other text is no timestamp, and no prefix of a timestamp traps")
   func otherText() {
     for text in [

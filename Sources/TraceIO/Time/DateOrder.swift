@@ -1,0 +1,24 @@
+/// The order of the fields in a date such as `03/02/26`, from the most to the least preferred reading.
+enum DateOrder: CaseIterable {
+  case yearFirst, monthFirst, dayFirst
+}
+
+/// For each order of a date's fields, the days from the preferred reading to that one; nil if the order gives no date.
+///
+/// A spelling that fixes the order, such as ISO 8601, has 0 for all of them.
+struct DateReadings: Equatable {
+  var yearFirst: Int32? = 0
+  var monthFirst: Int32? = 0
+  var dayFirst: Int32? = 0
+
+  subscript(order: DateOrder) -> Int32? {
+    switch order {
+    case .yearFirst: yearFirst
+    case .monthFirst: monthFirst
+    case .dayFirst: dayFirst
+    }
+  }
+
+  /// Whether two possible orders give different days.
+  var differ: Bool { yearFirst ?? 0 != 0 || monthFirst ?? 0 != 0 || dayFirst ?? 0 != 0 }
+}
