@@ -31,6 +31,9 @@ public struct CheckResult {
 
   public var verdict: Verdict { report.verdict }
 
+  /// The steps that differ from the paper but cannot break safety; they are warnings and never change the verdict.
+  public var deviations: [ReplayDeviation] { report.deviations }
+
   /// The refused files, and the first few lines of each file that could not be read.
   public var readErrors: [ReadingError] { refusals + files.flatMap(\.errors) }
 

@@ -10,6 +10,8 @@ package struct CounterexampleTrace {
   package let dialect: SourceDialect
   package let events: [TraceEvent]
   package let isRejected: Bool
+  /// Whether `check` warns about a step that differs from the paper but cannot break safety.
+  package let hasDeviation: Bool
   /// The number of steps after the counterexample that the trace needs to show the fault.
   package private(set) var addedStepCount = 0
 
@@ -25,7 +27,8 @@ package struct CounterexampleTrace {
     self.events = events
     var checker = TraceChecker(symbols: symbols)
     for event in events { checker.consider(event, dialect: dialect) }
-    isRejected = checker.finish().verdict == .violates
+    let report = checker.finish()
+    (isRejected, hasDeviation) = (report.verdict == .violates, !report.deviations.isEmpty)
   }
 
   /// Records a run of the Raft model, with the shortest continuation that makes `check` reject it, if it needs one.
@@ -33,7 +36,7 @@ package struct CounterexampleTrace {
     let symbols = TraceSymbols()
     let trace = BehaviorTrace(behavior, of: model, symbols: symbols)
     let plain = Self(events: trace.events, dialect: BehaviorTrace.dialect, symbols: symbols)
-    guard !plain.isRejected,
+    guard !plain.isRejected, !plain.hasDeviation,
       let steps = Self.continuation(of: trace, from: behavior.lastState, model, symbols)
     else {
       self = plain

@@ -102,6 +102,13 @@ struct PendingAppend {
     return index >= conflict
   }
 
+  /// Whether the request must be rejected because the log conflicts with the leader's at or before an index.
+  ///
+  /// Raft §5.4.3: the leader has every committed entry, so the entries from there on are not committed.
+  func refutesEntries(from index: LogIndex, in log: ReplayedLog) -> Bool {
+    isAcceptable == false && index >= previous && log.last.map { $0 >= previous } ?? false
+  }
+
   /// The log when it ends at an index within the request.
   func log(endingAt index: LogIndex) -> ReplayedLog {
     var log = accepted

@@ -4,6 +4,7 @@ import TraceCore
 struct ReplayFindings {
   private var refutations: [Refutation] = []
   private var refutationCount = 0
+  private var deviations = DeviationTally()
   private var replayedEvents = 0
   private(set) var facts = 0
   /// The line of the last refutation: what else fails there belongs to it.
@@ -14,27 +15,32 @@ struct ReplayFindings {
   /// Counts a requirement that was put to the test.
   mutating func tested() { facts += 1 }
 
-  /// Refutes a line.
+  /// Records the rules that a line breaks: harmless ones as deviations, and the others as a refutation.
   ///
   /// What else fails in a line that is refuted already becomes a further near miss.
   mutating func refute(
-    _ line: ReplayLine, _ shown: Statement, _ nearMisses: [NearMiss], because causes: [Witness?] = []
+    _ line: ReplayLine, _ shown: Statement, _ misses: [NearMiss], because causes: [Witness?] = []
   ) {
     let event = line.event
+    func refutation(_ nearMisses: [NearMiss]) -> Refutation {
+      Refutation(
+        group: event.group, server: event.server, position: event.position, shown: shown,
+        nearMisses: nearMisses, causes: Self.ordered(causes.compactMap { $0 }, event))
+    }
+    for miss in misses where miss.isHarmless { deviations.add(miss, at: event) { refutation([miss]) } }
+    let nearMisses = misses.filter { !$0.isHarmless }
+    if nearMisses.isEmpty { return }
     if lastRefuted == event.position, let last = refutations.indices.last,
       refutations[last].server == event.server
     {
-      let known = refutations[last].nearMisses.map(\.requirement)
-      refutations[last].nearMisses += nearMisses.filter { !known.contains($0.requirement) }
+      let known = refutations[last].nearMisses.map(\.rule)
+      refutations[last].nearMisses += nearMisses.filter { !known.contains($0.rule) }
       return
     }
     lastRefuted = event.position
     refutationCount += 1
     guard refutations.count < ConformanceResult.refutationMaximum else { return }
-    refutations.append(
-      Refutation(
-        group: event.group, server: event.server, position: event.position, shown: shown,
-        nearMisses: nearMisses, causes: Self.ordered(causes.compactMap { $0 }, event)))
+    refutations.append(refutation(nearMisses))
   }
 
   /// Lines once each, and not the refuted line itself.
@@ -54,6 +60,7 @@ struct ReplayFindings {
     result.facts = facts
     result.refutations = refutations
     result.refutationCount = refutationCount
+    result.deviations = deviations.deviations()
     return result
   }
 }

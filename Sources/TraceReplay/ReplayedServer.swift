@@ -51,7 +51,7 @@ struct ReplayedServer {
   /// The highest term that the server was told since a line showed its own; it may have followed, or not.
   var toldTerm = Term.zero
   /// A term that a message brought and that must show in the next line, with the server's own before it.
-  var adopted: (term: Term, from: Term)?
+  var adopted: Adoption?
   var pending: PendingAppend?
   var pendingSnapshot: Snapshot?
   /// Whether the last message may have changed the log in a way that it does not show, or came before the first line.
@@ -88,6 +88,23 @@ struct ReplayedServer {
     following = ReplayedFollowing()
     if commitIndex == nil { commitMayBeOld = true }
     lines.vote = nil
+  }
+
+  /// What belongs to the current term.
+  var termState: TermState {
+    TermState(
+      term: term, vote: vote, voteLine: lines.vote, role: role, election: election, leadership: leadership,
+      following: following)
+  }
+
+  /// Returns to a term that the server has not left after all.
+  mutating func resume(_ state: TermState) {
+    (term, vote, lines.vote, role) = (state.term, state.vote, state.voteLine, state.role)
+    (election, leadership, following) = (state.election, state.leadership, state.following)
+    if state.isBlurred {
+      isToldVaguely = true
+      log.forget(behind: commitFloor)
+    }
   }
 
   /// Loses sight of the term, and with it of all that belongs to a term.

@@ -14,10 +14,10 @@ struct CounterexampleOutput {
     try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
   }
 
-  /// The commands to suggest; `check` only if it rejects the trace.
+  /// The commands to suggest; `check` only if it reports the fault.
   var nextCommands: [[String]] {
     guard path != "-" else { return [] }
     let render = ["raft-trace", "render", "-o", "counterexample.svg", path]
-    return trace.isRejected ? [["raft-trace", "check", path], render] : [render]
+    return trace.isRejected || trace.hasDeviation ? [["raft-trace", "check", path], render] : [render]
   }
 }

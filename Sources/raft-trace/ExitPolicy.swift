@@ -7,7 +7,8 @@ struct ExitPolicy {
 
   func status(of result: CheckResult) -> ExitStatus {
     let status = ExitStatus(result.report, hasBadInput: !result.wasReadToEnd, isStrict: isStrict)
-    let failsByWarning = failsOnWarning && !result.diagnosis.warnings.isEmpty && status != .malformedInput
+    let hasWarnings = !result.diagnosis.warnings.isEmpty || !result.deviations.isEmpty
+    let failsByWarning = failsOnWarning && hasWarnings && status != .malformedInput
     return failsByWarning ? .violates : status
   }
 }

@@ -59,7 +59,14 @@ struct CodeTests {
   @Test("A requirement of the replay stands in the documentation", arguments: ReplayRule.all)
   func requirementRow(_ requirement: ReplayRule) throws {
     let step = "[\(requirement.stepName)](../\(requirement.stepFile))"
-    let row = "| `\(requirement.name)` | \(step) | \(requirement.formula) | \(requirement.reference) |"
+    let consequences = [
+      requirement.harm.map { "**Violation.** \($0)" },
+      requirement.harmlessness.map { "**Deviation.** \($0)" },
+      requirement.dialectParameter.map { "Dialect: `\($0)`." },
+    ].compactMap { $0 }.joined(separator: " ")
+    #expect(requirement.harm != nil || requirement.harmlessness != nil)
+    let row =
+      "| `\(requirement.name)` | \(step) | \(requirement.formula) | \(requirement.reference) | \(consequences) |"
     #expect(try PackageFile.text("Documentation/Properties.md").contains("\n\(row)\n"), "\(row)")
   }
 

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Reports on nextIndex and matchIndex")
 struct ProgressReportTests {
-  @Test("The cause is the leader's index, and the report says if that alone is safe")
+  @Test("The report states the leader's index, and that it cannot break safety")
   func cause() throws {
     let lines = [
       #"{"format":"raft-trace","version":2,"dialect":{"isComplete":true}}"#,
@@ -12,8 +12,8 @@ struct ProgressReportTests {
     ]
     let write = "printf '%s\\n' " + lines.map { "'\($0)'" }.joined(separator: " ") + " > t.ndjson"
     let outcome = try Sandbox().run("\(write); raft-trace check t.ndjson")
-    #expect(outcome.status == 1)
-    #expect(outcome.output.contains("Cause: a's nextIndex for b is 2, which Raft does not allow here."))
-    #expect(outcome.output.contains("This alone does not break safety"))
+    #expect(outcome.status == 0)
+    #expect(outcome.output.contains("a's nextIndex for b is 2; expected more than index 2."))
+    #expect(outcome.output.contains("This cannot break safety."))
   }
 }

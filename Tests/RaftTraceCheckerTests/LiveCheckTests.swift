@@ -77,6 +77,7 @@ private final class Watch {
     case .withdrawal(let violation): "withdrawn: \(violation.property.rawValue)"
     case .refutation(let refutation): "refuted: \(refutation.position.line)"
     case .warning(let warning): "warning: \(warning.name.rawValue)"
+    case .deviation(let deviation): "deviation: \(deviation.rule.name)"
     case .limitReached(let property): "limit: \(property?.rawValue ?? "replay")"
     }
   }

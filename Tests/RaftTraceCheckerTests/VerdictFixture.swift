@@ -51,6 +51,6 @@ extension CheckReport {
 
   /// The requirements that failed at the first line that the replay rejects.
   var failedRequirements: [ReplayRequirement] {
-    conformance?.refutations.first?.nearMisses.map(\.requirement) ?? []
+    conformance?.departures.first?.nearMisses.map(\.requirement) ?? []
   }
 }

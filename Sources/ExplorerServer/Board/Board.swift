@@ -60,7 +60,8 @@ struct Board {
       isViolated
       ? trace.check(layers: [.facts]) : RecordedTrace().check(symbols: trace.symbols)
     (self.trace, self.report) = (trace, report)
-    escapesCheck = isViolated && report.verdict != .violates && trace.check().verdict != .violates
+    let replayed = isViolated && report.verdict != .violates ? trace.check() : nil
+    escapesCheck = replayed.map { $0.verdict != .violates && $0.deviations.isEmpty } ?? false
     properties = statuses.map { status in
       guard let step = status.violation?.step else { return (status, []) }
       let name = status.summary.name

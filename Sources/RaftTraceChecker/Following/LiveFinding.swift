@@ -8,6 +8,8 @@ package enum LiveFinding: Sendable {
   /// An event that no step of Raft explains.
   case refutation(Refutation)
   case warning(ClusterWarning)
+  /// The first lines that deviate from a rule.
+  case deviation(ReplayDeviation)
   /// An earlier violation or suspicion that later lines have explained.
   case withdrawal(Violation)
   /// Further violations of a property are counted but not kept; nil stands for the replay.

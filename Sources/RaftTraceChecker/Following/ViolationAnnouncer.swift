@@ -1,6 +1,6 @@
 import TraceFormat
 
-/// Picks the violations of a growing trace that were not reported before.
+/// Picks the violations and deviations of a growing trace that were not reported before.
 struct ViolationAnnouncer {
   private struct Announced {
     var violation: Violation
@@ -9,6 +9,7 @@ struct ViolationAnnouncer {
 
   private var announced: [Announced] = []
   private var refutedLines: Set<SourcePosition> = []
+  private var deviatedRules: Set<ReplayRule> = []
   private var exhausted: Set<PropertyName?> = []
 
   /// What a report of the lines so far adds to the earlier ones.
@@ -35,6 +36,7 @@ struct ViolationAnnouncer {
     let withdrawn = missing.filter { !full.contains(announced[$0].violation.property) }
     news += withdrawn.map { .withdrawal(announced[$0].violation) }
     for i in withdrawn.reversed() { announced.remove(at: i) }
+    news += report.deviations.filter { deviatedRules.insert($0.rule).inserted }.map { .deviation($0) }
     return news + full.filter { exhausted.insert($0).inserted }.map { .limitReached($0) }
   }
 

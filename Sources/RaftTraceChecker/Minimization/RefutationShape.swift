@@ -31,7 +31,7 @@ struct RefutationShape: Hashable {
   }
 
   /// Whether a trace may need its volatile state to show this.
-  var needsVolatileState: Bool { rule?.isExtended ?? false }
+  var needsVolatileState: Bool { rule?.needsVolatileState ?? false }
 
   private static func difference(_ miss: NearMiss?) -> Difference {
     switch (miss?.expected, miss?.found) {

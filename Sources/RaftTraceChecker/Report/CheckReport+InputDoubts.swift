@@ -17,6 +17,7 @@ extension CheckReport {
 
   /// Takes back the violations that depend on an unknown order, and a `conforms` that rests on unread lines.
   mutating func limit(by doubts: InputDoubts) {
+    if !doubts.unorderedFiles.isEmpty { conformance?.deviations = [] }
     if let file = doubts.unorderedFiles.first, verdict == .violates {
       withdrawOrderDependentViolations()
       reservation = .unknownOrder(file: file)

@@ -50,6 +50,9 @@ public struct CheckReport: Sendable {
     self.conformance = conformance
   }
 
+  /// The steps that differ from the paper but cannot break safety.
+  public var deviations: [ReplayDeviation] { conformance?.deviations ?? [] }
+
   /// The layers that were asked for, in the order of `CheckLayer`.
   public var layers: [CheckLayer] {
     (properties.isEmpty ? [] : [.facts]) + (conformance == nil ? [] : [.conformance])

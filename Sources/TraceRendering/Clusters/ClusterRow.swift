@@ -46,7 +46,7 @@ package struct ClusterRow: Sendable {
       case .violates: .violates
       case _ where !result.wasReadToEnd: .error
       case .inconclusive: .inconclusive
-      case .conforms: worst == nil ? .conforms : .warned
+      case .conforms: worst == nil && result.deviations.isEmpty ? .conforms : .warned
       }
     if standing == .error {
       let stopped = result.files.first { !$0.wasReadToEnd }?.errors.last
@@ -85,9 +85,15 @@ package struct ClusterRow: Sendable {
     }
     let report = result.report
     let reason = InconclusiveReason(report, context: context)?.clause
+    let reservation = reason.map { "; no verdict: \($0)" } ?? ""
     if let warning = result.diagnosis.warnings.first {
-      let title = StatisticsSentences(context).title(warning)
-      return (warning.name.rawValue, title + (reason.map { "; no verdict: \($0)" } ?? ""))
+      let deviations = DeviationSentences.summary(of: report).map { "; \($0)" } ?? ""
+      return (warning.name.rawValue, StatisticsSentences(context).title(warning) + reservation + deviations)
+    }
+    if let words = DeviationSentences.all(in: report, sentences).first {
+      let line = words.deviation.lines[0]
+      let place = LinePlaces(result.symbols).location(line.position, isNamed: true)
+      return (words.name, "deviation at \(place): \(words.sentence(line))\(reservation)")
     }
     if let reason { return (nil, reason) }
     guard !report.properties.isEmpty else { return (nil, "the replay found no wrong step") }

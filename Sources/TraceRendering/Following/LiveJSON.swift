@@ -49,6 +49,8 @@ package enum LiveJSON {
       }
     case .warning(let warning):
       line("warning") { $0.object("warning") { DiagnosisJSON(report.context).write(warning, to: &$0) } }
+    case .deviation(let deviation):
+      line("deviation") { $0.object("deviation") { report.write(deviation, to: &$0) } }
     case .withdrawal(let violation):
       line("withdrawal") {
         $0.member("says", LiveFinding.withdrawalSentence)

@@ -50,6 +50,11 @@ package struct LiveText {
         words: StatisticsSentences(context), rows: rows, room: options.isDetailed ? .unlimited : ScreenRoom(),
         namesGroups: report.groups > 1
       ).write([warning], to: &page)
+    case .deviation(let deviation):
+      let words = DeviationSentences(
+        deviation: deviation, sentences: sentences, namesGroups: report.groups > 1)
+      DeviationList(deviations: [words], rows: rows, room: options.isDetailed ? .unlimited : ScreenRoom())
+        .write(atMost: 1, to: &page)
     case .withdrawal(let violation):
       writeHeading(TextSpan("WITHDRAWN", .remark), violation, to: &page)
       page.flow([TextSpan(LiveFinding.withdrawalSentence)], indent: 2)

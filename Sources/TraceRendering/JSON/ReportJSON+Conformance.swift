@@ -45,12 +45,23 @@ extension ReportJSON {
     writer.endObject()
   }
 
+  /// Writes the members of a deviation.
+  func write(_ deviation: ReplayDeviation, to writer: inout JSONWriter) {
+    let words = DeviationSentences(deviation: deviation, sentences: sentences, namesGroups: false)
+    writer.member("name", words.name)
+    writer.member("says", words.title)
+    writer.member("reason", words.reason)
+    if let dialect = deviation.dialect { writer.member("dialect", dialect) }
+    writer.member("count", deviation.count)
+    writer.array("lines") { list in for line in deviation.lines { write(line, to: &list) } }
+  }
+
   private func write(_ refutation: Refutation, to writer: inout JSONWriter) {
     writer.beginObject()
     writer.member("group", context.symbols[refutation.group])
     writer.member("server", names[refutation.server])
     writeMembers(of: refutation.position, to: &writer)
-    writer.member("says", sentences.sentence(refutation.shown, of: refutation.server))
+    writer.member("says", sentences.wrongStep(of: refutation))
     writer.key("nearest")
     writer.beginArray()
     for nearMiss in refutation.nearMisses { write(nearMiss, to: &writer) }

@@ -40,6 +40,11 @@ public struct ReportJSON {
     writeConformance(to: &writer)
     writeViolations(to: &writer)
     DiagnosisJSON(context).write(context.diagnosis(of: report), to: &writer)
+    if !report.deviations.isEmpty {
+      writer.array("deviations") { list in
+        for deviation in report.deviations { list.object { write(deviation, to: &$0) } }
+      }
+    }
     writeFiles(to: &writer)
     writer.endObject()
   }

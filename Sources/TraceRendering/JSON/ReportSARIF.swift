@@ -3,7 +3,7 @@ import TraceFormat
 
 /// The report as SARIF 2.1.0 (OASIS), which code hosts and editors show beside the lines of a file.
 ///
-/// Each violation is a result at the first wrong line, with the lines of its proof as a code flow. Each warning is a result
+/// Each violation is a result at the first wrong line, with the lines of its proof as a code flow. Each warning and deviation is a result
 /// too, and so is an inconclusive verdict, because a run without results is shown as a pass. A property that was not
 /// observable has no line, so it is a notification of the run.
 public struct ReportSARIF {
@@ -29,6 +29,7 @@ public struct ReportSARIF {
     var rules = report.properties.map(\.name.rawValue)
     if report.conformance != nil { rules.append(ConformanceDescription.name) }
     rules += warnings.map(\.name.rawValue).uniqued
+    rules += report.deviations.map(\.rule.name).uniqued
     if inconclusiveReason != nil { rules.append(Self.inconclusiveRule) }
     self.rules = rules
     sentences = Sentences(symbols: context.symbols)
@@ -59,6 +60,9 @@ public struct ReportSARIF {
       if let inconclusiveReason { results.object { write(inconclusiveReason, to: &$0) } }
       for violation in violations { results.object { write(violation, to: &$0) } }
       for warning in warnings { results.object { write(warning, to: &$0) } }
+      for deviation in DeviationSentences.all(in: report, sentences) {
+        results.object { write(deviation, to: &$0) }
+      }
     }
     run.object("properties") { properties in
       properties.member("verdict", report.verdict.rawValue)
@@ -78,6 +82,9 @@ public struct ReportSARIF {
     for name in warnings.map(\.name).uniqued {
       let words = WarningWords(name)
       writeRule(name.rawValue, words.summary, "\(words.meaning) \(words.causes) \(words.remedy)", to: &writer)
+    }
+    for rule in report.deviations.map(\.rule).uniqued {
+      writeRule(rule.name, "\(rule.sentence) (\(rule.reference))", rule.harmlessness ?? "", to: &writer)
     }
     if inconclusiveReason != nil {
       writeRule(
@@ -153,6 +160,20 @@ public struct ReportSARIF {
     result.array("locations") { locations in locations.object { write(first, to: &$0) } }
     result.array("relatedLocations") { locations in
       for line in warning.evidence where line != first { locations.object { write(line, to: &$0) } }
+    }
+  }
+
+  private func write(_ words: DeviationSentences, to result: inout JSONWriter) {
+    let lines = words.deviation.lines
+    result.member("ruleId", words.name)
+    if let index = rules.firstIndex(of: words.name) { result.member("ruleIndex", index) }
+    result.member("level", context.failsOnWarning ? "error" : "warning")
+    let text = ["\(words.title): \(words.sentence(lines[0])).", words.reason, words.advice]
+    result.object("message") { $0.member("text", text.compactMap { $0 }.joined(separator: " ")) }
+    result.member("occurrenceCount", words.deviation.count)
+    result.array("locations") { locations in locations.object { write(lines[0].position, to: &$0) } }
+    result.array("relatedLocations") { locations in
+      for line in lines.dropFirst() { locations.object { write(line.position, to: &$0) } }
     }
   }
 

@@ -40,6 +40,7 @@ struct StoryMarks: Sendable {
       markConsequences(of: story, words, lines)
     }
     if includesWarnings || !isViolation { mark(result.diagnosis.warnings, words, lines) }
+    if !isViolation { warnings += DeviationSentences.summary(of: result.report).map { [$0] } ?? [] }
     let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
     for (number, place) in zip(1..., cited) { all[place].number = number }
   }

@@ -6,7 +6,10 @@ package struct CounterexampleNote {
 
   /// Nil if the trace is exactly the counterexample and shows its fault.
   package init?(_ trace: CounterexampleTrace) {
-    if !trace.isRejected {
+    if !trace.isRejected, trace.hasDeviation {
+      text =
+        "This fault cannot break safety by itself, so check reports it as a deviation, which is a warning."
+    } else if !trace.isRejected {
       text =
         "A trace cannot show this fault: a correct server could have written the same events. "
         + "Only the model's complete state shows it."

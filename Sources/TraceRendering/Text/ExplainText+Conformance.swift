@@ -34,7 +34,8 @@ extension ExplainText {
     let follower = rule.formula.contains("(j)") ? " j is a follower," : ""
     page.flow(
       [TextSpan("i is the server,\(follower) and ′ marks a value after the step.", .remark)], indent: 2)
-    if let caveat = rule.caveat { page.flow([TextSpan(caveat)], indent: 2) }
+    page.blank()
+    writeConsequences(of: rule, to: &page)
     page.blank()
     for file in rule.sourceFiles {
       page.flow([TextSpan("Checked in", .heading), TextSpan(file, .location)])
@@ -55,6 +56,18 @@ extension ExplainText {
         TextSpan(rule.stepFile, .location),
       ], hanging: 2)
     return page.text(options.colour)
+  }
+
+  /// Says whether breaking the rule is a violation or a deviation, and why.
+  private func writeConsequences(of rule: ReplayRule, to page: inout TextPage) {
+    if let harm = rule.harm { page.flow([TextSpan("Violation:", .heading), TextSpan(harm)], hanging: 2) }
+    guard let harmlessness = rule.harmlessness else { return }
+    let dialect = rule.dialectParameter.map { "See also --dialect \($0)=true." }
+    page.flow(
+      [
+        TextSpan("Deviation:", .heading), TextSpan(harmlessness),
+        TextSpan("This cannot break safety, so it is a warning."), TextSpan(dialect ?? ""),
+      ], hanging: 2)
   }
 
   private func writeRequirements(to page: inout TextPage) {

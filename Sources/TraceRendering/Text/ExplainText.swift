@@ -28,7 +28,6 @@ public struct ExplainText {
     switch topic {
     case .property(let name): text(TraceChecker.description(of: name))
     case .conformance: conformance
-    case .requirement(let requirement): text(requirement)
     case .rule(let rule): text(rule: rule)
     case .other(let explanation): text(explanation)
     }

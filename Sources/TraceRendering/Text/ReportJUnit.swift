@@ -79,7 +79,7 @@ public struct ReportJUnit {
     return testCase
   }
 
-  /// One case for all warnings, which fails only if the context asks for that.
+  /// One case for all warnings and deviations, which fails only if the context asks for that.
   private var warnings: TestCase {
     let (warnings, words) = (context.diagnosis(of: report).warnings, StatisticsSentences(context))
     let lines = warnings.flatMap { warning in
@@ -88,9 +88,12 @@ public struct ReportJUnit {
           (finding.line.map { "\(sentences.location($0)): " } ?? "") + words.sentence(finding)
         }
     }
-    var testCase = TestCase(name: "Warnings", assertions: WarningName.allCases.count, output: lines)
-    if context.failsOnWarning, let first = warnings.first {
-      testCase.outcome = ("failure", words.title(first), lines)
+    let deviations = DeviationSentences.all(in: report, sentences)
+    var testCase = TestCase(
+      name: "Warnings", assertions: WarningName.allCases.count, output: lines + deviations.flatMap(\.lines))
+    if context.failsOnWarning, let title = warnings.first.map({ words.title($0) }) ?? deviations.first?.title
+    {
+      testCase.outcome = ("failure", title, testCase.output)
     }
     return testCase
   }

@@ -29,7 +29,7 @@ public struct ReportMarkdown {
     if let cause = diagnosis.story.flatMap(words.cause) {
       lines = ["**\(cause.label)** \(MarkdownText.escaped(cause.text))", ""] + lines
     }
-    lines += words.markdown(diagnosis.warnings)
+    lines += words.markdown(diagnosis.warnings) + deviations
     if let diagram { lines += ["```mermaid", diagram.mermaid().trimmingNewline, "```", ""] }
     lines += report.verdict == .violates ? folded(whole) : whole
     return (heading(violations.first) + lines).joined(separator: "\n") + "\n"
@@ -71,6 +71,18 @@ public struct ReportMarkdown {
     let rest = violation.witnesses.count - shown.count
     if rest > 0 { lines += ["and \(Numerals.count(rest, "more line"))", ""] }
     return lines
+  }
+
+  private var deviations: [String] {
+    let items = DeviationSentences.all(in: report, sentences).flatMap { words -> [String] in
+      let lines = words.deviation.lines.map {
+        "\(MarkdownText.escaped(words.sentence($0))) (\(MarkdownText.code(sentences.location($0.position))))"
+      }
+      let remarks = [words.remainder(after: lines.count), words.reason, words.advice].compactMap { $0 }
+      return ["- **warning:** \(MarkdownText.escaped(words.title)) (`\(words.name)`)"]
+        + (lines + remarks.map(MarkdownText.escaped)).map { "  - \($0)" }
+    }
+    return items.isEmpty ? [] : items + [""]
   }
 
   private var whole: [String] {

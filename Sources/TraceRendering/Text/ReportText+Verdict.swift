@@ -6,8 +6,12 @@ extension ReportText {
   func writeConformity(to page: inout TextPage) {
     let cut = context.unfinishedCount
     let extent = cut > 0 ? "in the part that was read " : ""
+    let exception = DeviationSentences.summary(of: report).map { ", apart from \($0)" } ?? ""
     page.flow(
-      [TextSpan("CONFORMS", .held), TextSpan("\(extent)– nothing in the trace contradicts \(scope)")],
+      [
+        TextSpan("CONFORMS", .held),
+        TextSpan("\(extent)– nothing in the trace contradicts \(scope)\(exception)"),
+      ],
       hanging: 4)
     if report.count(.notObservable) > 0 {
       page.flow(

@@ -105,7 +105,18 @@ package struct ViewerTrace {
     json.member("summary", lines(screen.writeSummary).joined(separator: "\n"))
     json.member(
       "notices",
-      screen.qualifications + omissions + lines(screen.writeUnread) + lines(screen.writeStatedVerdict))
+      screen.qualifications + deviations + omissions + lines(screen.writeUnread)
+        + lines(screen.writeStatedVerdict))
+  }
+
+  private var deviations: [String] {
+    let sentences = Sentences(symbols: context.symbols)
+    return DeviationSentences.all(in: report, sentences).map { words in
+      let first = words.deviation.lines[0]
+      let line = "\(sentences.location(first.position)): \(words.sentence(first))."
+      return ["Warning: \(words.title) [\(words.name)].", line, words.reason, words.advice].compactMap { $0 }
+        .joined(separator: " ")
+    }
   }
 
   private var omissions: [String] {

@@ -3,8 +3,8 @@ package import TraceCore
 /// The replay of sources that log only some of their steps, such as server logs.
 ///
 /// It follows each server's term, role and vote, and allows any steps between two lines except those that the program always
-/// logs. A line that needs such a step is a refutation if the input is whole. Otherwise the step's line may have been lost,
-/// and the line is only listed as unexplained. What is impossible whatever lines are missing is left to the properties.
+/// logs. A line that needs such a step is a refutation or a deviation if the input is whole. Otherwise the step's line may have
+/// been lost, and the line is only listed as unexplained. What is impossible whatever lines are missing is left to the properties.
 package struct PartialReplay {
   private let symbols: TraceSymbols
   private var servers: [PartialServer] = []
@@ -12,6 +12,7 @@ package struct PartialReplay {
   private var facts = 0
   private var refuted = Rejections()
   private var unexplained = Rejections()
+  private var deviations = DeviationTally()
   /// The inputs with a line that could not be read, which are not whole whatever their dialect says.
   private var inputsWithGaps: Set<Int> = []
 
@@ -32,9 +33,10 @@ package struct PartialReplay {
     summary.loggedSteps.formUnion(event.alwaysLogs)
     if !summary.showsReplication { summary.showsReplication = event.isReplication }
     while servers.count <= slot { servers.append(PartialServer()) }
-    var check = LineCheck(symbols: symbols, divergences: dialect.divergences)
+    var check = LineCheck(
+      symbols: symbols, divergences: dialect.divergences, isWhole: isWhole(dialect, input))
     servers[slot].replay(event, &check)
-    record(check, event, dialect, input)
+    record(check, event)
   }
 
   /// Takes in a diagnostic that shows no state.
@@ -48,10 +50,11 @@ package struct PartialReplay {
     guard case .troubleReported(let report) = event.kind, report.trouble == .secondVote,
       let candidate = report.peer.value, let slot, slot < servers.count
     else { return nil }
-    var check = LineCheck(symbols: symbols, divergences: dialect.divergences)
+    var check = LineCheck(
+      symbols: symbols, divergences: dialect.divergences, isWhole: isWhole(dialect, input))
     let term = servers[slot].answerLastRequest(of: candidate, event, &check)
-    record(check, event, dialect, input)
-    guard let term, isWhole(dialect, input) else { return nil }
+    record(check, event)
+    guard let term, check.isWhole else { return nil }
     var vote = event
     vote.kind = .voteDecided(
       VoteDecision(
@@ -72,6 +75,7 @@ package struct PartialReplay {
     conformance.refutations = Array(
       (conformance.refutations + refutations).prefix(ConformanceResult.refutationMaximum))
     conformance.refutationCount += count
+    conformance.deviations += deviations.deviations(excluding: symbols.isDoubtful)
     conformance.status =
       conformance.refutationCount > 0
       ? .violates : conformance.facts > 0 && partial.unexplainedCount == 0 ? .conforms : .inconclusive
@@ -82,16 +86,24 @@ package struct PartialReplay {
     dialect.coverage == .whole && !inputsWithGaps.contains(input)
   }
 
-  private mutating func record(
-    _ check: LineCheck, _ event: TraceEvent, _ dialect: SourceDialect, _ input: Int
-  ) {
+  private mutating func record(_ check: LineCheck, _ event: TraceEvent) {
     facts += check.facts
+    for var deviation in check.deviations {
+      // The dialect parameters apply to complete traces only.
+      deviation.nearMiss.dialectParameter = nil
+      deviations.add(deviation.nearMiss, at: event) { Self.refutation(deviation, of: event) }
+    }
     guard let rejection = check.rejection else { return }
+    let refutation = Self.refutation(rejection, of: event)
+    if check.isWhole { refuted.add(refutation) } else { unexplained.add(refutation) }
+  }
+
+  private static func refutation(_ rejection: LineCheck.Rejection, of event: TraceEvent) -> Refutation {
     var refutation = Refutation(
       group: event.group, server: event.server, position: event.position, shown: rejection.shown,
       nearMisses: [rejection.nearMiss], causes: rejection.causes.filter { $0.position != event.position })
     refutation.missingStep = rejection.step
-    if isWhole(dialect, input) { refuted.add(refutation) } else { unexplained.add(refutation) }
+    return refutation
   }
 }
 

@@ -74,7 +74,7 @@ extension PartialServer {
     guard known.value == .candidate else { return }
     reject(
       .followsLeader(leader, shown),
-      NearMiss(.candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate)),
+      NearMiss(of: .candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate)),
       lacking: MissingStep(.becomeFollower, term: shown), because: [known.witness], &check)
   }
 
@@ -85,7 +85,7 @@ extension PartialServer {
       !check.divergences.contains(.rollsBackAtStepDown)
     else { return }
     reject(
-      .truncated(from: index), NearMiss(.leaderKeepsLog), lacking: MissingStep(.becomeFollower),
+      .truncated(from: index), NearMiss(of: .leaderKeepsLog), lacking: MissingStep(.becomeFollower),
       because: [known.witness], &check)
   }
 
@@ -96,7 +96,7 @@ extension PartialServer {
     check.facts += 1
     reject(
       .sent(message),
-      NearMiss(.senderIsLeader, expected: .role(.leader), found: role.map { .role($0.value) }),
+      NearMiss(of: .senderIsLeader, expected: .role(.leader), found: role.map { .role($0.value) }),
       lacking: MissingStep(.becomeLeader, term: message.term.value), because: [start], &check)
   }
 
@@ -122,7 +122,7 @@ extension PartialServer {
       if Self.isOutsideElection(known) {
         reject(
           .sent(message),
-          NearMiss(.senderIsCandidate, expected: .role(.candidate), found: .role(known.value)),
+          NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(known.value)),
           lacking: missingCampaign(in: message.term.value), because: [known.witness], &check)
       }
     }
@@ -141,7 +141,7 @@ extension PartialServer {
     if case .becameLeader(let led) = known.witness.statement { leadsAgain = event.termAfter ?? led > led }
     guard leadsAgain || Self.isOutsideElection(known) else { return }
     reject(
-      shown, NearMiss(.leaderWasCandidate, expected: .role(.candidate), found: .role(known.value)),
+      shown, NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(known.value)),
       lacking: missingCampaign(in: event.termAfter), because: [known.witness], &check)
   }
 
@@ -168,7 +168,7 @@ extension PartialServer {
     reject(
       shown,
       NearMiss(
-        .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
+        of: .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
         found: .servers(voters.filter(hasVoted))),
       lacking: MissingStep(.voteResponse, term: election.value),
       because: [configuration.witness, election.witness] + counted, &check)
@@ -179,7 +179,7 @@ extension PartialServer {
     check.facts += 1
     guard known.value != .leader else { return }
     reject(
-      shown, NearMiss(.senderIsLeader, expected: .role(.leader), found: .role(known.value)),
+      shown, NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(known.value)),
       lacking: MissingStep(.becomeLeader, term: shownTerm), because: [known.witness], &check)
   }
 
@@ -188,7 +188,8 @@ extension PartialServer {
     check.facts += 1
     guard known.value == .leader else { return }
     reject(
-      shown, NearMiss(.campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader)),
+      shown,
+      NearMiss(of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader)),
       lacking: MissingStep(.becomeFollower), because: [known.witness], &check)
   }
 }

@@ -53,10 +53,17 @@ struct PartialServer {
     _ shown: Statement, _ nearMiss: NearMiss, lacking step: MissingStep, because causes: [Witness],
     _ check: inout LineCheck
   ) {
-    if check.rejection == nil { check.rejection = (shown, nearMiss, step, causes) }
+    let rejection = (shown, nearMiss, step, causes)
+    let isDeviation = check.isWhole && nearMiss.isHarmless
+    if isDeviation {
+      check.deviations.append(rejection)
+    } else if check.rejection == nil {
+      check.rejection = rejection
+    }
     term?.logged = LoggedSteps()
     vote?.logged = LoggedSteps()
-    (role, election, startWithoutLeadership) = (nil, nil, nil)
+    // No line is missing at a deviation, so the role is still known and can expose a later violation.
+    if !isDeviation { (role, election, startWithoutLeadership) = (nil, nil, nil) }
   }
 
   func fact<Value>(_ value: Value, _ statement: Statement, _ event: TraceEvent) -> Fact<Value> {
@@ -100,10 +107,16 @@ struct PartialServer {
 struct LineCheck {
   let symbols: TraceSymbols
   let divergences: DivergenceSet
+  /// Whether no line of the input is missing.
+  let isWhole: Bool
   /// The number of requirements that were tested.
   var facts = 0
-  /// The first requirement that failed.
-  var rejection: (shown: Statement, nearMiss: NearMiss, step: MissingStep, causes: [Witness])?
+  /// The first requirement that failed, other than a deviation.
+  var rejection: Rejection?
+  /// The harmless failures in a whole input.
+  var deviations: [Rejection] = []
+
+  typealias Rejection = (shown: Statement, nearMiss: NearMiss, step: MissingStep, causes: [Witness])
 
   func areOne(_ a: ServerID, _ b: ServerID) -> Bool { symbols.canonical(a) == symbols.canonical(b) }
 

@@ -14,7 +14,7 @@ extension PartialServer {
     }
     if shown < known.value {
       reject(
-        .inTerm(shown), NearMiss(.termDoesNotFall, expected: .term(known.value), found: .term(shown)),
+        .inTerm(shown), NearMiss(of: .termDoesNotFall, expected: .term(known.value), found: .term(shown)),
         lacking: MissingStep(.restart), because: [known.witness], &check)
     } else if known.logged.contains(.termChange) {
       checkRise(from: known, to: shown, event, &check)
@@ -41,12 +41,16 @@ extension PartialServer {
       guard shown != known.value.next else { return }
       reject(
         .becameCandidate(shown),
-        NearMiss(.candidateRaisesTerm, expected: .term(known.value.next), found: .term(shown)),
+        NearMiss(of: .candidateRaisesTerm, expected: .term(known.value.next), found: .term(shown)).harmless(),
         lacking: MissingStep(.termChange, term: Term(shown.rawValue - 1)), because: [known.witness], &check)
     default:
       let campaigned = event.shownRole == .leader || event.shownRole == .candidate || event.requestsVotes
+      let keepsRole = role.map {
+        [.leader, .candidate].contains($0.value) && $0.logged.contains(.becomeFollower)
+      }
+      let miss = NearMiss(of: .termIsExplained, expected: .term(known.value), found: .term(shown))
       reject(
-        .inTerm(shown), NearMiss(.termIsExplained, expected: .term(known.value), found: .term(shown)),
+        .inTerm(shown), miss.harmless(if: !campaigned && keepsRole != true),
         lacking: MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown),
         because: [known.witness], &check)
     }

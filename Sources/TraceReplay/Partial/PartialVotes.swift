@@ -71,7 +71,7 @@ extension PartialServer {
         !check.areOne(shown, event.server)
       {
         reject(
-          statement, NearMiss(.voteIsAsked, expected: .server(nil), found: .server(shown)),
+          statement, NearMiss(of: .voteIsAsked, expected: .server(nil), found: .server(shown)),
           lacking: MissingStep(.vote, term: current, candidate: shown), because: [known.witness], &check)
       }
       let isOfThisTerm = own != nil || event.decisionTerm == current
@@ -97,7 +97,7 @@ extension PartialServer {
       !check.mayVote(for: ballot.candidate, votedFor: given)
     else { return }
     reject(
-      statement, NearMiss(.voteIsKept, expected: .server(given), found: .server(ballot.candidate)),
+      statement, NearMiss(of: .voteIsKept, expected: .server(given), found: .server(ballot.candidate)),
       lacking: step, because: [known.witness] + causes, &check)
   }
 
@@ -110,8 +110,8 @@ extension PartialServer {
     guard !isAsker || request.value.term != ballot.term else { return }
     let nearMiss =
       isAsker
-      ? NearMiss(.voteIsAsked, expected: .term(ballot.term), found: .term(request.value.term))
-      : NearMiss(.voteIsAsked, expected: .server(candidate), found: .server(asker))
+      ? NearMiss(of: .voteIsAsked, expected: .term(ballot.term), found: .term(request.value.term))
+      : NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(asker))
     reject(
       statement, nearMiss, lacking: MissingStep(.voteRequest, term: ballot.term, candidate: candidate),
       because: [request.witness], &check)

@@ -10,6 +10,8 @@ public struct ConformanceResult: Sendable {
   /// At most `refutationMaximum`. Where the lines of different servers have no common order, the one of the lowest term comes first.
   public var refutations: [Refutation] = []
   public var refutationCount = 0
+  /// The steps that differ from the paper but cannot break safety; they do not affect `status`.
+  public var deviations: [ReplayDeviation] = []
   /// Where the replay lost sight of something, and why.
   public var limits: [ReplayLimit] = []
   /// The replay of the sources that log only some of their steps; nil if there are none.
@@ -26,13 +28,19 @@ public struct ConformanceResult: Sendable {
   /// Whether all events come from sources that log only some of their steps.
   package var isPartial: Bool { partial != nil && completeEvents == 0 }
 
+  /// The number of times that a line deviates from a rule.
+  package var deviationCount: Int { deviations.reduce(0) { $0 + $1.count } }
+
+  /// The listed lines that break a rule: first the violations, then the deviations.
+  package var departures: [Refutation] { refutations + deviations.flatMap(\.lines) }
+
   /// Whether it found nothing that refutes after it had put something to the test.
   package var decidesConformity: Bool { status == .conforms && facts > 0 }
 }
 
 /// How the replay ended.
 public enum ConformanceStatus: String, Sendable {
-  /// Some behavior of Raft shows what the trace shows, as far as it shows anything.
+  /// Some behavior of Raft shows what the trace shows, as far as it shows anything, apart from deviations.
   case conforms
   /// No behavior of Raft shows what the trace shows.
   case violates

@@ -30,31 +30,36 @@ public struct Refutation: Hashable, Sendable {
 /// A step of Raft that would have explained an event, had its requirement been met.
 public struct NearMiss: Hashable, Sendable {
   /// The requirement that failed.
-  public private(set) var rule: ReplayRule
+  public internal(set) var rule: ReplayRule
   /// What the requirement asks for, where that is a value.
   public var expected: ReplayValue?
   /// What the trace shows instead.
   public var found: ReplayValue?
   /// The follower that the requirement's formula calls j, if it has one.
   public var follower: ServerID?
+  /// Whether the line breaks the rule in a way that cannot break safety.
+  private(set) var isHarmless: Bool
+  /// The dialect parameter that accepts the line if it is harmless.
+  var dialectParameter: String?
 
-  /// The requirement as a case of the closed list, or the most similar case; `rule` is always exact.
-  public var requirement: ReplayRequirement {
-    get { rule.requirement }
-    set { rule = ReplayRule(newValue) }
-  }
-
-  public init(_ requirement: ReplayRequirement, expected: ReplayValue? = nil, found: ReplayValue? = nil) {
-    rule = ReplayRule(requirement)
-    self.expected = expected
-    self.found = found
-  }
-
-  init(extended: ExtendedRequirement, expected: ReplayValue, found: ReplayValue, follower: ServerID? = nil) {
-    rule = ReplayRule(extended: extended)
+  init(
+    of entry: RuleTable, expected: ReplayValue? = nil, found: ReplayValue? = nil, follower: ServerID? = nil
+  ) {
+    let row = entry.row
+    rule = ReplayRule(entry: entry)
     self.expected = expected
     self.found = found
     self.follower = follower
+    isHarmless = row.harm == nil
+    dialectParameter = row.dialectParameter
+  }
+
+  /// Marks the harmless form of a rule whose other forms can break safety.
+  func harmless(if condition: Bool = true) -> NearMiss {
+    assert(rule.harmlessness != nil, "RuleTable must say why \(rule.name) can be harmless")
+    var miss = self
+    miss.isHarmless = isHarmless || condition
+    return miss
   }
 }
 

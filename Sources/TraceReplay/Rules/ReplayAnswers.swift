@@ -36,11 +36,12 @@ extension Replay {
     if let answered = server.answered, let recovered = shown.currentTerm.value {
       findings.tested()
       if recovered < answered.term {
-        misses.append(NearMiss(.restartKeepsTerm, expected: .term(answered.term), found: .term(recovered)))
+        misses.append(
+          NearMiss(of: .restartKeepsTerm, expected: .term(answered.term), found: .term(recovered)))
       } else if recovered == answered.term, let candidate = answered.candidate,
         case .known(let vote) = shown.votedFor, vote != candidate
       {
-        misses.append(NearMiss(.restartKeepsVote, expected: .server(candidate), found: .server(vote)))
+        misses.append(NearMiss(of: .restartKeepsVote, expected: .server(candidate), found: .server(vote)))
       }
       if !misses.isEmpty { causes.append(answered.witness) }
     }
@@ -49,7 +50,7 @@ extension Replay {
       // The end may have gone for what the server was told last, before a line could tell.
       if recovered < server.log.heard, !server.mayHaveStored(through: recovered) {
         misses.append(
-          NearMiss(.restartKeepsLog, expected: .index(server.log.heard), found: .index(recovered)))
+          NearMiss(of: .restartKeepsLog, expected: .index(server.log.heard), found: .index(recovered)))
         causes.append(server.lines.heard)
       }
     }

@@ -21,7 +21,7 @@ extension Replay {
     findings.tested()
     if shown < floor {
       return refuteCommit(
-        shown, [NearMiss(.commitDoesNotFall, expected: .index(floor), found: .index(shown))], line)
+        shown, [NearMiss(of: .commitDoesNotFall, expected: .index(floor), found: .index(shown))], line)
     }
     // If the previous commit index is unknown, this one may be old, unless the entry is the leader's own.
     let isOwn = commitsOwnEntry(shown, line)
@@ -32,7 +32,7 @@ extension Replay {
     if shown <= servers[s].misreportedCommit, servers[s].role != .leader { return }
     if let last = servers[s].log.last, shown > last {
       return refuteCommit(
-        shown, [NearMiss(.commitWithinLog, expected: .index(last), found: .index(shown))], line)
+        shown, [NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(shown))], line)
     }
     if servers[s].commitMayBeOld, !isOwn { return }
     switch servers[s].role {
@@ -75,12 +75,12 @@ extension Replay {
     if let entry = servers[s].log.term(at: shown),
       !RaftCondition.isOfCurrentTerm(entryTerm: entry, currentTerm: term)
     {
-      misses.append(NearMiss(.commitNeedsCurrentTerm, expected: .term(term), found: .term(entry)))
+      misses.append(NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: .term(entry)))
     }
     if let voters = votersWithoutQuorum(for: shown, line) {
       misses.append(
         NearMiss(
-          .commitNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
+          of: .commitNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
           found: .servers(voters.filter { holds($0, shown, line) })))
     }
     guard !misses.isEmpty else { return }
@@ -137,8 +137,8 @@ extension Replay {
       leaderCommit: following.leaderCommit, verified: following.verified)
     if shown <= bound || shown <= following.heartbeatCommit { return }
     if line.has(.commitsByOwnLog), shown <= following.leaderCommit { return }
-    let requirement: ReplayRequirement = bound == .zero ? .commitNeedsCause : .followerCommitBound
-    refuteCommit(shown, [NearMiss(requirement, expected: .index(bound), found: .index(shown))], line)
+    let requirement: RuleTable = bound == .zero ? .commitNeedsCause : .followerCommitBound
+    refuteCommit(shown, [NearMiss(of: requirement, expected: .index(bound), found: .index(shown))], line)
   }
 
   /// Entries are applied one by one, in the order of the log.
@@ -156,7 +156,7 @@ extension Replay {
     guard isSkipping || isRepeated || entry.index < applied else { return }
     findings.refute(
       line, .applied(entry),
-      [NearMiss(.appliedInOrder, expected: .index(applied.next), found: .index(entry.index))])
+      [NearMiss(of: .appliedInOrder, expected: .index(applied.next), found: .index(entry.index))])
   }
 
   /// What is applied is committed.
@@ -171,7 +171,7 @@ extension Replay {
     guard applied > commit else { return }
     findings.refute(
       line, .appliedThrough(applied),
-      [NearMiss(.appliedWithinCommit, expected: .index(commit), found: .index(applied))],
+      [NearMiss(of: .appliedWithinCommit, expected: .index(commit), found: .index(applied))],
       because: [servers[s].lines.commit])
   }
 
@@ -182,7 +182,7 @@ extension Replay {
     guard applied < before || applied > before && !mayRise else { return }
     findings.refute(
       line, .appliedThrough(applied),
-      [NearMiss(.appliedInOrder, expected: .index(before), found: .index(applied))])
+      [NearMiss(of: .appliedInOrder, expected: .index(before), found: .index(applied))])
   }
 }
 

@@ -48,26 +48,26 @@ extension Replay {
     }
     findings.tested()
     if let gap = batch.gap {
-      return [NearMiss(.entriesContiguous, expected: .index(gap.expected), found: .index(gap.found))]
+      return [NearMiss(of: .entriesContiguous, expected: .index(gap.expected), found: .index(gap.found))]
     }
     if first > last.next {
-      return [NearMiss(.entriesContiguous, expected: .index(last.next), found: .index(first))]
+      return [NearMiss(of: .entriesContiguous, expected: .index(last.next), found: .index(first))]
     }
     if role == .leader {
       if first < last.next {
-        return [NearMiss(.leaderKeepsLog, expected: .index(last.next), found: .index(first))]
+        return [NearMiss(of: .leaderKeepsLog, expected: .index(last.next), found: .index(first))]
       }
       let foreign = batch.entries.first { $0.term.isKnown && $0.term != .known(term) }
       return foreign.map {
-        [NearMiss(.entryOfCurrentTerm, expected: .term(term), found: .term($0.term.value ?? .zero))]
+        [NearMiss(of: .entryOfCurrentTerm, expected: .term(term), found: .term($0.term.value ?? .zero))]
       }
     }
     guard !servers[s].isToldVaguely else { return nil }
     guard line.dialect.showsMessages else { return missesOfSeen(batch, line) }
     guard let pending = servers[s].pending else {
       return [
-        NearMiss(.entriesWereSent, expected: .index(last), found: .index(end)),
-        NearMiss(.onlyLeaderAppends, expected: .role(.leader), found: .role(role)),
+        NearMiss(of: .entriesWereSent, expected: .index(last), found: .index(end)),
+        NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: .role(role)),
       ]
     }
     return missesOfSent(batch, pending, from: first, to: end, last, line)
@@ -80,23 +80,23 @@ extension Replay {
     if pending.isAcceptable == false {
       return [
         NearMiss(
-          .acceptNeedsPrevious,
+          of: .acceptNeedsPrevious,
           expected: .position(LogPosition(term: pending.previousTerm ?? .zero, index: pending.previous)),
           found: .index(last))
       ]
     }
     if end > pending.reach || !pending.mayEnd(at: end) {
-      return [NearMiss(.logAfterAccept, expected: .index(max(pending.reach, last)), found: .index(end))]
+      return [NearMiss(of: .logAfterAccept, expected: .index(max(pending.reach, last)), found: .index(end))]
     }
     if first <= last, !pending.mayTruncate(from: first) {
-      return [NearMiss(.truncateOnlyOnConflict, expected: .index(last.next), found: .index(first))]
+      return [NearMiss(of: .truncateOnlyOnConflict, expected: .index(last.next), found: .index(first))]
     }
     for entry in batch.entries {
       if let sent = pending.accepted.term(at: entry.index), let term = entry.term.value, sent != term {
-        return [NearMiss(.logAfterAccept, expected: .term(sent), found: .term(term))]
+        return [NearMiss(of: .logAfterAccept, expected: .term(sent), found: .term(term))]
       }
       if servers[line.slot].cause?.sentEntry(at: entry.index)?.hasOtherPayload(than: entry) == true {
-        return [NearMiss(.logAfterAccept, found: .index(entry.index))]
+        return [NearMiss(of: .logAfterAccept, found: .index(entry.index))]
       }
     }
     return nil
@@ -109,7 +109,7 @@ extension Replay {
     guard let leader = leaders.leader(of: term, servers[s].group, servers) else {
       guard isLeaderSeen(by: s, line) else { return nil }
       return [
-        NearMiss(.onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) })
+        NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) })
       ]
     }
     for entry in batch.entries {
@@ -118,7 +118,7 @@ extension Replay {
       }
       return [
         NearMiss(
-          .entriesWereSent,
+          of: .entriesWereSent,
           expected: leader.log.term(at: entry.index).map {
             .position(LogPosition(term: $0, index: entry.index))
           }
@@ -159,12 +159,13 @@ extension Replay {
     if servers[s].role == .leader {
       return [
         NearMiss(
-          .leaderKeepsLog, expected: servers[s].log.last.map { .index($0) }, found: .index(index.previous))
+          of: .leaderKeepsLog, expected: servers[s].log.last.map { .index($0) }, found: .index(index.previous)
+        )
       ]
     }
     if index <= servers[s].commitFloor {
       return [
-        NearMiss(.committedNotTruncated, expected: .index(servers[s].commitFloor), found: .index(index))
+        NearMiss(of: .committedNotTruncated, expected: .index(servers[s].commitFloor), found: .index(index))
       ]
     }
     guard servers[s].role != nil, servers[s].term != nil, !servers[s].isToldVaguely else { return nil }
@@ -173,12 +174,13 @@ extension Replay {
       if line.has(.handlesInSteps), servers[s].pending?.mayTruncateTail(from: index) == true { return nil }
       var expected: ReplayValue?
       if case .at(let conflict) = servers[s].pending?.conflict { expected = .index(conflict) }
-      return [NearMiss(.truncateOnlyOnConflict, expected: expected, found: .index(index))]
+      let miss = NearMiss(of: .truncateOnlyOnConflict, expected: expected, found: .index(index))
+      return [miss.harmless(if: servers[s].pending?.refutesEntries(from: index, in: servers[s].log) == true)]
     }
     guard line.dialect.isOrdered, let term = servers[s].term, let own = servers[s].log.term(at: index),
       let leader = leaders.leader(of: term, servers[s].group, servers), leader.log.term(at: index) == own
     else { return nil }
-    return [NearMiss(.truncateOnlyOnConflict, expected: .term(own), found: .index(index))]
+    return [NearMiss(of: .truncateOnlyOnConflict, expected: .term(own), found: .index(index))]
   }
 }
 

@@ -19,7 +19,7 @@ extension Replay {
     findings.tested()
     findings.refute(
       line, .appended(entry),
-      [NearMiss(extended: .transferStopsCommands, expected: .server(nil), found: .server(target))],
+      [NearMiss(of: .transferStopsCommands, expected: .server(nil), found: .server(target))],
       because: [servers[s].lines.role])
   }
 
@@ -37,7 +37,7 @@ extension Replay {
     guard isOutsideConfiguration(line.event.server, line) else { return }
     findings.refute(
       line, .leads(term),
-      [NearMiss(extended: .removedLeaderStepsDown, expected: .role(.follower), found: .role(.leader))],
+      [NearMiss(of: .removedLeaderStepsDown, expected: .role(.follower), found: .role(.leader))],
       because: [servers[s].lines.role, servers[s].lines.proposal, servers[s].lines.commit])
   }
 
@@ -57,7 +57,7 @@ extension Replay {
       else { return }
       findings.tested()
       let miss = NearMiss(
-        extended: .transferCampaignWasAsked, expected: .term(Term(term.rawValue - 1)), found: .term(asked))
+        of: .transferCampaignWasAsked, expected: .term(Term(term.rawValue - 1)), found: .term(asked))
       findings.refute(line, .sent(message), [miss], because: [causeWitness(s), servers[s].lines.role])
       servers[s].mayBeTransferTarget = true
     default: break

@@ -32,7 +32,7 @@ extension Replay {
     if let own = servers[s].log.term(at: shown), let term, own != term,
       !mayReplace(own, by: term, at: shown, line)
     {
-      return refuteLog(line, [NearMiss(.entriesWereSent, expected: .term(own), found: .term(term))], term)
+      return refuteLog(line, [NearMiss(of: .entriesWereSent, expected: .term(own), found: .term(term))], term)
     }
     if let snapshot = servers[s].pendingSnapshot, snapshot.lastIncludedIndex == shown,
       servers[s].log.contains(snapshot.lastIncludedTerm.value, at: shown) != true
@@ -102,10 +102,12 @@ extension Replay {
     let s = line.slot
     if shown < last {
       if mayRollBack(to: shown, line) { return servers[s].log.truncate(to: shown) }
-      return refuteLog(line, [NearMiss(.leaderKeepsLog, expected: .index(last), found: .index(shown))], term)
+      return refuteLog(
+        line, [NearMiss(of: .leaderKeepsLog, expected: .index(last), found: .index(shown))], term)
     }
     if let term, let own = servers[s].term, term != own {
-      return refuteLog(line, [NearMiss(.entryOfCurrentTerm, expected: .term(own), found: .term(term))], term)
+      return refuteLog(
+        line, [NearMiss(of: .entryOfCurrentTerm, expected: .term(own), found: .term(term))], term)
     }
     servers[s].log.append(shown.rawValue - last.rawValue, of: servers[s].term, behind: last)
   }
@@ -116,7 +118,8 @@ extension Replay {
     if let pending = servers[s].pending, pending.mayEnd(at: shown) {
       let log = pending.log(endingAt: shown)
       if let term, let sent = log.lastTerm, sent != term, shown > .zero {
-        return refuteLog(line, [NearMiss(.logAfterAccept, expected: .term(sent), found: .term(term))], term)
+        return refuteLog(
+          line, [NearMiss(of: .logAfterAccept, expected: .term(sent), found: .term(term))], term)
       }
       servers[s].log = log
       if let term { servers[s].log.learn(term, at: shown) }
@@ -126,7 +129,7 @@ extension Replay {
     if let snapshot = servers[s].pendingSnapshot, snapshot.lastIncludedIndex == shown {
       if shown < last, servers[s].log.contains(snapshot.lastIncludedTerm.value, at: shown) == true {
         return refuteLog(
-          line, [NearMiss(.installKeepsWhatFollows, expected: .index(last), found: .index(shown))], term)
+          line, [NearMiss(of: .installKeepsWhatFollows, expected: .index(last), found: .index(shown))], term)
       }
       servers[s].log = ReplayedLog(last: shown, term: term ?? snapshot.lastIncludedTerm.value)
       return
@@ -155,23 +158,30 @@ extension Replay {
     guard servers[s].role != nil, servers[s].term != nil, !servers[s].isToldVaguely else { return nil }
     guard line.dialect.showsMessages else { return missesOfSeenChange(shown, last, term, line) }
     if let pending = servers[s].pending {
+      if shown < last, pending.refutesEntries(from: shown.next, in: servers[s].log),
+        servers[s].log.contains(term, at: shown) != false, shown >= servers[s].commitFloor
+      {
+        return [
+          NearMiss(of: .truncateOnlyOnConflict, expected: .index(last), found: .index(shown)).harmless()
+        ]
+      }
       if pending.isAcceptable == false {
         return [
           NearMiss(
-            .acceptNeedsPrevious,
+            of: .acceptNeedsPrevious,
             expected: .position(LogPosition(term: pending.previousTerm ?? .zero, index: pending.previous)),
             found: servers[s].log.term(at: pending.previous).map { .term($0) } ?? .index(last))
         ]
       }
       if shown < last {
-        return [NearMiss(.truncateOnlyOnConflict, expected: .index(last), found: .index(shown))]
+        return [NearMiss(of: .truncateOnlyOnConflict, expected: .index(last), found: .index(shown))]
       }
-      return [NearMiss(.logAfterAccept, expected: .index(max(pending.reach, last)), found: .index(shown))]
+      return [NearMiss(of: .logAfterAccept, expected: .index(max(pending.reach, last)), found: .index(shown))]
     }
-    let requirement: ReplayRequirement = shown < last ? .truncateOnlyOnConflict : .entriesWereSent
+    let requirement: RuleTable = shown < last ? .truncateOnlyOnConflict : .entriesWereSent
     return [
-      NearMiss(requirement, expected: .index(last), found: .index(shown)),
-      NearMiss(.onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) }),
+      NearMiss(of: requirement, expected: .index(last), found: .index(shown)),
+      NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) }),
     ]
   }
 
@@ -184,13 +194,13 @@ extension Replay {
     guard let leader = leaders.leader(of: own, servers[s].group, servers) else {
       guard isLeaderSeen(by: s, line) else { return nil }
       return [
-        NearMiss(.onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) })
+        NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) })
       ]
     }
     if let term, shown > last, leader.log.contains(term, at: shown) == false {
       return [
         NearMiss(
-          .entriesWereSent,
+          of: .entriesWereSent,
           expected: leader.log.term(at: shown).map { .position(LogPosition(term: $0, index: shown)) }
             ?? leader.log.last.map { .index($0) },
           found: .position(LogPosition(term: term, index: shown)))
@@ -199,7 +209,7 @@ extension Replay {
     if shown < last, let removed = servers[s].log.term(at: shown.next),
       leader.log.term(at: shown.next) == removed
     {
-      return [NearMiss(.truncateOnlyOnConflict, expected: .term(removed), found: .index(shown))]
+      return [NearMiss(of: .truncateOnlyOnConflict, expected: .term(removed), found: .index(shown))]
     }
     return nil
   }

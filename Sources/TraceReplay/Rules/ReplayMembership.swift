@@ -47,19 +47,22 @@ extension Replay {
   private func misses(of change: ConfigurationChange, _ line: ReplayLine) -> [NearMiss] {
     let s = line.slot
     guard let known = servers[s].configuration, let role = servers[s].role else { return [] }
-    if role != .leader { return [NearMiss(.onlyLeaderAppends, expected: .role(.leader), found: .role(role))] }
+    if role != .leader {
+      return [NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: .role(role))]
+    }
     let (old, new) = (symbols[known], symbols[change.configuration])
     var misses: [NearMiss] = []
     if !old.isOneStep(to: new) {
       misses.append(
         NearMiss(
-          .changeIsOneStep, expected: .configuration(known), found: .configuration(change.configuration)))
+          of: .changeIsOneStep, expected: .configuration(known), found: .configuration(change.configuration)))
     }
     guard let commit = commitIndex(at: line) else { return misses }
     if let last = servers[s].configurationEntry, last.index > commit,
       servers[s].log.contains(last.term, at: last.index) == true
     {
-      misses.append(NearMiss(.changeWaitsForCommit, expected: .index(last.index), found: .index(commit)))
+      let miss = NearMiss(of: .changeWaitsForCommit, expected: .index(last.index), found: .index(commit))
+      misses.append(miss.harmless(if: old.voters == new.voters && old.outgoingVoters == new.outgoingVoters))
     }
     let committed = commit == .zero ? .zero : servers[s].log.term(at: commit)
     if !new.isJoint, !old.isJoint, old.voters != new.voters, let committed,
@@ -67,7 +70,7 @@ extension Replay {
     {
       misses.append(
         NearMiss(
-          .changeNeedsOwnCommit, expected: .term(term), found: .term(committed)))
+          of: .changeNeedsOwnCommit, expected: .term(term), found: .term(committed)))
     }
     return misses
   }
@@ -87,7 +90,8 @@ extension Replay {
       line, .configurationIs(shown),
       [
         NearMiss(
-          .configurationIsLatest, expected: .configuration(latest.configuration), found: .configuration(shown)
+          of: .configurationIsLatest, expected: .configuration(latest.configuration),
+          found: .configuration(shown)
         )
       ], because: [servers[s].lines.log])
     configurations = ConfigurationEntries()

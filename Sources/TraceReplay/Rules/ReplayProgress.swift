@@ -17,7 +17,7 @@ extension Replay {
     if match != earlier?.index { misses = missesOfMatch(match, of: follower, earlier: earlier?.index, line) }
     if let next = progress.nextIndex.value, next <= match {
       misses.append(
-        NearMiss(extended: .nextAboveMatch, expected: .index(match), found: .index(next), follower: follower))
+        NearMiss(of: .nextAboveMatch, expected: .index(match), found: .index(next), follower: follower))
     }
     servers[s].leadership.shownMatches.removeAll { $0.server == follower }
     servers[s].leadership.shownMatches.append(
@@ -39,8 +39,8 @@ extension Replay {
     _ match: LogIndex, of follower: ServerID, earlier: LogIndex?, _ line: ReplayLine
   ) -> [NearMiss] {
     let s = line.slot
-    func miss(_ requirement: ExtendedRequirement, _ expected: LogIndex) -> [NearMiss] {
-      [NearMiss(extended: requirement, expected: .index(expected), found: .index(match), follower: follower)]
+    func miss(_ requirement: RuleTable, _ expected: LogIndex) -> [NearMiss] {
+      [NearMiss(of: requirement, expected: .index(expected), found: .index(match), follower: follower)]
     }
     if let earlier, match < earlier {
       // The follower may have a new disk, or may have been added again in a change that the trace does not show.
@@ -70,7 +70,7 @@ extension Replay {
       let acknowledged = acknowledgedIndex(of: follower, line), commit > acknowledged
     else { return }
     let miss = NearMiss(
-      extended: .heartbeatCommitWithinMatch, expected: .index(acknowledged), found: .index(commit),
+      of: .heartbeatCommitWithinMatch, expected: .index(acknowledged), found: .index(commit),
       follower: follower)
     findings.refute(
       line, .sent(message), [miss],

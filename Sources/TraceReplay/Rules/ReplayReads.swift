@@ -55,7 +55,7 @@ extension Replay {
     if let index = read.operation.index.value ?? operation.index.value {
       if !read.operation.index.isKnown { misses += missesOfReadIndex(index, read, line) }
       if let applied = line.event.observation.lastApplied.value, applied < index {
-        misses.append(NearMiss(extended: .readWaitsForApply, expected: .index(index), found: .index(applied)))
+        misses.append(NearMiss(of: .readWaitsForApply, expected: .index(index), found: .index(applied)))
       }
     }
     guard !misses.isEmpty else { return }
@@ -65,7 +65,7 @@ extension Replay {
   private func missesOfReadIndex(_ index: LogIndex, _ read: ReplayedRead, _ line: ReplayLine) -> [NearMiss] {
     let s = line.slot
     if let commit = read.commitIndex, index < commit {
-      return [NearMiss(extended: .readIndexCoversCommit, expected: .index(commit), found: .index(index))]
+      return [NearMiss(of: .readIndexCoversCommit, expected: .index(commit), found: .index(index))]
     }
     guard let term = servers[s].term,
       let entryTerm = index == .zero ? Term.zero : servers[s].log.term(at: index),
@@ -73,7 +73,7 @@ extension Replay {
     else { return [] }
     let found: ReplayValue =
       index == .zero ? .index(index) : .position(LogPosition(term: entryTerm, index: index))
-    return [NearMiss(extended: .readNeedsOwnCommit, expected: .term(term), found: found)]
+    return [NearMiss(of: .readNeedsOwnCommit, expected: .term(term), found: found)]
   }
 
   /// A quorum of the configuration at the call or at the return is enough.
@@ -87,7 +87,7 @@ extension Replay {
     else { return [] }
     return [
       NearMiss(
-        extended: .readNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
+        of: .readNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
         found: .servers(voters.filter(confirms)))
     ]
   }

@@ -23,6 +23,7 @@ extension Replay {
       return
     }
     if term > own { adopt(term, of: message, line) }
+    if term <= own, servers[s].adopted != nil { notePendingAdoption(despite: message, term, s) }
     guard term == servers[s].term else { return }
     take(message, line)
   }
@@ -36,7 +37,8 @@ extension Replay {
     else { return }
     findings.tested()
     if wasSent { return }
-    findings.refute(line, .received(message), [NearMiss(.messageWasSent, expected: .server(message.source))])
+    findings.refute(
+      line, .received(message), [NearMiss(of: .messageWasSent, expected: .server(message.source))])
   }
 
   /// A term above the server's own is adopted; whether a request for a vote is heard at all, its next line shows.
@@ -47,11 +49,31 @@ extension Replay {
     guard message.body.bindsReceiver, let own = servers[s].term else { return }
     if case .requestVoteRequest = message.body { return }
     if line.has(.mayIgnoreAnswers), mayIgnore(message.body, s) { return }
+    var adoption = Adoption(term: term, from: own)
+    if message.body.isHarmlessToIgnore, let earlier = servers[s].adopted {
+      // No line has shown yet what the server made of an earlier message.
+      adoption.ignoring = earlier.ignoring
+    } else if message.body.isHarmlessToIgnore {
+      adoption.ignoring = Adoption.Ignoring(
+        message: line.witness(.received(message)), state: servers[s].termState,
+        isKnownDivergence: mayIgnore(message.body, s))
+    }
     leaveLeadership(s)
     let role = servers[s].role
     servers[s].enter(term, vote: .known(nil), role: role == .learner ? .learner : .follower)
     servers[s].following.isWhole = line.dialect.showsMessages
-    servers[s].adopted = (term, own)
+    servers[s].adopted = adoption
+  }
+
+  /// Takes in a message that arrives before a line shows whether the server has adopted a term.
+  ///
+  /// If it has not, it may have acted on a message of its old term, so less is known about its state in that term.
+  private mutating func notePendingAdoption(despite message: Message, _ term: Term, _ s: Int) {
+    if term == servers[s].adopted?.from {
+      servers[s].adopted?.ignoring?.state.blur()
+    } else if term == servers[s].adopted?.term, !message.body.isHarmlessToIgnore {
+      servers[s].adopted?.ignoring = nil
+    }
   }
 
   /// Whether an answer is one that a server may pass over where its source diverges so.
@@ -167,6 +189,18 @@ extension Replay {
 }
 
 extension MessageBody {
+  /// Whether the message changes no log and asks for no vote, so that a receiver that ignores its term does no harm.
+  fileprivate var isHarmlessToIgnore: Bool {
+    switch self {
+    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
+      .readIndexResponse, .timeoutNow:
+      true
+    case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest,
+      .readIndexRequest:
+      false
+    }
+  }
+
   /// Whether the source shows the message only where it arrives.
   fileprivate func isUntraced(by line: ReplayLine) -> Bool {
     switch self {

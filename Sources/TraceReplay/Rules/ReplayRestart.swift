@@ -58,18 +58,19 @@ extension Replay {
       recovered < term || isFollowed && line.kinds.tellsRoles && recovered > term,
       !servers[s].mayHaveRisen(to: recovered)
     {
-      misses.append(NearMiss(.restartKeepsTerm, expected: .term(term), found: .term(recovered)))
+      let miss = NearMiss(of: .restartKeepsTerm, expected: .term(term), found: .term(recovered))
+      misses.append(miss.harmless(if: recovered > term))
     } else if shown.currentTerm == .known(term), case .known(let vote) = servers[s].vote,
       case .known(let recovered) = shown.votedFor, vote != recovered,
       vote != nil || isFollowed && line.kinds.tellsVotes && !servers[s].mayHaveVoted(for: recovered)
     {
-      misses.append(NearMiss(.restartKeepsVote, expected: .server(vote), found: .server(recovered)))
+      misses.append(NearMiss(of: .restartKeepsVote, expected: .server(vote), found: .server(recovered)))
     }
     if line.kinds.tellsLogs, let last = servers[s].log.last, let recovered = shown.lastHeldIndex,
       recovered < last || line.showsEveryCause && recovered > last,
       !servers[s].mayHaveStored(through: recovered)
     {
-      misses.append(NearMiss(.restartKeepsLog, expected: .index(last), found: .index(recovered)))
+      misses.append(NearMiss(of: .restartKeepsLog, expected: .index(last), found: .index(recovered)))
     }
     findings.tested()
     refute(misses, line)
@@ -83,12 +84,12 @@ extension Replay {
     findings.tested()
     if recovered < lost.stored {
       return refute(
-        [NearMiss(.restartKeepsTerm, expected: .term(lost.stored), found: .term(recovered))], line)
+        [NearMiss(of: .restartKeepsTerm, expected: .term(lost.stored), found: .term(recovered))], line)
     }
     guard recovered == lost.term, let vote = lost.givenVote,
       case .known(let candidate) = line.event.observation.votedFor, candidate != vote
     else { return }
-    refute([NearMiss(.restartKeepsVote, expected: .server(vote), found: .server(candidate))], line)
+    refute([NearMiss(of: .restartKeepsVote, expected: .server(vote), found: .server(candidate))], line)
   }
 
   private mutating func refute(_ misses: [NearMiss], _ line: ReplayLine) {

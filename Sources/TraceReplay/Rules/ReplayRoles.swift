@@ -44,7 +44,7 @@ extension Replay {
     findings.tested()
     findings.refute(
       line, .roleIs(.candidate, Observed(servers[s].term)),
-      [NearMiss(.candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))],
+      [NearMiss(of: .candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))],
       because: [servers[s].lines.role, causeWitness(s)])
     servers[s].cause = nil
   }
@@ -76,7 +76,7 @@ extension Replay {
     guard role != nil else { return beginElection(line) }
     findings.refute(
       line, .becameCandidate(term),
-      [NearMiss(.candidateRaisesTerm, expected: .term(term.next), found: .term(term))],
+      [NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(term))],
       because: [before])
   }
 
@@ -92,7 +92,7 @@ extension Replay {
     if role == .leader, line.kinds.tellsRoles {
       findings.refute(
         line, .roleIs(.preCandidate, Observed(servers[s].term)),
-        [NearMiss(.campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))],
+        [NearMiss(of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))],
         because: [servers[s].lines.role])
     }
     leaveLeadership(s)
@@ -106,7 +106,7 @@ extension Replay {
     if let role, role != .candidate {
       findings.refute(
         line, .becameLeader(term),
-        [NearMiss(.leaderWasCandidate, expected: .role(.candidate), found: .role(role))],
+        [NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role))],
         because: [servers[s].lines.role])
     } else if role == .candidate || line.event.isRoleChange || line.termBefore != nil && line.kinds.tellsRoles
     {
@@ -134,7 +134,7 @@ extension Replay {
       line, .becameLeader(term),
       [
         NearMiss(
-          .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
+          of: .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
           found: .servers(voters.filter(test)))
       ], because: [servers[s].lines.role] + votes)
   }

@@ -61,13 +61,13 @@ extension Replay {
   /// A message of another term than the sender's.
   private func missOfTerm(_ message: Message, _ own: Term) -> NearMiss? {
     guard let term = message.term.value, term != own else { return nil }
-    return NearMiss(.messageOfCurrentTerm, expected: .term(own), found: .term(term))
+    return NearMiss(of: .messageOfCurrentTerm, expected: .term(own), found: .term(term))
   }
 
   private func missesOfLeader(_ message: Message, _ own: Term, _ line: ReplayLine) -> [NearMiss] {
     if let miss = missOfTerm(message, own) { return [miss] }
     guard let role = servers[line.slot].role, role != .leader else { return [] }
-    return [NearMiss(.senderIsLeader, expected: .role(.leader), found: .role(role))]
+    return [NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(role))]
   }
 
   private func missesOfTransfer(_ message: Message, _ own: Term, _ line: ReplayLine) -> [NearMiss] {
@@ -78,23 +78,25 @@ extension Replay {
     else { return misses }
     let match = servers[s].leadership.match(of: target) ?? .zero
     return match >= last
-      ? [] : [NearMiss(.transferTargetIsCaughtUp, expected: .index(last), found: .index(match))]
+      ? [] : [NearMiss(of: .transferTargetIsCaughtUp, expected: .index(last), found: .index(match))]
   }
 
   private func missesOf(
     _ request: RequestVoteRequest, _ message: Message, _ own: Term, _ line: ReplayLine
   ) -> [NearMiss] {
     let s = line.slot
-    if let miss = missOfTerm(message, own) { return [miss] }
+    if let miss = missOfTerm(message, own) { return [miss.harmless(if: message.term.value ?? own < own)] }
+    var misses: [NearMiss] = []
     if let role = servers[s].role, role != .candidate, role != .leader,
       servers[s].vote != .known(line.event.server)
     {
-      return [NearMiss(.senderIsCandidate, expected: .role(.candidate), found: .role(role))]
+      misses.append(NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role)))
     }
     guard let end = servers[s].log.end, let shown = request.lastLog.value, shown != end,
       !line.has(.comparesCommittableLogs) || shown > end
-    else { return [] }
-    return [NearMiss(.requestShowsOwnLog, expected: .position(end), found: .position(shown))]
+    else { return misses }
+    let miss = NearMiss(of: .requestShowsOwnLog, expected: .position(end), found: .position(shown))
+    return misses + [miss.harmless(if: shown < end)]
   }
 
   private mutating func sendVote(
@@ -110,7 +112,8 @@ extension Replay {
     if vote == nil { return giveVote(to: candidate, nil, line) }
     if RaftCondition.mayVote(for: candidate, votedFor: vote) { return }
     findings.refute(
-      line, .sent(message), [NearMiss(.grantNeedsVote, expected: .server(vote), found: .server(candidate))],
+      line, .sent(message),
+      [NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))],
       because: [servers[s].lines.vote, causeWitness(s)])
     servers[s].vote = .known(candidate)
   }
@@ -122,7 +125,7 @@ extension Replay {
     let misses = missesOfLeader(message, own, line)
     if !misses.isEmpty { return misses }
     if let commit = servers[s].commitIndex, let told = request.leaderCommit.value, told > commit {
-      return [NearMiss(.leaderCommitIsOwn, expected: .index(commit), found: .index(told))]
+      return [NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(told))]
     }
     guard let previous = request.prevLogIndex.value else { return [] }
     if servers[s].log.contains(request.prevLogTerm.value, at: previous) == false {
@@ -131,7 +134,7 @@ extension Replay {
     var expected = previous.next
     for entry in request.entries.entries where request.entries.isWhole {
       if entry.index != expected {
-        return [NearMiss(.entriesSentAreOwn, expected: .index(expected), found: .index(entry.index))]
+        return [NearMiss(of: .entriesSentAreOwn, expected: .index(expected), found: .index(entry.index))]
       }
       if servers[s].log.contains(entry.term.value, at: entry.index) == false {
         return [foreign(entry.index, entry.term.value, s)]
@@ -139,14 +142,14 @@ extension Replay {
       if servers[s].payloads.differ(from: entry) {
         return [
           NearMiss(
-            .entriesSentAreOwn,
+            of: .entriesSentAreOwn,
             found: .position(LogPosition(term: entry.term.value ?? own, index: entry.index)))
         ]
       }
       expected = expected.next
     }
     if let reach = request.reach, let last = servers[s].log.last, reach > last {
-      return [NearMiss(.entriesSentAreOwn, expected: .index(last), found: .index(reach))]
+      return [NearMiss(of: .entriesSentAreOwn, expected: .index(last), found: .index(reach))]
     }
     return []
   }
@@ -157,7 +160,7 @@ extension Replay {
       ?? servers[s].log.neighbour(contradicting: term, at: index).map { .position($0) }
       ?? servers[s].log.last.map { .index($0) }
     return NearMiss(
-      .entriesSentAreOwn, expected: expected,
+      of: .entriesSentAreOwn, expected: expected,
       found: term.map { .position(LogPosition(term: $0, index: index)) } ?? .index(index))
   }
 
@@ -169,12 +172,12 @@ extension Replay {
     if !misses.isEmpty { return misses }
     let index = request.snapshot.lastIncludedIndex
     if let commit = servers[s].commitIndex, index > commit {
-      return [NearMiss(.snapshotIsCommitted, expected: .index(commit), found: .index(index))]
+      return [NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))]
     }
     if let term = request.snapshot.lastIncludedTerm.value, servers[s].log.contains(term, at: index) == false {
       return [
         NearMiss(
-          .snapshotIsOwn, expected: servers[s].log.term(at: index).map { .term($0) }, found: .term(term))
+          of: .snapshotIsOwn, expected: servers[s].log.term(at: index).map { .term($0) }, found: .term(term))
       ]
     }
     return []
@@ -189,7 +192,7 @@ extension Replay {
     if let term = message.term.value, term < own { return [] }
     if let miss = missOfTerm(message, own) { return [miss] }
     if let last = servers[s].log.last, index > last {
-      return [NearMiss(.acknowledgesOnlyVerified, expected: .index(last), found: .index(index))]
+      return [NearMiss(of: .acknowledgesOnlyVerified, expected: .index(last), found: .index(index))]
     }
     guard line.dialect.showsMessages, !servers[s].isToldVaguely, !line.has(.acknowledgesLastIndex) else {
       return []
@@ -202,7 +205,7 @@ extension Replay {
     if let refusal = servers[s].following.refusals.last(where: { $0.reach == index }) {
       return [
         NearMiss(
-          .acceptNeedsPrevious, expected: .position(refusal.previous),
+          of: .acceptNeedsPrevious, expected: .position(refusal.previous),
           found: refusal.own.map { .position(LogPosition(term: $0, index: refusal.previous.index)) }
             ?? servers[s].log.last.map { .index($0) })
       ]
@@ -210,7 +213,7 @@ extension Replay {
     guard servers[s].following.isWhole else { return [] }
     return [
       NearMiss(
-        .acknowledgesOnlyVerified, expected: .index(servers[s].following.verified), found: .index(index))
+        of: .acknowledgesOnlyVerified, expected: .index(servers[s].following.verified), found: .index(index))
     ]
   }
 
@@ -219,7 +222,7 @@ extension Replay {
     if let index = pending.accepted.firstDifference(from: servers[s].log, behind: pending.previous) {
       return [
         NearMiss(
-          .logAfterAccept, expected: position(index, in: pending.accepted),
+          of: .logAfterAccept, expected: position(index, in: pending.accepted),
           found: position(index, in: servers[s].log))
       ]
     }

@@ -12,7 +12,7 @@ extension Replay {
     if let commit = commitIndex(at: line), index > commit {
       return findings.refute(
         line, .tookSnapshot(snapshot),
-        [NearMiss(.snapshotIsCommitted, expected: .index(commit), found: .index(index))],
+        [NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))],
         because: [servers[s].lines.commit])
     }
     if line.kinds.tellsLogs, let term = snapshot.lastIncludedTerm.value,
@@ -22,7 +22,8 @@ extension Replay {
         line, .tookSnapshot(snapshot),
         [
           NearMiss(
-            .snapshotIsOwn, expected: servers[s].log.term(at: index).map { .term($0) }, found: .term(term))
+            of: .snapshotIsOwn, expected: servers[s].log.term(at: index).map { .term($0) }, found: .term(term)
+          )
         ], because: [servers[s].lines.log])
     }
   }
@@ -38,7 +39,8 @@ extension Replay {
         line, .installedSnapshot(snapshot),
         [
           NearMiss(
-            .installIsExplained, expected: servers[s].pendingSnapshot.map { .index($0.lastIncludedIndex) },
+            of: .installIsExplained,
+            expected: servers[s].pendingSnapshot.map { .index($0.lastIncludedIndex) },
             found: .index(index))
         ], because: [causeWitness(s)])
     } else {
@@ -46,7 +48,7 @@ extension Replay {
       if index < floor {
         findings.refute(
           line, .installedSnapshot(snapshot),
-          [NearMiss(.commitDoesNotFall, expected: .index(floor), found: .index(index))],
+          [NearMiss(of: .commitDoesNotFall, expected: .index(floor), found: .index(index))],
           because: [servers[s].lines.commit, causeWitness(s)])
       }
     }

@@ -24,11 +24,11 @@ extension Replay {
     findings.tested()
     if let adopted = servers[s].adopted {
       servers[s].adopted = nil
-      if shown < adopted.term { return refuteAdoption(of: adopted.term, shown, line) }
+      if shown < adopted.term { return refute(adopted, shown, line) }
     }
     if shown < term {
       findings.refute(
-        line, .inTerm(shown), [NearMiss(.termDoesNotFall, expected: .term(term), found: .term(shown))],
+        line, .inTerm(shown), [NearMiss(of: .termDoesNotFall, expected: .term(term), found: .term(shown))],
         because: [servers[s].lines.role])
       leaveLeadership(s)
       servers[s].enter(shown, vote: .unknown, role: nil)
@@ -60,7 +60,8 @@ extension Replay {
     servers[s].lost = nil
     if let lost, shown < lost.term {
       findings.refute(
-        line, .inTerm(shown), [NearMiss(.termDoesNotFall, expected: .term(lost.term), found: .term(shown))],
+        line, .inTerm(shown),
+        [NearMiss(of: .termDoesNotFall, expected: .term(lost.term), found: .term(shown))],
         because: [servers[s].lines.role])
     }
     let isSame = lost?.term == shown
@@ -71,13 +72,23 @@ extension Replay {
     servers[s].following.isWhole = false
   }
 
-  private mutating func refuteAdoption(of term: Term, _ shown: Term, _ line: ReplayLine) {
+  /// The server shows a lower term than a message that it received.
+  private mutating func refute(_ adoption: Adoption, _ shown: Term, _ line: ReplayLine) {
     let s = line.slot
+    let ignoring = shown == adoption.ignoring?.state.term ? adoption.ignoring : nil
+    var miss = NearMiss(of: .higherTermIsAdopted, expected: .term(adoption.term), found: .term(shown))
+    if ignoring?.isKnownDivergence != true { miss.dialectParameter = nil }
     findings.refute(
-      line, .inTerm(shown), [NearMiss(.higherTermIsAdopted, expected: .term(term), found: .term(shown))],
-      because: [causeWitness(s)])
-    servers[s].enter(shown, vote: .unknown, role: nil)
-    servers[s].following.isWhole = false
+      line, .inTerm(shown), [miss.harmless(if: ignoring != nil)],
+      because: [ignoring?.message ?? causeWitness(s)])
+    guard let ignoring else {
+      servers[s].enter(shown, vote: .unknown, role: nil)
+      servers[s].following.isWhole = false
+      return
+    }
+    // Go on as if the message had been lost, so that the server's further steps in its old term are still checked.
+    servers[s].resume(ignoring.state)
+    if servers[s].role == .leader { leaders.begin(shown, servers[s].group, slot: s) }
   }
 
   private mutating func rise(from term: Term, to shown: Term, _ line: ReplayLine) {
@@ -89,15 +100,14 @@ extension Replay {
     if !isTold, !servers[s].mayFollowUnseenCause, line.showsEveryCause, line.kinds.tellsRoles,
       line.shownRole == .follower || line.shownRole == .learner
     {
+      let cause = servers[s].cause?.message
+      var miss = NearMiss(
+        of: .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
+      if cause?.body.type == .preVoteRequest, [shown, shown.next].contains(cause?.term.value) {
+        miss.dialectParameter = Divergence.preVoteRaisesTerm.rawValue
+      }
       findings.refute(
-        line, .inTerm(shown),
-        [
-          NearMiss(
-            .termIsExplained, expected: .term(servers[s].cause?.message.term.value ?? term),
-            found: .term(shown)),
-          NearMiss(
-            .candidateRaisesTerm, expected: .role(.candidate), found: line.shownRole.map { .role($0) }),
-        ], because: [servers[s].lines.role, causeWitness(s)])
+        line, .inTerm(shown), [miss.harmless()], because: [servers[s].lines.role, causeWitness(s)])
     }
     servers[s].enter(shown, vote: line.shownRole == nil ? .unknown : .known(nil), role: line.shownRole)
     if !line.dialect.showsMessages || line.shownRole == nil || servers[s].isToldVaguely {
@@ -121,7 +131,7 @@ extension Replay {
       line, .roleIs(line.shownRole ?? .candidate, .known(shown)),
       [
         NearMiss(
-          .higherTermIsAdopted, expected: .role(.follower), found: line.shownRole.map { .role($0) })
+          of: .higherTermIsAdopted, expected: .role(.follower), found: line.shownRole.map { .role($0) })
       ], because: [servers[s].lines.role, causeWitness(s)])
     leaveLeadership(s)
     servers[s].enter(shown, vote: .known(nil), role: line.shownRole)
@@ -165,18 +175,20 @@ extension Replay {
       line.showsEveryCause, line.kinds.tellsRoles
     {
       misses.append(
-        NearMiss(.candidateRaisesTerm, expected: .term(term.next), found: .term(shown)))
+        NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
+          .harmless(if: line.shownRole != .leader))
     }
     if servers[s].role == .leader, line.shownRole == .candidate, line.kinds.tellsRoles {
       misses.append(
-        NearMiss(.campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader)))
+        NearMiss(of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader)))
     }
     if let configuration = servers[s].configuration.map({ symbols[$0] }),
       configuration.isLearner(line.event.server)
     {
       misses.append(
         NearMiss(
-          .campaignerIsVoter, expected: .servers(configuration.voters), found: .server(line.event.server)))
+          of: .campaignerIsVoter, expected: .servers(configuration.voters), found: .server(line.event.server))
+      )
     }
     guard !misses.isEmpty else { return }
     findings.refute(line, .becameCandidate(shown), misses, because: [servers[s].lines.role, causeWitness(s)])

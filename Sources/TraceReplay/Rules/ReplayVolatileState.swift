@@ -33,7 +33,7 @@ extension Replay {
       line, .countedVote(voter: voter, term),
       [
         NearMiss(
-          extended: .countedVotesArrived, expected: .servers(arrived.sorted()), found: .servers(voters))
+          of: .countedVotesArrived, expected: .servers(arrived.sorted()), found: .servers(voters))
       ],
       because: [servers[s].lines.role, causeWitness(s)])
     servers[s].election.isWhole = false

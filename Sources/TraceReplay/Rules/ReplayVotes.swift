@@ -47,7 +47,7 @@ extension Replay {
     let own = servers[line.slot].term.map { ReplayValue.term($0) }
     findings.refute(
       line, .voted(candidate: decision.candidate, asked),
-      [NearMiss(.messageOfCurrentTerm, expected: own, found: .term(asked))],
+      [NearMiss(of: .messageOfCurrentTerm, expected: own, found: .term(asked))],
       because: [servers[line.slot].lines.role, causeWitness(line.slot)])
   }
 
@@ -68,7 +68,7 @@ extension Replay {
     let term = servers[s].term ?? .zero
     findings.refute(
       line, shown.map { .voted(candidate: $0, term) } ?? .votedForNobody(term),
-      [NearMiss(.voteIsKept, expected: .server(vote), found: .server(shown))],
+      [NearMiss(of: .voteIsKept, expected: .server(vote), found: .server(shown))],
       because: [servers[s].lines.vote, causeWitness(s)])
     servers[s].vote = .known(shown)
     servers[s].lines.vote = voteWitness(shown, line)
@@ -89,7 +89,7 @@ extension Replay {
       else {
         return nil
       }
-      return NearMiss(.ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
+      return NearMiss(of: .ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
     }
     if line.dialect.showsMessages { return missOfAskedVote(for: candidate, line) }
     if let decision, let miss = missOfLog(decision.lastLog.value, line) { return miss }
@@ -108,9 +108,9 @@ extension Replay {
       }
       guard asked == candidate, let own = servers[s].term, let term = servers[s].cause?.message.term.value
       else {
-        return NearMiss(.voteIsAsked, expected: .server(candidate), found: .server(asked))
+        return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(asked))
       }
-      return NearMiss(.voteIsAsked, expected: .term(own), found: .term(term))
+      return NearMiss(of: .voteIsAsked, expected: .term(own), found: .term(term))
     }
     return missOfLog(request.lastLog.value, line)
   }
@@ -121,7 +121,7 @@ extension Replay {
       !RaftCondition.isUpToDate(candidate, comparedWith: own),
       !line.has(.comparesCommittableLogs)
     else { return nil }
-    return NearMiss(.voteLogUpToDate, expected: .position(own), found: .position(candidate))
+    return NearMiss(of: .voteLogUpToDate, expected: .position(own), found: .position(candidate))
   }
 
   /// Where no message is shown, the candidate itself must be seen to campaign in the term.
@@ -131,7 +131,7 @@ extension Replay {
       let own = servers[s].term
     else { return nil }
     if term < own, line.kinds.tellsRoles {
-      return NearMiss(.voteIsAsked, expected: .server(candidate), found: .server(nil))
+      return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(nil))
     }
     guard term == own, peer.role == .candidate else { return nil }
     return missOfLog(peer.log.end, line)

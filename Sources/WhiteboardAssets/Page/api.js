@@ -73,7 +73,7 @@
  * @property {Server[]} servers
  * @property {StepButton[]} shortcuts
  * @property {Property[]} properties
- * @property {boolean} escapesCheck Whether a property is violated although `check` finds no violation in the saved trace.
+ * @property {boolean} escapesCheck Whether a property is violated although `check` finds no violation or deviation in the saved trace.
  * @property {number[]} lineSteps The step that produced each line of the trace, indexed by line number.
  * @property {Guide} [guide]
  */

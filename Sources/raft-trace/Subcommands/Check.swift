@@ -56,7 +56,8 @@ struct Check: ParsableCommand {
   var strict = false
 
   @Option(
-    help: ArgumentHelp("Exit with status 1 on a violation only, or on a warning too.", valueName: "level"))
+    help: ArgumentHelp(
+      "Exit with status 1 on a violation only, or on a warning or deviation too.", valueName: "level"))
   var failOn: Threshold = .violation
 
   @OptionGroup var window: WindowOptions

@@ -29,7 +29,10 @@ extension Minimize {
   private static func named(
     _ name: String, _ targets: [ViolationTarget], _ report: CheckReport
   ) throws -> (ViolationTarget) -> Bool {
-    let requirement = ReplayRule.all.first { $0.name.lowercased() == name.lowercased() }?.requirement
+    let rule = ReplayRule.all.first { $0.name.lowercased() == name.lowercased() }
+    // A target names the most similar released requirement, which another rule may share.
+    let isBroken = report.conformance?.refutations.contains { $0.nearMisses.first?.rule == rule } ?? false
+    let requirement = isBroken ? rule?.requirement : nil
     switch CheckName.named(name) {
     // Some requirements are called as the property that they keep.
     case .property(let property):
@@ -37,7 +40,7 @@ extension Minimize {
     case .conformance: return { $0.layer == .conformance }
     case nil: break
     }
-    if let requirement { return { $0 == .step(requirement) } }
+    if rule != nil { return { $0 == requirement.map(ViolationTarget.step) } }
     let violated = targets.isEmpty ? "nothing" : names(targets, report)
     throw ValidationError("Unknown property or requirement '\(name)'. The trace violates \(violated).")
   }
@@ -54,6 +57,11 @@ extension Minimize {
 
   private static func nothingViolated(_ report: CheckReport, _ context: ReportContext) -> String {
     if let reason = InconclusiveReason(report, context: context) { return reason.sentences }
+    if !report.deviations.isEmpty {
+      let names = report.deviations.map(\.rule.name).uniqued.joined(separator: ", ")
+      return
+        "no violation was found, only deviations that cannot break safety (\(names)); raft-trace check lists their lines"
+    }
     return "no violation was found; \(report.count(.held)) of \(report.properties.count) properties held, "
       + "\(report.count(.notObservable)) not observable"
   }

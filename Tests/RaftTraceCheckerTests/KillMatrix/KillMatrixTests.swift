@@ -15,6 +15,9 @@ struct KillMatrixTests {
     for mutation in MutationCatalogue.all { rows.append(try killMatrixRow(mutation)) }
     #expect(rows.count(where: { $0.blame.distance != nil }) >= 72)
     #expect(rows.count(where: { $0.blame.distance == 0 }) >= 68)
+    for row in rows where row.kill(.figure3)?.depth != nil {
+      #expect(row.blame.distance != nil && !row.blame.isDeviation, "\(row.mutation.name) causes harm")
+    }
     let text = KillMatrix(rows).report(notes: KillMatrixNotes.notes)
     try expectGolden(text, "Tests/Goldens/KillMatrix.txt")
     let documented = try PackageFile.text("Documentation/KillMatrix.md")

@@ -145,7 +145,7 @@ struct FaithfulnessTests {
     at location: SourceLocation = #_sourceLocation
   ) {
     func names(_ report: CheckReport) -> Set<String> {
-      let requirements = (report.conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.requirement)
+      let requirements = (report.conformance?.departures ?? []).flatMap(\.nearMisses).map(\.requirement)
       return Set(report.violations.map(\.property.rawValue) + requirements.map(\.rawValue))
     }
     let report = minimization.result.check(symbols: symbols)

@@ -31,7 +31,8 @@ struct BackgroundEventTests {
   func ignoredTerm(_ line: String) throws {
     let leads = #"{"event":"roleChanged","server":"n1","role":"leader","after":{"currentTerm":1}}"#
     let report = try trace.replacing(9, with: line).replacing(10, with: leads).check()
-    #expect(report.failedRequirements.contains(.higherTermIsAdopted))
+    #expect(report.deviations.map(\.rule.name) == ["higherTermIsAdopted"])
+    #expect(report.failedRequirements == [.leaderHasVotes])
   }
 
   @Test("The server may crash before it adopts the term", arguments: lines)

@@ -15,7 +15,7 @@ struct EtcdTwinTests {
       let twin = Self.twin(of: features.model, seed)
       let result = twin.check().conformance
       #expect(result?.facts ?? 0 > 0)
-      guard let first = result?.refutations.first else { continue }
+      guard let first = result?.departures.first else { continue }
       let name = "\(features), seed \(seed)"
       if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
         let text = twin.lines.prefix(Int(first.position.line)).joined(separator: "\n")

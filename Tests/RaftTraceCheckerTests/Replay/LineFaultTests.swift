@@ -43,7 +43,7 @@ struct LineFaultTests {
           faulty.events = events
           tried += 1
           count += 1
-          if faulty.conformance()?.status == .violates {
+          if faulty.conformance()?.departures.isEmpty == false {
             refuted += 1
           } else {
             tellMiss(fault, run.events[k], features, seed)

@@ -37,6 +37,7 @@ struct LogReplayAlarmTests {
       #expect(whole.violations == [])
       #expect(whole.diagnosis.warnings.map(\.name).filter { $0.category == .suspectedViolation } == [])
     }
+    #expect(whole.deviations == [])
     #expect(whole.report.conformance?.replayedEvents == whole.report.events)
     var lacking = 0
     for seed in 0..<seeds {
@@ -77,6 +78,6 @@ struct LogReplayAlarmTests {
     while let step = simulator.next() { steps.append(step) }
     let result = try EtcdLogs(steps, of: features.model).check(isWhole: true)
     #expect(result.violations == [])
-    #expect(result.report.conformance?.status == .conforms)
+    #expect(result.report.conformance?.status == .conforms && result.deviations.isEmpty)
   }
 }

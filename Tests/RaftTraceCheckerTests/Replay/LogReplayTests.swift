@@ -42,16 +42,23 @@ struct LogReplayTests {
     }
   }
 
-  /// Expects a warning that names the step, and with whole logs a violation of the requirement instead.
+  /// Expects a warning that names the step, and with whole logs a violation of the requirement or a deviation instead.
+  ///
+  /// - Parameter later: the violations that follow a deviation.
   private func expect(
     _ lines: [String], lacks step: LoggedStep, _ requirement: ReplayRequirement,
+    later: [ReplayRequirement] = [],
     table: FormatTable = FormatTable(), sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
+    let isHarmless =
+      ReplayRule(requirement).harm == nil || [.termIsExplained, .candidateRaisesTerm].contains(requirement)
+    let expected = (later.map(\.rawValue)) + [(isHarmless ? "deviation from " : "") + requirement.rawValue]
     let cautious = try check(lines, isWhole: false, table: table)
     #expect(cautious.verdict != .violates, sourceLocation: sourceLocation)
     #expect(missingSteps(cautious) == [step], sourceLocation: sourceLocation)
     let whole = try check(lines, isWhole: true, table: table)
-    #expect(whole.violations.map(\.name) == [requirement.rawValue], sourceLocation: sourceLocation)
+    let names = whole.violations.map(\.name) + whole.deviations.map { "deviation from \($0.rule.name)" }
+    #expect(names == expected, sourceLocation: sourceLocation)
     #expect(missingSteps(whole) == [], sourceLocation: sourceLocation)
   }
 
@@ -71,7 +78,7 @@ struct LogReplayTests {
     "Each missing line is reported once, as the step that it showed",
     arguments: [
       (4, LoggedStep.termChange, ReplayRequirement.termIsExplained), (5, .vote, .voteIsAsked),
-      (7, .becomeCandidate, .senderIsCandidate), (9, .voteResponse, .leaderHasVotes),
+      (9, .voteResponse, .leaderHasVotes),
       (10, .becomeLeader, .senderIsLeader), (12, .becomeFollower, .campaignerIsFollowerOrCandidate),
       (15, .becomeFollower, .candidateYieldsToLeader),
     ])
@@ -81,6 +88,7 @@ struct LogReplayTests {
 
   @Test("A leader was a candidate, and a candidate raises its term by one")
   func campaigns() throws {
+    try expect(without(7), lacks: .becomeCandidate, .senderIsCandidate, later: [.leaderWasCandidate])
     try expect(without(7, 8, 9), lacks: .becomeCandidate, .leaderWasCandidate)
     try expect(without(4, 5, 6), lacks: .termChange, .candidateRaisesTerm)
     let sameTerm = Array(Self.etcd.prefix(4)) + [Self.json("1 became leader at term 2")]

@@ -30,7 +30,7 @@ struct NativeTraceTests {
     let commit = #"{"event":"committed","server":"a","index":2,"term":1,"after":{"currentTerm":1}}"#
     let first = change(#""a","b","c","d""#, at: 2)
     let report = try check(Self.leader, first, commit, change(#""a","b","c","d","e""#, at: 3))
-    #expect(report.conformance?.refutations.isEmpty == true)
+    #expect(report.conformance?.departures.isEmpty == true)
     let wrong = try check(Self.leader, first, commit, change(#""a","b","e""#, at: 3))
     #expect(wrong.conformance?.refutations.first?.nearMisses.first?.requirement == .changeIsOneStep)
   }

@@ -43,11 +43,11 @@ struct ReplayedRun {
   /// The shortest beginning of the trace that is refuted too.
   func refutedBeginning() -> ReplayedRun {
     var run = self
-    guard let first = conformance()?.refutations.first,
+    guard let first = conformance()?.departures.first,
       let end = events.firstIndex(where: { $0.position == first.position })
     else { return run }
     run.events = Array(events[...end])
-    while run.conformance()?.status != .violates, run.events.count < events.count {
+    while run.conformance()?.departures.isEmpty != false, run.events.count < events.count {
       run.events.append(events[run.events.count])
     }
     return run
@@ -122,7 +122,7 @@ func expectConforms(
 ) {
   guard let result = run.conformance() else { return }
   if hasFacts { #expect(result.facts > 0, "\(name)", sourceLocation: location) }
-  guard let first = result.refutations.first else { return }
+  guard let first = result.departures.first else { return }
   if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
     let file =
       "\(folder)/\(first.nearMisses[0].requirement)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"

@@ -19,7 +19,7 @@ struct SpecificationAlarmTests {
   }
 
   private func alarms(_ report: CheckReport) -> Int {
-    report.violations.count + (report.conformance?.refutations.count ?? 0)
+    report.violations.count + (report.conformance?.departures.count ?? 0)
   }
 
   @Test("A vote that stays in its variable in the next term is no vote in that term")

@@ -20,7 +20,7 @@ struct StateSequenceCheckTests {
     for state in states { try interpreter.append(state, to: &events) }
     for event in events { checker.consider(event, dialect: interpreter.dialect) }
     let report = checker.finish()
-    let refutations = report.conformance?.refutations ?? []
+    let refutations = report.conformance?.departures ?? []
     return report.violations.map { violation in
       "\(violation.property) at \(violation.witnesses.map { symbols.describe($0.position) })"
     }

@@ -10,7 +10,10 @@ public struct Blame: Sendable {
   public let deviation: Deviation?
   /// The step whose lines the replay refutes first; nil where it refutes none.
   public let blamedStep: Int?
+  /// The first violation, or else the first deviation.
   public let refutation: Refutation?
+  /// Whether the replay finds only deviations.
+  public let isDeviation: Bool
 
   /// How many steps after the first wrong one the replay refutes; nil where one of them is missing.
   public var distance: Int? {
@@ -49,12 +52,13 @@ public struct Blame: Sendable {
       case .native(let mask): Self.blamed(trace.events, ends, mask, symbols)
       case .etcd: Self.blamedInEtcd(trace.events, ends, symbols)
       }
-    (blamedStep, refutation) = (blamed?.step, blamed?.refutation)
+    (blamedStep, refutation) = (blamed?.step, blamed?.result.departures.first)
+    isDeviation = blamed?.result.refutationCount == 0
   }
 
   private static func blamed(
     _ events: [TraceEvent], _ ends: [Int], _ mask: Set<TraceAspect>?, _ symbols: TraceSymbols
-  ) -> (step: Int, refutation: Refutation)? {
+  ) -> (step: Int, result: ConformanceResult)? {
     var dialect = BehaviorTrace.dialect
     if let mask { dialect.showsMessages = mask.contains(.messages) }
     var checker = TraceChecker(symbols: symbols, layers: [.conformance])
@@ -62,16 +66,16 @@ public struct Blame: Sendable {
       guard let shown = mask.map({ $0.shown(of: event) }) ?? event else { continue }
       checker.consider(shown, dialect: dialect)
     }
-    guard let refutation = checker.finish().conformance?.refutations.first,
+    guard let result = checker.finish().conformance, let refutation = result.departures.first,
       let line = events.firstIndex(where: { $0.position == refutation.position }),
       let step = ends.firstIndex(where: { line < $0 })
     else { return nil }
-    return (step, refutation)
+    return (step, result)
   }
 
   private static func blamedInEtcd(
     _ events: [TraceEvent], _ ends: [Int], _ symbols: TraceSymbols
-  ) -> (step: Int, refutation: Refutation)? {
+  ) -> (step: Int, result: ConformanceResult)? {
     var twin = EtcdTwin(symbols: symbols)
     var lineEnds: [Int] = []
     var start = 0
@@ -80,9 +84,9 @@ public struct Blame: Sendable {
       lineEnds.append(twin.lines.count)
       start = end
     }
-    guard let refutation = twin.check().conformance?.refutations.first,
+    guard let result = twin.check().conformance, let refutation = result.departures.first,
       let step = lineEnds.firstIndex(where: { Int(refutation.position.line) <= $0 })
     else { return nil }
-    return (step, refutation)
+    return (step, result)
   }
 }

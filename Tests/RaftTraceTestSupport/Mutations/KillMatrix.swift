@@ -19,6 +19,8 @@ public struct KillMatrix: Sendable {
     /// How many steps after the first wrong one; nil where no kept run is refuted.
     public var distance: Int?
     public var requirement: ReplayRule?
+    /// Whether no kept run has more than a deviation.
+    public var isDeviation: Bool
   }
 
   public struct Row: Sendable {
@@ -71,9 +73,12 @@ extension KillMatrix.Row {
 }
 
 extension KillMatrix.Refuted {
-  /// The one that comes soonest.
+  /// The violation that comes soonest, or else the deviation.
   init(_ blames: [Blame]) {
-    let soonest = blames.filter { $0.distance != nil }.min { $0.distance ?? .max < $1.distance ?? .max }
+    let soonest = blames.filter { $0.distance != nil }.min {
+      ($0.isDeviation ? 1 : 0, $0.distance ?? .max) < ($1.isDeviation ? 1 : 0, $1.distance ?? .max)
+    }
+    isDeviation = soonest?.isDeviation ?? false
     distance = soonest?.distance
     requirement = soonest?.refutation?.nearMisses.first?.rule
   }
@@ -82,6 +87,7 @@ extension KillMatrix.Refuted {
   public var text: String {
     guard let distance, let requirement else { return "–" }
     return (distance == 0 ? "0" : "+\(distance)") + " \(requirement.name)"
+      + (isDeviation ? " (deviation)" : "")
   }
 }
 

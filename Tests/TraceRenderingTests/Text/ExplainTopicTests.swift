@@ -71,7 +71,7 @@ struct ExplainTopicTests {
 
   @Test("The exact spelling decides between similar names, and any other spelling finds both")
   func spelling() {
-    #expect(ExplainTopic.named("followerCommitBound") == [.requirement(.followerCommitBound)])
+    #expect(ExplainTopic.named("followerCommitBound") == [.rule(ReplayRule(.followerCommitBound))])
     #expect(ExplainTopic.named("FollowerCommitBound") == [.property(.followerCommitBound)])
     #expect(ExplainTopic.named("followercommitbound").count == 2)
     #expect(ExplainTopic.named("VoteTwice").map(\.name) == ["vote-twice"])

@@ -10,6 +10,7 @@ struct EvidenceOracle {
   private let layers: Set<CheckLayer>
   /// What the whole trace shows; anything else would be an artefact of the omission.
   private let known: Set<ViolationTarget>
+  private let knownDeviations: Set<ReplayRule>
   /// The instances of the target that the whole trace shows, where an instance must be one of them.
   private let anchors: Set<Anchor>?
   private let progress: (MinimizationProgress) -> Bool
@@ -43,11 +44,12 @@ struct EvidenceOracle {
     self.calls = calls
     self.progress = progress
     known = Set(ViolationTarget.all(of: whole))
+    knownDeviations = Set(whole.deviations.map(\.rule))
     anchors = isAnchored ? Self.anchors(of: target, in: whole) : nil
     smallest = trace.lines.count
   }
 
-  /// Whether these lines show the target, and no violation that the whole trace does not show.
+  /// Whether these lines show the target, and no violation or deviation that the whole trace does not show.
   mutating func isEvidence(_ places: [Int]) -> Bool { evidence(places) != nil }
 
   /// What the check of these lines says, where they are evidence.
@@ -59,7 +61,9 @@ struct EvidenceOracle {
     }
     calls += 1
     let report = trace.checkPart(places, symbols: symbols, layers: layers)
-    guard target.isShown(by: report), known.isSuperset(of: ViolationTarget.all(of: report)) else {
+    guard target.isShown(by: report), known.isSuperset(of: ViolationTarget.all(of: report)),
+      knownDeviations.isSuperset(of: report.deviations.map(\.rule))
+    else {
       return nil
     }
     if let anchors, anchors.isDisjoint(with: Self.anchors(of: target, in: report)) { return nil }

@@ -54,7 +54,7 @@ struct ObservedFaults: Sendable {
 extension CheckReport {
   /// The lines at which a correct server would have acted differently.
   var wrongLines: Set<SourcePosition> {
-    Set(violations.compactMap(\.firstUnexplained) + (conformance?.refutations ?? []).map(\.position))
+    Set(violations.compactMap(\.firstUnexplained) + (conformance?.departures ?? []).map(\.position))
   }
 }
 

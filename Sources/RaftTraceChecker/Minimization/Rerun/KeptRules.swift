@@ -8,12 +8,12 @@ import TraceFormat
 /// rests on those additions is not known to be true of the trace.
 struct KeptRules {
   private let violated: Set<ViolationTarget>
-  /// Every requirement that a line fails, including those of steps other than the closest one.
+  /// Every requirement that a line fails, including those of steps other than the closest one, and deviations.
   private let unmet: Set<ReplayRule>
 
   init(_ report: CheckReport) {
     violated = Set(ViolationTarget.all(of: report))
-    unmet = Set((report.conformance?.refutations ?? []).flatMap { $0.nearMisses.map(\.rule) })
+    unmet = Set((report.conformance?.departures ?? []).flatMap { $0.nearMisses.map(\.rule) })
   }
 
   /// Whether a report shows only violations that the trace has too.

@@ -4,29 +4,22 @@ package import RaftTraceChecker
 package enum ExplainTopic: Hashable, Sendable {
   case property(PropertyName)
   case conformance
-  case requirement(ReplayRequirement)
-  /// A requirement that `ReplayRequirement` does not list.
   case rule(ReplayRule)
   case other(Explanation)
 
   /// Every topic; several may share a name: `transfer` is a feature of the model and a reason in `stats`.
   package static let all: [ExplainTopic] =
-    PropertyName.allCases.map(property) + [.conformance] + requirements
+    PropertyName.allCases.map(property) + [.conformance] + ReplayRule.all.map(rule)
     + [
       ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
       WarningWords.explanations,
     ].joined().map(other)
-
-  private static var requirements: [ExplainTopic] {
-    ReplayRule.all.map { $0.isExtended ? .rule($0) : .requirement($0.requirement) }
-  }
 
   /// The name as commands print it.
   package var name: String {
     switch self {
     case .property(let name): name.rawValue
     case .conformance: ConformanceDescription.name
-    case .requirement(let requirement): requirement.rawValue
     case .rule(let rule): rule.name
     case .other(let explanation): explanation.name
     }

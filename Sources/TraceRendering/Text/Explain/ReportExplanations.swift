@@ -16,8 +16,16 @@ enum ReportExplanations {
         name: $0.name, sentence: $0.sentence, paragraphs: ["A term in the reports of check."],
         source: "Documentation/Properties.md")
     }
-    return result + [guess]
+    return result + [guess, deviation]
   }
+
+  private static let deviation = Explanation(
+    name: "deviation", sentence: "a step that differs from the Raft paper but cannot break safety",
+    paragraphs: [
+      "A deviation is a warning and never changes the verdict. With --fail-on warning it makes check exit with status 1. The report names the --dialect parameter that accepts it, if there is one.",
+      "These requirements have deviations: "
+        + ReplayRule.all.filter { $0.harmlessness != nil }.map(\.name).joined(separator: ", ") + ".",
+    ], source: "Documentation/Properties.md")
 
   private static let guess = Explanation(
     name: "guess", sentence: "a reading of a log that no mapping describes, from its wording alone",
@@ -30,7 +38,7 @@ enum ReportExplanations {
   private static let outcomes: [(name: String, sentence: String)] = [
     (Verdict.conforms.rawValue, "at least one check could be made, and no check found a violation"),
     (Verdict.violates.rawValue, "every run that is consistent with the trace violates Raft"),
-    (Verdict.inconclusive.rawValue, "the trace has too little information for a verdict"),
+    (Verdict.inconclusive.rawValue, "the trace supports no verdict, and the report says why"),
     (PropertyStatus.held.rawValue, "the property was checked at least once and was not violated"),
     (PropertyStatus.violated.rawValue, "the trace proves a violation of the property"),
     (

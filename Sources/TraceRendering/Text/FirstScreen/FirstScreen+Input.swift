@@ -190,6 +190,7 @@ extension FirstScreen {
         ?? explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
     }
     if let warning = diagnosis.warnings.first { return explain(warning.name.rawValue) }
+    if let deviation = report.deviations.first { return explain(deviation.rule.name) }
     return run(areLogs ? ["stats"] : ["view"])
       ?? ShellCommand(["raft-trace", "explain"])
   }

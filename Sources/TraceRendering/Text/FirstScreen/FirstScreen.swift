@@ -57,6 +57,7 @@ struct FirstScreen {
     guard let story else { return [verdict, warnings] + leaders + ending }
     var others = story.otherViolations
     warningList.writeNames(of: diagnosis.warnings, "Warnings:", to: &others)
+    deviationList.write(atMost: 0, to: &others)
     return [verdict, story.cause, story.steps, others] + ending
   }
 
@@ -97,6 +98,7 @@ struct FirstScreen {
       return
         "\(but) \([.leaderless, .testFailed].contains(warning.name) ? words.title(warning) : WarningWords(warning.name).summary)"
     }
+    if let deviations = DeviationSentences.summary(of: report) { return "\(but) \(deviations)" }
     let groups = diagnosis.statistics?.groups ?? []
     guard groups.count == 1, let first = groups[0].leaders.first,
       groups[0].answer(.noLeader)?.findings.contains(where: { $0.kind == .ledBefore }) != true
@@ -123,7 +125,17 @@ struct FirstScreen {
     WarningList(words: words, rows: rows, room: room, namesGroups: max(report.groups, groups.count) > 1)
   }
 
-  private var warnings: TextPage { section { warningList.write(diagnosis.warnings, to: &$0) } }
+  private var deviationList: DeviationList {
+    DeviationList(deviations: DeviationSentences.all(in: report, sentences), rows: rows, room: room)
+  }
+
+  /// Deviations are harmless, so they get the room that other warnings leave.
+  private var warnings: TextPage {
+    section { page in
+      warningList.write(diagnosis.warnings, to: &page)
+      deviationList.write(atMost: max(room.warnings - diagnosis.warnings.count, 0), to: &page)
+    }
+  }
 
   /// The leaders of the groups that matter most, and a count of the others.
   private var leaders: [TextPage] {

@@ -70,11 +70,6 @@ struct StorySections {
           [TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.name)]", .remark)],
           indent: 4, maximum: max(room.textLines, 3))
       }
-      if refutation.nearMisses.allSatisfy({ $0.rule.caveat != nil }),
-        let caveat = refutation.nearMisses.first?.rule.caveat
-      {
-        page.flow([TextSpan(caveat)], indent: 2, maximum: max(room.textLines, 2))
-      }
       guard refutation.missingStep != nil else { return }
       page.flow([TextSpan(sentences.absence(in: refutation))], indent: 2, maximum: max(room.textLines, 2))
     }

@@ -147,7 +147,7 @@ struct ExtendedRequirementTests {
       right: transferCampaign(askedIn: 2)),
   ]
 
-  /// The line and the rule of each refutation.
+  /// The line and the rule of each refutation and deviation.
   private func rejected(_ lines: [String], divergences: String, showsMessages: Bool = true) throws -> [String]
   {
     let header =
@@ -155,13 +155,13 @@ struct ExtendedRequirementTests {
       + #""divergences":[\#(divergences)]}}"#
     let text = ([header] + lines).joined(separator: "\n") + "\n"
     let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "t.ndjson")])
-    let refutations = try #require(trace.check().conformance).refutations
+    let refutations = try #require(trace.check().conformance).departures
     return refutations.map { "\($0.position.line - 1) \($0.nearMisses[0].rule.name)" }
   }
 
   @Test("Every rule beyond the closed list has a pair of traces")
   func complete() {
-    #expect(Self.pairs.map(\.description) == ReplayRule.all.filter(\.isExtended).map(\.name))
+    #expect(Self.pairs.map(\.description) == ReplayRule.all.filter(\.needsVolatileState).map(\.name))
   }
 
   @Test("Only the last of the wrong lines is rejected, and none of the right ones", arguments: pairs)

@@ -5,6 +5,9 @@ import TraceFormat
 
 @Suite("Each requirement of the replay refutes what fails it, and not what is near")
 struct RequirementTests {
+  /// The requirements whose pair shows the harmless one of their forms.
+  private static let harmlessForms: [ReplayRequirement] = [.termIsExplained, .candidateRaisesTerm]
+
   @Test("Every requirement has its pair of traces")
   func complete() {
     #expect(RequirementPair.all.map(\.requirement) == ReplayRequirement.allCases)
@@ -15,8 +18,9 @@ struct RequirementTests {
     var story = ServerStory()
     pair.refuted(&story)
     let result = try #require(conformance(story.trace))
-    let refutation = try #require(result.refutations.first)
-    #expect(result.refutationCount == 1)
+    let refutation = try #require(result.departures.first)
+    let isHarmless = ReplayRule(pair.requirement).harm == nil || Self.harmlessForms.contains(pair.requirement)
+    #expect(result.refutationCount == (isHarmless ? 0 : 1) && result.deviationCount == (isHarmless ? 1 : 0))
     #expect(refutation.nearMisses.contains { $0.requirement == pair.requirement }, "\(refutation.nearMisses)")
     #expect(refutation.position == story.trace.events.last?.position)
   }
@@ -26,7 +30,7 @@ struct RequirementTests {
     var story = ServerStory()
     pair.conforming(&story)
     let result = try #require(conformance(story.trace))
-    #expect(result.refutations.map(\.nearMisses) == [])
+    #expect(result.departures.map(\.nearMisses) == [])
     #expect(result.status == .conforms && result.facts > 0)
   }
 

@@ -1,0 +1,15 @@
+/// The steps that differ from one rule of the paper in a way that cannot break safety.
+///
+/// A deviation is a warning and never changes the verdict. `ReplayRule.harmlessness` says why it is safe.
+public struct ReplayDeviation: Hashable, Sendable {
+  /// The most lines of one deviation that are kept.
+  public static let lineMaximum = 5
+
+  public let rule: ReplayRule
+  /// The argument of `--dialect` that accepts these steps, such as `asksItself=true`; nil if there is none.
+  public let dialect: String?
+  /// The first lines in the order of reading, each with one near miss; there is at least one.
+  public internal(set) var lines: [Refutation]
+  /// The number of all lines.
+  public internal(set) var count: Int
+}

@@ -1,0 +1,562 @@
+/// The table of the replay's rules; `ReplayRule` presents a row to other modules.
+///
+/// Each row answers one question: can a run that breaks only this rule break safety? If it can, the row has a `harm`, and
+/// breaking the rule is a violation. If it cannot, the row has a `harmlessness`, and breaking the rule is a deviation. A rule
+/// with both has a harmless form, which the code that tests it marks with `NearMiss.harmless(if:)`.
+enum RuleTable: String, CaseIterable, Hashable, Sendable {
+  case termDoesNotFall
+  case termIsExplained
+  case higherTermIsAdopted
+  case campaignerIsFollowerOrCandidate
+  case campaignerIsVoter
+  case candidateRaisesTerm
+  case ownVoteInCampaign
+  case senderIsCandidate
+  case requestShowsOwnLog
+  case voteIsAsked
+  case voteIsKept
+  case voteLogUpToDate
+  case grantNeedsVote
+  case leaderWasCandidate
+  case leaderHasVotes
+  case candidateYieldsToLeader
+  case onlyLeaderAppends
+  case entryOfCurrentTerm
+  case leaderKeepsLog
+  case senderIsLeader
+  case messageOfCurrentTerm
+  case entriesSentAreOwn
+  case leaderCommitIsOwn
+  case entriesWereSent
+  case acceptNeedsPrevious
+  case entriesContiguous
+  case logAfterAccept
+  case truncateOnlyOnConflict
+  case committedNotTruncated
+  case acknowledgesOnlyVerified
+  case commitDoesNotFall
+  case commitWithinLog
+  case commitNeedsQuorum
+  case commitNeedsCurrentTerm
+  case commitNeedsCause
+  case followerCommitBound
+  case appliedWithinCommit
+  case appliedInOrder
+  case snapshotIsCommitted
+  case snapshotIsOwn
+  case installIsExplained
+  case installKeepsWhatFollows
+  case restartKeepsTerm
+  case restartKeepsVote
+  case restartKeepsLog
+  case changeIsOneStep
+  case changeWaitsForCommit
+  case changeNeedsOwnCommit
+  case configurationIsLatest
+  case transferTargetIsCaughtUp
+  case messageWasSent
+  case matchWasAcknowledged
+  case matchWithinLog
+  case matchDoesNotFall
+  case nextAboveMatch
+  case heartbeatCommitWithinMatch
+  case countedVotesArrived
+  case readNeedsOwnCommit
+  case readIndexCoversCommit
+  case readNeedsQuorum
+  case readWaitsForApply
+  case removedLeaderStepsDown
+  case transferStopsCommands
+  case transferCampaignWasAsked
+
+  /// A step of Raft, by the name of its file in the model.
+  struct Step {
+    let name: String
+    let file: String
+    /// What the step does; nil for a case of `ReplayStep`, which has its own description.
+    var sentence: String?
+
+    init(_ step: ReplayStep) {
+      name = step.rawValue
+      file = step.sourceFile
+    }
+
+    private init(_ name: String, in folder: String = "", _ sentence: String) {
+      self.name = name
+      self.sentence = sentence
+      file = "Sources/RaftModel/Actions/\(folder)\(name).swift"
+    }
+
+    static let handleAppendEntriesResponse = Step(
+      "HandleAppendEntriesResponse", "a leader updates nextIndex and matchIndex from a follower's response")
+    static let sendHeartbeat = Step("SendHeartbeat", "a leader sends a request without entries")
+    static let handleRequestVoteResponse = Step("HandleRequestVoteResponse", "a candidate counts a vote")
+    static let requestRead = Step(
+      "RequestRead", in: "Reads/", "a leader accepts a read, confirms its leadership and answers")
+    static let handleTimeoutNow = Step(
+      "HandleTimeoutNow", in: "Transfer/", "a server starts an election because its leader asks it to")
+  }
+
+  struct Row {
+    var step: Step
+    var sentence: String
+    var formula: String
+    var reference: String
+    var relation = ReplayRelation.equal
+    var harm: String?
+    var harmlessness: String?
+    /// The dialect parameter that accepts the harmless form in a complete trace if it is true.
+    var dialectParameter: String?
+    /// The files in Rules that test it.
+    var files: [String]
+    /// The file in Partial that tests it in server logs.
+    var partialFile: String?
+    /// The function that both the replay and the model call.
+    var sharedCondition: String?
+    var progressVariable: String?
+    var needsVolatileState = false
+  }
+
+  var row: Row {
+    switch self {
+    case .termDoesNotFall:
+      Row(
+        step: Step(.updateTerm), sentence: "no step lowers a server's term",
+        formula: "currentTerm(i)′ ≥ currentTerm(i)", reference: "Raft §5.1", relation: .atLeast,
+        harm: "The server can vote again in an earlier term, or follow a deposed leader.",
+        files: ["ReplayTerms"], partialFile: "PartialTerms")
+    case .termIsExplained:
+      Row(
+        step: Step(.updateTerm),
+        sentence: "a server's term increases only to that of a received message, or by one when it campaigns",
+        formula: "currentTerm(i)′ = m.term for a message m that i received",
+        reference: "Raft §5.1, Figure 2",
+        harm: "A leader or candidate that enters a term without a campaign can lead it without votes.",
+        harmlessness: "A follower that raises its own term at worst causes an election, as a timeout would.",
+        dialectParameter: "untracedMessages", files: ["ReplayTerms"], partialFile: "PartialTerms")
+    case .higherTermIsAdopted:
+      Row(
+        step: Step(.updateTerm),
+        sentence: "a server that handles a message of a higher term adopts that term and becomes follower",
+        formula: "currentTerm(i)′ ≥ m.term for every message m that i handled",
+        reference: "Raft §5.1, Figure 2", relation: .atLeast,
+        harm:
+          "A server that keeps its role can lead a term without votes, and one that keeps its term can follow a deposed leader.",
+        harmlessness:
+          "Ignoring the term of a response or of TimeoutNow has the same effect as losing the message.",
+        dialectParameter: "mayIgnoreAnswers", files: ["ReplayTerms"])
+    case .campaignerIsFollowerOrCandidate:
+      Row(
+        step: Step(.electionTimeout), sentence: "a leader does not campaign", formula: "role(i) ≠ leader",
+        reference: "Raft §5.2, Figure 4",
+        harmlessness:
+          "A leader that campaigns has the same effect as one that steps down and then times out.",
+        files: ["ReplayRoles", "ReplayTerms"], partialFile: "PartialRoles")
+    case .campaignerIsVoter:
+      Row(
+        step: Step(.electionTimeout), sentence: "only a voter campaigns", formula: "i ∈ voters(i)",
+        reference: "dissertation §4.2",
+        harmlessness: "The candidate still needs the votes of a quorum of voters.", files: ["ReplayTerms"])
+    case .candidateRaisesTerm:
+      Row(
+        step: Step(.startElection), sentence: "a campaign raises the candidate's term by one",
+        formula: "currentTerm(i)′ = currentTerm(i) + 1", reference: "Raft §5.2, Figure 2",
+        harm: "A server that campaigns in its current term can be elected again in it, with another log.",
+        harmlessness:
+          "A candidate that skips terms has the same effect as one whose earlier elections failed.",
+        dialectParameter: "untracedMessages", files: ["ReplayRoles", "ReplayTerms"],
+        partialFile: "PartialTerms")
+    case .ownVoteInCampaign:
+      Row(
+        step: Step(.startElection), sentence: "a candidate votes for itself", formula: "votedFor(i)′ = i",
+        reference: "Raft §5.2, Figure 2",
+        harmlessness: "A follower that votes for itself only wastes its vote.",
+        dialectParameter: "asksItself", files: ["ReplayVotes"])
+    case .senderIsCandidate:
+      Row(
+        step: Step(.startElection), sentence: "only a candidate asks for votes",
+        formula: "role(i) = candidate", reference: "Raft §5.2, Figure 2",
+        harmlessness: "Only a candidate can become leader, so the requested votes are only wasted.",
+        files: ["ReplaySending"], partialFile: "PartialRoles")
+    case .requestShowsOwnLog:
+      Row(
+        step: Step(.startElection), sentence: "a candidate's vote request reports its own last log entry",
+        formula: "request.lastLog = lastLog(i)", reference: "Raft §5.4.1, Figure 2",
+        harm: "A candidate that overstates its log can be elected without a committed entry.",
+        harmlessness: "A candidate that understates its log can only lose votes.",
+        dialectParameter: "comparesCommittableLogs", files: ["ReplaySending"])
+    case .voteIsAsked:
+      Row(
+        step: Step(.handleRequestVoteRequest),
+        sentence:
+          "a server votes only for a candidate whose vote request it received in that term, or for itself when it campaigns",
+        formula: "a RequestVote of votedFor(i)′ in currentTerm(i) reached i",
+        reference: "Raft §5.2, Figure 2",
+        harm:
+          "Without a request the voter cannot compare logs, so it can elect a server that lacks a committed entry.",
+        files: ["ReplayVotes"], partialFile: "PartialVotes")
+    case .voteIsKept:
+      Row(
+        step: Step(.handleRequestVoteRequest), sentence: "a server casts at most one vote per term",
+        formula: "votedFor(i)′ = votedFor(i) unless that is none", reference: "Raft §5.2, Figure 2",
+        harm: "Two candidates can win the same term.", files: ["ReplayVotes"], partialFile: "PartialVotes",
+        sharedCondition: "mayVote")
+    case .voteLogUpToDate:
+      Row(
+        step: Step(.handleRequestVoteRequest),
+        sentence: "a vote goes to a candidate whose log is at least as up-to-date as the voter's",
+        formula: "request.lastLog ≥ lastLog(i)", reference: "Raft §5.4.1, Figure 2", relation: .atLeast,
+        harm: "The new leader can lack a committed entry.", files: ["ReplayVotes"],
+        sharedCondition: "isUpToDate")
+    case .grantNeedsVote:
+      Row(
+        step: Step(.handleRequestVoteRequest),
+        sentence: "a server that grants a vote has recorded that vote",
+        formula: "votedFor(i)′ = request.candidateId", reference: "Raft §5.2, Figure 2",
+        harm: "Two candidates can win the same term.", files: ["ReplaySending"], sharedCondition: "mayVote")
+    case .leaderWasCandidate:
+      Row(
+        step: Step(.becomeLeader), sentence: "only a candidate becomes leader",
+        formula: "role(i) = candidate", reference: "Raft §5.2, Figure 2",
+        harm: "A term can have a second leader, which nobody elected.", files: ["ReplayRoles"],
+        partialFile: "PartialRoles")
+    case .leaderHasVotes:
+      Row(
+        step: Step(.becomeLeader),
+        sentence: "a candidate becomes leader with the votes of a quorum of its configuration",
+        formula: "votesGranted(i) is a quorum of voters(i)", reference: "Raft §5.2, Figure 2",
+        relation: .atLeast, harm: "Two candidates can win the same term.", files: ["ReplayRoles"],
+        partialFile: "PartialRoles", sharedCondition: "majority")
+    case .candidateYieldsToLeader:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a candidate that hears from the leader of its term becomes follower",
+        formula: "role(i)′ = follower if request.term = currentTerm(i)", reference: "Raft §5.2, Figure 2",
+        harmlessness: "A quorum has voted for the leader, so the candidate cannot win this term.",
+        files: ["ReplayRoles"], partialFile: "PartialRoles")
+    case .onlyLeaderAppends:
+      Row(
+        step: Step(.clientAppend), sentence: "only a leader creates new entries",
+        formula: "role(i) = leader", reference: "Raft §5.3, Figure 2",
+        harm: "Two different entries can have the same index and term.",
+        files: ["ReplayEntries", "ReplayLog", "ReplayMembership"])
+    case .entryOfCurrentTerm:
+      Row(
+        step: Step(.clientAppend), sentence: "a leader creates entries with its current term",
+        formula: "entry.term = currentTerm(i)", reference: "Raft §5.3, Figure 2",
+        harm: "Two different entries can have the same index and term.",
+        files: ["ReplayEntries", "ReplayLog"])
+    case .leaderKeepsLog:
+      Row(
+        step: Step(.clientAppend), sentence: "a leader only appends to its log",
+        formula: "log(i) is a prefix of log(i)′", reference: "Raft §5.3, Figure 3",
+        harm: "The leader can replace an entry that followers have stored.",
+        files: ["ReplayEntries", "ReplayLog"], partialFile: "PartialRoles")
+    case .senderIsLeader:
+      Row(
+        step: Step(.sendAppendEntries), sentence: "only a leader sends entries, heartbeats and snapshots",
+        formula: "role(i) = leader", reference: "Raft §5.3, Figure 2",
+        harm: "Followers can replace committed entries with those of a server that was not elected.",
+        files: ["ReplaySending"], partialFile: "PartialRoles")
+    case .messageOfCurrentTerm:
+      Row(
+        step: Step(.send), sentence: "a server's messages carry its term",
+        formula: "m.term = currentTerm(i)", reference: "Raft §5.1, Figure 2",
+        harm: "A vote, an entry or an acknowledgement can count in a term in which it was not given.",
+        harmlessness: "A vote request for a term that its sender has left elects nobody.",
+        files: ["ReplaySending", "ReplayVotes"])
+    case .entriesSentAreOwn:
+      Row(
+        step: Step(.sendAppendEntries),
+        sentence: "the entries that a leader sends, and their prevLogIndex and prevLogTerm, match its log",
+        formula: "prevLog and entries ∈ log(i)", reference: "Raft §5.3, Figure 2",
+        harm: "Followers can store other entries than the leader under the same index and term.",
+        files: ["ReplaySending"])
+    case .leaderCommitIsOwn:
+      Row(
+        step: Step(.sendAppendEntries), sentence: "a leader never sends a commit index greater than its own",
+        formula: "leaderCommit ≤ commitIndex(i)", reference: "Raft §5.3, Figure 2", relation: .atMost,
+        harm: "Followers can apply entries that are later replaced.", files: ["ReplaySending"])
+    case .entriesWereSent:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower's log changes only through a request or a snapshot from its leader",
+        formula: "log(i)′ = log(i) unless i's leader sent it entries or a snapshot",
+        reference: "Raft §5.3, Figure 2",
+        harm: "The follower's log can differ from the leader's in entries that it has acknowledged.",
+        files: ["ReplayEntries", "ReplayLog"])
+    case .acceptNeedsPrevious:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower accepts entries only if its log contains the preceding entry",
+        formula: "prevLog ∈ log(i)", reference: "Raft §5.3, Figure 2",
+        harm: "Two logs can agree on an entry and differ before it.",
+        files: ["ReplayEntries", "ReplayLog", "ReplaySending"], sharedCondition: "previousEntryMatches")
+    case .entriesContiguous:
+      Row(
+        step: Step(.handleAppendEntriesRequest), sentence: "a new entry directly follows the last entry",
+        formula: "entry.index = index of lastLog(i) + 1", reference: "Raft §5.3, Figure 2",
+        harm: "A log can lack an entry that it counts as stored.", files: ["ReplayEntries"])
+    case .logAfterAccept:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower that accepts a request stores its entries after prevLogIndex",
+        formula: "log(i)′ = log(i) through prevLog, then entries", reference: "Raft §5.3, Figure 2",
+        harm: "The leader can commit an entry that the follower does not have.",
+        files: ["ReplayEntries", "ReplayLog", "ReplaySending"])
+    case .truncateOnlyOnConflict:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower removes entries only if they conflict with an entry in a request",
+        formula: "an entry of the request conflicts with log(i)", reference: "Raft §5.3, Figure 2",
+        harm: "A late request can remove entries that the leader has counted as stored.",
+        harmlessness:
+          "An entry that conflicts with prevLogTerm is not committed, and neither are the entries after it.",
+        files: ["ReplayEntries", "ReplayLog"])
+    case .committedNotTruncated:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "no server removes an entry that it knows to be committed",
+        formula: "first index removed > commitIndex(i)", reference: "Raft §5.3, §5.4", relation: .above,
+        harm: "A committed entry can be lost.", files: ["ReplayEntries"])
+    case .acknowledgesOnlyVerified:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower acknowledges only entries that a request from its leader verified or contained",
+        formula: "matchIndex ≤ last index that a request verified", reference: "Raft §5.3, Figure 2",
+        relation: .atMost, harm: "The leader can commit an entry that the follower does not have.",
+        files: ["ReplaySending"])
+    case .commitDoesNotFall:
+      Row(
+        step: Step(.advanceCommitIndex), sentence: "no step lowers a server's commit index while it runs",
+        formula: "commitIndex(i)′ ≥ commitIndex(i)", reference: "Raft Figure 2", relation: .atLeast,
+        harm: "A read, or a state machine that is reset to an older snapshot, can miss a committed entry.",
+        files: ["ReplayCommit", "ReplaySnapshots"])
+    case .commitWithinLog:
+      Row(
+        step: Step(.advanceCommitIndex), sentence: "a server commits only entries that are in its log",
+        formula: "commitIndex(i)′ ≤ index of lastLog(i)", reference: "Raft Figure 2", relation: .atMost,
+        harm: "An entry that arrives later can be applied although it is not committed.",
+        files: ["ReplayCommit"])
+    case .commitNeedsQuorum:
+      Row(
+        step: Step(.advanceCommitIndex),
+        sentence: "a leader commits only entries that a quorum of its configuration has acknowledged",
+        formula: "{j : matchIndex(i)(j) ≥ commitIndex(i)′} is a quorum", reference: "Raft §5.3, Figure 2",
+        relation: .atLeast, harm: "The next leader can lack the committed entry.", files: ["ReplayCommit"],
+        sharedCondition: "majority")
+    case .commitNeedsCurrentTerm:
+      Row(
+        step: Step(.advanceCommitIndex),
+        sentence: "a leader advances its commit index only to an entry of its own term",
+        formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 2",
+        harm: "A later leader can replace the committed entry, as in Figure 8.", files: ["ReplayCommit"],
+        sharedCondition: "isOfCurrentTerm")
+    case .commitNeedsCause:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower commits only entries that its leader reports as committed",
+        formula: "commitIndex(i)′ ≤ leaderCommit of a request that reached i",
+        reference: "Raft §5.3, Figure 2", relation: .atMost,
+        harm: "The follower can apply an entry that is later replaced.", files: ["ReplayCommit"],
+        sharedCondition: "followerCommitBound")
+    case .followerCommitBound:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower commits no further than leaderCommit and the request's last entry",
+        formula: "commitIndex(i)′ ≤ min(leaderCommit, index of last new entry)",
+        reference: "Raft §5.3, Figure 2", relation: .atMost,
+        harm: "The follower can apply an entry that differs from the leader's.", files: ["ReplayCommit"],
+        sharedCondition: "followerCommitBound")
+    case .appliedWithinCommit:
+      Row(
+        step: Step(.apply), sentence: "a server applies only entries that it knows to be committed",
+        formula: "lastApplied(i)′ ≤ commitIndex(i)", reference: "Raft §5.3, Figure 2", relation: .atMost,
+        harm: "The server can apply an entry that is later replaced.", files: ["ReplayCommit"])
+    case .appliedInOrder:
+      Row(
+        step: Step(.apply), sentence: "a server applies entries one by one in log order",
+        formula: "lastApplied(i)′ = lastApplied(i) + 1", reference: "Raft §5.3, Figure 2",
+        harm: "The state machines can differ.", files: ["ReplayCommit"])
+    case .snapshotIsCommitted:
+      Row(
+        step: Step(.takeSnapshot), sentence: "a snapshot covers only committed entries",
+        formula: "lastIncludedIndex ≤ commitIndex(i)", reference: "Raft §7", relation: .atMost,
+        harm: "A snapshot can preserve an entry that is later replaced.",
+        files: ["ReplaySending", "ReplaySnapshots"])
+    case .snapshotIsOwn:
+      Row(
+        step: Step(.sendInstallSnapshot), sentence: "a leader sends only its own snapshot",
+        formula: "request.lastIncluded = that of i's snapshot", reference: "Raft §7, Figure 13",
+        harm: "A log can pass the consistency check, or win a vote, with a term that it never held.",
+        files: ["ReplaySending", "ReplaySnapshots"])
+    case .installIsExplained:
+      Row(
+        step: Step(.handleInstallSnapshotRequest),
+        sentence: "a server installs only a snapshot that its leader sent it",
+        formula: "an InstallSnapshot with this lastIncludedIndex reached i", reference: "Raft §7, Figure 13",
+        harm: "The server can replace its state with one that was never committed.",
+        files: ["ReplaySnapshots"])
+    case .installKeepsWhatFollows:
+      Row(
+        step: Step(.handleInstallSnapshotRequest),
+        sentence: "a server whose log agrees with a snapshot keeps the entries after it",
+        formula:
+          "log(i)′ = log(i) after lastIncludedIndex, if log(i) holds (lastIncludedTerm, lastIncludedIndex)",
+        reference: "Raft §7, Figure 13",
+        harm: "The follower can lose entries that the leader has counted as stored.", files: ["ReplayLog"])
+    case .restartKeepsTerm:
+      Row(
+        step: Step(.restart), sentence: "a server restarts with the term that it had on disk",
+        formula: "currentTerm(i)′ = currentTerm(i)", reference: "Raft Figure 2, persistent state",
+        harm: "A server that restarts in an earlier term can vote again in it, or follow a deposed leader.",
+        harmlessness:
+          "A server that restarts in a later term at worst causes an election, as a timeout would.",
+        dialectParameter: "untracedMessages", files: ["ReplayAnswers", "ReplayRestart"])
+    case .restartKeepsVote:
+      Row(
+        step: Step(.restart), sentence: "a server restarts with the vote that it had on disk",
+        formula: "votedFor(i)′ = votedFor(i)", reference: "Raft Figure 2, persistent state",
+        harm: "The server can vote twice in one term.", files: ["ReplayAnswers", "ReplayRestart"])
+    case .restartKeepsLog:
+      Row(
+        step: Step(.restart), sentence: "a server restarts with the entries that it had on disk",
+        formula: "log(i)′ = log(i)", reference: "Raft Figure 2, persistent state",
+        harm: "The server can lose entries that a leader has counted as stored.",
+        files: ["ReplayAnswers", "ReplayRestart"])
+    case .changeIsOneStep:
+      Row(
+        step: Step(.changeMembership),
+        sentence: "a membership change adds or removes one voter, or goes through a joint configuration",
+        formula: "one voter is added or removed, or C_old,new with C_old = configuration(i)",
+        reference: "Raft §6, dissertation §4.1",
+        harm: "The old and the new configuration can have disjoint quorums.", files: ["ReplayMembership"],
+        sharedCondition: "isSingleServerChange")
+    case .changeWaitsForCommit:
+      Row(
+        step: Step(.changeMembership),
+        sentence: "a leader starts a membership change only after the previous one is committed",
+        formula: "commitIndex(i) ≥ index of configuration(i)", reference: "Raft §6, dissertation §4.1",
+        relation: .atLeast, harm: "Two configurations in use can have disjoint quorums.",
+        harmlessness: "A change that affects only learners changes no quorum.", files: ["ReplayMembership"])
+    case .changeNeedsOwnCommit:
+      Row(
+        step: Step(.changeMembership),
+        sentence: "a leader starts a membership change only after it has committed an entry in its term",
+        formula: "term of log(i) at commitIndex(i) = currentTerm(i)",
+        reference: "dissertation §4.1, corrected in 2015",
+        harm: "Changes by two leaders can have disjoint quorums.", files: ["ReplayMembership"],
+        sharedCondition: "isOfCurrentTerm")
+    case .configurationIsLatest:
+      Row(
+        step: Step(.membershipInUse), sentence: "a server uses the latest configuration in its log",
+        formula: "configuration(i) = the latest in log(i)", reference: "Raft §6, dissertation §4.1",
+        harm: "Two configurations in use can have disjoint quorums.", files: ["ReplayMembership"])
+    case .transferTargetIsCaughtUp:
+      Row(
+        step: Step(.transferLeadership),
+        sentence: "a leader transfers leadership only to a server that has its whole log",
+        formula: "matchIndex(i)(j) ≥ last index of log(i)", reference: "dissertation §3.10",
+        relation: .atLeast,
+        harmlessness: "The voters still compare logs, so at worst the target loses the election.",
+        dialectParameter: "untracedMessages", files: ["ReplaySending"])
+    case .messageWasSent:
+      Row(
+        step: Step(.receive), sentence: "every received message was sent", formula: "m ∈ messages sent to i",
+        reference: "Raft §2, §5.1",
+        harm: "A vote or an acknowledgement that nobody gave can complete a quorum.",
+        files: ["ReplayReceiving"])
+    case .matchWasAcknowledged:
+      Row(
+        step: .handleAppendEntriesResponse,
+        sentence: "a leader's matchIndex covers only entries that the follower acknowledged in this term",
+        formula: "matchIndex(i)(j)′ ≤ highest index that j acknowledged in currentTerm(i)",
+        reference: "Raft §5.3, Figure 2", relation: .atMost,
+        harm: "The leader can commit an entry that no quorum has stored.", files: ["ReplayProgress"],
+        progressVariable: "matchIndex", needsVolatileState: true)
+    case .matchWithinLog:
+      Row(
+        step: .handleAppendEntriesResponse,
+        sentence: "a leader's matchIndex never exceeds its own last log index",
+        formula: "matchIndex(i)(j)′ ≤ index of lastLog(i)", reference: "Raft Figure 2", relation: .atMost,
+        harm: "The leader can commit its next entries before the follower has them.",
+        files: ["ReplayProgress"], progressVariable: "matchIndex", needsVolatileState: true)
+    case .matchDoesNotFall:
+      Row(
+        step: .handleAppendEntriesResponse,
+        sentence: "a leader's matchIndex for a follower never decreases during its term",
+        formula: "matchIndex(i)(j)′ ≥ matchIndex(i)(j)", reference: "Raft Figure 2", relation: .atLeast,
+        harmlessness: "A lower matchIndex only delays commits. A late response can cause it in raft.tla.",
+        dialectParameter: "reusesIdentities", files: ["ReplayProgress"], progressVariable: "matchIndex",
+        needsVolatileState: true)
+    case .nextAboveMatch:
+      Row(
+        step: .handleAppendEntriesResponse,
+        sentence: "a leader's nextIndex for a follower is greater than its matchIndex",
+        formula: "nextIndex(i)(j)′ > matchIndex(i)(j)′", reference: "Raft §5.3, Figure 2", relation: .above,
+        harmlessness: "The leader only sends entries again. A late rejection can cause it in Figure 2.",
+        files: ["ReplayProgress"], progressVariable: "nextIndex", needsVolatileState: true)
+    case .heartbeatCommitWithinMatch:
+      Row(
+        step: .sendHeartbeat,
+        sentence: "a heartbeat that verifies no entry commits only what the follower has acknowledged",
+        formula: "leaderCommit ≤ matchIndex(i)(j)", reference: "Raft §5.3, Figure 2", relation: .atMost,
+        harm: "The follower can apply an entry that differs from the leader's.", files: ["ReplayProgress"],
+        needsVolatileState: true)
+    case .countedVotesArrived:
+      Row(
+        step: .handleRequestVoteResponse,
+        sentence: "a candidate counts only votes that it received in its current term",
+        formula: "votesGranted(i)′ ⊆ servers whose vote for currentTerm(i) reached i",
+        reference: "Raft §5.2, Figure 2", harm: "Two candidates can win the same term.",
+        files: ["ReplayVolatileState"], needsVolatileState: true)
+    case .readNeedsOwnCommit:
+      Row(
+        step: .requestRead,
+        sentence: "a leader chooses a read index only after it has committed an entry in its term",
+        formula: "term of log(i) at readIndex = currentTerm(i)", reference: "dissertation §6.4",
+        harm: "The read can miss an entry that an earlier leader committed.", files: ["ReplayReads"],
+        sharedCondition: "isOfCurrentTerm", needsVolatileState: true)
+    case .readIndexCoversCommit:
+      Row(
+        step: .requestRead,
+        sentence: "a read index covers every entry that was committed when the read arrived",
+        formula: "readIndex ≥ commitIndex(i) when the read arrived", reference: "dissertation §6.4",
+        relation: .atLeast, harm: "The read can miss a committed entry.", files: ["ReplayReads"],
+        needsVolatileState: true)
+    case .readNeedsQuorum:
+      Row(
+        step: .requestRead,
+        sentence: "a leader serves a read only after a quorum has answered heartbeats sent after it arrived",
+        formula: "a quorum of voters(i) answered a request sent after the read arrived",
+        reference: "dissertation §6.4", relation: .atLeast, harm: "A deposed leader can serve a stale read.",
+        files: ["ReplayReads"], sharedCondition: "majority", needsVolatileState: true)
+    case .readWaitsForApply:
+      Row(
+        step: .requestRead, sentence: "a leader serves a read only after it has applied the read index",
+        formula: "lastApplied(i) ≥ readIndex", reference: "dissertation §6.4", relation: .atLeast,
+        harm: "The read can miss a committed entry.", files: ["ReplayReads"], needsVolatileState: true)
+    case .removedLeaderStepsDown:
+      Row(
+        step: Step(.advanceCommitIndex),
+        sentence: "a leader that commits its own removal steps down or transfers its leadership",
+        formula: "role(i)′ ≠ leader if i ∉ configuration(i) and that is committed",
+        reference: "Raft §6, dissertation §4.2.2",
+        harmlessness: "The leader still needs a quorum of the new configuration, without itself.",
+        files: ["ReplayHandover"], needsVolatileState: true)
+    case .transferStopsCommands:
+      Row(
+        step: Step(.clientAppend),
+        sentence: "a leader accepts no commands while it transfers its leadership",
+        formula: "transferTarget(i) = none", reference: "dissertation §3.10",
+        harmlessness: "At worst the target lacks the new entry and loses the election.",
+        files: ["ReplayHandover"], needsVolatileState: true)
+    case .transferCampaignWasAsked:
+      Row(
+        step: .handleTimeoutNow, sentence: "a server ignores a TimeoutNow request from an earlier term",
+        formula: "request.term = currentTerm(i)", reference: "Raft §5.1, dissertation §3.10",
+        harmlessness: "The request at worst causes an election, as a timeout would.",
+        dialectParameter: "untracedMessages", files: ["ReplayHandover"], needsVolatileState: true)
+    }
+  }
+}
