@@ -1,0 +1,1 @@
+"""Starts real clusters, injects faults and records what happens."""

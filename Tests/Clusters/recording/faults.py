@@ -1,0 +1,164 @@
+"""The faults. Each is a generator that injects the fault, yields, and undoes it if it is resumed."""
+
+import shutil
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+
+from recording.certificates import Certificate
+from recording.cluster import Cluster
+from recording.server import Server
+
+Steps = Iterator[None]
+
+
+def kill(cluster: Cluster, targets: list[Server]) -> Steps:
+    for server in targets:
+        server.kill()
+    yield
+    for server in targets:
+        cluster.start(server)
+
+
+def stop(cluster: Cluster, targets: list[Server]) -> Steps:
+    targets[0].stop()
+    yield
+    cluster.start(targets[0])
+
+
+def pause(cluster: Cluster, targets: list[Server]) -> Steps:
+    with cluster.action("pause", targets[0]):
+        targets[0].pause()
+    yield
+    with cluster.action("resume", targets[0]):
+        targets[0].resume()
+
+
+def rolling_restart(cluster: Cluster, targets: list[Server]) -> Steps:
+    for server in targets:
+        server.stop()
+        cluster.wait(1)
+        cluster.start(server)
+        cluster.settle()
+        cluster.wait(2)
+    yield
+
+
+def partition(cluster: Cluster, targets: list[Server]) -> Steps:
+    one = [server.address for server in targets]
+    # This includes the address of a server that is added later.
+    other = [address for number in range(1, len(cluster.servers) + 2) if (address := cluster.hosts.address(number)) not in one]
+    with cluster.action("partition", *targets):
+        cluster.hosts.partition(one, other)
+    yield
+    with cluster.action("heal", *targets):
+        cluster.hosts.partition(one, other, heals=True)
+
+
+def restart_with(cluster: Cluster, server: Server, *, certificate: Certificate = "valid", wrong_port: bool = False) -> None:
+    server.stop()
+    server.certificate, server.has_wrong_port = certificate, wrong_port
+    cluster.start(server)
+
+
+def wrong_address(cluster: Cluster, targets: list[Server]) -> Steps:
+    restart_with(cluster, targets[0], wrong_port=True)
+    yield
+    restart_with(cluster, targets[0])
+
+
+def expired_certificate(cluster: Cluster, targets: list[Server]) -> Steps:
+    restart_with(cluster, targets[0], certificate="expired")
+    yield
+    restart_with(cluster, targets[0])
+
+
+def foreign_certificate(cluster: Cluster, targets: list[Server]) -> Steps:
+    restart_with(cluster, targets[0], certificate="foreign")
+    yield
+    restart_with(cluster, targets[0])
+
+
+def full_disk(cluster: Cluster, targets: list[Server]) -> Steps:
+    server = targets[0]
+    with cluster.action("fill disk", server):
+        cluster.hosts.limit_disk(server.disk, is_full=True)
+    # Servers allocate their files in advance, so small writes would not notice.
+    usual, cluster.observer.write_size = cluster.observer.write_size, cluster.system.large_write
+    cluster.wait(5, lambda: not server.is_running)
+    cluster.observer.write_size = usual
+    yield
+    with cluster.action("free disk", server):
+        cluster.hosts.limit_disk(server.disk, is_full=False)
+    # NATS and RabbitMQ keep running, but stop their Raft groups until they are restarted.
+    if not cluster.wait(4, lambda: not server.is_running or cluster.has_joined(server)):
+        server.stop()
+    cluster.start(server)
+
+
+def quota(cluster: Cluster, targets: list[Server]) -> Steps:
+    with cluster.action("exceed quota"):
+        cluster.insist(lambda: cluster.system.exceed_quota(cluster.leader()))
+    yield
+    with cluster.action("free quota"):
+        cluster.insist(lambda: cluster.system.free_quota(cluster.leader(), cluster.sound))
+
+
+def empty_data_directory(cluster: Cluster, targets: list[Server]) -> Steps:
+    server = targets[0]
+    server.stop()
+    with cluster.action("wipe", server):
+        shutil.rmtree(server.data)
+    cluster.wait(2)
+    cluster.start(server)
+    yield
+
+
+def add_member(cluster: Cluster, targets: list[Server]) -> Steps:
+    server = cluster.create_server()
+    targets.append(server)
+    with cluster.action("add", server):
+        cluster.insist(lambda: cluster.system.announce(cluster.leader(), server))
+        cluster.start(server)
+        cluster.await_start(server)
+        cluster.insist(lambda: cluster.system.admit(cluster.leader(), server))
+        cluster.wait(cluster.system.patience, lambda: cluster.has_joined(server))
+    yield
+
+
+def remove_member(cluster: Cluster, targets: list[Server]) -> Steps:
+    server = targets[0]
+    if cluster.system.removes_only_stopped_servers:
+        server.stop()
+    with cluster.action("remove", server):
+        cluster.insist(lambda: cluster.system.remove(cluster.leader(), server))
+    yield
+
+
+@dataclass(frozen=True)
+class FaultKind:
+    inject: Callable[[Cluster, list[Server]], Steps]
+    cause: str
+    words: str | None = None  # a pattern for the log lines that name the cause
+    targets: str = "one"  # or "none", "minority", "majority" or "all"
+    is_routine: bool = False  # maintenance that leaves nothing to undo and deserves no warning
+    is_permanent: bool = False
+    needs_namespaces: bool = False
+    weight: int = 2
+
+
+FAULTS = {
+    "kill": FaultKind(kill, "the process was killed", weight=4),
+    "kill-majority": FaultKind(kill, "the processes of a majority were killed", targets="majority"),
+    "pause": FaultKind(pause, "the process was paused", weight=3),
+    "stop": FaultKind(stop, "the server was shut down"),
+    "rolling-restart": FaultKind(rolling_restart, "the servers were restarted in turn", targets="all", is_routine=True),
+    "partition": FaultKind(partition, "the network dropped all packets", targets="minority", needs_namespaces=True, weight=3),
+    "wrong-address": FaultKind(wrong_address, "the server listens on another port than its peers dial", "connection refused"),
+    "expired-certificate": FaultKind(expired_certificate, "the server's certificate has expired", "certificate has expired"),
+    "foreign-certificate": FaultKind(foreign_certificate, "another authority signed the certificate", "unknown authority"),
+    "full-disk": FaultKind(full_disk, "the disk is full", "no space left|enospc|disk resource limit", needs_namespaces=True),
+    "quota": FaultKind(quota, "the database reached its quota", "NOSPACE|database space exceeded", targets="none"),
+    "empty-data-directory": FaultKind(empty_data_directory, "the server restarted without its data", is_permanent=True),
+    "add-member": FaultKind(add_member, "a member was added", targets="none", is_routine=True),
+    "remove-member": FaultKind(remove_member, "the member was removed", is_permanent=True),
+}

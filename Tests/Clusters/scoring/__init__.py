@@ -1,0 +1,1 @@
+"""Compares the reports of raft-trace with the truth of recordings."""

@@ -1,0 +1,31 @@
+"""The systems that can be recorded, and where each comes from."""
+
+from dataclasses import dataclass
+
+from recording.installation import CondaPackage, DebianPackage
+from systems.etcd import Etcd
+from systems.nats import NATS
+from systems.nomad import Nomad
+from systems.rabbitmq import RabbitMQ
+from systems.system import System
+from systems.vault import Vault
+
+
+@dataclass(frozen=True)
+class Distribution:
+    kind: type[System]
+    package: DebianPackage | CondaPackage
+
+
+SYSTEMS = {
+    "etcd": Distribution(Etcd, DebianPackage("etcd-server", "trixie")),
+    "etcd-3.4": Distribution(Etcd, DebianPackage("etcd-server", "bookworm")),
+    "nats": Distribution(NATS, DebianPackage("nats-server", "trixie")),
+    "nats-2.9": Distribution(NATS, DebianPackage("nats-server", "bookworm")),
+    "nomad": Distribution(Nomad, CondaPackage("nomad", "1.11.3")),
+    "rabbitmq": Distribution(RabbitMQ, CondaPackage("rabbitmq-server", "4.2.5")),
+    "vault": Distribution(Vault, CondaPackage("vault", "2.0.1")),
+}
+
+# The seed selects the system from this list. Its length is prime, so that every system gets its share of healthy runs.
+ROTATION = ["etcd", "nomad", "vault", "nats", "etcd-3.4", "rabbitmq", "nomad", "etcd", "vault", "nats-2.9", "etcd"]
