@@ -9,6 +9,7 @@ SAMPLE = samples/etcd-two-leaders
 LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
 
 FUZZ_SECONDS ?= 600
+RECORDINGS   ?= .build-clusters/recordings
 
 PREFIX  ?= /usr/local
 RELEASE = .build/release/raft-trace
@@ -16,7 +17,7 @@ RELEASE = .build/release/raft-trace
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-swift test-browser test-spark spark-tools benchmark fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools benchmark fuzz fuzz-briefly images tools release install uninstall package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -27,7 +28,7 @@ demo: dependencies
 	$(TRACE) render $(LOGS) -o raft-trace-demo.html
 	@echo "Open raft-trace-demo.html in a browser to step through the run."
 
-test: test-swift test-browser
+test: test-swift test-browser test-recordings
 
 # This builds only the tests. With --build-tests, the tools of other packages would be built too, among them a compiler in C++.
 test-swift: dependencies
@@ -36,6 +37,20 @@ test-swift: dependencies
 
 test-browser: build tools
 	$(PYTOOL)/pytest -q Tests/Browser
+
+# The scorer of real clusters. This starts no server.
+test-recordings: tools
+	$(PYTOOL)/pytest -q Tests/Clusters
+
+# Records real clusters under faults, and scores the reports. RAFT_TRACE names an executable that is already built.
+test-clusters: $(if $(RAFT_TRACE),,build)
+	python3 Tests/Clusters record $(RECORDINGS) $(CLUSTER_FLAGS)
+	python3 Tests/Clusters score $(RECORDINGS)
+
+test-live-etcd: tools $(if $(RAFT_TRACE),,build)
+	@Packaging/require-tool openssl openssl
+	@test -e /usr/share/keyrings/debian-archive-keyring.gpg || Packaging/require-tool --always debian-archive-keyring
+	$(PYTOOL)/pytest -q Tests/Clusters/tests/live_etcd.py
 
 # Coverage-guided fuzzing, with an instrumented build of its own. A failing input is saved as crash-*, timeout-* or oom-*.
 fuzz: dependencies
@@ -103,6 +118,8 @@ lint: tools spark-tools
 	tsc -p .
 	$(PYTOOL)/ruff check Tests/Browser
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest|diagram_inputs)' Tests/Browser
+	$(PYTOOL)/ruff check Tests/Clusters
+	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/tests/' Tests/Clusters
 	$(PYTOOL)/ruff check integrations/spark
 	$(PYTOOL)/mypy --strict --cache-dir .build-spark/mypy --python-executable .build-spark/bin/python integrations/spark/*.py
 	$(PYTOOL)/ruff check Benchmarks/Speed
@@ -121,4 +138,4 @@ protobuf:
 	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark dist raft-trace-demo*
+	rm -rf .build .build-fuzz .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters dist raft-trace-demo*

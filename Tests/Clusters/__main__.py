@@ -66,7 +66,9 @@ def record_command(options: argparse.Namespace) -> bool:
 
 def record_one_command(options: argparse.Namespace) -> bool:
     schedule = plan(options.system, options.seed, has_namespaces=options.isolated, faults=options.faults)
-    record(options.system, options.seed, schedule, IsolatedHosts() if options.isolated else Hosts(), options.folder, options.output)
+    record(
+        options.system, options.seed, schedule, IsolatedHosts() if options.isolated else Hosts(), options.folder, options.output
+    )
     return True
 
 

@@ -34,7 +34,9 @@ def timeline(truth: Truth) -> str:
         if fault["end"] is not None:
             lines.append((fault["end"], f"* END of {title}"))
     for action in truth["actions"]:
-        lines.append((action["time"][0], f"* {' '.join([action['action'], *action['servers']])} (until {clock(action['time'][1])})"))
+        lines.append(
+            (action["time"][0], f"* {' '.join([action['action'], *action['servers']])} (until {clock(action['time'][1])})")
+        )
     for name, server in truth["servers"].items():
         for process in server["processes"]:
             lines.append((process["start"], f"* start {name}"))
@@ -45,6 +47,7 @@ def timeline(truth: Truth) -> str:
         lines += [(span["first"][1], f"{name}: {describe(span['status'])}") for span in server["statuses"]]
     lines += [(span["first"][1], f"writes {'succeed' if span['succeeded'] else 'fail'}") for span in truth["writes"]]
     final, load = truth["final"], truth["load"]
+    writes = "writes succeed" if final["writesSucceed"] else "writes fail"
     states = [f"{name} {' '.join([server['process'], *server['faults']])}" for name, server in final["servers"].items()]
     return "\n".join(
         [
@@ -52,7 +55,6 @@ def timeline(truth: Truth) -> str:
             f"Each server was polled every {truth['polling']['interval']} s. The longest stall was {load['longestStall']} s"
             + (", and the machine was too busy for the run to count as healthy." if load["isTooHigh"] else "."),
             *(f"{clock(time)}  {text}" for time, text in sorted(lines)),
-            f"At the end: leader {final['leader'] or 'none'}; voters {' '.join(final['voters'])}; "
-            f"writes {'succeed' if final['writesSucceed'] else 'fail'}; {', '.join(states)}",
+            f"At the end: leader {final['leader'] or 'none'}; voters {' '.join(final['voters'])}; {writes}; {', '.join(states)}",
         ]
     )

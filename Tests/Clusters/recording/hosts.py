@@ -21,7 +21,7 @@ def has_namespaces() -> bool:
     trial = "ip link add name one type veth peer name two && ip rule add to 127.0.0.2 blackhole && mount -t tmpfs tmpfs /tmp"
     if not all(map(shutil.which, ["unshare", "nsenter", "ip"])):
         return False
-    return subprocess.run([*UNSHARE, "sh", "-c", trial], capture_output=True).returncode == 0
+    return subprocess.run([*UNSHARE, "sh", "-c", trial], capture_output=True, check=False).returncode == 0
 
 
 class Hosts:
@@ -94,7 +94,7 @@ class IsolatedHosts(Hosts):
         if is_full:
             # The margin lets the server write until the filler has taken the rest.
             run("mount", "-o", f"remount,size={shutil.disk_usage(disk).used + (4 << 20)}", disk)
-            subprocess.run(["dd", "if=/dev/zero", f"of={filler}", "bs=4k"], capture_output=True)
+            subprocess.run(["dd", "if=/dev/zero", f"of={filler}", "bs=4k"], capture_output=True, check=False)
         else:
             run("mount", "-o", f"remount,size={DISK_SIZE}", disk)
             filler.unlink(missing_ok=True)

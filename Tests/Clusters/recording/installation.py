@@ -21,7 +21,7 @@ def servers_folder() -> Path:
 def run(*command: str | Path, cwd: Path | None = None, stdin: str = "") -> str:
     """Runs a command and returns its output."""
     try:
-        result = subprocess.run(command, cwd=cwd, input=stdin, capture_output=True, text=True)
+        result = subprocess.run(command, cwd=cwd, input=stdin, capture_output=True, check=False, text=True)
     except FileNotFoundError as error:
         raise Failure(f"{command[0]} is not installed") from error
     if result.returncode != 0:
@@ -67,7 +67,9 @@ class CondaPackage:
                 f"{self.name} comes from conda-forge. Install micromamba (https://mamba.readthedocs.io) and put it on the PATH, "
                 "or use only Debian's servers: --systems etcd,etcd-3.4,nats,nats-2.9"
             )
-        run("micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", f"{self.name}={self.version}")
+        run(
+            "micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", f"{self.name}={self.version}"
+        )
         return self.version
 
 

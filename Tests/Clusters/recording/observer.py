@@ -89,7 +89,7 @@ class Observer:
                     due = time.monotonic() + interval
                     step()
                     self._stopped.wait(due - time.monotonic())
-            except Exception as error:
+            except Exception as error:  # noqa: BLE001 - `Cluster.wait` raises it on the main thread
                 self.error = error
 
         self._threads.append(threading.Thread(target=loop, daemon=True))

@@ -59,16 +59,23 @@ class Conditions:
         }
 
     def _removals(self) -> list[tuple[str, Window]]:
-        accepted = {fault["servers"][0] for fault in self._truth["faults"] if fault["fault"] == "remove-member" and "refused" not in fault}
+        accepted = {
+            fault["servers"][0] for fault in self._truth["faults"] if fault["fault"] == "remove-member" and "refused" not in fault
+        }
         return [
             (action["servers"][0], action["time"])
             for action in self._truth["actions"]
             if action["action"] == "remove" and action["servers"][0] in accepted
         ]
 
+    def removal(self, name: str) -> Window:
+        return dict(self._removals())[name]
+
     def changes(self) -> list[Window]:
         """The windows in which a condition changed, in order."""
-        windows = [action["time"] for action in self._truth["actions"] if action["action"] in ("pause", "resume", "partition", "heal")]
+        windows = [
+            action["time"] for action in self._truth["actions"] if action["action"] in ("pause", "resume", "partition", "heal")
+        ]
         # The request returns when the change is committed, and the leader steps down a moment later.
         windows += [(time[0], time[1] + 1) for _, time in self._removals()]
         for server in self._truth["servers"].values():
@@ -112,7 +119,7 @@ class Conditions:
         }
 
     def last_write_before(self, time: float) -> float:
-        """A time by which a write that succeeded before `time` had not been sent yet, so that it was committed later."""
+        """A lower bound for the commit of the last write that succeeded before this time."""
         sent = -math.inf
         for span in self._truth["writes"]:
             if span["succeeded"] and span["first"][1] <= time:

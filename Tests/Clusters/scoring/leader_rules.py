@@ -59,7 +59,11 @@ class LeaderRules:
         for claim in claimed.leaderships:
             if self._find(claim, self._alone):
                 self._score.add(Topic.LEADER, Outcome.RIGHT)
-            elif (real := self._find(claim, self._real)) and real.last_seen > self._truth["formed"] and self._began_with(claim, real):
+            elif (
+                (real := self._find(claim, self._real))
+                and real.last_seen > self._truth["formed"]
+                and self._began_with(claim, real)
+            ):
                 self._score.add(Topic.LEADER, Outcome.WRONG, f"{claim} led the cluster, not the separate '{claimed.name}'")
             else:
                 self._score.add(Topic.LEADER, Outcome.UNDECIDED, f"no poll saw {claim} lead '{claimed.name}'")
@@ -82,14 +86,21 @@ class LeaderRules:
         text = f"{claim} began at {clock(claim.start or 0)}; really within {between(real.elected)}"
         self._score.expect(Topic.LEADER, self._began_with(claim, real), text)
         if claim.term is not None:
-            self._score.add(Topic.TERM, Outcome.UNDECIDED if real.term is None else Outcome.RIGHT, f"the status has no term for {real}")
+            self._score.add(
+                Topic.TERM, Outcome.UNDECIDED if real.term is None else Outcome.RIGHT, f"the status has no term for {real}"
+            )
 
     def _score_unmatched(self, claim: ClaimedLeadership, unreported: list[Leadership]) -> None:
         for real in unreported:
             if real.server == claim.server and claim.start is not None and self._began_with(claim, real):
                 unreported.remove(real)
                 return self._score.add(Topic.TERM, Outcome.WRONG, f"{claim}; really in term {real.term}")
-        if objection := self._objection(claim):
+        objection = self._objection(claim)
+        for real in unreported:
+            # The report names another server in place of the one that was elected at that time.
+            if not objection and claim.start is not None and real.elected[0] <= claim.start <= real.elected[1]:
+                objection = f"{real} was elected at that time"
+        if objection:
             self._score.add(Topic.LEADER, Outcome.WRONG, f"{claim} did not lead: {objection}")
         else:
             self._score.add(Topic.LEADER, Outcome.UNDECIDED, f"no poll saw {claim} lead, but it may have led between two polls")
@@ -149,10 +160,11 @@ class LeaderRules:
         if reason in ("killed", "fatalError", "shutdown") and claim.start is not None:
             process = self._conditions.process(claim.server, claim.start)
             replaced = following or self._truth["end"][1]
-            if process and process.get("signal", process.get("exit", math.inf)) > replaced + RECENT:
-                # A server whose disk is full may shut down its Raft groups and keep running.
-                if not self._conditions.is_impaired(claim.server, replaced):
-                    return self._score.add(Topic.REASON, Outcome.WRONG, f"{claim} ended with the reason '{reason}'; really it kept running")
+            kept_running = process and process.get("signal", process.get("exit", math.inf)) > replaced + RECENT
+            # A server whose disk is full may shut down its Raft groups and keep running.
+            if kept_running and not self._conditions.is_impaired(claim.server, replaced):
+                text = f"{claim} ended with the reason '{reason}'; really it kept running"
+                return self._score.add(Topic.REASON, Outcome.WRONG, text)
         if reason != "unknown":
             self._score.add(Topic.REASON, Outcome.UNDECIDED, f"the truth has no reason for the end of {claim} ({reason})")
 
@@ -175,9 +187,25 @@ class LeaderRules:
         changed = last.ended[1] if last.ended else last.elected[1]
         # A leader without a majority may still call itself the leader, and one with impaired followers may be unable to serve.
         is_in_office = last.ended is not None and is_last and last.last_seen > end - RECENT
-        is_unsupported = claimed.has_leader is False and not self._truth["final"]["writesSucceed"] and not self._has_majority(last)
-        outcome = Outcome.UNDECIDED if changed > end - RECENT or is_in_office or is_unsupported else Outcome.WRONG
+        is_unsupported = (
+            claimed.has_leader is False and not self._truth["final"]["writesSucceed"] and not self._has_majority(last)
+        )
+        is_doubtful = changed > end - RECENT or is_in_office or is_unsupported
+        if last.ended and claimed.has_leader is not False:
+            is_doubtful |= any(self._leads_unseen(name) for name in ([claim.server] if claim else self._truth["servers"]))
+        outcome = Outcome.UNDECIDED if is_doubtful else Outcome.WRONG
         self._score.add(Topic.FINAL_STATE, outcome, f"when the logs end, {stated}; {really}")
+
+    def _leads_unseen(self, name: str) -> bool:
+        """Whether most servers follow this one when the logs end, although its own status shows nothing."""
+        end = self._truth["end"][0]
+        if not self._conditions.is_running(name, end) or self._conditions.is_paused(name, end):
+            return False
+        status = self._conditions.status(name, end)
+        is_silent = not status or self._group not in status["groups"]
+        return is_silent and 2 * (len(self._conditions.supporters(name, self._group, end)) + 1) > len(
+            self._truth["final"]["voters"]
+        )
 
     def _has_majority(self, leadership: Leadership) -> bool:
         voters = leadership.voters[-1][1] if leadership.voters else set(self._truth["founders"])

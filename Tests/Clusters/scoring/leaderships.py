@@ -29,7 +29,9 @@ class Leadership:
 
 def find_leaderships(truth: Truth, group: str) -> list[Leadership]:
     """All leaderships that a poll saw, in order. A shorter one can fall between two polls."""
-    found = sorted((each for name in truth["servers"] for each in of_server(truth, group, name)), key=lambda each: each.elected[1])
+    found = sorted(
+        (each for name in truth["servers"] for each in of_server(truth, group, name)), key=lambda each: each.elected[1]
+    )
     real = [each for each in found if not each.is_alone]
     for leadership, successor in zip(real, [*real[1:], None], strict=False):
         find_end(leadership, successor, truth, group)
@@ -95,7 +97,11 @@ def find_end(leadership: Leadership, successor: Leadership | None, truth: Truth,
         if window[1] < leadership.elected[1] or window[0] > latest:
             continue
         obstacle = conditions.obstacle(name, members(window[1]), window[1])
-        if obstacle and not cut:
+        if obstacle == "removed" and not cut:
+            # A leader serves until its removal is committed, and only its status shows when it stepped down.
+            if latest < math.inf:
+                cut = ((conditions.removal(name)[0], latest), obstacle)
+        elif obstacle and not cut:
             cut = (window, obstacle)
         elif cut and not obstacle and min(leadership.last_seen, replaced) > window[1] + RECOVERY:
             cut, leadership.was_interrupted = None, True

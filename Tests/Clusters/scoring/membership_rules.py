@@ -25,7 +25,9 @@ class Membership:
         real = [each for each in leaderships if not each.is_alone]
         for leadership, successor in zip(real, [*real[1:], None], strict=False):
             # A leader that has been replaced may still report an old configuration.
-            replaced = min(successor.elected[1] if successor else math.inf, leadership.last_seen + truth["polling"]["timeout"] * 3)
+            replaced = min(
+                successor.elected[1] if successor else math.inf, leadership.last_seen + truth["polling"]["timeout"] * 3
+            )
             for span in truth["servers"][leadership.server]["statuses"]:
                 status = span["status"]["groups"].get(group)
                 if status and "members" in status and leadership.elected[1] <= span["first"][1] < replaced:

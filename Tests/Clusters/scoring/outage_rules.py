@@ -1,6 +1,7 @@
 """Scores the periods without a leader. One lasts from the moment at which a leader stops serving to the next election."""
 
 from collections.abc import Callable
+from itertools import pairwise
 
 from scoring.leader_rules import Matches
 from scoring.leaderships import Leadership
@@ -36,7 +37,9 @@ def score_outages(
             score.add(Topic.BOUND, Outcome.UNDECIDED, f"no poll saw a leader of {title}")
         elif previous.ended is None:
             is_possible = previous.was_interrupted or previous.term is None or not outage.at_least
-            score.add(Topic.BOUND, Outcome.UNDECIDED if is_possible else Outcome.WRONG, f"{title}; really {previous} led until the end")
+            score.add(
+                Topic.BOUND, Outcome.UNDECIDED if is_possible else Outcome.WRONG, f"{title}; really {previous} led until the end"
+            )
         else:
             reported.append(previous)
             # The report may have missed a leader. Its bounds are still about the period without one.
@@ -54,7 +57,7 @@ def score_outages(
 def find(previous: ClaimedLeadership, following: ClaimedLeadership | None, matches: Matches, start: int) -> int:
     """The position of the leadership before an outage. Without terms, only the order distinguishes two of one server."""
     names = [*(str(claim) for claim, _ in matches), str(None)]
-    pairs = list(zip(names, names[1:], strict=False))
+    pairs = list(pairwise(names))
     wanted = (str(previous), str(following))
     return pairs.index(wanted, start) if wanted in pairs[start:] else len(matches)
 
@@ -63,7 +66,9 @@ def score_length(outage: ClaimedOutage, title: str, start: Window, end: Window, 
     shortest, longest = max(0, end[0] - start[1]), max(0, end[1] - start[0])
     really = f"really {shortest:.2f} to {longest:.2f} s"
     if outage.at_least is not None:
-        score.expect(Topic.BOUND, outage.at_least <= longest + TOLERANCE, f"{title} lasted at least {outage.at_least:.2f} s; {really}")
+        score.expect(
+            Topic.BOUND, outage.at_least <= longest + TOLERANCE, f"{title} lasted at least {outage.at_least:.2f} s; {really}"
+        )
     # For an outage that has not ended, a report can measure only up to the last line, which may be long before the logs were cut.
     if outage.at_most is not None and (has_ended or outage.start.earliest is None):
         is_right = outage.at_most >= shortest - TOLERANCE
@@ -80,4 +85,6 @@ def score_precision(outage: ClaimedOutage, title: str, start: Window, end: Windo
     if outage.at_most is None:
         score.add(Topic.PRECISION, Outcome.WRONG, f"{title} has no upper bound; {really}")
     else:
-        score.expect(Topic.PRECISION, outage.at_most <= longest + PRECISION, f"{title} lasted at most {outage.at_most:.2f} s; {really}")
+        score.expect(
+            Topic.PRECISION, outage.at_most <= longest + PRECISION, f"{title} lasted at most {outage.at_most:.2f} s; {really}"
+        )

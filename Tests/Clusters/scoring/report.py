@@ -91,7 +91,9 @@ class Names:
         self._reported: dict[str, str] = {}
 
     def _named(self, text: str) -> str | None:
-        return next((self._words[word] for word in [text, *re.split("[:@/]", text), text.split(".")[0]] if word in self._words), None)
+        return next(
+            (self._words[word] for word in [text, *re.split("[:@/]", text), text.split(".")[0]] if word in self._words), None
+        )
 
     def learn(self, name: str, files: Iterable[str], aliases: Iterable[str]) -> None:
         owners = [self._logs.get(PurePath(file).name) for file in files] + [self._named(alias) for alias in aliases]

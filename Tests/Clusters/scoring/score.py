@@ -56,7 +56,8 @@ class Score:
         if claim == Moment():
             return
         is_right = any(
-            (claim.earliest is None or claim.earliest <= last + TOLERANCE) and (claim.latest is None or claim.latest >= first - TOLERANCE)
+            (claim.earliest is None or claim.earliest <= last + TOLERANCE)
+            and (claim.latest is None or claim.latest >= first - TOLERANCE)
             for first, last in windows
         )
         stated = " to ".join("?" if time is None else clock(time) for time in (claim.earliest, claim.latest))

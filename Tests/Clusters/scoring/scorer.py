@@ -3,6 +3,7 @@
 import re
 from functools import partial
 
+from recording.faults import FAULTS
 from scoring.leader_rules import LeaderRules
 from scoring.leaderships import Leadership, find_leaderships
 from scoring.membership_rules import Membership
@@ -12,9 +13,6 @@ from scoring.report import JSON, ClaimedGroup, read_groups
 from scoring.score import Outcome, Score, Topic
 from scoring.server_rules import score_missing_restarts, score_processes, score_state
 from truth import Truth
-
-# Maintenance that deserves no warning.
-ROUTINE = {"rolling-restart", "add-member"}
 
 
 def score_report(report: JSON, truth: Truth, lost_connections: dict[str, list[float]]) -> Score:
@@ -63,7 +61,7 @@ def score_verdict(report: JSON, truth: Truth, score: Score) -> None:
 
 
 def score_quiet(report: JSON, truth: Truth, leaderships: list[Leadership], score: Score) -> None:
-    if any(fault["fault"] not in ROUTINE for fault in truth["faults"]):
+    if any(not FAULTS[fault["fault"]].is_routine for fault in truth["faults"]):
         return
     warnings = ", ".join(warning["name"] for warning in report.get("warnings", []))
     doubt = why_not_healthy(truth, leaderships)

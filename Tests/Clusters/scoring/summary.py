@@ -41,7 +41,9 @@ def score_recording(recording: Path, truth: Truth, binary: str) -> Score:
     logs = [server["log"] for server in truth["servers"].values()]
     lost = lost_connections(recording, truth)
     try:
-        result = subprocess.run([binary, "check", "--output", "json", *logs], cwd=recording, capture_output=True, timeout=TIME_LIMIT)
+        result = subprocess.run(
+            [binary, "check", "--output", "json", *logs], cwd=recording, capture_output=True, check=False, timeout=TIME_LIMIT
+        )
         if result.returncode >= 0 and result.stdout:
             return score_report(json.loads(result.stdout), truth, lost)
         problem = f"exit status {result.returncode}: {' '.join(result.stderr.decode(errors='replace').split())[:300]}"
@@ -66,11 +68,15 @@ def score_all(paths: list[Path], binary: str, *, requires_all: bool, verbose: bo
         for mark in score.marks:
             if mark.outcome in (Outcome.WRONG, Outcome.MISSING) or (verbose and mark.outcome == Outcome.UNDECIDED):
                 print(f"{recording.name}: {mark.outcome} {mark.topic}: {mark.text}", flush=True)
-        results.append(Result(truth, score, not score.count(Outcome.WRONG) and not (requires_all and score.count(Outcome.MISSING))))
+        results.append(
+            Result(truth, score, not score.count(Outcome.WRONG) and not (requires_all and score.count(Outcome.MISSING)))
+        )
     print(f"\nRuns that passed, by fault and system. A run counts for each of its faults.\n\n{runs_table(results)}")
     print(f"\nStatements\n\n{statements_table(results)}\n")
     complete = sum(result.has_passed and not result.score.count(Outcome.MISSING) for result in results)
-    print(f"{sum(result.has_passed for result in results)} of {len(results)} runs passed, {complete} of them with nothing missing.")
+    print(
+        f"{sum(result.has_passed for result in results)} of {len(results)} runs passed, {complete} of them with nothing missing."
+    )
     return all(result.has_passed for result in results)
 
 

@@ -88,9 +88,8 @@ class Etcd(System):
         self._call(leader, "cluster/member/promote", {"ID": self._identity(leader, server)})
 
     def remove(self, leader: Server, server: Server) -> None:
-        members = self._call(leader, "cluster/member/list")["members"]
         # A leader that removes itself may exit before it answers, so this can be the repetition of a request that succeeded.
-        for member in members:
+        for member in self._call(leader, "cluster/member/list")["members"]:
             if name_at(member["peerURLs"][0]) == server.name:
                 self._call(leader, "cluster/member/remove", {"ID": member["ID"]})
 

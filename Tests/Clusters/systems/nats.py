@@ -2,7 +2,7 @@
 
 import json
 import socket
-from typing import Any
+from typing import Any, ClassVar
 
 from recording.server import Server
 from systems.system import POLL_TIMEOUT, Refusal, System, request
@@ -14,7 +14,7 @@ MONITOR_PORT = 8222
 
 
 class NATS(System):
-    groups = {"orders": r"orders$|^S-R\d", "meta": r"^_meta_"}
+    groups: ClassVar[dict[str, str]] = {"orders": r"orders$|^S-R\d", "meta": r"^_meta_"}
     largest_size = 5  # of a stream
     status_lag = 0.25
     failover = 8.0

@@ -52,7 +52,8 @@ class Nomad(System):
         if group["role"] == "leader":
             members = re.findall(r"Suffrage:(\w+) ID:(\S+) Address:([^}\s]+)", raft["latest_configuration"])
             group["members"] = {
-                name_at(address): {"identity": identity, "isVoter": suffrage == "Voter"} for suffrage, identity, address in members
+                name_at(address): {"identity": identity, "isVoter": suffrage == "Voter"}
+                for suffrage, identity, address in members
             }
         return {"groups": {"default": group}}
 

@@ -4,7 +4,7 @@ Its command-line tools start an Erlang VM for each call, which is too slow for p
 """
 
 from pathlib import Path
-from typing import cast
+from typing import ClassVar, cast
 
 from recording.installation import run
 from recording.server import Server
@@ -16,7 +16,7 @@ PROBE_PORT = 15000
 
 class RabbitMQ(System):
     lacks = frozenset({"quota", "expired-certificate", "foreign-certificate", "wrong-address"})
-    groups = {"orders": "orders", "metadata": "metadata"}
+    groups: ClassVar[dict[str, str]] = {"orders": "orders", "metadata": "metadata"}
     # Each node starts a port mapper that outlives it, and only a PID namespace ends that reliably.
     needs_namespaces = True
     starts_in_turn = True
