@@ -72,6 +72,7 @@ def record_all(orders: list[Order], output: Path, jobs: int, *, has_namespaces: 
     if len(waiting) < len(orders):
         print(f"{len(orders) - len(waiting)} of {len(orders)} runs are already in {output}", flush=True)
     running: list[Recorder] = []
+    repeated: list[Order] = []
     succeeded = True
     try:
         while waiting or running:
@@ -80,7 +81,14 @@ def record_all(orders: list[Order], output: Path, jobs: int, *, has_namespaces: 
             time.sleep(0.5)
             for recorder in list(running):
                 if recorder.process.poll() is not None or time.monotonic() > recorder.began + TIME_LIMIT:
-                    succeeded &= recorder.conclude()
+                    if not recorder.conclude():
+                        # Real servers sometimes fail to form a cluster, so each run gets a second attempt.
+                        if recorder.order in repeated:
+                            succeeded = False
+                        else:
+                            print(f"Trying {recorder.order.name} again", file=sys.stderr, flush=True)
+                            repeated.append(recorder.order)
+                            waiting.append(recorder.order)
                     recorder.close()
                     running.remove(recorder)
     finally:

@@ -13,7 +13,7 @@ from recording.installation import run
 # The recorder is process 1 of the new PID namespace, so the kernel kills every server when it ends for any reason.
 UNSHARE = ["unshare", "--user", "--map-root-user", "--net", "--mount", "--pid", "--fork", "--mount-proc", "--kill-child"]
 
-DISK_SIZE = "1g"
+DISK_SIZE = 1 << 30
 
 
 def has_namespaces() -> bool:
@@ -22,6 +22,11 @@ def has_namespaces() -> bool:
     if not all(map(shutil.which, ["unshare", "nsenter", "ip"])):
         return False
     return subprocess.run([*UNSHARE, "sh", "-c", trial], capture_output=True, check=False).returncode == 0
+
+
+def resize(disk: Path, size: int) -> None:
+    # Without the source, mount repeats the current options, among them a user ID that is not valid in the namespace.
+    run("mount", "-t", "tmpfs", "-o", f"remount,size={size}", "tmpfs", disk)
 
 
 class Hosts:
@@ -93,8 +98,8 @@ class IsolatedHosts(Hosts):
         filler = disk / "filler"
         if is_full:
             # The margin lets the server write until the filler has taken the rest.
-            run("mount", "-o", f"remount,size={shutil.disk_usage(disk).used + (4 << 20)}", disk)
+            resize(disk, shutil.disk_usage(disk).used + (4 << 20))
             subprocess.run(["dd", "if=/dev/zero", f"of={filler}", "bs=4k"], capture_output=True, check=False)
         else:
-            run("mount", "-o", f"remount,size={DISK_SIZE}", disk)
+            resize(disk, DISK_SIZE)
             filler.unlink(missing_ok=True)

@@ -24,7 +24,7 @@ def lost_connections(recording: Path, truth: Truth) -> dict[str, list[float]]:
 
 
 def peers_noticed(leadership: Leadership, lost: dict[str, list[float]]) -> bool:
-    if leadership.ended is None or leadership.cause not in ("killed", "stopped"):
+    if leadership.ended is None or leadership.cause not in ("killed", "stopped", "exited"):
         return False
     first, last = leadership.ended
     return any(first <= time <= last + 0.5 for name, times in lost.items() if name != leadership.server for time in times)
