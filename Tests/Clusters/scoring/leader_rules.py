@@ -138,7 +138,9 @@ class LeaderRules:
                     return None
                 if claim.term is not None and status.get("term", 0) > claim.term:
                     return None
-                if "term" not in status and span["first"][0] > time - polling["lag"]:
+                # A Vault leader becomes active only by committing an entry, which impaired followers may prevent.
+                is_hindered = any(self._conditions.is_impaired(name, time) for name in self._truth["servers"])
+                if "term" not in status and (is_hindered or span["first"][0] > time - polling["lag"]):
                     return None
                 return f"its role just afterward was '{status['role']}'"
         return None
@@ -191,6 +193,11 @@ class LeaderRules:
             claimed.has_leader is False and not self._truth["final"]["writesSucceed"] and not self._has_majority(last)
         )
         is_doubtful = changed > end - RECENT or is_in_office or is_unsupported
+        if last.ended and claim and claimed.leaderships and str(claim) == str(claimed.leaderships[-1]):
+            # The same holds for a later leader that no poll could see.
+            latest = claimed.leaderships[-1]
+            is_unseen = not self._find(latest, self._real) and not self._objection(latest) and (latest.start or 0) > last.ended[0]
+            is_doubtful |= is_unseen and self._truth["final"]["servers"][claim.server]["process"] == "running"
         if last.ended and claimed.has_leader is not False:
             is_doubtful |= any(self._leads_unseen(name) for name in ([claim.server] if claim else self._truth["servers"]))
         outcome = Outcome.UNDECIDED if is_doubtful else Outcome.WRONG

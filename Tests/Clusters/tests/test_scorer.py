@@ -183,6 +183,18 @@ def test_a_final_leader_whose_own_status_does_not_answer_is_undecided():
     assert wrong(example.report(), truth) == {"final state"}
 
 
+def test_a_leader_that_never_became_active_is_undecided_only_if_a_fault_explains_that():
+    truth = example.healthy_truth()
+    truth["servers"]["n1"] = example.server(1, [span(1.2, 9.8, leads("n1", 2)), span(10, 29.9, {"role": "standby"})])
+    truth["servers"]["n2"] = example.server(2, [span(1.2, 29.9, {"role": "standby"})])
+    leaderships = [{"leader": "n1", "term": 2, "start": line(1.1)}, {"leader": "n2", "term": 3, "start": line(15.5)}]
+    group = {"group": "default", "leaderships": leaderships, "final": {"leader": "n2", "term": 3, "hasLeader": True}}
+    report = {"verdict": "conforms", "history": [group]}
+    assert wrong(report, truth) == {"leader", "final state"}
+    truth["faults"] = [fault("full-disk", "n1", 9, None)]
+    assert wrong(report, truth) == set()
+
+
 def test_a_server_that_led_alone_before_it_joined_belongs_to_another_cluster():
     truth, alone = example.truth(), {"leader": "n3", "term": 1, "start": line(0.15)}
     truth["servers"]["n3"]["statuses"][0] = span(0.2, 1, leads("n3", 1, ["n3"]))
