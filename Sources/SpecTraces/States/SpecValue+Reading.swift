@@ -28,7 +28,9 @@ extension SpecValue {
     }
   }
 
-  /// An integer of at least 0. The scanners keep one that is too large for `integer` as its digits.
+  /// An integer of at least 0.
+  ///
+  /// The scanners keep one that is too large for `integer` as its digits.
   var naturalNumber: UInt64? {
     if case .text(let digits) = self { UInt64(digits) } else { integer.flatMap { UInt64(exactly: $0) } }
   }

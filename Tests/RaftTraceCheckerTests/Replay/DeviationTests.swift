@@ -42,6 +42,15 @@ struct DeviationTests {
       story.get("n1", from: "n2", term: 2, .entries(behind: 1, isHarmless ? 2 : 1))
       story.tell("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     },
+    Forms(description: "changeWaitsForCommit") { story, isHarmless in
+      story.leadAloneWithCommit("n1")
+      story.addSecond("n1")
+      let configuration =
+        isHarmless
+        ? story.configuration(["n1", "n2"], learners: ["n3"]) : story.configuration(["n1", "n2", "n3"])
+      let change = ConfigurationChange(configuration: configuration, index: .known(LogIndex(3)))
+      story.tell("n1", .configurationProposed(change))
+    },
     Forms(description: "restartKeepsTerm", dialect: .untracedMessages) { story, isHarmless in
       story.start("n1") { $0.term = 2 }
       story.campaign("n1")

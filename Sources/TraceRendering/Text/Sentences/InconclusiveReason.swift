@@ -16,7 +16,9 @@ package struct InconclusiveReason {
   /// The clause after the verdict, without a full stop.
   package let clause: String
   private(set) var place: Place?
-  /// The cause and what to do about it. If there is a place, the text continues a sentence that begins with the place.
+  /// The cause and what to do about it.
+  ///
+  /// If there is a place, the text continues a sentence that begins with the place.
   private var detail: String?
 
   /// Returns nil if the verdict is not inconclusive.

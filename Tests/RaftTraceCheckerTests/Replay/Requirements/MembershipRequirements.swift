@@ -66,14 +66,14 @@ extension RequirementPair {
 }
 
 extension ServerStory {
-  fileprivate mutating func leadAloneWithCommit(_ server: String) {
+  mutating func leadAloneWithCommit(_ server: String) {
     leadAlone(server)
     append(server, [entry(1, 1)])
     commit(server, 1)
   }
 
   /// Adds n2 to the only voter, by the second entry.
-  fileprivate mutating func addSecond(_ server: String) {
+  mutating func addSecond(_ server: String) {
     propose(server, voters: [server, "n2"], at: 2)
     append(server, [entry(2, 1)])
     let change = ConfigurationChange(
