@@ -254,12 +254,14 @@ struct CCFRunTests {
       Self.follower("recv_append_entries_response", "0", last: 4, commit: 4, refusal + Line.from("2")),
       Line("become_candidate", "0", view: 3, last: 4, commit: 4, role: "Candidate", more: Self.members),
     ]
-    #expect(try check(Self.founding + Self.election + asked + demoted).verdict == .conforms)
+    let accepted = try check(Self.founding + Self.election + asked + demoted)
+    #expect(accepted.verdict == .conforms && accepted.deviations.isEmpty)
     let leading = [
       Self.leader("recv_append_entries_response", last: 4, commit: 4, refusal + Line.from("2")),
       Self.leader("send_append_entries", last: 4, commit: 4, heartbeat + Line.to("2")),
     ]
-    #expect(try check(Self.founding + Self.election + asked + leading).verdict == .violates)
+    let deviations = try check(Self.founding + Self.election + asked + leading).deviations
+    #expect(deviations.map(\.rule.name) == ["higherTermIsAdopted"])
   }
 
   @Test("A pre-candidate that hears of its leader again drops unsigned entries, and gets them once more")
