@@ -73,8 +73,12 @@ public struct MappingTest {
   public mutating func next() throws(ReadingError) -> Line? {
     var events: [TraceEvent] = []
     guard try reader.readLine(into: &events) else { return nil }
-    let line = Line(number: reader.latestLine, reading: reading, text: reader.textOfLatestLine)
-    summary.add(line.reading, events: reader.lastEvents.map(\.name), text: reader.textOfLatestLine)
+    Redaction.learn(events[...], symbols)
+    Redaction.resume(in: symbols)
+    defer { symbols.showOriginals() }
+    let line = Line(
+      number: reader.latestLine, reading: reading, text: Redaction.quotation(reader.textOfLatestLine))
+    summary.add(line.reading, events: reader.lastEvents.map(\.name), text: line.text)
     return line
   }
 

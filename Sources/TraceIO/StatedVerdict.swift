@@ -20,7 +20,7 @@ package struct StatedVerdict: Hashable, Sendable {
   package init?(_ bytes: Span<UInt8>, line: Int) {
     guard Self.mayBeStated(in: bytes) else { return nil }
     let text = bytes.withUnsafeBufferPointer {
-      String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self)
+      String(decoding: SecretMask.masked(Array($0.prefix(Self.lengthMaximum))), as: UTF8.self)
     }
     let words = text.split(whereSeparator: \.isWhitespace)
     let claim = words.first == "Error:" ? Array(words.dropFirst()) : words

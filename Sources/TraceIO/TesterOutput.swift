@@ -148,7 +148,9 @@ package struct TesterOutput: Hashable, Sendable {
 
   private mutating func failure(_ message: Substring?, line: Int) -> Failure {
     if let message, Self.labPhrases.contains(where: { message.contains($0) }) { isOfLab = true }
-    return Failure(test: currentName, group: currentGroup, line: line, message: message.map(String.init))
+    return Failure(
+      test: currentName, group: currentGroup, line: line,
+      message: message.map { Redaction.quotation(String($0)) })
   }
 
   /// Takes in a message of `t.Fatalf` or `t.Logf`.

@@ -11,8 +11,9 @@ struct CheckOfEach {
 
   func run() throws {
     let paths = command.input.files.uniqued
-    let jobs = command.jobs ?? Platform.processorCount
     var options = try command.checkOptions()
+    // Pseudonyms are numbered in the order in which names are met.
+    let jobs = Redaction.isActive ? 1 : command.jobs ?? Platform.processorCount
     // Further threads help only if the clusters leave processors idle.
     if paths.count >= jobs { options.usesThreads = false }
     let rows = Self.check(
@@ -59,9 +60,11 @@ struct CheckOfEach {
   {
     do throws(ReadingError) {
       let result = try TraceChecker.check(paths: [path], options: options)
-      return ClusterRow(path, result, exitStatus: Int(policy.status(of: result).rawValue), withJSON: withJSON)
+      Redaction.apply(to: result.symbols)
+      return ClusterRow(
+        Redaction.path(path), result, exitStatus: Int(policy.status(of: result).rawValue), withJSON: withJSON)
     } catch {
-      return ClusterRow(path, error: error, exitStatus: Int(ExitStatus(error).rawValue))
+      return ClusterRow(Redaction.path(path), error: error, exitStatus: Int(ExitStatus(error).rawValue))
     }
   }
 

@@ -5,10 +5,9 @@ import TraceRendering
 extension CommandInput {
   /// Checks the trace, writes its viewer and says so.
   ///
-  /// - Parameter others: the files to protect, if not those of `protected`.
   /// - Returns: whether the input was read to its end.
   func writeViewer(
-    to output: String, protecting others: ProtectedFiles? = nil, limit: Int?,
+    to output: String, limit: Int?,
     filter: (TraceSymbols) throws -> EventFilter = { _ in EventFilter() }
   ) throws -> Bool {
     let files = try RereadableFiles(files.paths)
@@ -17,7 +16,7 @@ extension CommandInput {
     let trace = try viewerTrace(
       of: result, files, filter: filter(result.symbols),
       limit: limit)
-    try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: others ?? protected)
+    try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: protected)
     Console.say("\(ReadingError.escape(output)): \(trace.extent)")
     Console.say(ifInconclusive: result)
     return result.wasReadToEnd
@@ -36,12 +35,24 @@ extension CommandInput {
     guard recording.keptCount > 0 || result.report.events == 0 else {
       throw Console.fail("no event matches --from, --to, --server and --group", .undecided)
     }
-    let names = files.names.prefix(3).map { String($0.split(separator: "/").last ?? "") }
+    let names = files.names.prefix(3).map { String(Redaction.path($0).split(separator: "/").last ?? "") }
     let more = files.names.count > names.count ? " and \(files.names.count - names.count) more" : ""
     var trace = ViewerTrace(
       recording,
       title: names.joined(separator: ", ") + more)
-    try trace.readLines { name in try files.names.firstIndex(of: name).map { try files.source($0) } }
+    let quotable = Set(result.files.filter(\.isQuotable).map(\.name))
+    try trace.readLines { name in
+      try files.names.firstIndex(of: name).flatMap { quotable.contains(name) ? try files.source($0) : nil }
+    }
     return trace
+  }
+}
+
+extension TraceInput.File {
+  /// Whether the file's own lines may be shown.
+  ///
+  /// In a trace or a history, `--redact` could not find all keys and values.
+  var isQuotable: Bool {
+    if case .mapped = format { true } else { !Redaction.isActive }
   }
 }

@@ -9,10 +9,13 @@ struct CommandInput {
   let protected: ProtectedFiles
 
   /// Lists the files of folders, and reports those that are skipped.
-  init(_ paths: [String], options: ReadingOptions, mappings: [String]) throws {
+  ///
+  /// - Parameter output: what the command writes. It is refused now if it is protected, and not after the work.
+  init(_ paths: [String], options: ReadingOptions, mappings: [String], output: PlannedOutput? = nil) throws {
     self.options = options
-    files = try InputFiles(paths, options: options)
-    protected = ProtectedFiles(inputs: paths + files.paths + mappings)
+    files = try InputFiles(paths, options: options) { output?.inputs(among: $0) ?? $0 }
+    protected = ProtectedFiles(inputs: paths + files.paths + mappings, isForced: output?.isForced ?? false)
+    if let output { try protected.requireUnprotected(output.path) }
     for omission in files.omissions { Console.say("raft-trace: \(omission)") }
   }
 
@@ -24,23 +27,36 @@ struct CommandInput {
     _ body: ([TraceEvent], TraceInput.Batch) throws -> Void
   ) throws -> TraceInput {
     let trace = try ProgressMeter.reading(files.paths) {
-      var trace = try open(rereadable, symbols: symbols)
-      try trace.forEachBatch(body)
-      return trace
+      try symbols.withOriginals {
+        var trace = try open(rereadable, symbols: symbols)
+        try trace.forEachBatch(body)
+        return trace
+      }
     }
     if reportsErrors { Console.say(errorsOf: trace, continued: options.skipsBadLines) }
     return trace
   }
 
   /// Reads the trace as `read` does, while another thread analyzes its events.
+  ///
+  /// It reports no errors.
   func analyze(symbols: TraceSymbols, with analysis: @escaping TraceInput.Analysis) throws -> TraceInput {
-    let trace = try ProgressMeter.reading(files.paths) {
+    try ProgressMeter.reading(files.paths) {
       var trace = try open(symbols: symbols)
       trace.forEachBatch(passTo: [analysis], usesThreads: Platform.processorCount > 1)
       return trace
     }
-    Console.say(errorsOf: trace, continued: options.skipsBadLines)
-    return trace
+  }
+
+  /// Under `--redact`, reads the trace once to learn all its names before any is written.
+  ///
+  /// - Returns: the files to read again; nil if they were not read.
+  func surveyForRedaction() throws -> RereadableFiles? {
+    guard Redaction.isActive else { return nil }
+    let (rereadable, symbols) = (try RereadableFiles(files.paths), TraceSymbols())
+    _ = try read(rereadable, symbols: symbols, reportsErrors: false) { _, _ in }
+    Redaction.apply(to: symbols)
+    return rereadable
   }
 
   func open(_ rereadable: RereadableFiles? = nil, symbols: TraceSymbols) throws -> TraceInput {
@@ -48,6 +64,8 @@ struct CommandInput {
   }
 
   /// Checks the trace and reports what could not be read.
+  ///
+  /// Under `--redact`, the result's symbols show pseudonyms.
   func check(
     _ rereadable: RereadableFiles? = nil, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
     properties: [PropertyName]? = nil, statistics: StatisticsOptions? = nil
@@ -57,6 +75,7 @@ struct CommandInput {
     let result = try ProgressMeter.reading(files.paths) {
       try TraceChecker.check(sources: rereadable?.sources() ?? files.open(), options: checking)
     }
+    Redaction.apply(to: result.symbols)
     Console.say(errorsOf: result.files, refusals: result.refusals, continued: options.skipsBadLines)
     return result
   }

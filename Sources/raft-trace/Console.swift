@@ -10,7 +10,7 @@ enum Console {
   /// Writes results to standard output, or to another standard stream.
   static func write(_ text: String, to descriptor: CInt = Platform.standardOutput) throws(OutputError) {
     do {
-      try Platform.write(Array(text.utf8), to: descriptor)
+      try Platform.write(Redaction.report(Array(text.utf8)), to: descriptor)
     } catch {
       throw OutputError(
         error, path: descriptor == Platform.standardError ? "standard error" : "standard output")

@@ -8,6 +8,8 @@ struct Conversion {
 
   let input: CommandInput
   let destination: OutputFile
+  /// The input's files, if they have been read before.
+  let surveyed: RereadableFiles?
   let symbols = TraceSymbols()
 
   /// Reads the trace to its end and writes it.
@@ -29,7 +31,7 @@ struct Conversion {
   private func convert<Writer: TraceWriter>(
     _ files: RereadableFiles?, joinsSources: Bool, _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
   ) throws -> TraceInput {
-    var trace = try input.open(files, symbols: symbols)
+    var trace = try input.open(files ?? surveyed, symbols: symbols)
     var first: [(events: [TraceEvent], batch: TraceInput.Batch)] = []
     var (events, count): ([TraceEvent], Int) = ([], 0)
     while let batch = trace.read(into: &events) {
@@ -42,21 +44,27 @@ struct Conversion {
     }
     let common = SourceDialect(
       common: trace.files.indices.map(trace.dialect(of:)) + others(in: first.map(\.batch)))
+    Redaction.resume(in: symbols)
+    defer { symbols.showOriginals() }
     var writer = makeWriter(symbols, joinsSources ? common : first.last?.batch.dialect ?? common)
     func write(_ events: [TraceEvent], _ batch: TraceInput.Batch) throws {
+      Redaction.resume(in: symbols)
       writer.write(events, in: batch)
-      if writer.byteCount > 1 << 20 { try destination.write(writer.takeBytes()) }
+      symbols.showOriginals()
+      if writer.byteCount > 1 << 20 { try destination.write(Redaction.report(writer.takeBytes())) }
     }
+    symbols.showOriginals()
     for (events, batch) in first { try write(events, batch) }
     try trace.forEachBatch(write)
+    Redaction.resume(in: symbols)
     writer.finish()
-    try destination.write(writer.takeBytes())
+    try destination.write(Redaction.report(writer.takeBytes()))
     return trace
   }
 
   /// Reads the trace once to see what it shows, and again for each part of the document.
   func writeStates(as format: OutputFormat) throws -> TraceInput {
-    let files = try RereadableFiles(input.files.paths)
+    let files = try surveyed ?? RereadableFiles(input.files.paths)
     var survey = StateSurvey(symbols: symbols)
     _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, _ in
       for event in events { survey.consider(event) }

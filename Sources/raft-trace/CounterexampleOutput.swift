@@ -6,12 +6,12 @@ struct CounterexampleOutput {
   let path: String
   let trace: CounterexampleTrace
 
-  func write(producer: String) throws {
+  func write(producer: String, protecting protected: ProtectedFiles) throws {
     var events = trace.events
     for i in events.indices { events[i].position.line = 0 }
     var writer = NativeTraceWriter(symbols: trace.symbols, dialect: trace.dialect, producer: producer)
     writer.write(events)
-    try OutputFile.write([(path, writer.takeBytes())], protecting: .none)
+    try OutputFile.write([(path, writer.takeBytes())], protecting: protected)
   }
 
   /// The commands to suggest; `check` only if it reports the fault.

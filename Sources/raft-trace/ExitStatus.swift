@@ -30,7 +30,7 @@ enum ExitStatus: Int32 {
 
   init(_ error: OutputError) {
     switch error {
-    case .isInput, .isInInputFolder: self = .usage
+    case .isInput, .isLog, .isInInputFolder: self = .usage
     case .failed: self = .cannotWrite
     case .closedPipe: self = .closedPipe
     }

@@ -66,6 +66,7 @@ struct FollowingCheck {
     if result.files.isEmpty, let refusal = result.refusals.first { throw refusal }
     for refusal in result.refusals { Console.say("raft-trace: \(refusal)") }
     try Console.write(Self.text(of: news, in: result, command))
+    Redaction.apply(to: result.symbols)
     let (status, gaps) = (command.policy.status(of: result), live.input.gapCount)
     if command.output == .json {
       try Console.write(LiveJSON.summary(of: result, gaps: gaps, exitStatus: Int(status.rawValue)))
@@ -81,7 +82,10 @@ struct FollowingCheck {
   }
 
   private static func text(of news: [LiveFinding], in result: CheckResult, _ command: Check) -> String {
-    command.output == .json
+    guard !news.isEmpty else { return "" }
+    Redaction.apply(to: result.symbols)
+    defer { result.symbols.showOriginals() }
+    return command.output == .json
       ? LiveJSON.text(of: news, in: result) : LiveText(result, options: command.textOptions).text(of: news)
   }
 

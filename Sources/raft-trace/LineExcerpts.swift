@@ -28,6 +28,26 @@ struct LineExcerpts {
   /// The files of which lines are kept.
   var excerpts: [Excerpt] { sources.map { Excerpt(file: $0.file, bytes: Self.text(of: $0)) } }
 
+  /// The same excerpts without secrets, and under `--redact` with pseudonyms.
+  var quoted: LineExcerpts {
+    var quoted = self
+    // The second round replaces the names that later lines have revealed.
+    for _ in 0..<2 {
+      for (i, source) in sources.enumerated() {
+        var lines = QuotedLines()
+        for (number, text) in source.texts.sorted(by: { $0.key < $1.key }) {
+          guard source.kept.contains(number) else {
+            lines.skip(text.span)
+            continue
+          }
+          quoted.sources[i].texts[number] = lines.quotation(of: text.span)
+        }
+        quoted.sources[i].file = Redaction.path(source.file)
+      }
+    }
+    return quoted
+  }
+
   /// Reads the files again for the lines that the events come from; files without one have no excerpt.
   init(of trace: RecordedTrace, symbols: TraceSymbols, files: RereadableFiles) throws {
     let kept = Self.lines(of: trace, symbols)

@@ -40,6 +40,70 @@ struct OutputFileTests {
   }
 
   @Test(
+    "A file that looks like a log is replaced only with --force",
+    arguments: [
+      ("n1.log", "cp logs/n2.log"), ("n1", "cp logs/n2.log"), ("n1.1.gz", "gzip < logs/n2.log >"),
+      ("bundle", "tar c logs >"), ("n1.log.3", "echo started >"),
+      (
+        "own.ndjson",
+        #"(echo '{"format":"raft-trace","version":1}'; echo '{"event":"start","server":"a"}') >"#
+      ),
+      ("app.txt", "echo 'Mar  2 10:00:00 h app: ready' >"),
+      ("export.csv", "printf 'ts,text\\n1772445600000,ready\\n' >"),
+      ("logs/deep/er/notes", "mkdir -p logs/deep/er; echo notes >"), ("logs/mine.svg", "echo '<svg/>' >"),
+    ])
+  func log(_ name: String, creation: String) throws {
+    let sandbox = try sandbox()
+    try #require(try sandbox.run("\(creation) \(name)").status == 0)
+    let before = try contents(of: sandbox)
+    let outcome = try sandbox.run("raft-trace convert -o \(name) other")
+    #expect(outcome.status == 64)
+    #expect(outcome.errors.contains("the output's name is probably missing"))
+    #expect(try contents(of: sandbox) == before)
+    #expect(try sandbox.run("raft-trace convert --force -o \(name) other").status == 0)
+    #expect(try sandbox.text(of: name).contains("roleChanged"))
+  }
+
+  @Test(
+    "Every command protects a log",
+    arguments: [
+      "minimize t.svg -o n2.log", "minimize logs --to logs -o ./", "render t.svg --as mmd -o n2.log",
+      "view t.svg --no-open -o n2.html", "diff t.svg t.svg -o n2.html", "stats t.svg --timeline n2.svg",
+      "simulate -o n2.log", "hunt -o n2.log", "explore -o n2.log", "explore --graph n2.svg",
+      "convert logs --force -o logs/n2.log",
+    ])
+  func everyCommand(_ command: String) throws {
+    let sandbox = try sandbox()
+    _ = try sandbox.run("for ending in log html svg; do cp logs/n2.log n2.$ending; done")
+    let before = try contents(of: sandbox)
+    let outcome = try sandbox.run("raft-trace \(command)")
+    #expect(outcome.status == 64)
+    #expect(outcome.errors.contains("nothing was written"))
+    #expect(try contents(of: sandbox) == before)
+  }
+
+  @Test(
+    "An earlier output is replaced and not read, even in the input folder",
+    arguments: [
+      "convert logs -o logs/all.log", "convert logs --to shiviz -o logs/shiviz.log",
+      "convert logs --to perfetto -o logs/p",
+      "convert t.svg --to itf -o itf.log", "convert t.svg --to tlc-json -o tlc.log",
+      "minimize logs -o logs/small",
+      "minimize logs --to logs -o logs/excerpts/", "minimize logs --to logs -o excerpts.log",
+      "render logs --as mmd -o logs/m", "render logs --view sequence -o logs/s.svg",
+      "stats logs --timeline logs/t.svg",
+      "render logs -o logs/g.dot", "view logs --no-open -o logs/v.html", "simulate --steps 20 -o run.log",
+    ])
+  func repetition(_ command: String) throws {
+    let sandbox = try sandbox()
+    try #require(try sandbox.run("raft-trace \(command)").status == 0)
+    let first = try contents(of: sandbox)
+    let outcome = try sandbox.run("raft-trace \(command)")
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(try contents(of: sandbox) == first)
+  }
+
+  @Test(
     "After an error the old file is intact and no other is left",
     arguments: [
       ("raft-trace convert typo.log -o old.ndjson", 66),

@@ -33,10 +33,10 @@ struct DraftRule {
   /// The template of the message.
   var line: String {
     var line = ""
+    var sample = HiddenText(shape.text)
     for (place, piece) in shape.pieces.enumerated() {
       switch piece {
-      case .text(let text):
-        line += text.split(separator: "{", omittingEmptySubsequences: false).joined(separator: "{{")
+      case .text(let text): line += sample.template(ofNext: text)
       case .number: line += holes[place] ?? "{_:int}"
       case .list: line += "{_}"
       case .command:
@@ -44,7 +44,9 @@ struct DraftRule {
         line += holes[place] == nil ? "{_}" : "{payload:\(type)}"
       case .word(let word): line += word.isEmpty ? "{_}" : holes[place] ?? "{_:word}"
       }
+      if let value = piece.value { sample.skip(value) }
     }
+    if sample.hasHoles { line = HiddenText.joiningHoles(line) }
     guard settings.contains(where: { $0 == ("role", "leader") }) else { return line }
     // A healthy run shows only candidates that become leaders; the one that matters may have been a follower.
     return line.replacing(/([ .:=])(?i:candidate)( ?[-=]+> ?)/) { "\($0.1){_:word}\($0.2)" }

@@ -118,7 +118,7 @@ struct DraftText {
     guard !reports.isEmpty else { return text }
     let head =
       ["#", "# With this mapping, check reports the following, based on explicit statements in the logs:"]
-      + reports.map { "#   \($0)" }
+      + reports.map { "#   \(Redaction.quotation($0))" }
       + [
         "# If the logs mix several clusters or groups, this may be false. Capture their IDs with {cluster} or {group}."
       ]
@@ -165,16 +165,16 @@ struct DraftText {
 
   private mutating func addComment(_ rule: DraftRule, _ survey: LogSurvey) {
     let times = rule.shape.count == 1 ? "once" : "\(rule.shape.count) times"
-    let sample = ReadingError.escape(String(rule.shape.text.prefix(Self.sampleLength)))
+    let sample = ReadingError.escape(String(Redaction.quotation(rule.shape.text).prefix(Self.sampleLength)))
     let keys = rule.shape.keys.map { " \($0.key)=\($0.value.value ?? "")" }.joined()
     let file = ReadingError.escape(
       survey.fileNames[rule.shape.file].split(separator: "/").last.map(String.init) ?? "")
     lines += [
       "",
-      "  # \(file):\(rule.shape.line), \(times): \(sample)\(ReadingError.escape(String(keys.prefix(Self.sampleLength))))",
+      "  # \(file):\(rule.shape.line), \(times): \(sample)\(ReadingError.escape(String(Redaction.quotation(keys).prefix(Self.sampleLength))))",
     ]
-    if let question = rule.question { lines.append("  # ? \(question)") }
-    lines += rule.hints.map { "  # \($0)" }
+    if let question = rule.question { lines.append("  # ? \(Redaction.quotation(question))") }
+    lines += rule.hints.map { "  # \(Redaction.quotation($0))" }
   }
 
   /// Writes a rule; with `#` as the mark it is a comment that becomes a rule where the marks are taken away.

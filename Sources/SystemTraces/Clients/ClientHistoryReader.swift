@@ -91,7 +91,7 @@ public struct ClientHistoryReader: TraceReader {
 
   /// Appends the events that were not delivered yet.
   private mutating func deliver(into events: inout [TraceEvent]) {
-    if history.hasAppends { symbols.payloadTexts.needsWholeValues = true }
+    if history.hasAppends { symbols.payloadTexts.hasAppends = true }
     let new = history.events(symbols).dropFirst(countBeforeGap ?? 0)
     tally.events += new.count
     events += new

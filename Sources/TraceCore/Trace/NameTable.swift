@@ -6,6 +6,8 @@ public struct NameTable: Sendable {
   private var ends: [Int] = []
   /// Open addressing; 0 is free, otherwise the number plus one.
   private var slots: [UInt32] = Array(repeating: 0, count: 64)
+  /// By number, the text that is shown in place of a name: the name without its secrets, or a pseudonym.
+  var spellings: [UInt32: [UInt8]] = [:]
 
   public init() {}
 
@@ -15,6 +17,17 @@ public struct NameTable: Sendable {
   public mutating func intern(_ name: Span<UInt8>) -> UInt32 {
     let slot = slot(of: name)
     return slots[slot] == 0 ? insert(name, at: slot) : slots[slot] - 1
+  }
+
+  /// Adds a name, which is shown without the secrets in it.
+  ///
+  /// Its digest then keeps it distinct from other names.
+  mutating func internMasking(_ name: Span<UInt8>) -> UInt32 {
+    let number = intern(name)
+    if let masked = SecretMask.masking(Array(bytes[range(of: number)])) {
+      spellings[number] = masked + "#\(PayloadHash(of: name))".utf8
+    }
+    return number
   }
 
   /// The number of a name; nil if it was never seen.
@@ -38,19 +51,24 @@ public struct NameTable: Sendable {
   /// Gives a name one more number, which `intern` does not find.
   public mutating func addAgain(_ number: UInt32) -> UInt32 {
     bytes += Array(bytes[range(of: number)])
+    spellings[UInt32(ends.count)] = spellings[number]
     ends.append(bytes.count)
     if ends.count * 2 > slots.count { grow() }
     return UInt32(ends.count - 1)
   }
 
-  /// The name of a number that this table gave.
+  /// The name of a number that this table gave, as it is shown.
   public subscript(number: UInt32) -> String {
-    String(decoding: bytes[range(of: number)], as: UTF8.self)
+    withBytes(of: number) { String(decoding: $0, as: UTF8.self) }
   }
+
+  /// The name as the input has it.
+  func original(_ number: UInt32) -> String { String(decoding: bytes[range(of: number)], as: UTF8.self) }
 
   /// The bytes of a name, for writers.
   public func withBytes<Result>(of number: UInt32, _ body: (ArraySlice<UInt8>) -> Result) -> Result {
-    body(bytes[range(of: number)])
+    if !spellings.isEmpty, let spelling = spellings[number] { return body(spelling[...]) }
+    return body(bytes[range(of: number)])
   }
 
   private func range(of number: UInt32) -> Range<Int> {

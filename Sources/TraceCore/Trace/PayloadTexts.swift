@@ -4,10 +4,15 @@
 /// bounded. Client values are kept whole, because the effect of an append depends on them.
 package struct PayloadTexts {
   /// What is known of the content behind a digest.
-  package struct Text: Equatable {
+  package struct Text: Equatable, Sendable {
     package var bytes: [UInt8]
     /// Whether the bytes are the content that was digested, and not a shortened form or a description of it.
     package var isExact: Bool
+
+    package init(bytes: [UInt8], isExact: Bool) {
+      self.bytes = bytes
+      self.isExact = isExact
+    }
 
     /// The text as a report prints it.
     package var shortened: Text {
@@ -29,6 +34,10 @@ package struct PayloadTexts {
 
   /// Whether a writer must keep client values whole, because a verdict may depend on their content.
   package var needsWholeValues = false
+  /// Whether a client appends to a value, so that the verdict depends on the text of values and not only on their digests.
+  package var hasAppends = false
+  /// Replaces all texts that are shown, under `--redact`.
+  var pseudonyms: (any Pseudonyms)?
   /// Whether the number of commands is limited.
   ///
   /// A caller that holds the whole trace in memory needs no limit.
@@ -43,7 +52,29 @@ package struct PayloadTexts {
 
   init(gate: ChangeGate) { self.gate = gate }
 
-  package subscript(digest: PayloadHash) -> Text? { values[digest] ?? recent[digest] ?? older[digest] }
+  /// The text to show: without its secrets, or its pseudonym.
+  package subscript(digest: PayloadHash) -> Text? {
+    if let pseudonym = pseudonyms?.text(of: digest) { return pseudonym }
+    let text = original(digest)
+    return text.flatMap { SecretMask.masking($0.bytes) }.map { Text(bytes: $0, isExact: false) } ?? text
+  }
+
+  /// The text as the input has it, for verdicts.
+  package func original(_ digest: PayloadHash) -> Text? { values[digest] ?? recent[digest] ?? older[digest] }
+
+  /// The text of a client's value in a converted trace, which must have the same verdict.
+  package func converted(value digest: PayloadHash) -> Text? {
+    guard hasAppends else { return needsWholeValues ? self[digest] : self[digest]?.shortened }
+    return pseudonyms == nil ? original(digest) : self[digest]
+  }
+
+  /// The original texts of the values that clients wrote or read, in the order of their first appearance.
+  package var clientValues: [[UInt8]] { values.all.map(\.text.bytes) }
+
+  /// Calls a closure with every original text.
+  package func forEach(_ body: (PayloadHash, Text) -> Void) {
+    for table in [values, older, recent] { for (digest, text) in table.all { body(digest, text) } }
+  }
 
   package func contains(_ digest: PayloadHash) -> Bool { values.contains(digest) || recent.contains(digest) }
 
@@ -88,16 +119,25 @@ package struct PayloadTexts {
   }
 
   /// Keeps the start and the end of a long text, without splitting a character.
-  package static func shorten(_ text: Span<UInt8>) -> [UInt8] {
-    text.withUnsafeBufferPointer { text in
-      guard text.count > shortLengthMaximum else { return Array(text) }
-      let half = (shortLengthMaximum - ellipsis.count) / 2
-      var (end, start) = (half, text.count - half)
-      while end > 0, text[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
-      while start < text.count, text[start] & 0b1100_0000 == 0b1000_0000 { start += 1 }
-      return Array(text[..<end]) + ellipsis + text[start...]
+  ///
+  /// Secrets are masked first, because a part of one cannot be recognized.
+  package static func shorten(_ original: Span<UInt8>) -> [UInt8] {
+    let kept = original.withUnsafeBufferPointer { text in
+      text.count > 2 * maskedLength
+        ? Array(text.prefix(maskedLength)) + text.suffix(maskedLength) : Array(text)
     }
+    guard kept.count > shortLengthMaximum else { return kept }
+    let text = SecretMask.masked(kept)
+    guard text.count > shortLengthMaximum else { return text }
+    let half = (shortLengthMaximum - ellipsis.count) / 2
+    var (end, start) = (half, text.count - half)
+    while end > 0, text[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
+    while start < text.count, text[start] & 0b1100_0000 == 0b1000_0000 { start += 1 }
+    return Array(text[..<end]) + ellipsis + text[start...]
   }
+
+  /// The number of bytes at each end of a long text that are searched for secrets.
+  private static let maskedLength = 128
 
   /// Texts by digest, stored in one buffer so that adding one allocates nothing.
   private struct Table {
@@ -109,6 +149,11 @@ package struct PayloadTexts {
 
     var count: Int { places.count }
     var byteCount: Int { bytes.count }
+
+    var all: [(digest: PayloadHash, text: Text)] {
+      places.sorted { ($0.value.start, $0.value.count) < ($1.value.start, $1.value.count) }
+        .compactMap { digest, _ in self[digest].map { (digest, $0) } }
+    }
 
     func contains(_ digest: PayloadHash) -> Bool { places[digest] != nil }
 

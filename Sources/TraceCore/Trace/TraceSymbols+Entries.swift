@@ -10,7 +10,7 @@ package protocol EntryLocator: AnyObject {
 /// Entries that share a line, or that were sorted, have rising numbers in events and are located for display.
 extension TraceSymbols {
   package func note(_ locator: any EntryLocator, of file: FileID) {
-    exports[self[file]] = (locator, nil)
+    exports[path(of: file)] = (locator, nil)
   }
 
   /// The locator of a file that was read through a collector's wrapper.
@@ -20,11 +20,11 @@ extension TraceSymbols {
   ///
   /// The result has a file number of its own, so that locating it again changes nothing.
   func locatedEntry(_ position: SourcePosition) -> SourcePosition? {
-    guard !exports.isEmpty, let export = exports[self[position.file]], export.locator.renumbers,
+    guard !exports.isEmpty, let export = exports[path(of: position.file)], export.locator.renumbers,
       position.file != export.locatedFile
     else { return nil }
     let file = export.locatedFile ?? FileID(tables.fileNames.addAgain(position.file.rawValue))
-    exports[self[file]]?.locatedFile = file
+    exports[path(of: file)]?.locatedFile = file
     let (line, entry) = export.locator.place(of: position.line)
     var place = SourcePosition(file: file, line: line, state: entry > 0 ? entry : position.state)
     for number in position.context.numbers {

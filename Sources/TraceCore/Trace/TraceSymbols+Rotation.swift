@@ -14,14 +14,15 @@ extension TraceSymbols {
 
   package func note(_ sequel: Sequel, of log: FileID) {
     guard
-      sequels[self[log]]?.contains(where: { $0.offset == sequel.offset && $0.file == sequel.file }) != true
+      sequels[path(of: log)]?.contains(where: { $0.offset == sequel.offset && $0.file == sequel.file })
+        != true
     else { return }
-    sequels[self[log], default: []].append(sequel)
-    sequels[self[log]]?.sort { $0.offset < $1.offset }
+    sequels[path(of: log), default: []].append(sequel)
+    sequels[path(of: log)]?.sort { $0.offset < $1.offset }
   }
 
   /// Replaces the files of a log, ordered by offset, after a rotation has renamed them.
-  package func setSequels(_ files: [Sequel], of log: FileID) { sequels[self[log]] = files }
+  package func setSequels(_ files: [Sequel], of log: FileID) { sequels[path(of: log)] = files }
 
   /// Whether the file's events have positions in an older file of its log.
   public func isSequel(_ file: FileID) -> Bool { sequels.values.joined().contains { $0.file == file } }
@@ -30,7 +31,7 @@ extension TraceSymbols {
   public func located(_ position: SourcePosition) -> SourcePosition {
     if let entry = locatedEntry(position) { return entry }
     guard !sequels.isEmpty,
-      let sequel = sequels[self[position.file]]?.last(where: { $0.offset < position.line })
+      let sequel = sequels[path(of: position.file)]?.last(where: { $0.offset < position.line })
     else { return position }
     var place = SourcePosition(file: sequel.file, line: position.line - sequel.offset, state: position.state)
     for line in position.context.numbers where line > sequel.offset {

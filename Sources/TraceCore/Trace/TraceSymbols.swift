@@ -46,7 +46,12 @@ public final class TraceSymbols {
   public var names: NameTable { tables.names }
   public var configurations: [Configuration] { tables.configurations }
   /// What was learned about servers and files, in order; a writer records it beside the events.
-  package var identityChanges: [IdentityChange] { tables.identityChanges }
+  package var identityChanges: [IdentityChange] {
+    guard pseudonyms != nil else { return tables.identityChanges }
+    return tables.identityChanges.map { change in
+      if case .alias(let server, let name) = change { .alias(server, shown(alias: name)) } else { change }
+    }
+  }
 
   // Analyses use the following only at the end of the input, or while no other thread reads it.
 
@@ -62,6 +67,7 @@ public final class TraceSymbols {
   var sequels: [String: [Sequel]] = [:]
   /// By file name, where the entries of an export are, and the file number of positions that were already located.
   var exports: [String: (locator: any EntryLocator, locatedFile: FileID?)] = [:]
+  var spare = SpareSpellings()
 
   /// The group of an input that has only one.
   public static let defaultGroup = GroupID(0)
@@ -80,13 +86,13 @@ public final class TraceSymbols {
 
   @inline(never)
   private func addServer(_ name: Span<UInt8>) -> ServerID {
-    let server = ServerID(tables.serverNames.intern(name))
+    let server = ServerID(tables.serverNames.internMasking(name))
     if self[server] == Self.clientsName { tables.clients = server }
     return server
   }
 
   public func group(_ name: Span<UInt8>) -> GroupID {
-    GroupID(tables.groupNames.number(of: name) ?? tables.groupNames.intern(name))
+    GroupID(tables.groupNames.number(of: name) ?? tables.groupNames.internMasking(name))
   }
 
   package func file(_ name: Span<UInt8>) -> FileID {
@@ -95,7 +101,12 @@ public final class TraceSymbols {
 
   public func server(_ name: String) -> ServerID { server(Array(name.utf8).span) }
   public func group(_ name: String) -> GroupID { group(Array(name.utf8).span) }
-  public func file(_ name: String) -> FileID { file(Array(name.utf8).span) }
+
+  /// The file of a path, or of the pseudonym that is shown for it.
+  public func file(_ name: String) -> FileID {
+    let shown = tables.fileNames.spellings.filter { $0.value.elementsEqual(name.utf8) }
+    return shown.keys.min().map { FileID($0) } ?? file(Array(name.utf8).span)
+  }
 
   /// A part of a file whose lines are not ordered against those of its other parts; named as the file.
   public func part(of file: FileID) -> FileID {
@@ -129,15 +140,20 @@ public final class TraceSymbols {
   }
 
   public func name(_ name: Span<UInt8>) -> NameID {
-    NameID(tables.names.number(of: name) ?? tables.names.intern(name))
+    NameID(tables.names.number(of: name) ?? tables.names.internMasking(name))
   }
 
   public func name(_ name: String) -> NameID { self.name(Array(name.utf8).span) }
 
-  /// A program's own words, without their middle where they are long: an error names its cause last.
+  /// Interns a program's own words without their secrets.
   ///
-  /// Nil where too many different ones have come before.
-  package func detail(_ text: Span<UInt8>) -> NameID? {
+  /// A long text loses its middle, because an error names its cause last.
+  ///
+  /// - Returns: nil if there are too many different ones.
+  package func detail(_ original: Span<UInt8>) -> NameID? {
+    if let number = tables.names.number(of: original) { return NameID(number) }
+    let masked = SecretMask.masked(original.copy)
+    let text = masked.span
     guard text.count > Self.detailLength else { return shortDetail(text) }
     // No character is cut.
     var end = Self.detailLength - Self.detailEnding - Self.detailGap.count
@@ -153,7 +169,7 @@ public final class TraceSymbols {
     if let number = tables.names.number(of: text) { return NameID(number) }
     guard !text.isEmpty, tables.detailCount < Self.detailMaximum else { return nil }
     tables.detailCount += 1
-    return name(text)
+    return NameID(tables.names.intern(text))
   }
 
   private static let detailLength = 160
@@ -199,13 +215,16 @@ public final class TraceSymbols {
 
   /// Remembers an address or another name by which others know the server.
   package func addOtherName(_ name: String, of server: ServerID) {
+    let name = SecretMask.masked(name)
     guard tables.otherNames[server]?.contains(name) != true else { return }
     tables.otherNames[server, default: []].append(name)
     tables.identityChanges.append(.alias(server, name))
   }
 
   /// The names by which lines call the server, its identity first.
-  public func allNames(of server: ServerID) -> [String] { [self[server]] + (tables.otherNames[server] ?? []) }
+  public func allNames(of server: ServerID) -> [String] {
+    [self[server]] + (tables.otherNames[server] ?? []).map(shown(alias:))
+  }
 
   /// Whether lines gave the server a name of its own besides its identity.
   func hasOtherName(_ server: ServerID) -> Bool {

@@ -18,11 +18,14 @@ public struct PayloadHash: Hashable, Sendable, BitwiseCopyable {
 
   /// The digest of this digest's text followed by more bytes.
   package func appending(_ bytes: Span<UInt8>) -> PayloadHash {
-    var hash = rawValue
-    for i in bytes.indices {
-      hash = (hash ^ UInt64(bytes[i])) &* 0x100_0000_01b3
-    }
-    return PayloadHash(hash)
+    var hash = self
+    for i in bytes.indices { hash = hash.appending(byte: bytes[i]) }
+    return hash
+  }
+
+  @inline(__always)
+  package func appending(byte: UInt8) -> PayloadHash {
+    PayloadHash((rawValue ^ UInt64(byte)) &* 0x100_0000_01b3)
   }
 }
 

@@ -113,6 +113,7 @@ struct NativeEventParser {
     case .action:
       draft.action = try scanner.word(of: NativeVocabularies.actions, line)
       draft.isAppend = !draft.action.isKnown
+      if draft.isAppend, !symbols.payloadTexts.hasAppends { symbols.payloadTexts.hasAppends = true }
     case .key: draft.key = .known(try name(line))
     case .outcome: draft.outcome = .known(try scanner.word(of: NativeVocabularies.outcomes, line))
     case .readMethod: draft.readMethod = .known(try scanner.word(of: NativeVocabularies.readMethods, line))

@@ -11,8 +11,7 @@ extension NativeTraceWriter {
   /// Writes a value of a client, in full if the effect of an append may depend on it.
   mutating func write(_ key: StaticString, value: Observed<PayloadHash>, textKey: StaticString) {
     guard case .known(let digest) = value else { return }
-    let text = symbols.payloadTexts[digest]
-    write(key, digest, symbols.payloadTexts.needsWholeValues ? text : text?.shortened, textKey)
+    write(key, digest, symbols.payloadTexts.converted(value: digest), textKey)
   }
 
   private mutating func write(

@@ -27,11 +27,23 @@ public struct InputFiles: Sendable {
   }
 
   package init(_ paths: [String], options: ReadingOptions, limits: InputLimits) throws(ReadingError) {
+    try self.init(paths, options: options, limits: limits) { $0 }
+  }
+
+  /// - Parameter candidates: chooses the files of a folder or an archive that may be read.
+  package init(
+    _ paths: [String], options: ReadingOptions, limits: InputLimits = InputLimits(),
+    candidates: ([String]) -> [String]
+  ) throws(ReadingError) {
     tree = try InputTree(of: paths, limits: limits)
     var expanded: [String] = []
     for path in paths {
       if let files = try tree.files(below: path) {
-        expanded += try traces(among: files, below: path, options)
+        // Messages name the other files too.
+        defer { for file in files { _ = Redaction.path(file) } }
+        let traces = try traces(among: candidates(files), below: path, options)
+        Redaction.learn(paths: traces)
+        expanded += traces
       } else {
         expanded.append(path)
       }

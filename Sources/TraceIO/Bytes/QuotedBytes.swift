@@ -1,10 +1,14 @@
-/// Quoting of input in messages: short, printable, and unable to steer a terminal.
+/// Quoting of input in messages: short, printable, without secrets, and unable to steer a terminal.
 extension ReadingError {
   /// The most characters of the input that a message repeats.
   static let quoteLengthMaximum = 60
+  /// The most bytes that are searched for secrets before a text is shortened.
+  private static let examinedLength = 1024
 
   /// Puts the bytes between quotation marks, shortened to about 60 characters, all controls escaped.
-  public static func quote(_ bytes: Span<UInt8>) -> String {
+  public static func quote(_ original: Span<UInt8>) -> String {
+    let quotation = Redaction.quotation(original.withUnsafeBufferPointer { Array($0.prefix(examinedLength)) })
+    let bytes = quotation.span
     var text = "\""
     var offset = 0
     var shown = 0
@@ -16,7 +20,7 @@ extension ReadingError {
       shown += piece.count
       offset += length ?? 1
     }
-    return text + "\""
+    return text + (original.count > examinedLength ? "…\"" : "\"")
   }
 
   /// Quotes text in the same way.
@@ -24,10 +28,12 @@ extension ReadingError {
     quote(Array(text.utf8).span)
   }
 
-  /// Escapes controls of a file's name, which is shown whole and without quotation marks.
+  /// Escapes the controls and masks the secrets of a file's name or another text that is shown whole, without quotation marks.
   public static func escape(_ name: String) -> String {
     var text = ""
-    for scalar in name.unicodeScalars { text += isShown(scalar) ? String(scalar) : escaped(scalar) }
+    for scalar in Redaction.quotation(name).unicodeScalars {
+      text += isShown(scalar) ? String(scalar) : escaped(scalar)
+    }
     return text
   }
 

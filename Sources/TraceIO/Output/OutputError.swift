@@ -4,7 +4,9 @@
 package enum OutputError: Error, Equatable {
   /// The output is an input of the command, possibly under another name.
   case isInput(path: String, input: String)
-  /// The output exists in a folder that the command reads.
+  /// The output exists and looks like a server's log, as after `-o *.log`.
+  case isLog(path: String)
+  /// The output exists below a folder that the command reads.
   case isInInputFolder(path: String, folder: String)
   case failed(path: String, reason: String)
   /// The process that read the output has ended.
@@ -18,13 +20,16 @@ package enum OutputError: Error, Equatable {
 extension OutputError: CustomStringConvertible {
   package var description: String {
     let advice = "nothing was written; choose another output"
+    let hint = "the output's name is probably missing"
     return switch self {
     case .isInput(let path, let input) where path == input:
-      "\(ReadingError.escape(path)) is an input and would be overwritten; \(advice)"
+      "\(ReadingError.escape(path)) is an input and would be overwritten; \(hint); \(advice)"
     case .isInput(let path, let input):
       "\(ReadingError.escape(path)) is the same file as the input \(ReadingError.escape(input)); \(advice)"
+    case .isLog(let path):
+      "\(ReadingError.escape(path)) looks like a server's log; \(hint); \(advice), or pass --force to replace it"
     case .isInInputFolder(let path, let folder):
-      "\(ReadingError.escape(path)) is in the input directory \(ReadingError.escape(folder)); \(advice)"
+      "\(ReadingError.escape(path)) is in the input directory \(ReadingError.escape(folder)); \(hint); \(advice), or pass --force to replace it"
     case .failed(let path, let reason): "\(ReadingError.escape(path)): cannot be written: \(reason)"
     case .closedPipe: "the output pipe was closed by its reader"
     }

@@ -1,4 +1,4 @@
-/// The one way in which raft-trace writes a file: completely or not at all, and never over an input.
+/// The one way in which raft-trace writes a file: completely or not at all, and never over a protected file.
 ///
 /// The bytes go to a temporary file in the same folder, which `commit` renames. After an error, a signal or a full disk, the
 /// temporary file is removed and the old file is intact. Standard output, devices and pipes are written directly.
@@ -80,7 +80,7 @@ package final class OutputFile {
   }
 
   /// The descriptor for `-` and for paths such as `/dev/stdout`, which may be redirected to a file that must be appended to.
-  private static func standardStream(_ path: String, _ status: Platform.Status?) -> CInt? {
+  static func standardStream(_ path: String, _ status: Platform.Status?) -> CInt? {
     if path == "-" { return Platform.standardOutput }
     guard let status, path.hasPrefix("/dev/") || path.hasPrefix("/proc/") else { return nil }
     return [Platform.standardOutput, Platform.standardError].first {
@@ -99,7 +99,7 @@ package final class OutputFile {
   }
 
   /// The path up to and including its last slash.
-  private static func folder(of path: String) -> String {
+  static func folder(of path: String) -> String {
     path.utf8.lastIndex(of: UInt8(ascii: "/")).map { String(decoding: path.utf8[...$0], as: UTF8.self) } ?? ""
   }
 }

@@ -1,29 +1,25 @@
-/// The files that a command must not overwrite: its inputs, recognized by identity and not by name.
+/// The files that a command must not replace, recognized by identity and not by name.
+///
+/// An input is always protected. A file that looks like a log, and any file below an input folder, is protected unless the user
+/// forces the command or raft-trace wrote the file.
 package struct ProtectedFiles {
-  private enum Reason {
-    case input(String)
-    case inFolder(String)
-  }
+  private let isForced: Bool
+  private var inputs: [Platform.Status.Identity: String] = [:]
+  /// The input folders, and the files and folders that links in them lead to, each with the name of its input folder.
+  private var folders: [Platform.Status.Identity: String] = [:]
 
-  /// Diagrams that an earlier command left beside the logs may be replaced.
-  private static let diagramExtensions = [".svg", ".png", ".pdf", ".dot", ".mmd"]
-
-  private var reasons: [Platform.Status.Identity: Reason] = [:]
-
-  /// For commands that read no file.
-  package static var none: ProtectedFiles { ProtectedFiles(inputs: []) }
-
-  /// Protects files, the archives of members, and the files that exist in folders; `-` is standard input.
-  package init(inputs: [String]) {
-    for input in inputs {
-      guard input != "-" else {
-        protect(Platform.status(of: Platform.standardInput), .input(ByteSource.standardInputName))
-        continue
-      }
-      let file = InputPath.file(holding: input)
-      protect(Platform.status(of: file), .input(file))
-      for name in Platform.names(in: input) where !Self.diagramExtensions.contains(where: name.hasSuffix) {
-        protect(Platform.status(of: "\(input)/\(name)"), .inFolder(input))
+  /// Protects files, the archives of members, and the content of folders; `-` is standard input.
+  package init(inputs paths: [String] = [], isForced: Bool) {
+    self.isForced = isForced
+    for path in paths {
+      let file = path == "-" ? ByteSource.standardInputName : InputPath.file(holding: path)
+      guard let status = path == "-" ? Platform.status(of: Platform.standardInput) : Platform.status(of: file)
+      else { continue }
+      if status.kind == .regular, inputs[status.identity] == nil { inputs[status.identity] = file }
+      guard status.kind == .folder else { continue }
+      folders[status.identity] = path
+      for name in Platform.names(in: path) where name != ".." {
+        if let entry = Platform.status(of: "\(path)/\(name)") { folders[entry.identity] = path }
       }
     }
   }
@@ -31,18 +27,31 @@ package struct ProtectedFiles {
   /// Throws if writing to the path would change a protected file; `-` is standard output.
   package func requireUnprotected(_ path: String) throws(OutputError) {
     let status = path == "-" ? Platform.status(of: Platform.standardOutput) : Platform.status(of: path)
-    guard let status else { return }
-    switch reasons[status.identity] {
-    case .input(let input): throw .isInput(path: path == "-" ? "standard output" : path, input: input)
-    // The shell has created the target of a redirection before the folder was listed.
-    case .inFolder(let folder) where path != "-": throw .isInInputFolder(path: path, folder: folder)
-    case .inFolder, nil: return
+    guard let status, status.kind == .regular else { return }
+    if let input = inputs[status.identity] {
+      throw .isInput(path: path == "-" ? "standard output" : path, input: input)
+    }
+    // The shell has already opened the target of a redirection.
+    guard !isForced, OutputFile.standardStream(path, status) == nil, !path.hasPrefix("/dev/fd/") else {
+      return
+    }
+    switch ExistingFile(at: path) {
+    case .earlierOutput, nil: return
+    case .log: throw .isLog(path: path)
+    case .other:
+      if let folder = inputFolder(above: path) { throw .isInInputFolder(path: path, folder: folder) }
     }
   }
 
-  private mutating func protect(_ status: Platform.Status?, _ reason: Reason) {
-    guard let status, status.kind == .regular else { return }
-    if case .input = reasons[status.identity] { return }
-    reasons[status.identity] = reason
+  /// The input folder below which a file lies, before or after its own link is followed.
+  private func inputFolder(above path: String) -> String? {
+    let parent = OutputFile.folder(of: path) + "."
+    for var place in [path, parent].compactMap(Platform.absolutePath(of:)) {
+      while !place.isEmpty {
+        if let folder = Platform.status(of: place).flatMap({ folders[$0.identity] }) { return folder }
+        place = String(OutputFile.folder(of: place).dropLast())
+      }
+    }
+    return nil
   }
 }

@@ -1,9 +1,10 @@
 package import TraceFormat
 
 extension JSONWriter {
+  /// Writes a string without the secrets that it may quote.
   package mutating func member(_ key: StaticString, _ value: String) {
     self.key(key)
-    self.value(value)
+    self.value(SecretMask.masked(value))
   }
 
   package mutating func member(_ key: StaticString, _ value: Int) {
@@ -14,7 +15,7 @@ extension JSONWriter {
   package mutating func member(_ key: StaticString, _ values: [String]) {
     self.key(key)
     beginArray()
-    for value in values { self.value(value) }
+    for value in values { self.value(SecretMask.masked(value)) }
     endArray()
   }
 

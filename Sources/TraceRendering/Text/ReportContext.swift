@@ -21,7 +21,9 @@ public struct ReportContext {
     }
 
     public init(_ file: TraceInput.File) {
-      self.init(file: file.name, format: file.format.name, tally: file.tally, wasReadToEnd: file.wasReadToEnd)
+      self.init(
+        file: Redaction.path(file.name), format: file.format.name, tally: file.tally,
+        wasReadToEnd: file.wasReadToEnd)
     }
   }
 

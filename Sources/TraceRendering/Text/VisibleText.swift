@@ -1,7 +1,10 @@
+import TraceFormat
+
 /// Text that a hostile name cannot turn against a terminal: what has no shape of its own is spelled out.
 enum VisibleText {
-  /// Spells out control, format and line-breaking characters, as in `\n` or `\u{1B}`.
-  static func escaped(_ text: String) -> String {
+  /// Spells out control, format and line-breaking characters, as in `\n` or `\u{1B}`, and masks secrets.
+  static func escaped(_ original: String) -> String {
+    let text = SecretMask.masked(original)
     guard text.unicodeScalars.contains(where: isInvisible) else { return text }
     return text.unicodeScalars.reduce(into: "") { result, scalar in
       result += isInvisible(scalar) ? escape(scalar) : String(scalar)

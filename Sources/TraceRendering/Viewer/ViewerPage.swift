@@ -39,7 +39,7 @@ package struct ViewerPage {
       ViewerFiles.text("page.html"),
       with: [
         "policy": Array(policy.utf8), "title": Array(XMLText.escaped(title).utf8), "style": Array(style.utf8),
-        "script": Array(script.utf8), "data": json.bytes, "lines": lines.bytes,
+        "script": Array(script.utf8), "data": Redaction.report(json.bytes), "lines": lines.bytes,
       ])
   }
 

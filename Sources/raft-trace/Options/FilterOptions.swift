@@ -35,20 +35,23 @@ struct FilterOptions: ParsableArguments {
 
   /// Accepts the name that reports print, and any name that the trace uses.
   private static func server(_ name: String, _ symbols: TraceSymbols) throws -> ServerID {
-    let sentences = Sentences(symbols: symbols)
     let identified = symbols.servers.filter { !symbols.isNamedByFile($0) }
     let servers = identified + symbols.servers.filter(symbols.isNamedByFile)
-    let found =
-      servers.first { sentences.name($0) == name }
-      ?? servers.first { symbols.displayName($0) == name || symbols.allNames(of: $0).contains(name) }
-    if let found { return symbols.canonical(found) }
+    func find() -> ServerID? {
+      let sentences = Sentences(symbols: symbols)
+      return servers.first { sentences.name($0) == name }
+        ?? servers.first { symbols.displayName($0) == name || symbols.allNames(of: $0).contains(name) }
+    }
+    if let found = symbols.withOriginals(find) ?? find() { return symbols.canonical(found) }
+    let sentences = Sentences(symbols: symbols)
     let names = Set(servers.map { sentences.name(symbols.canonical($0)) }).sorted(by: NaturalOrder.isBefore)
     throw ValidationError(
       "Unknown server '\(ReadingError.escape(name))'. The trace has \(names.joined(separator: ", ")).")
   }
 
   private static func group(_ name: String, _ symbols: TraceSymbols) throws -> GroupID {
-    if let group = symbols.groups.first(where: { symbols[$0] == name }) { return group }
+    func find() -> GroupID? { symbols.groups.first { symbols[$0] == name } }
+    if let group = symbols.withOriginals(find) ?? find() { return group }
     let sentences = Sentences(symbols: symbols)
     let names = symbols.groups.map { sentences.name($0) }.joined(separator: ", ")
     throw ValidationError("Unknown group '\(ReadingError.escape(name))'. The trace has \(names).")

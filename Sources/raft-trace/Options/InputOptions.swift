@@ -33,6 +33,8 @@ struct InputOptions: ParsableArguments {
   @Flag(help: "Skip lines that cannot be parsed, and report how many.")
   var keepGoing = false
 
+  @OptionGroup var redaction: RedactionOptions
+
   /// The options that say how the files are to be read, as they were given.
   var readingOptions: [String] {
     (format.map { ["--format", $0] } ?? []) + mapping.flatMap { ["--mapping", $0] }
@@ -44,12 +46,14 @@ struct InputOptions: ParsableArguments {
   }
 
   /// Loads the mappings and lists the files.
-  func resolved() throws -> CommandInput {
-    try CommandInput(files, options: try reading(), mappings: mapping)
+  func resolved(output: PlannedOutput? = nil) throws -> CommandInput {
+    try CommandInput(files, options: try reading(), mappings: mapping, output: output)
   }
 
   /// Loads the mappings.
   func reading() throws -> ReadingOptions {
+    redaction.begin(inputs: files)
+    Redaction.learn(paths: mapping)
     let table = try Self.formatTable(mappings: mapping)
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)

@@ -32,10 +32,13 @@ struct Convert: ParsableCommand {
     completion: .file())
   var output = "-"
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   func run() throws {
-    let input = try input.resolved()
+    let input = try input.resolved(output: overwrite.output(output))
     let destination = try OutputFile(output, protecting: input.protected)
-    let conversion = Conversion(input: input, destination: destination)
+    let conversion = Conversion(
+      input: input, destination: destination, surveyed: try input.surveyForRedaction())
     let trace =
       switch to {
       case .native: try conversion.pass { NativeTraceWriter(symbols: $0, dialect: $1) }

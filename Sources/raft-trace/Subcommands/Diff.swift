@@ -104,6 +104,10 @@ struct Diff: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @OptionGroup var overwrite: OverwriteOptions
+
+  @OptionGroup var redaction: RedactionOptions
+
   func validate() throws {
     guard let page, !View.isPageName(page) else { return }
     throw ValidationError(
@@ -112,16 +116,19 @@ struct Diff: ParsableCommand {
 
   func run() throws {
     let paths = try sides()
+    redaction.begin(inputs: paths.a + paths.b)
     let table = try InputOptions.formatTable(mappings: mapping)
     let inputs = Sides(
       a: try input(paths.a, format: formatA, table), b: try input(paths.b, format: formatB, table))
     let protected = ProtectedFiles(
-      inputs: paths.a + paths.b + inputs.a.files.paths + inputs.b.files.paths + mapping)
+      inputs: paths.a + paths.b + inputs.a.files.paths + inputs.b.files.paths + mapping,
+      isForced: overwrite.force)
     if let page { try protected.requireUnprotected(page) }
     let a = try ComparedInput(inputs.a, isShown: page != nil)
     let b = try ComparedInput(inputs.b, isShown: page != nil)
     let options = try comparisonOptions(a, b)
     let report = TraceComparison(a: a.trace, b: b.trace, options: options).report()
+    Redaction.apply(to: a.context.symbols, b.context.symbols)
     let context = ComparisonContext(a: a.context, b: b.context)
     if let page {
       let comparison = ViewerComparison(report, context: context)
@@ -224,6 +231,7 @@ private struct ComparedInput {
     guard let rereadable else { return }
     let result = try TraceChecker.check(
       sources: rereadable.sources(), options: CheckOptions(reading: files.options))
+    Redaction.apply(to: result.symbols)
     checked = (rereadable, result)
   }
 

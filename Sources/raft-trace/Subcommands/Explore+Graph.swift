@@ -13,7 +13,7 @@ extension Explore {
     let (bytes, summary) = try file.graph(layout) {
       space.drawing(fold: fold, nodeMaximum: layout.graphStates, budget: $0)
     }
-    try OutputFile.write([(path, bytes)], protecting: .none)
+    try OutputFile.write([(path, bytes)], protecting: overwrite.protected)
     Console.say("\(ReadingError.escape(path)): \(summary)")
   }
 }

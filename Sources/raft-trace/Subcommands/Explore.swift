@@ -85,6 +85,8 @@ struct Explore: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   func validate() throws {
     if let workers, !(1...256).contains(workers) {
       throw ValidationError("--workers must be between 1 and 256.")
@@ -97,6 +99,9 @@ struct Explore: ParsableCommand {
 
   func run() throws {
     if whiteboard.serve { return try serve() }
+    for path in [counterexample, graph].compactMap(\.self) {
+      try overwrite.protected.requireUnprotected(path)
+    }
     guard let specification = model.specification else { return try exploreRaft() }
     let tutorial = TutorialModel(
       specification, bounds: self.tutorial.bounds(of: specification),
@@ -138,7 +143,7 @@ struct Explore: ParsableCommand {
     if let shortest, let counterexample {
       output = CounterexampleOutput(path: counterexample, trace: tell(shortest.steps))
     }
-    try output?.write(producer: "raft-trace explore")
+    try output?.write(producer: "raft-trace explore", protecting: overwrite.protected)
     if let graph, let file = try graphFile {
       let space = StateSpaceGraph(
         restricted, report: report, counterexample: shortest, depthMaximum: self.bounds.depth, sketch: sketch,

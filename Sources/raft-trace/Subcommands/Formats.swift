@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftTraceChecker
 import TraceFormat
 import TraceRendering
 
@@ -31,6 +32,8 @@ struct Formats: ParsableCommand {
   @Argument(help: "One log for --test, or one or more logs for --draft.", completion: .file())
   var log: [String] = []
 
+  @OptionGroup var redaction: RedactionOptions
+
   func validate() throws {
     if draft {
       guard test == nil else { throw ValidationError("--draft and --test cannot be combined.") }
@@ -41,6 +44,7 @@ struct Formats: ParsableCommand {
   }
 
   func run() throws {
+    redaction.begin(inputs: log)
     if draft { return try writeDraft() }
     guard let test, let log = log.first else { return try list() }
     let mapping = try LogMappings.mapping(named: test) ?? Self.logMapping(test)
@@ -57,6 +61,9 @@ struct Formats: ParsableCommand {
           "raft-trace check already reads \(log.count == 1 ? "this log" : "these logs") as \(format), without a mapping"
         )
       }
+      if Redaction.isActive, let result = try? TraceChecker.check(sources: files.sources()) {
+        Redaction.apply(to: result.symbols)
+      }
       let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
         number throws(ReadingError) in
         let lines = LineReader(try files.source(number))
@@ -64,7 +71,7 @@ struct Formats: ParsableCommand {
         return lines
       }
       try Console.write(draft.text)
-      for warning in draft.warnings { Console.say(warning) }
+      for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }
       Console.say(
         "\(draft.ruleCount) rules are active; \(draft.questionCount) more are commented out, with a question to answer"
       )

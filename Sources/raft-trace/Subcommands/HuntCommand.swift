@@ -43,6 +43,8 @@ struct HuntCommand: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   func validate() throws {
     if walks < 1 { throw ValidationError("--walks must be at least 1.") }
     if !(1...10_000).contains(steps) { throw ValidationError("--steps must be between 1 and 10000.") }
@@ -52,6 +54,7 @@ struct HuntCommand: ParsableCommand {
   }
 
   func run() throws {
+    if let counterexample { try overwrite.protected.requireUnprotected(counterexample) }
     let model = try arguments.model()
     var hunt = Hunt(model)
     hunt.walkMaximum = walks
@@ -69,7 +72,7 @@ struct HuntCommand: ParsableCommand {
       output = CounterexampleOutput(
         path: counterexample, trace: CounterexampleTrace(find.behavior, of: model))
     }
-    try output?.write(producer: "raft-trace hunt")
+    try output?.write(producer: "raft-trace hunt", protecting: overwrite.protected)
     var text = HuntText(
       result, model: try arguments.words(model), seed: seed, next: output?.nextCommands ?? [],
       options: colour.textOptions)

@@ -68,6 +68,8 @@ struct Minimize: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   func validate() throws {
     if !(0...1_000_000).contains(budget) {
       throw ValidationError("--budget must be between 0 and 1000000 seconds.")
@@ -85,7 +87,7 @@ struct Minimize: ParsableCommand {
   func run() throws {
     var options = input
     if options.format == ResultFormat.logsName { options.format = nil }
-    let input = try options.resolved()
+    let input = try options.resolved(output: overwrite.output(counterexample))
     // An output that would be refused is refused before the work, not after it.
     for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
     let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
@@ -108,16 +110,23 @@ struct Minimize: ParsableCommand {
 
     let result = ResultTrace(minimization, symbols: symbols)
     let isTraceFile = counterexample != "-" && to.isReadable
-    let (report, context) = try result.check(as: isTraceFile ? counterexample : ResultTrace.nameWithoutFile)
+    let name = isTraceFile ? counterexample : ResultTrace.nameWithoutFile
+    var (report, context) = try result.check(as: name)
     guard minimization.isConfirmed(by: report) else {
       throw Console.fail(
         "the result does not show \(target.name(in: whole)) in the same way when it is read back, so nothing was written; this is a bug in raft-trace, please report it",
         .internalError)
     }
-    if let files {
-      try writeExcerpts(of: minimization, symbols, files, input)
+    let excerpts = try files.map { try self.excerpts(of: minimization, symbols, $0, input) }
+    if Redaction.isActive {
+      Redaction.apply(to: symbols)
+      (report, context) = try result.check(as: Redaction.path(name))
+    }
+    if let excerpts {
+      try write(excerpts, of: minimization.target, input)
     } else if case .trace(let format) = to {
-      try OutputFile.write([(counterexample, try result.bytes(format))], protecting: input.protected)
+      try OutputFile.write(
+        [(counterexample, Redaction.report(try result.bytes(format)))], protecting: input.protected)
     }
     try writeReport(
       MinimizationSummary(
@@ -127,7 +136,7 @@ struct Minimize: ParsableCommand {
 
   private func possibleOutputs(of input: CommandInput) -> [String] {
     guard counterexample.hasSuffix("/") else { return [counterexample] }
-    return input.files.paths.map { counterexample + LineExcerpts.baseName($0) }
+    return input.files.paths.map { counterexample + LineExcerpts.baseName(Redaction.path($0)) }
   }
 
   /// What proves that a line is wrong may be most of the lines before it; what became of it is then told by fewer.
@@ -159,6 +168,13 @@ struct Minimize: ParsableCommand {
     symbols.payloadTexts.isBounded = false
     var source = try input.open(files, symbols: symbols)
     var (trace, prefix) = RecordedTrace.read(&source)
+    if writesLogs, let file = source.files.first(where: { !$0.isQuotable }) {
+      throw Console.fail(
+        "--redact can write excerpts only of server logs, but \(ReadingError.escape(file.name)) is a trace or a history; omit --to logs",
+        .usage)
+    }
+    Redaction.apply(to: symbols)
+    symbols.showOriginals()
     Console.say(errorsOf: source, continued: input.options.skipsBadLines)
     var report = trace.check(symbols: symbols)
     // `check` replays a complete trace until it meets a line that it cannot read, so the violation may be there alone.
@@ -171,19 +187,32 @@ struct Minimize: ParsableCommand {
     return (trace, report, source)
   }
 
-  private func writeExcerpts(
+  private func excerpts(
     of minimization: Minimization, _ symbols: TraceSymbols, _ files: RereadableFiles, _ input: CommandInput
-  ) throws {
+  ) throws -> LineExcerpts {
     var excerpts = try LineExcerpts(of: minimization.result, symbols: symbols, files: files)
-    let isShown = excerpts.complete { excerpts in
-      // A few lines may not be enough to detect the format.
-      let sources = excerpts.map { ByteSource(bytes: $0.bytes, name: $0.file) }
-      let result = try? TraceChecker.check(sources: sources, options: CheckOptions(reading: input.options))
-      return result.map { minimization.target.isShown(by: $0.report) } ?? false
-    }
-    if !isShown {
+    _ = excerpts.complete { Self.show(minimization.target, $0, input) }
+    return excerpts
+  }
+
+  private static func show(
+    _ target: ViolationTarget, _ excerpts: [LineExcerpts.Excerpt], _ input: CommandInput
+  ) -> Bool {
+    // A few lines may not be enough to detect the format.
+    let sources = excerpts.map { ByteSource(bytes: $0.bytes, name: $0.file) }
+    let result = try? TraceChecker.check(sources: sources, options: CheckOptions(reading: input.options))
+    return result.map { target.isShown(by: $0.report) } ?? false
+  }
+
+  private func write(_ original: LineExcerpts, of target: ViolationTarget, _ input: CommandInput) throws {
+    let excerpts = original.quoted
+    if !Self.show(target, original.excerpts, input) {
       Console.say(
         "raft-trace: the excerpts lack context that other lines provide; check the whole files to see the violation again"
+      )
+    } else if !Self.show(target, excerpts.excerpts, input) {
+      Console.say(
+        "raft-trace: a check of the excerpts does not show the violation, because it depends on text that was replaced; omit --to logs to write a trace that shows it"
       )
     }
     guard counterexample.hasSuffix("/") else {

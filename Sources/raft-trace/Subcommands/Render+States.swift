@@ -37,7 +37,7 @@ extension Render {
         throw Console.fail(
           "\(name.isEmpty ? "the trace" : ReadingError.escape(name)) has no events to draw", .undecided)
       }
-      graph.add(selection, symbols: result.symbols, name: name)
+      graph.add(selection, symbols: result.symbols, name: Redaction.path(name))
       wasReadToEnd = wasReadToEnd && result.wasReadToEnd
     }
     let fold = try layout.fold(ofServers: graph.serverNames)

@@ -50,6 +50,8 @@ struct Render: ParsableCommand {
 
   @OptionGroup var layout: LayoutOptions
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   func validate() throws {
     let format = try format
     if let max, max < 1 { throw ValidationError("--max must be at least 1.") }
@@ -69,8 +71,7 @@ struct Render: ParsableCommand {
 
   func run() throws {
     let format = try format
-    let input = try input.resolved()
-    try input.protected.requireUnprotected(output)
+    let input = try input.resolved(output: overwrite.output(output))
     if format == .html {
       guard try input.writeViewer(to: output, limit: max, filter: filter.resolved) else {
         throw ExitStatus.malformedInput.code

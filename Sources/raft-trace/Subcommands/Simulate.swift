@@ -42,6 +42,8 @@ struct Simulate: ParsableCommand {
     name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
   var output = "-"
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   @OptionGroup(title: "Probabilities") var faults: FaultArguments
 
   func validate() throws {
@@ -66,7 +68,7 @@ struct Simulate: ParsableCommand {
   /// - Returns: how many events were written.
   private func write(_ simulator: inout Simulator) throws -> Int {
     let (symbols, aspects) = (TraceSymbols(), try aspects)
-    let file = try OutputFile(output, protecting: .none)
+    let file = try OutputFile(output, protecting: overwrite.protected)
     var clock = SimulatedClock(
       seed: seed, serverCount: simulator.state.serverCount, skewMaximum: simulator.options.clockSkewMaximum)
     var trace = BehaviorTrace(of: simulator.model, symbols: symbols)

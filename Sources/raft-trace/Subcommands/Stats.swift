@@ -51,6 +51,8 @@ struct Stats: ParsableCommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @OptionGroup var overwrite: OverwriteOptions
+
   func validate() throws {
     guard (1...86_400).contains(stormWindow) else {
       throw ValidationError("--storm-window must be between 1 and 86400 seconds.")
@@ -62,9 +64,10 @@ struct Stats: ParsableCommand {
 
   func run() throws {
     let symbols = TraceSymbols()
-    let input = try input.resolved()
-    if let timeline { try input.protected.requireUnprotected(timeline) }
+    let input = try input.resolved(output: overwrite.output(timeline))
     var (report, trace) = try collect(input, symbols)
+    Redaction.apply(to: symbols)
+    Console.say(errorsOf: trace, continued: input.options.skipsBadLines)
     try restrict(&report, symbols)
     window.noteIfIgnored(by: report)
 
@@ -100,10 +103,12 @@ struct Stats: ParsableCommand {
   private func restrict(_ report: inout StatisticsReport, _ symbols: TraceSymbols) throws {
     guard !group.isEmpty else { return }
     let known = report.groups.map { symbols[$0.group] }
-    for name in group where !known.contains(name) {
+    let originals = symbols.withOriginals { report.groups.map { symbols[$0.group] } }
+    for name in group where !known.contains(name) && !originals.contains(name) {
       throw ValidationError(
         "The trace has no group '\(name)'. Its groups are: \(known.joined(separator: ", ")).")
     }
-    report.groups.removeAll { !group.contains(symbols[$0.group]) }
+    report.groups = known.indices.filter { group.contains(known[$0]) || group.contains(originals[$0]) }
+      .map { report.groups[$0] }
   }
 }

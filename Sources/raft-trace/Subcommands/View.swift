@@ -12,7 +12,8 @@ struct View: ParsableCommand {
         raft-trace view n1.log n2.log n3.log
         raft-trace view --no-open -o bug.html trace.ndjson
 
-      The viewer is one HTML file that works offline and can be attached to a bug report. It contains lines of the input. \
+      The viewer is one HTML file that works offline and can be attached to a bug report. It contains lines of the input, \
+      with tokens and passwords masked; --redact also replaces host names, addresses, keys and values. \
       It is opened with $BROWSER, or with the desktop's browser if there is a display. See Documentation/Viewer.md.
       """)
 
@@ -28,6 +29,8 @@ struct View: ParsableCommand {
 
   @Option(help: "Maximum number of events. Of a longer trace, the page keeps windows around the findings.")
   var max = ViewerRecording.defaultLimit
+
+  @OptionGroup var overwrite: OverwriteOptions
 
   private static let defaultOutput = "raft-trace.html"
 
@@ -47,23 +50,16 @@ struct View: ParsableCommand {
 
   /// Refuses to replace a file at the default name, which the user did not choose, unless it is an earlier page.
   private static func requireReplaceableDefault() throws {
-    guard Platform.status(of: defaultOutput)?.kind == .regular else { return }
-    let head = (try? ByteSource(path: defaultOutput))?.prefix(1 << 16) ?? []
-    if String(decoding: head, as: UTF8.self).contains("raft-trace</title>") { return }
+    guard let existing = ExistingFile(at: defaultOutput), existing != .earlierOutput else { return }
     throw Console.fail(
       "\(defaultOutput) exists and was not written by raft-trace; move it, or choose another name with -o",
       .usage)
   }
 
   func run() throws {
-    if output == Self.defaultOutput { try Self.requireReplaceableDefault() }
-    let mappings = self.input.mapping
-    let input = try self.input.resolved()
-    // `view .` may replace its own earlier page, although that is in an input folder.
-    let protected =
-      output == Self.defaultOutput ? ProtectedFiles(inputs: input.files.paths + mappings) : input.protected
-    try protected.requireUnprotected(output)
-    let wasReadToEnd = try input.writeViewer(to: output, protecting: protected, limit: max)
+    if output == Self.defaultOutput, !overwrite.force { try Self.requireReplaceableDefault() }
+    let input = try input.resolved(output: overwrite.output(output))
+    let wasReadToEnd = try input.writeViewer(to: output, limit: max)
     if !noOpen, output != "-", Platform.status(of: output)?.kind == .regular {
       if let problem = Browser.open(file: output) { Console.say("Open the file in a browser; \(problem).") }
     }

@@ -87,7 +87,7 @@ struct RegisterHistory {
     var quotations: Set<Bool> = []
     let values = (calls + failures).flatMap { [$0.found, $0.written, $0.appended] }
     for case let value? in values where digests[value] == nil {
-      guard let text = texts[value], text.isExact else { return nil }
+      guard let text = texts.original(value), text.isExact else { return nil }
       let quote = UInt8(ascii: "\"")
       let isQuoted = text.bytes.count >= 2 && text.bytes.first == quote && text.bytes.last == quote
       quotations.insert(isQuoted)

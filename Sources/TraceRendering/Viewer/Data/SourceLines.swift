@@ -19,6 +19,8 @@ struct SourceLines {
   /// The lines are shortened to fit about this many bytes.
   private static let byteBudget = 32 << 20
   private static let lineLengths = 100...2000
+  /// The number of bytes beyond that length which are searched, so that a secret is not cut before it is recognized.
+  private static let lookahead = 4096
   /// The number of neighbours on each side, in a trace of up to `manyEvents` events and around findings.
   private static let radius = 4
   private static let manyEvents = 20_000
@@ -32,11 +34,11 @@ struct SourceLines {
     var paths = NumberedValues<String>()
     for position in positions {
       let place = symbols.located(position)
-      let number = numbers[place.file] ?? paths.number(symbols[place.file])
+      let number = numbers[place.file] ?? paths.number(symbols.path(of: place.file))
       numbers[place.file] = number
       if number == files.count {
-        files.append(File(name: places.name(place.file), path: symbols[place.file]))
-        files[number].unwrapping = symbols.entryLocator(ofFile: symbols[place.file]) as? Unwrapping
+        files.append(File(name: places.name(place.file), path: symbols.path(of: place.file)))
+        files[number].unwrapping = symbols.entryLocator(ofFile: files[number].path) as? Unwrapping
       }
       let radius = positions.count <= Self.manyEvents || cited.contains(position) ? Self.radius : 1
       files[number].wanted.formUnion(Int(place.line) - radius...Int(place.line) + radius)
@@ -62,6 +64,12 @@ struct SourceLines {
       let entries = LineReader(again)
       entries.unwrap(like: unwrapping)
       Self.fillEntries(&files[i], from: entries, length: length)
+    }
+    guard Redaction.isActive else { return }
+    // A later line may have revealed that a word of an earlier one is a name.
+    for i in files.indices {
+      files[i].excerpts = files[i].excerpts.map { ($0.first, $0.lines.map(Redaction.quotation)) }
+      files[i].states = files[i].states.map { ($0.place, Redaction.quotation($0.text)) }
     }
   }
 
@@ -98,6 +106,7 @@ struct SourceLines {
     let start = reader.prefix(1024)
     guard start.count(where: { $0 < 9 || (14..<27).contains($0) }) * 50 <= start.count else { return }
     let end = file.wanted.max() ?? 0
+    var quoted = QuotedLines()
     while true {
       let line: LineReader.Line
       do throws(ReadingError) {
@@ -108,12 +117,15 @@ struct SourceLines {
         if error.linesBehindAreReadable { continue }
         return
       }
-      guard file.wanted.contains(line.number) else { continue }
+      guard file.wanted.contains(line.number) else {
+        reader.withBytes(of: line) { quoted.skip($0) }
+        continue
+      }
       if file.excerpts.last.map({ $0.first + $0.lines.count }) != line.number {
         file.excerpts.append((line.number, []))
       }
       let text = reader.withBytes(of: line) { bytes in
-        bytes.withUnsafeBufferPointer { Self.text(of: $0, length: length) }
+        Self.text(of: quoted.quotation(of: bytes.extracting(first: length + lookahead)), length: length)
       }
       file.excerpts[file.excerpts.count - 1].lines.append(text)
       guard file.unwrapping == nil, let wanted = file.wantedStates[line.number] else { continue }
@@ -134,7 +146,7 @@ struct SourceLines {
           file.states.last?.place != "\(number)#\(entry)"
         else { continue }
         let text = reader.withBytes(of: line) {
-          $0.withUnsafeBufferPointer { Self.text(of: $0, length: length) }
+          $0.withUnsafeBufferPointer { Self.text(quoting: $0[...], length: length) }
         }
         file.states.append((place: "\(number)#\(entry)", text: text))
       } catch {
@@ -150,14 +162,18 @@ struct SourceLines {
     let ranges = LineStates.ranges(in: bytes)
     return wanted.sorted().compactMap { number -> (number: Int, text: String)? in
       guard let range = ranges[number] else { return nil }
-      return (number, text(of: UnsafeBufferPointer(rebasing: bytes[range]), length: length))
+      return (number, text(quoting: bytes[range], length: length))
     }
   }
 
-  private static func text(of bytes: UnsafeBufferPointer<UInt8>, length: Int) -> String {
+  private static func text(quoting bytes: Slice<UnsafeBufferPointer<UInt8>>, length: Int) -> String {
+    text(of: Redaction.quotation(Array(bytes.prefix(length + lookahead))), length: length)
+  }
+
+  private static func text(of bytes: [UInt8], length: Int) -> String {
     var end = min(bytes.count, length)
     while end > 0, end < bytes.count, bytes[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
-    let kept = UnsafeBufferPointer(rebasing: bytes[..<end])
+    let kept = bytes[..<end]
     var text = String(decoding: kept, as: UTF8.self)
     if kept.contains(where: { $0 < 32 || $0 > 126 }) {
       if kept.last == UInt8(ascii: "\r") { text.unicodeScalars.removeLast() }

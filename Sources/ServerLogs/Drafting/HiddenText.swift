@@ -1,0 +1,43 @@
+/// Keeps the secrets and the redacted names of a sample line out of the template that is drafted from it.
+///
+/// They become placeholders, so that the rule still matches the original log.
+struct HiddenText {
+  private let sample: [UInt8]
+  private let hidden: [Range<Int>]
+  /// The end of the pieces that were passed so far.
+  private var offset = 0
+
+  init(_ sample: String) {
+    self.sample = Array(sample.utf8)
+    hidden = Redaction.hiddenRanges(in: self.sample)
+  }
+
+  var hasHoles: Bool { !hidden.isEmpty }
+
+  /// Moves past the next piece of the sample.
+  mutating func skip(_ piece: String) {
+    if hasHoles, let range = sample[offset...].firstRange(of: piece.utf8) { offset = range.upperBound }
+  }
+
+  /// The template that matches the next piece, which is literal text.
+  mutating func template(ofNext piece: String) -> String {
+    skip(piece)
+    let bytes = Array(piece.utf8)
+    var template: [UInt8] = []
+    var isInHole = false
+    for (i, byte) in bytes.enumerated() {
+      // Punctuation at either end separates this placeholder from that of the neighbouring piece.
+      let isSeparator = (i == 0 || i == bytes.count - 1) && byte < 0x80 && !byte.isAlphanumeric
+      let isHidden = !isSeparator && hidden.contains { $0.contains(offset - bytes.count + i) }
+      if isHidden, !isInHole { template += "{_}".utf8 }
+      if !isHidden { template += byte == UInt8(ascii: "{") ? [byte, byte] : [byte] }
+      isInHole = isHidden
+    }
+    return String(decoding: template, as: UTF8.self)
+  }
+
+  /// Merges unnamed placeholders that touch, which a template does not allow.
+  static func joiningHoles(_ template: String) -> String {
+    template.replacing(/(\{_(:\w+)?\}){2,}/, with: "{_}")
+  }
+}

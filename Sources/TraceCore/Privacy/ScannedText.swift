@@ -1,0 +1,148 @@
+/// A piece of input that is searched for private data, with the syntax of fields that loggers share.
+///
+/// The text may be JSON inside JSON, so a quotation mark can follow any number of backslashes.
+package struct ScannedText {
+  /// A range of the text, and what is shown in its place.
+  package typealias Edit = (range: Range<Int>, replacement: [UInt8])
+
+  package let bytes: [UInt8]
+
+  package init(_ bytes: [UInt8]) { self.bytes = bytes }
+
+  package var count: Int { bytes.count }
+
+  /// The byte at an offset; 0 outside the text.
+  package subscript(offset: Int) -> UInt8 { offset >= 0 && offset < bytes.count ? bytes[offset] : 0 }
+
+  /// Whether the byte at an offset is one of the characters.
+  package func has(oneOf characters: StaticString, at offset: Int) -> Bool {
+    let byte = self[offset]
+    return characters.withUTF8Buffer { $0.contains(byte) }
+  }
+
+  package func has(_ text: StaticString, at offset: Int) -> Bool {
+    text.withUTF8Buffer { text in text.indices.allSatisfy { self[offset + $0] == text[$0] } }
+  }
+
+  /// The first offset from `start` on that is past the text or fails the condition.
+  package func end(from start: Int, while condition: (Int) -> Bool) -> Int {
+    var end = start
+    while end < bytes.count, condition(end) { end += 1 }
+    return end
+  }
+
+  /// The end of a run of letters, digits and other characters.
+  package func endOfWord(from start: Int, with others: StaticString = "") -> Int {
+    end(from: start) { bytes[$0].isAlphanumeric || has(oneOf: others, at: $0) }
+  }
+
+  /// The length of an escape such as `\n`, `\u003c` or `%2F`, whose letters belong to no word; 0 if there is none.
+  package func escapeLength(at offset: Int) -> Int {
+    func areHexadecimal(_ range: Range<Int>) -> Bool { range.allSatisfy { self[$0].isHexadecimal } }
+    if self[offset] == UInt8(ascii: "%") { return areHexadecimal(offset + 1..<offset + 3) ? 3 : 0 }
+    guard self[offset] == UInt8(ascii: "\\") else { return 0 }
+    if has(oneOf: "nrt", at: offset + 1) { return 2 }
+    return has("u00", at: offset + 1) && areHexadecimal(offset + 4..<offset + 6) ? 6 : 0
+  }
+
+  package func lowercased(_ range: Range<Int>) -> String {
+    String(decoding: bytes[range].map(\.lowercased), as: UTF8.self)
+  }
+
+  /// The text with edits that are in order and do not overlap.
+  package func applying(_ edits: [Edit]) -> [UInt8] {
+    var (result, start): ([UInt8], Int) = ([], 0)
+    for (range, replacement) in edits {
+      result += bytes[start..<range.lowerBound]
+      result += replacement
+      start = range.upperBound
+    }
+    return result + bytes[start...]
+  }
+
+  // MARK: Fields
+
+  /// How a name is joined to its value.
+  package enum Separator {
+    /// `name=value`, `"name": value`, `--name value`, `{name, value}` and `name "value"`.
+    case explicit
+    /// `name: value` or `name:value`, which also occur in sentences and addresses.
+    case colon
+  }
+
+  /// Where the value of a name begins; nil if no value follows.
+  package func valueStart(ofName name: Range<Int>) -> (offset: Int, separator: Separator)? {
+    let closed = quoteEnd(at: name.upperBound)
+    let next = endOfSpaces(from: closed ?? name.upperBound)
+    let isFlag = self[name.lowerBound] == UInt8(ascii: "-")
+    switch self[next] {
+    case UInt8(ascii: "="):
+      let isArrow = has(oneOf: ">", at: next + 1)
+      // In `token= user=alice`, the value is empty.
+      let isPadded = isArrow || next > name.upperBound
+      return (isPadded ? endOfSpaces(from: next + (isArrow ? 2 : 1)) : next + 1, .explicit)
+    case UInt8(ascii: ":") where !has(oneOf: ":", at: next + 1):
+      return (endOfSpaces(from: next + 1), closed == nil ? .colon : .explicit)
+    case UInt8(ascii: ","):
+      let start = endOfSpaces(from: next + 1)
+      let isArgument = isFlag && closed != nil && !has(oneOf: "-", at: quoteEnd(at: start) ?? start)
+      return isArgument || has(oneOf: "{", at: name.lowerBound - 1) ? (start, .explicit) : nil
+    case UInt8(ascii: ">") where has(oneOf: "<", at: name.lowerBound - 1):
+      return has(oneOf: " ", at: next + 1) ? nil : (next + 1, .explicit)
+    default:
+      guard closed == nil, next > name.upperBound else { return nil }
+      let isArgument = isFlag && !has(oneOf: "-", at: next)
+      return isArgument || quoteEnd(at: next) != nil ? (next, .explicit) : nil
+    }
+  }
+
+  /// The content of the string that begins at an offset; nil if none does.
+  package func quotedValue(at offset: Int) -> Range<Int>? {
+    let offset = has("<<", at: offset) ? offset + 2 : offset
+    guard let start = quoteEnd(at: offset) else { return nil }
+    // The mark ends an enclosing string, as in `"msg":"password=",`.
+    if has(oneOf: ",}]", at: start) { return start..<start }
+    let (mark, level) = (bytes[start - 1], start - 1 - offset)
+    var backslashes = 0
+    for end in start..<bytes.count {
+      if bytes[end] == mark, backslashes < level || backslashes % (2 * level + 2) == level {
+        return start..<end - min(level, backslashes)
+      }
+      backslashes = bytes[end] == UInt8(ascii: "\\") ? backslashes + 1 : 0
+    }
+    return start..<bytes.count
+  }
+
+  /// The value without quotation marks that begins at an offset.
+  ///
+  /// Punctuation belongs to it unless a field follows.
+  package func bareValue(at start: Int) -> Range<Int> {
+    var end = end(from: start) { offset in
+      if bytes[offset] <= UInt8(ascii: " ") || has(oneOf: "\"", at: offset) || has("</", at: offset) {
+        return false
+      }
+      if has(oneOf: "\\", at: offset) { return !has(oneOf: "\\\"nrt", at: offset + 1) }
+      guard has(oneOf: ",;&", at: offset) else { return true }
+      return !has(oneOf: "=:", at: endOfWord(from: offset + 1, with: "_-."))
+    }
+    while end > start, has(oneOf: ",;)]}'", at: end - 1) { end -= 1 }
+    return start..<end
+  }
+
+  /// The offset after a quotation mark and the backslashes before it.
+  package func quoteEnd(at offset: Int) -> Int? {
+    let mark = end(from: offset) { bytes[$0] == UInt8(ascii: "\\") }
+    return has(oneOf: "\"'", at: mark) ? mark + 1 : nil
+  }
+
+  package func endOfSpaces(from start: Int) -> Int { end(from: start) { has(oneOf: " \t", at: $0) } }
+}
+
+extension UInt8 {
+  package var isNumeral: Bool { self &- UInt8(ascii: "0") <= 9 }
+  package var isCapital: Bool { self &- UInt8(ascii: "A") < 26 }
+  package var isSmallLetter: Bool { self &- UInt8(ascii: "a") < 26 }
+  package var isAlphanumeric: Bool { isNumeral || isCapital || isSmallLetter }
+  package var isHexadecimal: Bool { isNumeral || lowercased &- UInt8(ascii: "a") < 6 }
+  package var lowercased: UInt8 { isCapital ? self | 0x20 : self }
+}

@@ -1,0 +1,225 @@
+/// The pseudonyms of one command, numbered in the order in which the names are met.
+///
+/// A name is replaced word by word, so `db-1.example.com:8300` and `logs/db-1.log` become `host1.domain1:8300` and
+/// `logs/host1.log`, and everything that is derived from the form of a name still works.
+struct PseudonymTable {
+  /// How events use an entry of `TraceSymbols.names`.
+  ///
+  /// If there are several uses, the greatest counts.
+  private enum Use: Comparable {
+    case value(UInt64)
+    case key
+    case client
+    case host
+  }
+
+  var values = ValuePseudonyms()
+  private(set) var known = KnownTexts()
+  private var words: [[UInt8]: [UInt8]] = [:]
+  private var keys: [[UInt8]: [UInt8]] = [:]
+  private var addresses: [String: [UInt8]] = [:]
+  private var counts: [PseudonymPrefix: Int] = [:]
+  private var addressCount = 0
+  /// Names of the input that look like pseudonyms, and so cannot be given to others.
+  private var taken: Set<String> = []
+  private var uses: [PayloadHash: Use] = [:]
+
+  /// The most bytes of a shortened command that are searched for in quoted lines.
+  private static let commandLengthMaximum = 2048
+
+  // MARK: Learning
+
+  /// A word that distinguishes the inputs probably names a server.
+  ///
+  /// A word that they share is only a part of their path.
+  mutating func learn(paths: [String]) {
+    for path in paths { reserve(ScannedText(Array(path.utf8))) }
+    let components = paths.map { Set($0.split(separator: "/")) }
+    let shared = components.dropFirst().reduce(components.first ?? []) { $0.intersection($1) }
+    for path in paths.sorted(by: NaturalOrder.isBefore) {
+      for component in path.split(separator: "/") {
+        let isShared = shared.contains(component)
+        let hasDigit = component.utf8.contains(where: \.isNumeral)
+        let isHost = !isShared || hasDigit && path.hasSuffix(component)
+        _ = name(Array(component.utf8), isHost ? .host : .name, isHost ? .quotations : .paths)
+      }
+    }
+  }
+
+  mutating func learn(_ event: EventKind, _ symbols: TraceSymbols) {
+    func note(_ name: NameID?, _ use: Use) {
+      guard let name else { return }
+      let digest = symbols.names.withBytes(of: name.rawValue) { PayloadHash(of: $0.span) }
+      uses[digest] = max(uses[digest] ?? use, use)
+    }
+    if case .serverNamed(let name) = event { return note(name, .host) }
+    let operation: ClientOperation
+    switch event {
+    case .clientCalled(let called), .clientReturned(let called): operation = called
+    default: return
+    }
+    note(operation.client, .client)
+    note(operation.key.value, .key)
+    if let value = operation.value.value { note(operation.shownValue.value, .value(value.rawValue)) }
+  }
+
+  mutating func learn(_ symbols: TraceSymbols) {
+    let displayNames = symbols.servers.compactMap(symbols.declaredDisplayName).map { symbols[$0] }
+    for name in displayNames { uses[PayloadHash(of: Array(name.utf8).span)] = .host }
+    let hosts = (displayNames + symbols.servers.flatMap(symbols.allNames)).sorted(by: NaturalOrder.isBefore)
+    let others =
+      symbols.groups.map { symbols[$0] } + (0..<UInt32(symbols.names.count)).map { symbols.names[$0] }
+    for name in hosts + others { reserve(ScannedText(Array(name.utf8))) }
+    for host in hosts { _ = spelling(of: Array(host.utf8), as: .server) }
+    learn(paths: (0..<UInt32(symbols.fileNames.count)).map { symbols.fileNames[$0] })
+    if symbols.payloadTexts.hasAppends { values.learn(appended: symbols.payloadTexts.clientValues) }
+    symbols.payloadTexts.forEach { learn($0, $1) }
+  }
+
+  private mutating func learn(_ digest: PayloadHash, _ text: PayloadTexts.Text) {
+    guard !text.isShortened else {
+      return known.add(
+        value: digest, digest: digest, start: text.bytes[...], length: Self.commandLengthMaximum)
+    }
+    let content = ValuePseudonyms.unquoted(text.bytes[...])
+    guard Self.isDistinctive(content) else { return }
+    known.add(value: digest, digest: PayloadHash(of: content.span), start: content, length: content.count)
+  }
+
+  /// Whether a key or a value can be recognized in a line without its field.
+  private static func isDistinctive(_ text: ArraySlice<UInt8>) -> Bool {
+    text.count >= 3 && text.contains { $0.isCapital || $0.isSmallLetter || $0 >= 0x80 }
+      && !CommonWords.contains(text)
+  }
+
+  private mutating func reserve(_ text: ScannedText) {
+    var offset = 0
+    while offset < text.count {
+      let end = NetworkAddress(at: offset, in: text)?.range.upperBound ?? text.endOfWord(from: offset)
+      let word = text.lowercased(offset..<end)
+      if NetworkAddress.isKept(word) || CommonWords.pseudonym(text.bytes[offset..<end]) != nil {
+        taken.insert(word)
+      }
+      offset = end + 1
+    }
+  }
+
+  // MARK: Pseudonyms
+
+  mutating func spelling(of text: [UInt8], as kind: NameKind) -> [UInt8] {
+    switch kind {
+    case .file: return name(text, .name, .paths)
+    case .server:
+      return name(text, .host, text.starts(with: FileServers.prefix.utf8) ? .quotations : .everywhere)
+    case .group: return name(text, .group, .quotations)
+    case .other:
+      switch uses[PayloadHash(of: text.span)] {
+      case .host: return name(text, .host, .everywhere)
+      case .client: return name(text, .client, .quotations)
+      case .key: return key(text[...])
+      case .value(let digest): return value(PayloadHash(digest)) ?? text
+      case nil: return PrivateText(text, .quotation).redacted(with: &self)
+      }
+    }
+  }
+
+  mutating func key(_ text: ArraySlice<UInt8>) -> [UInt8] {
+    if let pseudonym = keys[Array(text)] { return pseudonym }
+    let pseudonym = next(.key)
+    keys[Array(text)] = pseudonym
+    let content = ValuePseudonyms.unquoted(text)
+    if Self.isDistinctive(content) { known.add(content, pseudonym: pseudonym, scope: .quotations) }
+    return pseudonym
+  }
+
+  mutating func value(_ digest: PayloadHash) -> [UInt8]? { values.text(of: digest)?.bytes }
+
+  mutating func pseudonym(of address: NetworkAddress, in text: ScannedText) -> [UInt8] {
+    let original = text.lowercased(address.range)
+    if NetworkAddress.isKept(original) { return Array(text.bytes[address.range]) }
+    if let pseudonym = addresses[original] { return pseudonym }
+    repeat { addressCount += 1 } while taken.contains(address.pseudonym(addressCount))
+    let pseudonym = Array(address.pseudonym(addressCount).utf8)
+    addresses[original] = pseudonym
+    return pseudonym
+  }
+
+  /// Replaces every address and every uncommon word of a name, and keeps its punctuation.
+  mutating func name(_ bytes: [UInt8], _ prefix: PseudonymPrefix, _ scope: KnownTexts.Scope) -> [UInt8] {
+    let text = ScannedText(bytes)
+    var edits: [ScannedText.Edit] = []
+    var offset = 0
+    while offset < text.count {
+      if let address = NetworkAddress(at: offset, in: text) {
+        edits.append((address.range, pseudonym(of: address, in: text)))
+        offset = address.range.upperBound
+      } else if text[offset].isAlphanumeric || text[offset] >= 0x80 {
+        let labels = Self.labels(at: offset, in: text)
+        edits += self.edits(of: labels, in: text, prefix, scope)
+        offset = labels[labels.count - 1].upperBound
+      } else {
+        offset += 1
+      }
+    }
+    return text.applying(edits)
+  }
+
+  /// The parts between the dots of the word that begins at an offset.
+  ///
+  /// An address is not a part of a word.
+  static func labels(at start: Int, in text: ScannedText) -> [Range<Int>] {
+    func isLetter(_ offset: Int) -> Bool {
+      text[offset].isAlphanumeric || text[offset] >= 0x80 && !text.has("…", at: offset)
+    }
+    func continues(after offset: Int) -> Bool {
+      isLetter(offset + 1) && NetworkAddress(at: offset + 1, in: text) == nil
+    }
+    var labels: [Range<Int>] = []
+    var offset = start
+    while true {
+      let end = text.end(from: offset + 1) {
+        isLetter($0) || text.has(oneOf: "-_", at: $0) && continues(after: $0)
+      }
+      labels.append(offset..<end)
+      guard text.has(oneOf: ".", at: end), continues(after: end) else { return labels }
+      offset = end + 1
+    }
+  }
+
+  /// The first label is the host.
+  ///
+  /// The others, up to the endings of a file's name, are its domain.
+  private mutating func edits(
+    of labels: [Range<Int>], in text: ScannedText, _ prefix: PseudonymPrefix, _ scope: KnownTexts.Scope
+  ) -> [ScannedText.Edit] {
+    var edits: [ScannedText.Edit] = []
+    if !CommonWords.contains(text.bytes[labels[0]]) {
+      edits.append((labels[0], word(text.bytes[labels[0]], prefix, scope)))
+    }
+    guard let last = labels.dropFirst().last(where: { !Self.isEnding(text.bytes[$0]) }) else { return edits }
+    let domain = labels[1].lowerBound..<last.upperBound
+    let scope = last == labels[1] ? min(scope, .quotations) : scope
+    return edits + [(domain, word(text.bytes[domain], .domain, scope))]
+  }
+
+  /// Whether a label is common, or a common word with the date of a rotation, as in `log-20311224`.
+  private static func isEnding(_ label: ArraySlice<UInt8>) -> Bool {
+    label.split(separator: UInt8(ascii: "-")).allSatisfy { CommonWords.contains($0) }
+  }
+
+  private mutating func word(_ word: ArraySlice<UInt8>, _ prefix: PseudonymPrefix, _ scope: KnownTexts.Scope)
+    -> [UInt8]
+  {
+    let pseudonym = words[Array(word)] ?? next(prefix)
+    words[Array(word)] = pseudonym
+    known.add(word, pseudonym: pseudonym, scope: scope)
+    return pseudonym
+  }
+
+  private mutating func next(_ prefix: PseudonymPrefix) -> [UInt8] {
+    var number = counts[prefix] ?? 0
+    repeat { number += 1 } while taken.contains("\(prefix.rawValue)\(number)")
+    counts[prefix] = number
+    return Array("\(prefix.rawValue)\(number)".utf8)
+  }
+}

@@ -1,0 +1,80 @@
+import Synchronization
+
+/// The one place that decides how text from the input is shown: always without secrets, and with pseudonyms once `begin` was called.
+///
+/// The pseudonyms belong to the process, because all outputs of a command must agree, including the messages of errors that
+/// are thrown before there is a trace. Only the command line calls `begin`.
+package final class Redaction: Pseudonyms, Sendable {
+  private static let shared = Redaction()
+  private static let hasBegun = Atomic(false)
+  private let table = Mutex(PseudonymTable())
+
+  package static var isActive: Bool { hasBegun.load(ordering: .relaxed) }
+
+  /// Replaces host names, addresses, keys and values from now on.
+  package static func begin() { hasBegun.store(true, ordering: .relaxed) }
+
+  /// A line or another piece of the input, fit to be quoted.
+  ///
+  /// Shorten the result, not the argument.
+  package static func quotation(_ bytes: [UInt8]) -> [UInt8] {
+    let masked = SecretMask.masked(bytes)
+    return withTable { PrivateText(masked, .quotation).redacted(with: &$0) } ?? masked
+  }
+
+  package static func quotation(_ text: String) -> String {
+    isActive ? String(decoding: quotation(Array(text.utf8)), as: UTF8.self) : SecretMask.masked(text)
+  }
+
+  /// The parts of a piece of input that `quotation` would not show.
+  package static func hiddenRanges(in bytes: [UInt8]) -> [Range<Int>] {
+    SecretMask.ranges(in: bytes)
+      + (withTable { PrivateText(bytes, .quotation).edits(with: &$0).map(\.range) } ?? [])
+  }
+
+  /// A finished report or trace without the addresses and known names that did not come from `TraceSymbols`.
+  package static func report(_ bytes: [UInt8]) -> [UInt8] {
+    withTable { PrivateText(bytes, .report).redacted(with: &$0) } ?? bytes
+  }
+
+  /// The name of an input file or folder, as it is shown.
+  package static func path(_ path: String) -> String {
+    withTable { String(decoding: $0.spelling(of: Array(path.utf8), as: .file), as: UTF8.self) } ?? path
+  }
+
+  /// Takes note of the paths of the inputs, before any is mentioned.
+  package static func learn(paths: [String]) { withTable { $0.learn(paths: paths) } }
+
+  /// Takes note of the names that events use as clients, keys and values.
+  package static func learn(_ events: ArraySlice<TraceEvent>, _ symbols: TraceSymbols) {
+    withTable { table in for event in events { table.learn(event.kind, symbols) } }
+  }
+
+  /// Learns the names of traces that have been analyzed, and makes their symbols show pseudonyms.
+  package static func apply(to traces: TraceSymbols...) {
+    guard isActive else { return }
+    for symbols in traces {
+      symbols.showOriginals()
+      withTable { $0.learn(symbols) }
+    }
+    for symbols in traces { resume(in: symbols) }
+  }
+
+  /// Makes symbols show pseudonyms again, at a cost that depends only on the names that are new.
+  package static func resume(in symbols: TraceSymbols) {
+    if isActive { symbols.showPseudonyms(shared) }
+  }
+
+  package func spelling(of name: [UInt8], as kind: NameKind) -> [UInt8] {
+    table.withLock { $0.spelling(of: name, as: kind) }
+  }
+
+  package func text(of digest: PayloadHash) -> PayloadTexts.Text? {
+    table.withLock { $0.values.text(of: digest) }
+  }
+
+  @discardableResult
+  private static func withTable<Result: Sendable>(_ body: (inout PseudonymTable) -> Result) -> Result? {
+    isActive ? shared.table.withLock { body(&$0) } : nil
+  }
+}

@@ -1,0 +1,130 @@
+import Foundation
+import RaftTraceTestSupport
+import Testing
+
+/// Plants secrets and private names in inputs, and searches every output for them.
+@Suite("No output leaks")
+struct PrivacyTests {
+  private static let hosts = ["zebra", "okapi-db-2", "a-very-long-quokka-host-name-in-the-eastern-rack-3"]
+  private static let addresses = ["zebra.acmecorp.com", "172.19.44.2", "[fd00:abcd::33]"]
+  private static let planted = [
+    "zebra", "okapi", "quokka", "eastern", "acme", "172.19", "fd00", "walrus", "narwhal", "gibbon", "SEKRET",
+  ]
+
+  private static func planting(in text: String) -> String {
+    (0..<3).reduce(text) { text, i in
+      text.replacing("10.77.0.\(i + 1)", with: addresses[i]).replacing(
+        "\"n\(i + 1)\"", with: "\"\(hosts[i])\""
+      )
+      .replacing("Name:n\(i + 1)", with: "Name:\(hosts[i])")
+    }
+  }
+
+  private static func history(_ calls: [(action: String, value: String)]) -> String {
+    calls.flatMap { call in
+      ["invoke", "ok"].map {
+        #"{:process 0, :type :\#($0), :f :\#(call.action), :key "walrus", :value "\#(call.value)"}"#
+      }
+    }.joined(separator: "\n") + "\n"
+  }
+
+  /// Logs in `acme`, a native trace, a client history and a log of an unknown program.
+  private func sandbox() throws -> Sandbox {
+    let sandbox = try Sandbox()
+    _ = try sandbox.run("mkdir acme")
+    let neighbour =
+      #"{"level":"warn","msg":"slow","request":"key:\"walrus\" value:\"narwhal\"","password":"SEKRET","host":"gibbon"}"#
+    for (i, host) in Self.hosts.enumerated() {
+      let lines = try PackageFile.text("samples/etcd-two-leaders/n\(i + 1).log").split(separator: "\n")
+      let text = lines.map { $0.contains("became leader") ? "\($0)\n\(neighbour)\n" : "\($0)\n" }.joined()
+      try sandbox.write(Self.planting(in: text).replacing(/\bn[123]\b/, with: host), to: "acme/\(host).log")
+    }
+    let trace = Self.planting(in: try PackageFile.text("samples/commit-old-term-minimized/small.ndjson"))
+      .replacing(#""payload":""#, with: #""payload":"narwhal token=SEKRET"#)
+    try sandbox.write(trace, to: "trace.ndjson")
+    try sandbox.write(trace + #"{"event":"zebra.acmecorp.com token=SEKRET"}"# + "\n", to: "bad.ndjson")
+    try sandbox.write(
+      Self.history([
+        ("write", "narwhal password=SEKRET1"), ("write", "narwhal password=SEKRET2"),
+        ("read", "narwhal password=SEKRET1"),
+      ]),
+      to: "history.edn")
+    try sandbox.write("10:00:01 INFO became leader in term 2 token=SEKRET host=gibbon\n", to: "own.log")
+    return sandbox
+  }
+
+  private static let commands =
+    ["acme", "trace.ndjson", "history.edn"].flatMap { input in
+      [
+        "check --details", "check --output json", "view --no-open -o -",
+        "render --view sequence --as svg -o -",
+        "convert", "minimize",
+      ].map { "\($0) \(input)" }
+    } + [
+      "check --output markdown acme", "check --output junit acme", "check --output sarif acme",
+      "check --each acme",
+      "check --follow - < trace.ndjson", "check bad.ndjson", "stats --details acme",
+      "stats --output json acme",
+      "render --as dot -o - trace.ndjson", "render --as mmd -o - acme",
+      "render --view timeline --as svg -o - acme",
+      "convert --to shiviz acme", "convert --to perfetto acme", "convert --to itf trace.ndjson",
+      "convert --to tlc-json - < trace.ndjson", "minimize --to logs acme", "diff acme trace.ndjson",
+      "diff --output json acme trace.ndjson", "formats --test etcd acme/zebra.log", "formats --draft own.log",
+    ]
+
+  @Test("Secrets are masked, and --redact leaves no planted name", arguments: commands)
+  func outputs(_ command: String) throws {
+    let sandbox = try sandbox()
+    let plain = try sandbox.run("raft-trace \(command)")
+    let redacted = try sandbox.run("raft-trace \(command) --redact")
+    #expect(Self.planted.contains { plain.output.contains($0) }, "the test needs an output that shows a name")
+    #expect(!plain.output.contains("SEKRET") && !plain.errors.contains("SEKRET"))
+    #expect(Self.planted.filter { redacted.output.contains($0) || redacted.errors.contains($0) } == [])
+    #expect(redacted.status == plain.status)
+    guard command.contains("--output json") || command.contains("sarif") || command.contains("perfetto")
+    else { return }
+    _ = try JSONSerialization.jsonObject(with: Data(redacted.output.utf8))
+  }
+
+  @Test("A server has one pseudonym in its name, its file and its lines")
+  func consistency() throws {
+    let outcome = try sandbox().run(
+      "raft-trace minimize --redact --to logs -o out/ acme && ls out && cat out/*")
+    #expect(outcome.output.contains("host1 becomes leader") && outcome.output.contains("host1.log:"))
+    #expect(outcome.output.contains("host1.log\nhost2.log\n") && outcome.output.contains("Name:host1 "))
+  }
+
+  @Test("A drafted rule matches the line whose secret it does not show")
+  func draft() throws {
+    let outcome = try sandbox().run(
+      "raft-trace formats --draft --redact own.log | sed 's/^  #\\([- ] \\)/  \\1/' > own.yaml; raft-trace formats --test own.yaml own.log"
+    )
+    #expect(outcome.output.contains("1: roleChanged"), "\(outcome)")
+  }
+
+  private func expectSameVerdict(_ input: String, in sandbox: Sandbox) throws {
+    func statuses(_ command: String) throws -> [Substring] {
+      try sandbox.run(command).output.matches(of: /"(?:verdict|status)": ?"\w+"/).map(\.output)
+    }
+    let original = try statuses("raft-trace check --output json \(input)")
+    try #require(!original.isEmpty)
+    for flag in ["", "--redact"] {
+      #expect(
+        try statuses("raft-trace convert \(flag) \(input) | raft-trace check --output json -") == original)
+    }
+  }
+
+  @Test("A converted trace keeps its verdict", arguments: ["acme", "trace.ndjson", "history.edn"])
+  func verdict(_ input: String) throws { try expectSameVerdict(input, in: sandbox()) }
+
+  @Test(
+    "A history with appends keeps its verdict, even if a value can be split in two ways",
+    arguments: [("abcabc", Int32(0)), ("bcabca", 1), ("abcab", 1)])
+  func appends(_ read: String, status: Int32) throws {
+    let sandbox = try Sandbox()
+    try sandbox.write(
+      Self.history(["ab", "c", "a", "bc"].map { ("append", $0) } + [("get", read)]), to: "history.edn")
+    #expect(try sandbox.run("raft-trace check history.edn").status == status)
+    try expectSameVerdict("history.edn", in: sandbox)
+  }
+}

@@ -1,0 +1,76 @@
+import Testing
+import TraceFormat
+
+@Suite("Masking of secrets")
+struct SecretMaskTests {
+  /// Each secret is between « and ».
+  @Test(
+    "A secret is masked, and the rest of its line is kept",
+    arguments: [
+      "Root Token: «hvs.EXAMPLEEXAMPLE»", "revoked «s.EXAMPLE0exampleEXAMPLE00» now",
+      "Unseal Key 1: «ab/c+EXAMPLE=»",
+      "X-Consul-Token: «00000000-aaaa-bbbb-cccc-000000000000»", "Secret ID    = «00000000-aaaa»",
+      "GET /v1/kv/a?token=«abc»&stale=1", "saw «eyJhbGciOiJub25lIn0.eyJhIjoxfQ.c2ln» expire",
+      "Authorization: Bearer «example»", "sent Basic «dXNlcjpwdw==» twice",
+      #"{"Authorization":["«Bearer abc»"]}"#,
+      "id «AKIAEXAMPLEEXAMPLE00», aws_secret_access_key = «ex/AMPLE+1»", "clone with «ghp_EXAMPLEEXAMPLE»",
+      "password=«p@ss,w&rd» user=a", "DB_PASSWORD='«two words»' x", "[{user: sys, password: «sys»}]",
+      #"{"password":"«a\"b»","user":"a"}"#, #"{"log":"{\"password\":\"«a\\\"b»\",\"user\":\"a\"}\n"}"#,
+      #"{"msg":"line\npassword=«abc»\nnext"}"#, "run --password «abc» --name a",
+      #"["etcd","--token","«abc»","--name"]"#,
+      "etcdctl --user root:«abc» get", #"{default_pass,<<"«guest»">>}"#, "erl -setcookie «ABC» -name a",
+      "postgres://app:«p/a@ss»@db.example/app", "http://a:2380,http://u:«pw»@b:2380",
+      "nats://«s3cret»@10.0.0.1:4222",
+      "app:«pw»@tcp(db:3306)/x", "Cookie: «a=b; c=d»", "<password>«abc»</password>",
+      #"{"pem":"-----BEGIN RSA PRIVATE KEY-----«\nAAAA\nBB==\n»-----END RSA PRIVATE KEY-----"}"#,
+    ])
+  func secret(_ marked: String) {
+    let masked = marked.replacing(/«[^»]*»/, with: "[masked]")
+    #expect(SecretMask.masked(marked.filter { !"«»".contains($0) }) == masked)
+    #expect(SecretMask.masked(masked) == masked)
+  }
+
+  @Test(
+    "An ordinary line is not changed",
+    arguments: [
+      #"{"initial-cluster-token":"etcd-cluster","auth-token":"simple","password":""}"#,
+      "failed to renew token: permission denied", "cannot read password: unexpected end of input",
+      "core: revoking token: accessor=abc", "simple token is not cryptographically signed",
+      "Plaintext passwords detected, use nkeys or bcrypt", "basic authentication failed",
+      "--- PASS: TestElection (1s)",
+      "token=-4069959284402364209 token= user=a", "s.processInternalRaftRequest", "dial vault-secret-0:8200",
+      "http://10.0.0.1:2380/a@b", "rabbit@host1 akka://system@host:2552", "Encrypt: Gossip: true", "PWD=/srv",
+      #"{"msg":"enter password=","next":"a"}"#, #"put:<key:"k1" value_size:3>"#, "auth/simple_token.go:123",
+    ])
+  func ordinary(_ line: String) { #expect(SecretMask.masked(line) == line) }
+
+  @Test("A secret is masked before a text is shortened")
+  func shortening() {
+    let text =
+      String(repeating: "x", count: 40) + " https://a:" + String(repeating: "SECRET", count: 20) + "@h"
+    let symbols = TraceSymbols()
+    let bytes = Array(text.utf8)
+    let detail = symbols.detail(bytes.span).map { symbols[$0] }
+    let command = symbols.text(of: symbols.payloadTexts.digest(command: bytes.span))
+    for shown in [ReadingError.quote(text), detail, command] { #expect(shown?.contains("SEC") == false) }
+  }
+
+  @Test("Names that differ only in a secret stay different")
+  func names() {
+    let symbols = TraceSymbols()
+    let shown = ["token=first", "token=second"].map { symbols[symbols.name($0)] }
+    #expect(shown[0] != shown[1] && shown.allSatisfy { $0.hasPrefix("token=[masked]") })
+  }
+
+  @Test("All lines of a private key are masked, even if its first line is not quoted")
+  func privateKey() {
+    var quoted = QuotedLines()
+    let begin = Array("-----BEGIN PRIVATE KEY-----".utf8)
+    quoted.skip(begin.span)
+    let shown = ["10:00:00 ab+/c==", "-----END PRIVATE KEY-----", "ready"].map { line in
+      let bytes = Array(line.utf8)
+      return String(decoding: quoted.quotation(of: bytes.span), as: UTF8.self)
+    }
+    #expect(shown == ["10:00:00 [masked]", "-----END PRIVATE KEY-----", "ready"])
+  }
+}
