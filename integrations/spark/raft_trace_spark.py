@@ -18,11 +18,12 @@ import sys
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from itertools import groupby
 from pathlib import Path
 from typing import Any
 
-from pyspark.sql import DataFrame, Row, SparkSession, functions, types
+from pyspark.sql import Column, DataFrame, Row, SparkSession, functions, types
 
 SCHEMA = """
     cluster STRING, verdict STRING, exit_status INT, finding STRING, summary STRING, events BIGINT,
@@ -33,13 +34,27 @@ SCHEMA = """
 """
 
 # The exit statuses of raft-trace.
-USAGE, MALFORMED_INPUT, MISSING_INPUT, INTERNAL_ERROR = 64, 65, 66, 70
+INCONCLUSIVE, USAGE, MALFORMED_INPUT, MISSING_INPUT, INTERNAL_ERROR = 2, 64, 65, 66, 70
+
+# A date and a time of day. Spark would also cast '2026' or '10:00' to a timestamp.
+TIMESTAMP_TEXT = r"^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d"
 
 Verdict = dict[str, Any]
 
 
 class UnusableRows(Exception):
     """The rows of a cluster do not define its logs."""
+
+
+@dataclass(frozen=True)
+class Logs:
+    """The files of one cluster."""
+
+    folder: Path
+    # The servers by the paths that reports cite.
+    servers: Mapping[str, str]
+    # By file, the number of bytes before the first lines whose order is unknown because they have the same timestamp.
+    first_ties: Mapping[Path, int]
 
 
 @dataclass(frozen=True)
@@ -80,11 +95,36 @@ class Checker:
                 folder = Path(scratch, "logs")
                 folder.mkdir()
                 try:
-                    servers = write_logs(lines, folder)
+                    logs = write_logs(lines, folder)
                 except UnusableRows as problem:
                     yield error_row(cluster, str(problem), MALFORMED_INPUT)
                 else:
-                    yield self.check(cluster, str(folder), servers)
+                    yield self.check_with_ties(cluster, logs) if logs.first_ties else self.check_logs(cluster, logs)
+
+    def check_logs(self, cluster: str | None, logs: Logs) -> Verdict:
+        return self.check(cluster, str(logs.folder), logs.servers)
+
+    def check_with_ties(self, cluster: str | None, logs: Logs) -> Verdict:
+        """Checks lines whose order is partly a guess, and reports only the violations that precede every guess."""
+        row = self.check_logs(cluster, logs)
+        reason = "some lines of a server have the same timestamp"
+        if row["verdict"] != "violates":
+            row["notes"].append(f"{reason}, and were read in the order of the table")
+            return row
+        for path, length in logs.first_ties.items():
+            if length > 0:
+                os.truncate(path, length)
+            else:
+                path.unlink()
+        certain = self.check_logs(cluster, logs)
+        if certain["verdict"] == "violates":
+            certain["notes"].append(f"{reason}, so its log was checked only up to the first of them")
+            return certain
+        summary = f"{reason}, and an apparent violation of {row['finding']} may depend on their order"
+        return row | {
+            "verdict": "inconclusive", "exit_status": INCONCLUSIVE, "finding": None, "summary": summary, "findings": [],
+            "notes": [*row["notes"], "to check all lines, use each line's offset in its log as the position"],
+        }  # fmt: skip
 
 
 def error_row(cluster: str | None, message: str, status: int) -> Verdict:
@@ -126,37 +166,52 @@ def file_name(server: str) -> str:
     return name + ".log"
 
 
-def write_logs(rows: Iterable[Row], folder: Path) -> dict[str, str]:
-    """Writes one file per server, and returns the servers by the paths that reports cite."""
+def write_logs(rows: Iterable[Row], folder: Path) -> Logs:
+    """Writes one file per server."""
     servers = {}
+    first_ties: dict[Path, int] = {}
     for server, lines in groupby(rows, key=lambda row: row.server):
         if server is None:
             raise UnusableRows("a row has no server")
-        servers[f"{folder.name}/{file_name(server)}"] = server
-        previous = None
-        with open(folder / file_name(server), "xb") as log:
-            for row in lines:
-                if row.cluster is None or row.position is None or row.line is None:
-                    raise UnusableRows(f"a row of server {server!r} has no cluster, position or line")
-                # Lines in a guessed order could show a violation that never happened.
-                if row.position == previous:
-                    raise UnusableRows(f"two lines of server {server!r} have position {previous}, so their order is unknown")
-                previous = row.position
-                log.write(bytes(row.line).removesuffix(b"\n") + b"\n")
-    return servers
+        name = file_name(server)
+        servers[f"{folder.name}/{name}"] = server
+        with open(folder / name, "xb") as log:
+            for position, tied in groupby(lines, key=lambda row: row.position):
+                start, first = log.tell(), None
+                for row in tied:
+                    if row.cluster is None or position is None or row.line is None:
+                        raise UnusableRows(f"a row of server {server!r} has no cluster, no line or no valid position")
+                    # Equal numbers are offsets in different files, whose lines would be interleaved.
+                    if first is not None and not isinstance(position, datetime):
+                        raise UnusableRows(f"two lines of server {server!r} have position {position}, so their order is unknown")
+                    text = bytes(row.line).removesuffix(b"\n") + b"\n"
+                    first = first or text
+                    if text != first:
+                        first_ties.setdefault(folder / name, start)
+                    log.write(text)
+    return Logs(folder, servers, first_ties)
+
+
+def position_column(lines: DataFrame) -> Column:
+    """The positions as numbers or timestamps; a text that is not a timestamp becomes null."""
+    column = functions.col("position")
+    order = lines.select(column).schema[0].dataType
+    if isinstance(order, types.NumericType | types.TimestampType | types.TimestampNTZType):
+        return column
+    if isinstance(order, types.StringType) and not lines.where(column.rlike(TIMESTAMP_TEXT)).isEmpty():
+        return functions.when(column.rlike(TIMESTAMP_TEXT), column.try_cast("timestamp"))
+    raise TypeError(f"the column 'position' must be a number or a timestamp, not {order.simpleString()}")
 
 
 def check_table(lines: DataFrame, checker: Checker) -> DataFrame:
     """Checks a table with one row per log line and the columns cluster, server, position and line."""
     table = lines.select(
-        functions.col("cluster").cast("string"), functions.col("server").cast("string"), "position",
-        functions.col("line").cast("binary"),
+        functions.col("cluster").cast("string"), functions.col("server").cast("string"),
+        position_column(lines).alias("position"), functions.col("line").cast("binary"),
+        functions.monotonically_increasing_id().alias("row"),
     )  # fmt: skip
-    order = table.schema["position"].dataType
-    if not isinstance(order, types.NumericType | types.TimestampType | types.TimestampNTZType):
-        raise TypeError(f"the column 'position' must be a number or a timestamp, not {order.simpleString()}")
     # Spark spills this sort to disk, so a cluster's logs need not fit in memory.
-    ordered = table.repartition("cluster").sortWithinPartitions("cluster", "server", "position")
+    ordered = table.repartition("cluster").sortWithinPartitions("cluster", "server", "position", "row")
     return lines.sparkSession.createDataFrame(ordered.rdd.mapPartitions(checker.check_lines), SCHEMA)
 
 

@@ -4,6 +4,7 @@ import random
 import shlex
 import shutil
 import subprocess
+from datetime import datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -99,6 +100,58 @@ def test_positions_that_would_sort_as_text_are_refused(spark):
     table = spark.sql("SELECT 'a' AS cluster, 'n1' AS server, '10' AS position, '' AS line")
     with pytest.raises(TypeError, match="number or a timestamp"):
         check_table(table, Checker(BINARY))
+
+
+def timed_rows(log, width, shuffle=None):
+    """The lines of a log with timestamps, each of which `width` lines share."""
+    rows = [
+        Row(cluster="a", server=log.stem, position=datetime(2026, 1, 1) + timedelta(seconds=number // width), line=line)
+        for number, line in enumerate(log.read_bytes().splitlines())
+    ]
+    if shuffle:
+        shuffle(rows)
+    return sorted(rows, key=lambda row: row.position)
+
+
+def check_timed(folder, width, shuffle=None):
+    rows = [row for log in sorted(folder.glob("*.log")) for row in timed_rows(log, width, shuffle)]
+    [verdict] = Checker(BINARY).check_lines(rows)
+    return verdict
+
+
+@pytest.mark.parametrize("as_text", [False, True])
+def test_timestamps_are_positions(spark, tree, each, as_text):
+    rows = [
+        (folder.name, row.server, row.position.isoformat() + "Z" if as_text else row.position, row.line.decode())
+        for folder, width in [(tree / "split", 1), (tree / HOSTILE, 5)]
+        for log in folder.glob("*.log")
+        for row in timed_rows(log, width)
+    ]
+    rows.sort(key=lambda row: row[2], reverse=True)
+    table = spark.createDataFrame(rows, ["cluster", "server", "position", "line"])
+
+    verdicts = {row.cluster: row.asDict(recursive=True) for row in check_table(table, Checker(BINARY)).collect()}
+
+    assert of_spark(verdicts["split"]) == of_each(each["split"])
+    assert verdicts[HOSTILE]["verdict"] == "conforms"
+    assert "same timestamp" in verdicts[HOSTILE]["notes"][-1]
+
+
+def test_ties_in_any_order_raise_no_alarm(tree):
+    verdicts = {check_timed(tree / HOSTILE, 30, random.Random(seed).shuffle)["verdict"] for seed in range(6)}
+    assert "inconclusive" in verdicts
+    assert verdicts <= {"conforms", "inconclusive"}
+
+
+@pytest.mark.parametrize(("tied", "expected"), [(148, ("violates", 1, "ElectionSafety")), (0, ("inconclusive", 2, None))])
+def test_a_violation_is_reported_only_before_the_first_tie(tree, tied, expected):
+    rows = []
+    for log in sorted((tree / "split").glob("*.log")):
+        lines = timed_rows(log, 1)
+        at = min(tied, len(lines) - 1)
+        rows += [*lines[:at], Row(**lines[at].asDict() | {"line": b"noise"}), *lines[at:]]
+    [row] = Checker(BINARY).check_lines(rows)
+    assert (row["verdict"], row["exit_status"], row["finding"]) == expected
 
 
 def test_file_names_are_distinct_visible_and_within_their_folder():
