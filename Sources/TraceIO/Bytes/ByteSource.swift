@@ -21,7 +21,9 @@ public final class ByteSource: ByteStream {
   ///
   /// Throws `missingFile`, `isDirectory` or `unreadable`.
   public convenience init(path: String) throws(ReadingError) {
-    self.init(stored: try InputPath.open(path), name: InputPath.name(of: path))
+    let stored = try InputPath.open(path)
+    self.init(stored: stored, name: InputPath.name(of: path))
+    if stored is FileStream { expansion.reopen = { try? InputPath.open(path) } }
   }
 
   /// Reads a descriptor that is already open.
@@ -90,11 +92,15 @@ public final class ByteSource: ByteStream {
   /// Consumes bytes while they expand far more than logs do, and throws if they exceed the limit.
   ///
   /// This finds a decompression bomb much faster than a search through its lines would. Nothing may have been read before.
-  package func requireBoundedExpansion() throws(ReadingError) {
+  ///
+  /// - Parameter start: the number of bytes that are consumed even if they expand little.
+  package func requireBoundedExpansion(after start: Int = 0) throws(ReadingError) {
     content?.readsAhead = false
+    expansion.reopen = nil
     var chunk = [UInt8](repeating: 0, count: 1 << 20)
     var length = 0
-    while length < 2 * chunk.count || expansion.isSuspicious, let count = try? read(into: &chunk, from: 0),
+    while length < start + 2 * chunk.count || expansion.isSuspicious,
+      let count = try? read(into: &chunk, from: 0),
       count > 0
     {
       length += count

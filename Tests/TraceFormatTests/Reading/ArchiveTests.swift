@@ -176,6 +176,42 @@ import Testing
     #expect(try source(log).readToEnd(lengthMaximum: 1 << 20).count == log.count)
   }
 
+  @Test(arguments: ["\n", "\r\n", "\r", " \n", "a\n", "{}\n"])
+  func `Tiny lines reach the limit of expansion long before their bytes would`(line: String) throws {
+    var limits = InputLimits()
+    (limits.expansionAllowance, limits.expansionRatio) = (4 << 20, 0)
+    func read(_ line: String) throws {
+      let bytes = Array(String(repeating: line, count: (1 << 20) / line.utf8.count).utf8)
+      let stored = BufferedStream(bytes: ArchiveWriter.compress(bytes, .zstd), name: "t")
+      _ = try ByteSource(stored: stored, name: "t", limits: limits).readToEnd(lengthMaximum: 1 << 20)
+    }
+    #expect(throws: ReadingError.self) { try read(line) }
+    try read(String(repeating: "x", count: 40) + line)
+  }
+
+  @Test func `A file is refused before its lines are delivered if it will exceed the limit`() throws {
+    var limits = InputLimits()
+    (limits.expansionAllowance, limits.expansionRatio) = (64 << 20, 0)
+    let stored = ArchiveWriter.compress([UInt8](repeating: 0x0a, count: 4 << 20), .zstd)
+    let expansion = Expansion(of: "t", limits: limits)
+    expansion.reopen = { BufferedStream(bytes: stored, name: "t") }
+    let start = [UInt8](repeating: 0x0a, count: 128 << 10)
+    #expect(throws: ReadingError.self) { try start.withUnsafeBytes { try expansion.add($0) } }
+  }
+
+  @Test(arguments: [false, true])
+  func `Lines that were appended in UTF-16 are read`(isBigEndian: Bool) throws {
+    let appended: [UInt8] = "the second line\r\nthe third line\r\n".utf8.flatMap { byte -> [UInt8] in
+      isBigEndian ? [0, byte] : [byte, 0]
+    }
+    let lines = LineReader(ByteSource(bytes: Array("the first line\n".utf8) + appended))
+    var texts: [String] = []
+    while let line = try lines.next() {
+      texts.append(lines.withBytes(of: line) { String(decoding: $0.array, as: UTF8.self) })
+    }
+    #expect(texts == ["the first line", "the second line", "the third line"])
+  }
+
   @Test func `Files of equal progress are taken in the order given`() {
     var queue = FileQueue()
     var random = SeededRandom(seed: 1)

@@ -12,6 +12,8 @@ package struct InputLimits: Sendable {
   package var expansionAllowance = 256 << 20
   /// The further bytes to which it may expand for each stored byte.
   package var expansionRatio = 500
+  /// The fewest bytes of expansion that a line counts as.
+  var lineCost: Int { 32 }
   /// The bytes of zeros that do not count as expansion: etcd preallocates its log, and rotation leaves holes.
   package var zeroAllowance = 1 << 30
   /// The memory for the recompressed members of all archives, in bytes.

@@ -56,7 +56,9 @@ final class TextStream: ByteStream {
       if length == 0 { return 0 }
       let end = added == 0 ? length : deliverableLength(UnsafeRawBufferPointer(rebasing: output[..<length]))
       held = Array(output[end..<length])
-      let count = cleaner.clean(UnsafeMutableRawBufferPointer(rebasing: output[..<end]), isLast: added == 0)
+      let narrowed = AppendedUTF16.narrow(UnsafeMutableRawBufferPointer(rebasing: output[..<end]))
+      let count = cleaner.clean(
+        UnsafeMutableRawBufferPointer(rebasing: output[..<narrowed]), isLast: added == 0)
       if count > 0 { return count }
     }
   }
