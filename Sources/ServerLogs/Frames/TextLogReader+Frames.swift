@@ -38,7 +38,7 @@ extension TextLogReader {
     if let time = frame.time, facts.value(of: .time) == nil,
       collectorTime == nil || time.hasYear && frame.mayHideOwner
     {
-      facts.replaceTime(by: UInt64(bitPattern: time.nanoseconds))
+      facts.replaceTime(by: UInt64(bitPattern: symbols.calendar.nanoseconds(of: time)))
       if !time.hasZone { symbols.hasLocalTimes = true }
     }
     if let group = frame.group, facts.value(of: .event(.group)) == nil {

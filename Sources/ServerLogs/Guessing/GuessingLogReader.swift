@@ -84,7 +84,7 @@ package struct GuessingLogReader: TraceReader {
     }
     let position = SourcePosition(file: file, line: UInt32(clamping: place.number))
     var event = TraceEvent(group: owner.group, server: owner.server, position: position, kind: .observed)
-    if let time = line.time?.nanoseconds ?? lines.origin.time {
+    if let time = line.time.map({ symbols.calendar.nanoseconds(of: $0) }) ?? lines.origin.time {
       event.time = .known(WallTime(nanoseconds: time))
     }
     if line.time?.hasZone == false { symbols.hasLocalTimes = true }

@@ -5,7 +5,10 @@ extension ServerAliases {
     switch kind {
     case .time:
       if capture.isLocalTime { symbols.hasLocalTimes = true }
-      return capture.number
+      guard capture.dependsOnCalendar, let time = Timestamp.read(text.extracting(capture.range)) else {
+        return capture.number
+      }
+      return UInt64(bitPattern: symbols.calendar.nanoseconds(of: time))
     case .number, .duration, .boolean, .role, .messageType, .action, .outcome, .trouble, .servers:
       return capture.number
     case .server: return server(of: capture, type, in: text).map { UInt64($0.rawValue) }

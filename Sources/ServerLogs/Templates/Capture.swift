@@ -8,6 +8,8 @@ struct Capture: Sendable, BitwiseCopyable {
   var isTooLarge = false
   /// True for a time whose offset from UTC is unknown.
   var isLocalTime = false
+  /// True for a time whose date depends on the other times of the input.
+  var dependsOnCalendar = false
 
   var range: Range<Int> { start..<end }
 }
@@ -15,6 +17,7 @@ struct Capture: Sendable, BitwiseCopyable {
 extension Capture {
   init(_ time: Timestamp, at start: Int) {
     self.init(
-      start: start, end: time.end, number: UInt64(bitPattern: time.nanoseconds), isLocalTime: !time.hasZone)
+      start: start, end: time.end, number: UInt64(bitPattern: time.nanoseconds), isLocalTime: !time.hasZone,
+      dependsOnCalendar: time.dependsOnCalendar)
   }
 }

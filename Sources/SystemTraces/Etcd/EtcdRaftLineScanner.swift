@@ -40,7 +40,7 @@ struct EtcdRaftLineScanner {
     _ json: inout JSONScanner, _ bytes: Span<UInt8>
   ) throws(JSONError) -> Observed<WallTime> {
     let kind = try json.kind(bytes)
-    if kind == .string { return Observed(WallTime(iso8601: try json.string(bytes).text(in: bytes))) }
+    if kind == .string { return Observed(Timestamp.moment(try json.string(bytes).utf8(in: bytes))) }
     guard kind == .number else {
       try json.skipValue(bytes)
       return .unknown

@@ -30,7 +30,7 @@ struct SpeculaLineScanner {
       try json.skipValue(bytes)
       return .unknown
     }
-    return Observed(WallTime(iso8601: try json.string(bytes).text(in: bytes)))
+    return Observed(Timestamp.moment(try json.string(bytes).utf8(in: bytes)))
   }
 
   private func event(

@@ -61,6 +61,8 @@ public final class TraceSymbols {
   package var logOwners = LogOwners()
   /// Whether a timestamp had no time zone, so that times are shown as written and not as UTC.
   package var hasLocalTimes = false
+  /// What the readers know about the dates of the input; analyses do not use it.
+  package var calendar = LogCalendar()
   /// Whether any source's events are guesses, so that every output must say so.
   package var hasGuesses = false
   /// By the name of the oldest file of a rotated log, the others in their order.

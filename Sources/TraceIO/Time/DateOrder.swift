@@ -19,6 +19,12 @@ struct DateReadings: Equatable {
     }
   }
 
+  /// The order of day and month if the date shows it, as `23/11/2026` does.
+  var onlyOrder: DateOrder? {
+    guard yearFirst == nil, (monthFirst == nil) != (dayFirst == nil) else { return nil }
+    return monthFirst == nil ? .dayFirst : .monthFirst
+  }
+
   /// Whether two possible orders give different days.
   var differ: Bool { yearFirst ?? 0 != 0 || monthFirst ?? 0 != 0 || dayFirst ?? 0 != 0 }
 }

@@ -51,6 +51,9 @@ package struct Timestamp: Equatable, Sendable {
   /// Whether day, month and year could be in another order, as in `03/02/2031`.
   package var isAmbiguous: Bool { readings.differ }
 
+  /// Whether `LogCalendar` may change the date, or learn from it.
+  package var dependsOnCalendar: Bool { !hasYear || readings != DateReadings() }
+
   /// Reads the timestamp that begins at an offset of a text; nil if there is none.
   package static func read(_ text: Span<UInt8>, at start: Int = 0) -> Timestamp? {
     scan(text, at: start) { $0.timestamp() }
@@ -67,6 +70,12 @@ package struct Timestamp: Equatable, Sendable {
   /// Reads a Unix time of any size in a known unit, with or without a fraction.
   package static func read(_ text: Span<UInt8>, at start: Int, unit: Unit) -> Timestamp? {
     scan(text, at: start) { $0.unixTime(in: unit) }
+  }
+
+  /// The time of a text that is one timestamp with a year and a zone; nil for any other text.
+  package static func moment(_ text: [UInt8]) -> WallTime? {
+    guard let time = read(text.span), time.end == text.count, time.hasYear, time.hasZone else { return nil }
+    return WallTime(nanoseconds: time.nanoseconds)
   }
 
   /// The timestamp of a log line: the first one that begins within `limit` bytes.

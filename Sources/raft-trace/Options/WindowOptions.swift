@@ -1,5 +1,6 @@
 import ArgumentParser
 import RaftTraceChecker
+import TraceFormat
 
 /// The period of an incident, shared by `check` and `stats`.
 struct WindowOptions: ParsableArguments {
@@ -27,10 +28,17 @@ struct WindowOptions: ParsableArguments {
   }
 
   private static func bound(_ text: String) throws -> TimeWindow.Bound {
-    guard let bound = TimeWindow.Bound(text) else {
+    guard let bound = TimeWindow.Bound(text) ?? bound(asInLog: Array(text.utf8)) else {
       throw ValidationError(
         "expected a time such as 07:00, 07:00:43.2, '2026-11-23 07:00' or 2026-11-23T07:00:43Z")
     }
     return bound
+  }
+
+  /// A timestamp that was copied from a log, in any spelling whose meaning is certain.
+  private static func bound(asInLog text: [UInt8]) -> TimeWindow.Bound? {
+    guard let time = Timestamp.read(text.span), time.end == text.count, !time.isAmbiguous else { return nil }
+    if time.hasYear { return .moment(WallTime(nanoseconds: time.nanoseconds)) }
+    return time.hasDate ? nil : .timeOfDay(time.nanoseconds)
   }
 }

@@ -113,6 +113,26 @@ import Testing
     #expect(try Self.seconds(from: start, to: end) == expected)
   }
 
+  @Test(
+    "The other lines of a log complete a date",
+    arguments: [
+      (["1231 23:59:59", "0101 00:00:01"], ["2000-12-31", "2001-01-01"]),
+      (["Jan  1 00:00:01", "Dec 31 23:59:59"], ["2000-01-01", "1999-12-31"]),
+      (
+        ["Jan  1 00:00:01", "Feb 29 00:00:01", "Aug  1 00:00:01"], ["2000-01-01", "2000-02-29", "2000-08-01"]
+      ),
+      (["03/02/2031 10:00:00", "23/02/2031 10:00:00"], ["2031-02-03", "2031-02-23"]),
+      (["03/02/2031 10:00:00", "04/02/2031 10:00:00"], ["2031-02-03", "2031-02-04"]),
+      (["03/02/2031 10:00:00", "03/02/2031 11:00:00"], ["2031-03-02", "2031-03-02"]),
+      (["12/01/26 10:00:00", "12/32/26 10:00:00", "11/30/26 10:00:00"], ["2026-12-01", "", "2026-11-30"]),
+    ])
+  func calendar(stamps: [String], dates: [String]) {
+    var calendar = LogCalendar()
+    calendar.learnDateOrder(from: Array(stamps.map { $0 + " text\n" }.joined().utf8))
+    let times = stamps.map { Self.read($0).map { WallTime(nanoseconds: calendar.nanoseconds(of: $0)) } }
+    #expect(times.map { String($0?.iso8601.prefix(10) ?? "") } == dates)
+  }
+
   @Test("Other text is no timestamp, and no prefix of a timestamp traps")
   func otherText() {
     for text in [

@@ -18,11 +18,12 @@ struct ClockWords {
 
   /// The date with its zone; nil for a simulator's clock, which starts in 1970.
   ///
-  /// Readers date a log without years in 2000, so that year is left out.
+  /// Readers date a log without years in 2000, or in a year next to it if it crosses New Year, so these years are left out.
   func date(_ time: WallTime) -> String? {
     let date = time.iso8601.prefix(10)
     guard !date.hasPrefix("1970") else { return nil }
-    return date.hasPrefix("2000") ? String(date.dropFirst(5)) : date + (isUTC ? " UTC" : "")
+    return ["1999", "2000", "2001"].contains(date.prefix(4))
+      ? String(date.dropFirst(5)) : date + (isUTC ? " UTC" : "")
   }
 
   func moment(_ moment: WallTime) -> String {
