@@ -42,8 +42,10 @@ final class CSVEntries: EntryReader {
   private let header: Header
   private let unwrapping: Unwrapping
   private var isAtHeader = true
+  private var calendar = LogCalendar()
 
   init(_ input: LineReader, header: Header, unwrapping: Unwrapping) {
+    calendar.learnDateOrder(from: input.prefix(LineReader.probeLength))
     window = ByteWindow(input)
     self.header = header
     self.unwrapping = unwrapping
@@ -94,12 +96,21 @@ final class CSVEntries: EntryReader {
     let text = cells[header.textColumn].text
     var entry = fields.entry(text, number: number)
     entry.spansLines = true
+    entry.origin.time = fields.timestamp.map(time)
     if header.fields[header.textColumn]?.role == .body, let record = try? JSONEntry(text.span) {
       entry.text = record.entry(in: text.span, number: number).text
       (entry.spansLines, labels) = (false, record.fields.origin)
     }
     entry.origin.complete(with: labels)
     return entry
+  }
+
+  private func time(of timestamp: Timestamp) -> Int64 {
+    let wasDayFirst = calendar.isDayFirst ?? false
+    let time = calendar.nanoseconds(of: timestamp)
+    // Earlier rows were then read with day and month in the wrong order.
+    if calendar.isDayFirst ?? false != wasDayFirst { unwrapping.isOrderUncertain = true }
+    return time
   }
 
   private func badRow(_ bytes: Span<UInt8>, cellCount: Int) -> LogEntry {

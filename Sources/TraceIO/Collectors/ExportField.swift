@@ -9,17 +9,29 @@ struct ExportField {
     case rawText
     /// The program's line, or only the message of a program's own JSON.
     case message
-    case time, place, container, program, namespace, process, stream
+    case time, place, container, program, process, stream
+    /// A host in some collectors, and a file or an output in others.
+    case sender
+    /// The labels that separate clusters, from the widest to the narrowest.
+    case account, cluster, environment, logGroup, namespace, project
     /// Says whether the next entry continues this one.
     case partial
     /// An object that holds the actual entry.
     case body
+    /// An object that holds the actual entry only if its own keys show that.
+    case nested
     /// An object of labels.
     case labels
+    /// Labels as `key:value`, in an array or separated by commas.
+    case tags
+    /// An object whose labels do not describe the program.
+    case unrelated
     /// A key that only collectors add.
     case marker
     /// A key of a program's own JSON logger.
     case logger
+
+    static let scopes: [Role] = [.account, .cluster, .environment, .logGroup, .namespace, .project]
   }
 
   let role: Role
@@ -28,36 +40,58 @@ struct ExportField {
 
   var isText: Bool { role == .collectedText || role == .rawText || role == .message }
 
+  /// Whether the field names the source of a line or its cluster.
+  var isName: Bool { role == .place || role == .container || Role.scopes.contains(role) }
+
+  /// Documentation/Inputs.md says which collector writes which keys.
   private static let names: [(Role, [String])] = [
     (.collectedText, ["MESSAGE", "textPayload", "textpayload", "_raw"]),
+    (.collectedText, ["body.stringValue", "LogMessage", "LogEntry", "SyslogMessage"]),
     (.rawText, ["line", "log"]),
-    (.message, ["message", "@message", "body", "content"]),
-    (
-      .time,
-      [
-        "tsNs", "tsns", "__REALTIME_TIMESTAMP", "@timestamp", "timestamp", "time", "_time", "date",
-        "datetime",
-      ]
-    ),
+    (.message, ["message", "@message", "short_message", "body", "content", "_msg"]),
+
+    (.time, ["tsNs", "tsns", "timeUnixNano", "observedTimeUnixNano", "__REALTIME_TIMESTAMP"]),
+    (.time, ["@timestamp", "timestamp", "time", "_time", "date", "datetime"]),
+    (.time, ["TimeGenerated", "generated_at", "received_at", "_messagetime"]),
+
+    (.place, ["pod_name", "pod", "podname", "podName", "PodName", "k8s_pod_name", "kubernetes_pod_name"]),
     (
       .place,
-      [
-        "pod_name", "pod", "pod.name", "podname", "k8s_pod_name", "kubernetes_pod_name", "_HOSTNAME",
-        "hostname",
-        "host", "host.name", "logStreamName", "logstreamname", "@logStream", "@logstream", "logStream",
-        "instance",
-        "instance_id", "node_name", "nodename", "node", "server",
-      ]
+      ["_HOSTNAME", "hostname", "HostName", "host", "host_name", "Computer", "source_name", "_sourcehost"]
     ),
-    (.container, ["CONTAINER_NAME", "container_name", "container", "container.name", "tag"]),
-    (.program, ["SYSLOG_IDENTIFIER", "syslog_identifier", "unit", "filename"]),
-    (.namespace, ["namespace_name", "namespace"]),
+    (.place, ["logStreamName", "logstreamname", "@logStream", "@logstream", "logStream"]),
+    (.place, ["instance", "instance_id", "service.instance.id", "service_instance_id"]),
+    (.place, ["node_name", "nodename", "nodeName", "node", "server"]),
+    (.container, ["CONTAINER_NAME", "container_name", "_container_name", "containerName", "ContainerName"]),
+    (
+      .container,
+      ["k8s_container_name", "kubernetes_container_name", "kube_container_name", "container", "tag"]
+    ),
+    (.program, ["SYSLOG_IDENTIFIER", "syslog_identifier", "unit", "filename", "file.path"]),
+    (.program, ["program", "ProcessName", "appname", "ident"]),
+    (.sender, ["source", "file"]),
     (.process, ["_PID"]),
-    (.stream, ["stream"]),
+    (.stream, ["stream", "iostream", "LogSource"]),
+
+    (.account, ["project_id", "cloud.project.id", "account_id", "account.id"]),
+    (.cluster, ["cluster_name", "k8s_cluster_name", "kube_cluster_name", "clusterName", "cluster"]),
+    (.environment, ["deployment_environment", "environment", "env"]),
+    (.logGroup, ["@log", "logGroupName", "logGroup", "log_group"]),
+    (
+      .namespace, ["namespace_name", "pod_namespace", "PodNamespace", "kube_namespace", "k8s_namespace_name"]
+    ),
+    (.namespace, ["kubernetes_namespace_name", "kubernetes.namespace", "k8s.namespace", "namespace"]),
+    (.project, ["com.docker.compose.project", "com_docker_compose_project", "compose_project"]),
+    (.project, ["com.docker.stack.namespace", "com_docker_stack_namespace"]),
+
     (.partial, ["CONTAINER_PARTIAL_MESSAGE", "_LINE_BREAK", "logtag", "_p"]),
     (.body, ["_source", "jsonPayload"]),
+    (.nested, ["result", "attributes", "map"]),
     (.labels, ["labels", "fields"]),
-    (.marker, ["kubernetes", "ingestionTime", "@ptr", "__CURSOR", "_index"]),
+    (.tags, ["tags", "ddtags"]),
+    (.unrelated, ["data_stream", "node_labels", "annotations", "pod_annotations"]),
+    (.marker, ["kubernetes", "ingestionTime", "@ptr", "__CURSOR", "_index", "source_type"]),
+    (.marker, ["gl2_source_input", "gl2_message_id", "_container_id", "display_received_at", "ddsource"]),
     (.logger, ["msg", "level", "@level", "lvl", "logger", "logger_name", "@module"]),
   ]
 
@@ -69,16 +103,24 @@ struct ExportField {
   /// The field of a key, or of the longest known ending of a dotted key such as `kubernetes.pod.name`.
   static func named(_ bytes: Span<UInt8>, _ range: Range<Int>) -> ExportField? {
     if let field = table.value(bytes, range) { return field }
+    var start = range.lowerBound
     for dot in range where bytes[dot].is(".") {
-      guard let field = table.value(bytes, dot + 1..<range.upperBound) else { continue }
-      // `error.message` is not the line.
-      return field.isText && !bytes.matches("_source.", at: range.lowerBound) ? nil : field
+      if table.value(bytes, start..<dot)?.role == .unrelated { return nil }
+      start = dot + 1
+      guard let field = table.value(bytes, start..<range.upperBound) else { continue }
+      // `error.message` is not the line, and `event.source` is not its sender.
+      let isOfRecord = bytes.matches("_source.", at: range.lowerBound)
+      return (field.isText || field.role == .sender) && !isOfRecord ? nil : field
     }
-    return nil
+    guard start > range.lowerBound, range.upperBound - start == 4, bytes.matches("name", at: start) else {
+      return nil
+    }
+    return named(bytes, range.lowerBound..<start - 1).flatMap { $0.isName ? $0 : nil }
   }
 
-  /// The field of a column, whose title may be capitalized.
+  /// The field of a column, whose title may be capitalized, or have a zone as in `TimeGenerated [UTC]`.
   static func titled(_ title: [UInt8]) -> ExportField? {
+    let title = title.prefix { !$0.is("[") }.dropLast(title.last?.is("]") == true ? 1 : 0)
     let lowercase = title.map { $0.isASCIILetter ? $0 | 0x20 : $0.is(" ") ? UInt8(ascii: "_") : $0 }
     return named(title.span, 0..<title.count) ?? named(lowercase.span, 0..<lowercase.count)
   }
@@ -98,18 +140,50 @@ struct EntryFields {
   /// Whether a value of the field would replace the one that its role has.
   func wants(_ field: ExportField) -> Bool { field.rank < values[field.role.rawValue]?.rank ?? .max }
 
-  /// Keeps a value unless a better one is known; Kibana writes `-` for a missing one.
+  /// Keeps a value unless a better one is known.
   mutating func take(_ field: ExportField, _ bytes: [UInt8]) {
-    guard wants(field), field.isText || !(bytes.isEmpty || bytes == [UInt8(ascii: "-")]) else { return }
+    if field.role == .tags { return takeTags(bytes) }
+    guard wants(field), field.isText || Self.isUsable(bytes, as: field.role) else { return }
     values[field.role.rawValue] = Value(rank: field.rank, bytes: bytes)
+  }
+
+  /// Keeps the values of another record that are better than its own, optionally without the text.
+  mutating func take(_ other: EntryFields, withText: Bool) {
+    for role in ExportField.Role.allCases {
+      guard let value = other.values[role.rawValue],
+        case let field = ExportField(role: role, rank: value.rank),
+        withText || !field.isText, wants(field)
+      else { continue }
+      values[role.rawValue] = value
+    }
+  }
+
+  private mutating func takeTags(_ tags: [UInt8]) {
+    for tag in tags.split(separator: UInt8(ascii: ",")) {
+      guard let colon = tag.firstIndex(of: UInt8(ascii: ":")),
+        let field = ExportField.named(tags.span, tag.startIndex..<colon), field.isName
+      else { continue }
+      take(field, Array(tag[(colon + 1)...]))
+    }
+  }
+
+  private static func isUsable(_ bytes: [UInt8], as role: ExportField.Role) -> Bool {
+    // Kibana writes `-` for a missing value.
+    guard !bytes.isEmpty, bytes != [UInt8(ascii: "-")] else { return false }
+    if role == .time { return Timestamp.read(bytes.span) != nil }
+    // An output, or a place in the program's code such as `raft.go:741`, differs between the lines of one server.
+    return role != .sender
+      || !bytes.contains(UInt8(ascii: ":")) && bytes != standardError && bytes != standardOutput
   }
 
   var text: [UInt8]? { self[.collectedText] ?? self[.rawText] ?? self[.message] }
 
+  var timestamp: Timestamp? { self[.time].flatMap { Timestamp.read($0.span) } }
+
   var origin: LineOrigin {
     var origin = LineOrigin()
     origin.source = source
-    origin.time = self[.time].flatMap { Timestamp.read($0.span)?.nanoseconds }
+    origin.time = timestamp?.nanoseconds
     origin.isDelimited = true
     return origin
   }
@@ -123,19 +197,24 @@ struct EntryFields {
   }
 
   private static let partialValues = ["true", "line-max", "P"].map { Array($0.utf8) }
+  private static let standardOutput = Array("stdout".utf8)
   private static let standardError = Array("stderr".utf8)
 
   /// The pod or host names the server; its containers and namespaces are kept apart as programs.
   private var source: LineSource? {
-    let name = self[.place] ?? self[.container] ?? []
-    var program = (self[.place] == nil ? nil : self[.container]) ?? self[.program] ?? []
-    if self[.place] == nil, self[.container] != nil { program = [] }
+    let name = self[.place] ?? self[.container] ?? self[.sender] ?? []
+    var program =
+      if self[.place] != nil {
+        self[.container] ?? self[.program] ?? self[.sender] ?? []
+      } else {
+        self[self[.container] == nil ? .program : .sender] ?? []
+      }
     if let namespace = self[.namespace] {
       program = namespace + (program.isEmpty ? [] : [UInt8(ascii: "/")] + program)
     }
-    guard !name.isEmpty || !program.isEmpty else { return nil }
+    let scope = Array(ExportField.Role.scopes.compactMap { self[$0] }.joined(separator: [UInt8(ascii: "/")]))
+    guard !name.isEmpty || !program.isEmpty || !scope.isEmpty else { return nil }
     return LineSource(
-      name: name, kind: .collector, program: program, process: self[.process] ?? [],
-      scope: self[.namespace] ?? [])
+      name: name, kind: .collector, program: program, process: self[.process] ?? [], scope: scope)
   }
 }

@@ -6,6 +6,9 @@
 /// | Elasticsearch | `{"hits":{"hits":[…]}}` |
 /// | CloudWatch | `{"events":[…]}`, `{"results":[…]}` |
 /// | Loki | `{"data":{"result":[{"stream":{…},"values":[["1700000000000000000","…"], …]}]}}` |
+/// | Datadog, Graylog | `{"data":[…]}`, `{"messages":[…]}` |
+/// | OpenTelemetry | `{"resourceLogs":[{"resource":{…},"scopeLogs":[{"logRecords":[…]}]}]}` |
+/// | Azure, Splunk | `{"tables":[{"columns":[…],"rows":[[…], …]}]}`, `{"fields":[…],"rows":[[…], …]}` |
 /// | `journalctl -o json-pretty`, `jq .` | one object after another |
 ///
 /// Several documents may follow each other, as the pages of a query do.
@@ -13,20 +16,46 @@ final class JSONDocumentEntries: EntryReader {
   /// What an object outside of any array is.
   enum Layout { case envelopes, records }
 
-  private enum Container { case object, list, pairs }
+  private enum Container {
+    case object
+    /// An array of records.
+    case list
+    /// An array of objects that hold records and their labels.
+    case groups
+    /// An array of Loki's records.
+    case pairs
+    /// An array of a table's rows.
+    case rows
+  }
 
-  /// The keys whose values lead to records.
-  private static let containers = ByteKeyTable<Container>(
-    ["data", "hits", "response", "rawResponse"].map { ($0, .object) }
-      + ["events", "logEvents", "results", "result", "streams", "entries", "logs"].map { ($0, .list) }
-      + [("values", .pairs)])
+  /// What a member of an envelope is.
+  private enum Member {
+    case container(Container)
+    case labels, columns
+  }
+
+  /// The keys whose values lead to records or describe them.
+  private static let members = ByteKeyTable<Member>(
+    [
+      (["data", "hits", "response", "rawResponse"], Member.container(.object)),
+      (["events", "logEvents", "results", "result", "streams", "entries", "logs"], .container(.list)),
+      (["messages", "logRecords"], .container(.list)),
+      (["resourceLogs", "scopeLogs", "tables"], .container(.groups)),
+      (["values"], .container(.pairs)),
+      (["rows"], .container(.rows)),
+      (["stream", "resource"], .labels),
+      (["columns", "fields"], .columns),
+    ].flatMap { (keys: [String], member: Member) in keys.map { ($0, member) } })
 
   private var window: ByteWindow
   private let layout: Layout
   private let unwrapping: Unwrapping
   private var open: [Container] = []
-  /// The labels of the current stream of Loki, and its number.
-  private var labels: LineOrigin?
+  /// What the envelope says about the following records, and the number of open containers where it does so.
+  private var labels = (fields: EntryFields(), depth: 0)
+  /// The columns of the current table.
+  private var columns: [ExportField?] = []
+  /// The number of the current stream of Loki.
   private var stream: Int32 = 0
   /// The strongest evidence so far that the records are a collector's.
   private(set) var evidence = JSONEntry.Evidence.none
@@ -44,7 +73,7 @@ final class JSONDocumentEntries: EntryReader {
       } else if let container = open.last, byte.is(container == .object ? "}" : "]") {
         window.advance(by: 1)
         open.removeLast()
-        if container == .object { labels = nil }
+        if open.count < labels.depth { labels = (EntryFields(), 0) }
       } else if open.last == .object {
         try enterMember(beginningWith: byte)
       } else if let container = try container(beginningWith: byte) {
@@ -78,25 +107,67 @@ final class JSONDocumentEntries: EntryReader {
   private func enterMember(beginningWith byte: UInt8) throws(ReadingError) {
     guard byte.is("\"") else { throw unexpected(JSONError.Expectation.keyOrEnd.rawValue) }
     let length = try lengthOfValue()
-    let (container, isLabels) = window.withBytes {
-      (Self.containers.value($0, 1..<length - 1), $0.matches("\"stream\""))
+    let (member, field) = window.withBytes {
+      (Self.members.value($0, 1..<length - 1), ExportField.named($0, 1..<length - 1))
     }
     window.advance(by: length)
     guard let colon = try window.peekAfterWhiteSpace() else { throw truncation }
     guard colon.is(":") else { throw unexpected(JSONError.Expectation.colon.rawValue) }
     window.advance(by: 1)
     guard let first = try window.peekAfterWhiteSpace() else { throw truncation }
-    if let container, first.is("[") { return try enter(container == .pairs ? .pairs : .list) }
-    if container == .object, first.is("{") { return try enter(.object) }
+    if case .container(let container) = member {
+      let isTable = columns.contains { $0?.isText == true }
+      if first.is("["), container != .rows || isTable {
+        return try enter(container == .object ? .list : container)
+      }
+      if container == .object, first.is("{") { return try enter(.object) }
+    }
     let value = try lengthOfValue()
-    if isLabels { labels = window.withBytes { try? JSONEntry($0.extracting(first: value)) }?.fields.origin }
+    window.withBytes { describeRecords(member, field, by: $0.extracting(first: value)) }
     window.advance(by: value)
+  }
+
+  /// Keeps what a member of an envelope says about the records after it, such as CloudWatch's `logGroup`.
+  private func describeRecords(_ member: Member?, _ field: ExportField?, by value: Span<UInt8>) {
+    var scanner = JSONScanner(toleratesInvalidUTF8: true)
+    if case .columns = member {
+      columns = (try? Self.columns(value)) ?? []
+    } else if case .labels = member, let record = try? JSONEntry(value) {
+      labels = (record.fields, open.count)
+    } else if let field, field.isName, value.byte(0).is("\""), let name = try? scanner.string(value) {
+      labels.fields.take(field, name.utf8(in: value))
+      labels.depth = open.count
+    }
+  }
+
+  /// The fields of `["title", …]` or `[{"name":"title"}, …]`.
+  private static func columns(_ bytes: Span<UInt8>) throws(JSONError) -> [ExportField?] {
+    var (scanner, columns) = (JSONScanner(toleratesInvalidUTF8: true), [ExportField?]())
+    try scanner.enterArray(bytes)
+    while try scanner.nextElement(bytes) {
+      var title: JSONString?
+      if try scanner.kind(bytes) == .string {
+        title = try scanner.string(bytes)
+      } else {
+        try scanner.enterObject(bytes)
+        while let key = try scanner.nextKey(bytes) {
+          if key.equals("name", in: bytes) {
+            title = try scanner.string(bytes)
+          } else {
+            try scanner.skipValue(bytes)
+          }
+        }
+      }
+      columns.append(ExportField.titled(title?.utf8(in: bytes) ?? []))
+    }
+    return columns
   }
 
   /// What the next value is if it holds records; nil if it is a record itself.
   private func container(beginningWith byte: UInt8) throws(ReadingError) -> Container? {
     guard byte.is("{") || byte.is("[") else { return nil }
     if open.isEmpty { return byte.is("[") ? .list : layout == .envelopes ? .object : nil }
+    if open.last == .groups, byte.is("{") { return .object }
     guard open.last == .list else { return nil }
     _ = try window.reach(256)
     return window.withBytes { bytes in
@@ -138,7 +209,8 @@ final class JSONDocumentEntries: EntryReader {
     }
     if kind == .array, open.last == .pairs { return try pair(bytes) }
     guard kind == .object || kind == .array else { return nil }
-    let record = try JSONEntry(bytes)
+    let isRow = kind == .array && open.last == .rows
+    let record = try isRow ? JSONEntry(row: bytes, columns: columns) : JSONEntry(bytes, labels: labels.fields)
     evidence = max(evidence, record.evidence)
     var entry = record.entry(in: bytes, number: number(at: record.offset))
     if record.lacksMessage { entry.fault = LogEntry.Fault(.omittedJournalMessage) }
@@ -154,7 +226,7 @@ final class JSONDocumentEntries: EntryReader {
     try scanner.skipValue(bytes)
     _ = try scanner.nextElement(bytes)
     let text = try scanner.string(bytes)
-    var origin = labels ?? LineOrigin()
+    var origin = labels.fields.origin
     origin.time = Timestamp.read(bytes, at: start)?.nanoseconds
     origin.isDelimited = true
     evidence = .certain

@@ -9,6 +9,10 @@
 /// | CloudWatch | `{"logStreamName":"etcd-0","timestamp":1,"message":"…"}` |
 /// | CloudWatch Logs Insights | `[{"field":"@message","value":"…"}, …]` |
 /// | Google Cloud | `{"textPayload":"…"}`, `{"jsonPayload":{…}}` |
+/// | Splunk, Datadog, Graylog | `{"result":{"_raw":"…"}}`, `{"attributes":{"message":"…"}}`, `{"message":{"message":"…"}}` |
+/// | OpenTelemetry | `{"body":{"stringValue":"…"},"attributes":[{"key":"…","value":{"stringValue":"…"}}]}` |
+///
+/// `ExportField` has the keys.
 struct JSONEntry {
   /// How sure it is that a collector made the value.
   enum Evidence: Comparable {
@@ -24,6 +28,8 @@ struct JSONEntry {
   private(set) var fields = EntryFields()
   /// The place of the object that is the program's own line if there is no text.
   private var body: Range<Int>
+  /// The place of a program's own JSON line that a collector has parsed and stored in place of the text.
+  private var parsedText: Range<Int>?
   private var isMarked = false
   private var hasLoggerKeys = false
   /// The offset of the best text, and its rank.
@@ -32,23 +38,49 @@ struct JSONEntry {
   private(set) var lacksMessage = false
 
   /// Scans an object, or a row of CloudWatch Logs Insights.
-  init(_ bytes: Span<UInt8>) throws(JSONError) {
-    body = bytes.indices
+  ///
+  /// - Parameter labels: what the document says about all records of a list.
+  init(_ bytes: Span<UInt8>, labels: EntryFields = EntryFields()) throws(JSONError) {
+    self.init(body: bytes.indices)
     var scanner = JSONScanner(toleratesInvalidUTF8: true)
     if try scanner.kind(bytes) == .array {
-      try scanRow(bytes, &scanner)
+      try scanPairs(bytes, &scanner)
+      isMarked = textPlace != nil || fields[.marker] != nil || fields[.time] != nil
     } else {
-      try scanObject(bytes, &scanner, level: .entry)
+      try scanObject(bytes, &scanner)
     }
     try scanner.end(bytes)
+    fields.take(labels, withText: false)
+    if let parsedText, !hasLoggerKeys, fields.text == nil, fields[.place] != nil {
+      (body, isMarked) = (parsedText, true)
+    }
   }
+
+  /// Scans a row of a table, which is an array with one value per column.
+  init(row bytes: Span<UInt8>, columns: [ExportField?]) throws(JSONError) {
+    self.init(body: bytes.indices)
+    var scanner = JSONScanner(toleratesInvalidUTF8: true)
+    var columns = columns[...]
+    try scanner.enterArray(bytes)
+    while try scanner.nextElement(bytes) {
+      if let field = columns.popFirst() ?? nil, try scanner.kind(bytes) != .null {
+        try scanValue(field, bytes, &scanner)
+      } else {
+        try scanner.skipValue(bytes)
+      }
+    }
+    isMarked = textPlace != nil
+  }
+
+  private init(body: Range<Int>) { self.body = body }
 
   var evidence: Evidence {
     if isMarked || fields[.collectedText] != nil { return .certain }
     if hasLoggerKeys { return .none }
     if fields[.rawText] != nil, fields[.message] == nil { return .certain }
     guard let message = fields[.message] else { return .none }
-    return Self.isWholeLine(message.span) ? .likely : .weak
+    let isOfContainer = fields[.place] != nil && fields[.container] != nil
+    return isOfContainer || Self.isWholeLine(message.span) ? .likely : .weak
   }
 
   /// The offset of the program's text in the scanned bytes.
@@ -83,34 +115,18 @@ struct JSONEntry {
     text.matches("{\"") || Timestamp.first(in: text, limit: 16)?.hasDate == true
   }
 
-  /// Where an object is within the record.
-  private enum Level {
-    /// It may hold the text.
-    case entry
-    /// It only describes the source; the field is that of its key, as in `{"pod":{"name":"etcd-0"}}`.
-    case description(ExportField?)
-  }
-
-  private mutating func scanObject(_ bytes: Span<UInt8>, _ scanner: inout JSONScanner, level: Level)
-    throws(JSONError)
-  {
+  /// Scans an object that may hold the text.
+  private mutating func scanObject(_ bytes: Span<UInt8>, _ scanner: inout JSONScanner) throws(JSONError) {
     try scanner.enterObject(bytes)
     while let key = try scanner.nextKey(bytes) {
-      var field = ExportField.named(bytes, key.range)
-      let kind = try scanner.kind(bytes)
-      if case .description(let parent) = level {
-        if key.equals("name", in: bytes), parent?.role == .place || parent?.role == .container {
-          field = parent
-        }
-        // Elasticsearch's `fields` has each value in an array.
-        if field?.isText == true, parent?.role != .labels || kind != .array { field = nil }
-      } else if field?.role == .logger {
-        hasLoggerKeys = true
-      } else if field?.role == .marker {
-        isMarked = true
-      }
+      let (field, kind) = (ExportField.named(bytes, key.range), try scanner.kind(bytes))
+      if field?.role == .logger { hasLoggerKeys = true }
+      if field?.role == .marker { isMarked = true }
       if kind == .object {
-        try scanMember(field, bytes, &scanner, level: level)
+        try scanMember(field, key: key.range, bytes, &scanner)
+      } else if kind == .array, field?.role == .nested, bytes.matches("attributes", at: key.range.lowerBound)
+      {
+        try scanPairs(bytes, &scanner)
       } else if let field, fields.wants(field) {
         try scanValue(field, bytes, &scanner)
       } else {
@@ -119,16 +135,67 @@ struct JSONEntry {
     }
   }
 
+  /// Scans an object within the record: the actual entry, the program's parsed line, or labels.
   private mutating func scanMember(
-    _ field: ExportField?, _ bytes: Span<UInt8>, _ scanner: inout JSONScanner, level: Level
+    _ field: ExportField?, key: Range<Int>, _ bytes: Span<UInt8>, _ scanner: inout JSONScanner
   ) throws(JSONError) {
-    guard case .entry = level, field?.role == .body else {
-      return try scanObject(bytes, &scanner, level: .description(field))
-    }
     let start = scanner.position
-    isMarked = true
-    try scanObject(bytes, &scanner, level: .entry)
-    body = start..<scanner.position
+    if field?.role == .body {
+      isMarked = true
+      try scanObject(bytes, &scanner)
+      body = start..<scanner.position
+      return
+    }
+    // OpenTelemetry's `body` only states the type of its value.
+    let holdsText = field?.isText == true && !bytes.matches("body\"", at: key.lowerBound)
+    guard holdsText || field?.role == .nested else {
+      var path = bytes.extracting(key).array
+      return try scanLabels(bytes, &scanner, path: &path, mayHaveText: field?.role == .labels)
+    }
+    var inner = JSONEntry(body: start..<start)
+    try inner.scanObject(bytes, &scanner)
+    fields.take(inner.fields, withText: inner.isRecord)
+    if inner.isRecord {
+      (isMarked, textPlace) = (true, inner.textPlace)
+      body = inner.body.isEmpty ? start..<scanner.position : inner.body
+    } else if holdsText, inner.hasLoggerKeys {
+      parsedText = start..<scanner.position
+    }
+  }
+
+  /// Whether a nested object is a collector's record, and not a value that a program has logged.
+  private var isRecord: Bool {
+    guard fields.text != nil else { return false }
+    if isMarked || fields[.collectedText] != nil { return true }
+    return !hasLoggerKeys && fields[.time] != nil && (fields[.place] != nil || evidence >= .likely)
+  }
+
+  /// Scans an object that describes the source, by the dotted paths of its values, such as `kubernetes.pod.name`.
+  ///
+  /// - Parameter mayHaveText: whether it may be Elasticsearch's `fields`, which has the text and every other value in an array.
+  private mutating func scanLabels(
+    _ bytes: Span<UInt8>, _ scanner: inout JSONScanner, path: inout [UInt8], mayHaveText: Bool = false
+  ) throws(JSONError) {
+    let length = path.count
+    try scanner.enterObject(bytes)
+    while let key = try scanner.nextKey(bytes) {
+      path.append(UInt8(ascii: "."))
+      bytes.extracting(key.range).withUnsafeBufferPointer { path += $0 }
+      defer { path.removeLast(path.count - length) }
+      let kind = try scanner.kind(bytes)
+      if kind == .object {
+        try scanLabels(bytes, &scanner, path: &path)
+        continue
+      }
+      let field =
+        mayHaveText && kind == .array
+        ? ExportField.named(bytes, key.range) : ExportField.named(path.span, path.indices)
+      if let field, fields.wants(field) {
+        try scanValue(field, bytes, &scanner)
+      } else {
+        try scanner.skipValue(bytes)
+      }
+    }
   }
 
   private mutating func scanValue(_ field: ExportField, _ bytes: Span<UInt8>, _ scanner: inout JSONScanner)
@@ -139,10 +206,14 @@ struct JSONEntry {
     case .string: take(field, try scanner.string(bytes).utf8(in: bytes), at: start)
     case .number where !field.isText:
       take(field, bytes.extracting(try scanner.number(bytes)).array, at: start)
+    case .array where field.role == .tags:
+      try scanner.enterArray(bytes)
+      while try scanner.nextElement(bytes) { try scanValue(field, bytes, &scanner) }
     case .array where field.role != .rawText:
       if let value = try Self.value(ofArray: bytes, &scanner) { take(field, value, at: start) }
     case .null:
-      lacksMessage = lacksMessage || field.role == .collectedText
+      // Only the journal's key has the first rank.
+      lacksMessage = lacksMessage || field.rank == 0
       try scanner.null(bytes)
     case .number, .array, .object, .boolean: try scanner.skipValue(bytes)
     }
@@ -169,23 +240,34 @@ struct JSONEntry {
     return string ?? (octets.isEmpty ? nil : octets)
   }
 
-  private mutating func scanRow(_ bytes: Span<UInt8>, _ scanner: inout JSONScanner) throws(JSONError) {
+  /// Scans CloudWatch's `[{"field":"…","value":"…"}]` or OpenTelemetry's `[{"key":"…","value":{"stringValue":"…"}}]`.
+  private mutating func scanPairs(_ bytes: Span<UInt8>, _ scanner: inout JSONScanner) throws(JSONError) {
     try scanner.enterArray(bytes)
     while try scanner.nextElement(bytes) {
-      var (field, value): (ExportField?, JSONString?) = (nil, nil)
-      try scanner.enterObject(bytes)
-      while let key = try scanner.nextKey(bytes) {
-        if key.equals("field", in: bytes) {
-          field = ExportField.named(bytes, try scanner.string(bytes).range)
-        } else if key.equals("value", in: bytes), try scanner.kind(bytes) == .string {
-          value = try scanner.string(bytes)
-        } else {
-          try scanner.skipValue(bytes)
-        }
-      }
-      guard let field, let value else { continue }
-      isMarked = true
+      var pair: (field: ExportField?, value: JSONString?) = (nil, nil)
+      try Self.scanPair(bytes, &scanner, into: &pair)
+      guard let field = pair.field, let value = pair.value else { continue }
       take(field, value.utf8(in: bytes), at: value.range.lowerBound)
+    }
+  }
+
+  private static func scanPair(
+    _ bytes: Span<UInt8>, _ scanner: inout JSONScanner,
+    into pair: inout (field: ExportField?, value: JSONString?)
+  ) throws(JSONError) {
+    guard try scanner.kind(bytes) == .object else { return try scanner.skipValue(bytes) }
+    try scanner.enterObject(bytes)
+    while let key = try scanner.nextKey(bytes) {
+      let isString = try scanner.kind(bytes) == .string
+      if isString, key.equals("field", in: bytes) || key.equals("key", in: bytes) {
+        pair.field = ExportField.named(bytes, try scanner.string(bytes).range)
+      } else if isString, key.equals("value", in: bytes) || key.equals("stringValue", in: bytes) {
+        pair.value = try scanner.string(bytes)
+      } else if key.equals("value", in: bytes) {
+        try scanPair(bytes, &scanner, into: &pair)
+      } else {
+        try scanner.skipValue(bytes)
+      }
     }
   }
 

@@ -16,6 +16,7 @@ package struct LineOrigin {
     } else if source?.name.isEmpty == true, let name = outer.source?.name {
       source?.name = name
     }
+    if source?.scope.isEmpty == true, let scope = outer.source?.scope { source?.scope = scope }
     time = time ?? outer.time
     isDelimited = isDelimited || outer.isDelimited
   }

@@ -4,13 +4,14 @@ enum Wrapper {
   case csv(CSVEntries.Header)
   case journal(JournalEntries.Mode)
   case jsonLines(JSONLines)
+  case cloudWatchText
   case prefix(LinePrefix)
 
   /// Whether each record is one line of the file.
   var isPerLine: Bool {
     switch self {
     case .document, .csv, .journal: false
-    case .jsonLines, .prefix: true
+    case .jsonLines, .cloudWatchText, .prefix: true
     }
   }
 
@@ -31,7 +32,7 @@ enum Wrapper {
   private var isSearchResult: Bool {
     switch self {
     case .document(let layout): layout == .envelopes
-    case .csv: true
+    case .csv, .cloudWatchText: true
     case .jsonLines(let lines): lines.isSearchResult
     case .journal, .prefix: false
     }
@@ -43,6 +44,7 @@ enum Wrapper {
     case .csv(let header): return CSVEntries(input, header: header, unwrapping: unwrapping)
     case .journal(let mode): return JournalEntries(input, mode: mode)
     case .jsonLines(let lines): return LineEntries(input, unwrap: lines.unwrap)
+    case .cloudWatchText: return LineEntries(input, unwrap: CloudWatchText.unwrap)
     case .prefix(let prefix):
       var remover = PrefixRemover(prefix)
       return LineEntries(input) { remover.unwrap(&$0) }

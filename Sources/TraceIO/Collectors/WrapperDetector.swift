@@ -29,6 +29,7 @@ package struct WrapperDetector {
     if isOutermost, let mode = JournalEntries.Mode(sample: sample) { return .journal(mode) }
     guard !prefix.prefix(64).contains(0) else { return nil }
     if isOutermost, let layout = documentLayout(prefix, sample) { return .document(layout) }
+    if CloudWatchText.occurs(in: sample), !isClaimed(prefix, .described) { return .cloudWatchText }
     if isOutermost, let header = CSVEntries.Header(prefix.span), !isClaimed(prefix, .described) {
       return .csv(header)
     }
