@@ -7,11 +7,14 @@ extension TextLogReader {
     case .otherShape: lastReading = .otherShape
     case .noRule(let shape):
       lastReading = .noRule
+      noteExtendedMessage(bytes, shape: shape, line: line)
       try showServer(ofShape: shape, bytes)
     case .rule(let shape, let first):
       guard let pattern = try followedPattern(first, shape, bytes) else {
-        return try read(bytes, line, .noRule(shape: shape), into: &events)
+        lastReading = .noRule
+        return try showServer(ofShape: shape, bytes)
       }
+      if matcher.mapping.discardsAnyMessage(pattern) { noteExtendedMessage(bytes, shape: shape, line: line) }
       try addEvents(ofRule: matcher.mapping.patterns[pattern].rule, line, to: &events)
     }
   }
@@ -42,7 +45,8 @@ extension TextLogReader {
       hasCollectorTimes = facts.value(of: .time) == nil
     }
     if hasCollectorTimes == true, collectorTime != nil || frames.frame?.time == nil {
-      facts.replaceTime(by: collectorTime)
+      facts.replaceTime(
+        by: collectorTime.map { UInt64(bitPattern: symbols.calendar.placing(Int64(bitPattern: $0))) })
     }
   }
 

@@ -16,6 +16,15 @@ extension TextLogReader {
     noteUnread(bytes, line, .truncated)
   }
 
+  /// Counts a line that no specific rule takes if it is an election message to which something was appended.
+  mutating func noteExtendedMessage(_ bytes: Span<UInt8>, shape: Int, line: Int) {
+    if electionPhrases == nil { electionPhrases = ElectionPhrases(matcher.mapping) }
+    guard matcher.withMessage(shape, bytes, { electionPhrases?.isExtended($0) == true }) == true else {
+      return
+    }
+    tally.unreadElectionLines.add(.unknownFormat, line: lines.unwrapping.line(of: max(line - lineOffset, 1)))
+  }
+
   /// Counts a line that could not be read if it has the words of one of the mapping's election rules.
   mutating func noteUnread(_ bytes: Span<UInt8>, _ line: LineReader.Line, _ cause: UnreadElectionLines.Cause)
   {

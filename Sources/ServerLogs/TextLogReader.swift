@@ -172,6 +172,7 @@ public struct TextLogReader: TraceReader {
     lines.unwrap(.cautious)
     let prefix = lines.prefix(LineReader.probeLength)
     isOfPage = PageText.occurs(in: prefix)
+    symbols.calendar.learnDateOrder(from: prefix)
     if !lines.isGrowing, LineOrder.isNewestFirst(prefix) {
       do throws(ReadingError) {
         try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
@@ -271,8 +272,9 @@ public struct TextLogReader: TraceReader {
     guard line.isTerminated || isWhole || matcher.isWhole(outcome, bytes) else {
       return leaveCut(bytes, line, outcome)
     }
-    if !isCertain, !origin.isDelimited, !recordsEvents, outcome.isRule {
-      switch ends.consider(whole.extracting(0..<PageText.end(of: whole))) {
+    if !isCertain, !origin.isDelimited, !recordsEvents, case .rule(_, let pattern) = outcome {
+      let mayFall = matcher.mapping.patterns[pattern].template.endsInCount
+      switch ends.consider(whole.extracting(0..<PageText.end(of: whole)), mayFall: mayFall) {
       case .whole: break
       case .cut: return leaveCut(bytes, line, outcome)
       case .doubtful:

@@ -5,9 +5,14 @@ struct ElectionPhrases {
   private static let words = ["leader", "candidate", "vot", "elect"].map { Array($0.utf8) }
 
   private let search: KeywordSearch
+  /// The templates of the election rules that read nothing but the message.
+  private let templates: [Template]
 
   init(_ mapping: LogMapping) {
     search = KeywordSearch(Self.phrases(of: mapping.patterns, mapping.rules))
+    templates = mapping.patterns.filter {
+      mapping.rules[$0.rule].isAboutElection && mapping.rules[$0.rule].keys.isEmpty
+    }.map(\.template)
   }
 
   /// Takes from each election rule the longest fixed text that has a word about elections.
@@ -27,6 +32,11 @@ struct ElectionPhrases {
   }
 
   func occur(in line: Span<UInt8>) -> Bool { search.occurs(in: line) }
+
+  /// Whether a message is that of an election rule, followed by unknown text.
+  func isExtended(_ message: Span<UInt8>) -> Bool {
+    occur(in: message) && templates.contains { $0.matchesOnlyStart(of: message) }
+  }
 }
 
 extension MappingRule {
@@ -49,5 +59,14 @@ extension EventRule {
       guard setting.field == .event(.role), case .constant(let role) = setting.source else { return false }
       return role == UInt64(Role.follower.rawValue)
     }
+  }
+}
+
+extension LogMapping {
+  /// Whether a pattern has no fixed words, and only marks all remaining messages as known.
+  func discardsAnyMessage(_ pattern: Int) -> Bool {
+    patterns[pattern].template.literals.count <= 2
+      && patterns[pattern].template.holes.last?.target == .ignored
+      && rules[patterns[pattern].rule].events.isEmpty
   }
 }

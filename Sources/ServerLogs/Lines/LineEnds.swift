@@ -23,8 +23,10 @@ struct LineEnds {
   private var longest = 0
 
   /// Judges a line that follows a rule.
-  mutating func consider(_ line: Span<UInt8>) -> Verdict {
-    let isAsLong = line.count == longest
+  ///
+  /// - Parameter mayFall: whether the last number is a count, which unlike a term or an index often has fewer digits than before.
+  mutating func consider(_ line: Span<UInt8>, mayFall: Bool) -> Verdict {
+    let isAsLong = line.count == longest && !mayFall
     defer { longest = max(longest, line.count) }
     guard let ending = Ending(of: line) else { return .whole }
     if endings.contains(where: { $0.word == ending.word && Self.mayBegin(ending.number, $0.number) }) {
@@ -49,6 +51,13 @@ struct LineEnds {
       (long, next) = (long / 10, next / 10)
     }
     return false
+  }
+}
+
+extension Template {
+  var endsInCount: Bool {
+    parts.last?.isHole == true
+      && (holes.last?.target == .field(.event(.count)) || holes.last?.target == .field(.message(.count)))
   }
 }
 

@@ -34,7 +34,11 @@ extension LineMatcher {
   ) throws(JSONError) -> (outcome: Outcome, contents: Range<Int>) {
     let end = PageText.end(of: line)
     guard end < line.count else { return try matchContents(of: line) }
-    if let found = try? matchContents(of: line), found.outcome.isRule { return found }
+    if let found = try? matchContents(of: line), case .rule(_, let pattern) = found.outcome,
+      !mapping.discardsAnyMessage(pattern)
+    {
+      return found
+    }
     return try matchContents(of: line.extracting(0..<end))
   }
 }

@@ -51,7 +51,9 @@ extension Span<UInt8> {
     case .word, .quoted, .text, .rest, .date, .seconds, .milliseconds, .microseconds, .nanoseconds, .duration,
       .table:
       var end = start
-      while end < count, !isSeparator(self[end]), !isBracket(self[end]) { end += 1 }
+      while end < count, self[end] >= UInt8(ascii: " "), !isSeparator(self[end]), !isBracket(self[end]) {
+        end += 1
+      }
       return end
     }
   }

@@ -12,6 +12,19 @@ extension Template {
     return position == text.count
   }
 
+  /// Whether a text does not match only because something was appended to it.
+  func matchesOnlyStart(of text: Span<UInt8>) -> Bool {
+    var (position, captures) = (0, [Capture]())
+    for i in parts.indices {
+      guard let end = end(of: i, in: text, at: position, &captures) else {
+        return i == parts.count - 1 && parts[i].syntax != .any
+          && capture(parts[i], in: text, at: position, before: parts.count) != nil
+      }
+      position = end
+    }
+    return position < PageText.end(of: text) && !LineEnvelope.isPartOfWord(text[position])
+  }
+
   /// Where a part ends that begins at the position, and appends what it took where it is a hole; nil where the text is another.
   @inline(__always)
   func end(of number: Int, in text: Span<UInt8>, at position: Int, _ captures: inout [Capture]) -> Int? {
@@ -19,9 +32,15 @@ extension Template {
     guard part.isHole else {
       return hasLiteral(part, text, at: position) ? position + Int(part.end - part.start) : nil
     }
-    guard let capture = capture(part, in: text, at: position, before: number + 1) else { return nil }
+    guard var capture = capture(part, in: text, at: position, before: number + 1) else { return nil }
+    let end = capture.end
+    // A word ends at the next literal, but text extends to the last literal, which what was appended may repeat.
+    if part.syntax != .any, number >= parts.count - (part.syntax == .phrase ? 2 : 1) {
+      guard let endOfValue = part.syntax.end(ofValueIn: capture.range, of: text) else { return nil }
+      capture.end = endOfValue
+    }
     captures.append(capture)
-    return capture.end
+    return end
   }
 
   @inline(__always)

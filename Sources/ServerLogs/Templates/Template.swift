@@ -44,6 +44,7 @@ struct Template: Hashable, Sendable {
     let hole: Int32
     /// What the hole takes, where that can be said without a table or a list.
     let taking: Taking
+    var syntax = ValueSyntax.any
 
     var isHole: Bool { hole >= 0 }
   }
@@ -91,7 +92,8 @@ struct Template: Hashable, Sendable {
   }
 
   mutating func append(_ hole: Hole) {
-    parts.append(Part(start: 0, end: 0, hole: Int32(holes.count), taking: Taking(hole.type)))
+    parts.append(
+      Part(start: 0, end: 0, hole: Int32(holes.count), taking: Taking(hole.type), syntax: ValueSyntax(hole)))
     holes.append(hole)
   }
 

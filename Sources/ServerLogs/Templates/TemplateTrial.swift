@@ -43,6 +43,8 @@ extension Template {
     let a = parts[number]
     let b = other.parts[number]
     guard a.isHole == b.isHole else { return false }
+    // Only at the end of a template does the syntax of a value matter.
+    if a.syntax != b.syntax, number >= min(parts.count, other.parts.count) - 2 { return false }
     if a.isHole { return holes[Int(a.hole)].type == other.holes[Int(b.hole)].type }
     return literal(a) == other.literal(b)
   }

@@ -1,0 +1,77 @@
+/// Where a value must end if no literal of its template delimits it.
+///
+/// Collectors and loggers append columns and fields to a message. If such text became part of an ID, one server or cluster would look like
+/// several, and a violation could be hidden or invented.
+enum ValueSyntax: UInt8, Sendable, BitwiseCopyable {
+  /// Text that is ignored or only quoted, or whose type ends it.
+  case any
+  /// A word such as a command or a key, which ends at a tab as it does at a space.
+  case word
+  /// A word that identifies a server, a group or a cluster. It also ends at a separator, unless its own brackets or quotes enclose that.
+  case name
+  /// Such a name with spaces, which ends at a tab or at a bracket that it did not open.
+  case phrase
+
+  init(_ hole: Template.Hole) {
+    let isName: Bool
+    switch hole.target {
+    case .ignored, .source, .message, .line, .pairs, .sequence, .members, .field(.event(.detail)):
+      self = .any
+      return
+    case .alias, .title, .variable, .equal, .life, .cluster: isName = true
+    case .field(let field): isName = [.server, .serverOrNobody, .group].contains(field.kind)
+    }
+    self =
+      if hole.type.isList {
+        .any
+      } else if hole.type.element == .word {
+        isName ? .name : .word
+      } else {
+        hole.type.element == .text && isName ? .phrase : .any
+      }
+  }
+
+  /// The end of the value in the text that a placeholder took; nil if more than punctuation follows it there.
+  ///
+  /// The template then does not match, and the message is searched for within the line as in any unknown frame.
+  func end(ofValueIn range: Range<Int>, of text: Span<UInt8>) -> Int? {
+    let end = firstStop(in: range, of: text)
+    guard end < range.upperBound else {
+      // A page's `<br>` is removed before the line is tried again.
+      return self != .name || PageText.end(of: text.extracting(range)) == range.count ? end : nil
+    }
+    let isPunctuation = !(end..<range.upperBound).contains { LineEnvelope.isPartOfWord(text[$0]) }
+    return end > range.lowerBound && isPunctuation ? end : nil
+  }
+
+  private func firstStop(in range: Range<Int>, of text: Span<UInt8>) -> Int {
+    var (depth, quote) = (0, UInt8?.none)
+    for i in range {
+      let byte = text[i]
+      if byte < UInt8(ascii: " ") { return i }
+      guard self != .word else { continue }
+      if quote != nil {
+        if byte == quote { quote = nil }
+        continue
+      }
+      switch byte {
+      case UInt8(ascii: "("), UInt8(ascii: "["), UInt8(ascii: "{"): depth += 1
+      case UInt8(ascii: ")"), UInt8(ascii: "]"), UInt8(ascii: "}"):
+        if depth == 0 { return i }
+        depth -= 1
+      case UInt8(ascii: "\""), UInt8(ascii: "'"):
+        if text.extracting(i + 1..<range.upperBound).firstIndex(of: byte, before: .max) != nil,
+          i == range.lowerBound || depth > 0 || text[i - 1] == UInt8(ascii: " ")
+        {
+          quote = byte
+        } else if self == .name || byte == UInt8(ascii: "\""), depth == 0, i > range.lowerBound {
+          return i
+        }
+      case UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: "|"), UInt8(ascii: "\\"):
+        if self == .name, depth == 0 { return i }
+      default: break
+      }
+    }
+    return range.upperBound
+  }
+}
