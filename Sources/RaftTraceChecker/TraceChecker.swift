@@ -196,7 +196,7 @@ public struct TraceChecker {
     report.serversInSeveralFiles = slots.serversInSeveralFiles
     report.serversInParts = slots.serversInParts
     suspicions.complete(&report, names)
-    report.limit(by: doubts)
+    report.limit(by: doubts, symbols)
     return report
   }
 }

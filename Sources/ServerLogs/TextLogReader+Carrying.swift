@@ -2,12 +2,9 @@
 extension TextLogReader {
   /// Gives the owner what its lines have left under the name that it had on the line before.
   mutating func takeOver(as owner: LineOwner) {
-    defer { whose.latest = owner }
-    guard let latest = whose.latest, latest.server != owner.server,
-      symbols.canonical(latest.server) == owner.server
-    else { return }
-    carried.rename(latest.server, to: owner.server)
-    parts.rename(latest.server, to: owner.server)
+    guard let former = owners.formerName(of: owner) else { return }
+    carried.rename(former, to: owner.server)
+    order.rename(former, to: owner.server)
   }
 
   /// Gives the variables what the line's holes took.
@@ -40,10 +37,12 @@ extension TextLogReader {
 
   /// How far the line shows its server to be, by what its rule sets or by its holes.
   @inline(__always)
-  func progress(of owner: LineOwner, _ rule: Int) -> FileParts.Progress {
-    var progress = FileParts.Progress()
+  func progress(of owner: LineOwner, _ rule: Int) -> OrderWatch.Progress {
+    var progress = OrderWatch.Progress()
     for event in matcher.mapping.rules[rule].events {
+      if event.name != .troubleReported { progress.isOfRaft = true }
       switch event.name {
+      case .roleChanged, .voteGranted: progress.step = UInt64(rule)
       case .start: progress.isStart = true
       case .committed: progress.commitIndex = facts.value(of: .event(.index))
       case .snapshotTaken: progress.entryTerm = facts.value(of: .event(.term))
@@ -60,7 +59,21 @@ extension TextLogReader {
     }
     for assignment in facts.assignments {
       if case .state(let field, _) = assignment.field { progress.note(field, assignment.value) }
+      progress.step = progress.step.map { ($0 ^ assignment.value).mixed }
     }
+    progress.step = progress.step.map { ($0 ^ (progress.term ?? 0)).mixed }
     return progress
+  }
+}
+
+extension OrderWatch.Progress {
+  fileprivate mutating func note(_ field: MappingField.StateField, _ value: UInt64) {
+    switch field {
+    case .currentTerm: term = value
+    case .commitIndex: commitIndex = value
+    case .lastApplied: appliedIndex = value
+    case .lastLogIndex: lastLogIndex = value
+    default: break
+    }
   }
 }

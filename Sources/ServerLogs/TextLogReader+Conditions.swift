@@ -4,7 +4,7 @@ extension TextLogReader {
     let mapping = matcher.mapping
     guard !mapping.rules[number].needsLife || facts.life?.isTelling == true else { return false }
     guard !mapping.rules[number].conditions.isEmpty || !facts.equals.isEmpty else { return true }
-    let owner = ownerWithoutShowing(rule: number)
+    let owner = owners.expectedOwner(facts, rule: number)
     if let owner { takeOver(as: owner) }
     for (variable, value) in facts.equals {
       guard let owner, carried.value(of: variable, for: owner) == value else { return false }
@@ -17,16 +17,10 @@ extension TextLogReader {
     }
   }
 
-  private mutating func ownerWithoutShowing(rule: Int) -> LineOwner? {
-    let named = facts.value(of: .event(.server)).map { ServerID(UInt32($0)) }
-    guard let server = named ?? ownerOfNamelessLine(mayBeNew: false) else { return nil }
-    return owner(server, rule: rule)
-  }
-
   private func value(of operand: RuleCondition.Operand, _ owner: LineOwner?) -> UInt64? {
     switch operand {
     case .constant(let value): return value
-    case .field(.event(.group)): return groupOfLine.map { UInt64($0.rawValue) }
+    case .field(.event(.group)): return owners.group(of: facts).map { UInt64($0.rawValue) }
     case .field(let field): return facts.value(of: field).map { canonical($0, field.kind) }
     case .variable(let number, let kind):
       let told = facts.variables.last { $0.number == number }?.value
@@ -35,11 +29,11 @@ extension TextLogReader {
     case .server: return owner.map { UInt64(symbols.canonical($0.server).rawValue) }
     case .groupName(let name): return UInt64(symbols.group(name).rawValue)
     case .groupPattern(let pattern):
-      guard let group = groupOfLine else { return nil }
+      guard let group = owners.group(of: facts) else { return nil }
       return Platform.matches(symbols[group], pattern: pattern) ? UInt64(group.rawValue) : nil
     case .serverName(let name):
       let name = Array(name.utf8)
-      return UInt64(symbols.canonical(names.server(name.span)).rawValue)
+      return UInt64(symbols.canonical(owners.names.server(name.span)).rawValue)
     }
   }
 

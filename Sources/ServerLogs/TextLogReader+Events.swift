@@ -8,11 +8,13 @@ extension TextLogReader {
     case .noRule(let shape):
       lastReading = .noRule
       noteExtendedMessage(bytes, shape: shape, line: line)
-      try showServer(ofShape: shape, bytes)
+      try considerOwner(ofShape: shape, bytes)
+      takeReleases(into: &events)
     case .rule(let shape, let first):
       guard let pattern = try followedPattern(first, shape, bytes) else {
         lastReading = .noRule
-        return try showServer(ofShape: shape, bytes)
+        try considerOwner(ofShape: shape, bytes)
+        return takeReleases(into: &events)
       }
       if matcher.mapping.discardsAnyMessage(pattern) { noteExtendedMessage(bytes, shape: shape, line: line) }
       try addEvents(ofRule: matcher.mapping.patterns[pattern].rule, line, to: &events)
@@ -38,8 +40,8 @@ extension TextLogReader {
   mutating func takeFacts(ofPattern pattern: Int? = nil, _ shape: Int, _ bytes: Span<UInt8>) throws(LineFault)
   {
     facts.clear()
-    try facts.add(ofShape: shape, bytes, matcher, names)
-    if let pattern { try facts.add(ofPattern: pattern, shape, bytes, matcher, names) }
+    try facts.add(ofShape: shape, bytes, matcher, owners.names)
+    if let pattern { try facts.add(ofPattern: pattern, shape, bytes, matcher, owners.names) }
     if let pattern { addFrame(rule: matcher.mapping.patterns[pattern].rule) }
     if hasCollectorTimes == nil, facts.value(of: .time) != nil || collectorTime != nil {
       hasCollectorTimes = facts.value(of: .time) == nil
@@ -55,77 +57,85 @@ extension TextLogReader {
   ) throws(LineFault) {
     lastReading = .rule(line: matcher.mapping.rules[number].line)
     if recordsEvents { followedRules.insert(number) }
-    if matcher.mapping.rules[number].beginsCluster {
-      killed?.beginCluster()
-      return clusters.begin(facts.cluster, symbols)
-    }
-    if matcher.mapping.rules[number].beginsProcess { whose.subject.noteBeginning() }
-    let isTold = matcher.mapping.rules[number].ownerFollows && whose.numbering.mayBeFirst(facts.sequence)
-    let isOfOther = whose.numbering.isOfOtherProcess(facts, at: line, begins: isTold)
-    if matcher.mapping.rules[number].isStart, whose.serverOfFile != nil { whose.hasNewProcess = true }
-    if facts.value(of: .event(.server)) == nil, !facts.isOfUnnamedServer,
-      waits(number, line, isTold: isTold, isOfOther: isOfOther)
-    {
-      if whose.waiting.isFull, whose.waiting.lines.last?.number == line { releaseUnnamed(into: &events) }
-      return
-    }
-    if isOfOther {
-      // The name is not that of the process before.
-      whose.hasNewProcess = whose.serverOfFile != nil
-      whose.waiting.endProcess()
-    }
-    let server = whose.waiting.isWaiting ? serverOfLine(releasingInto: &events) : serverOfLine()
-    guard let server else {
-      if matcher.mapping.rules[number].isStart { lives.noteUnknownStart() }
+    if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }
+    let answer = owners.assign(facts, rule: number, line: line)
+    takeReleases(into: &events)
+    switch answer {
+    case .server(let server): addEvents(ofRule: number, of: server, line, to: &events)
+    case .waiting: lastReading = .waiting
+    case .nobody:
       if matcher.mapping.rules[number].events.isEmpty { return }
       lastReading = .noServer
       dropLine(line, rule: number)
-      return
     }
-    if refusesItself(server, number) {
-      // The line names another server than the one that the file has shown: it is a third's.
-      whose.subject.showSeveral()
-      lastReading = .noServer
-      dropLine(line, rule: number)
-      return
-    }
-    addEvents(ofRule: number, of: server, line, to: &events)
   }
 
-  /// Whether a line that names no server would be of the very one whose vote it refuses.
+  /// Shows the owner stage the server and the process that a line names although it follows no rule.
+  private mutating func considerOwner(ofShape number: Int, _ bytes: Span<UInt8>) throws(LineFault) {
+    if owners.sources.isUndecided { return }
+    if matcher.mapping.shapes[number].tellsLife {
+      try takeFacts(number, bytes)
+      if facts.life != nil { owners.consider(other: facts) }
+      return
+    }
+    for i in matcher.mapping.shapes[number].serverKeys.indices {
+      guard matcher.values.hasValue(matcher.mapping.shapes[number].serverKeys[i].slot) else { continue }
+      facts.clear()
+      try facts.add(matcher.mapping.shapes[number].serverKeys[i], of: bytes, matcher.values, owners.names)
+      owners.consider(other: facts)
+    }
+  }
+
+  /// Makes the events of the lines whose owner has become known.
   @inline(__always)
-  private func refusesItself(_ server: ServerID, _ rule: Int) -> Bool {
-    guard facts.value(of: .event(.server)) == nil, let candidate = facts.value(of: .event(.candidate)),
-      matcher.mapping.rules[rule].events.contains(where: {
-        $0.name == .voteRefused || $0.name == .preVoteRefused
-      })
-    else { return false }
-    return symbols.canonical(ServerID(UInt32(truncatingIfNeeded: candidate))) == symbols.canonical(server)
+  mutating func takeReleases(into events: inout [TraceEvent]) {
+    if !owners.releases.isEmpty { act(on: owners.releases, into: &events) }
   }
 
-  mutating func addEvents(
+  private mutating func act(on releases: [LineOwnership.Release], into events: inout [TraceEvent]) {
+    let latest = facts
+    defer { facts = latest }
+    owners.releases = []
+    for release in releases {
+      switch release {
+      case .line(let line, let server):
+        facts = line.facts
+        addEvents(ofRule: line.rule, of: server, line.number, to: &events)
+      case .start(let line, let server):
+        facts = line.facts
+        addStart(of: owners.owner(server, facts, rule: line.rule), line.number, to: &events)
+      case .dropped(let line): dropLine(line.number, rule: line.rule)
+      case .unknownStart: owners.processes.noteUnknownStart()
+      case .newProcess(let server): held.release(of: server, to: &events)
+      case .identified(let server, let name): held.rename(server, to: name)
+      }
+    }
+  }
+
+  private mutating func addEvents(
     ofRule number: Int, of server: ServerID, _ line: Int, to events: inout [TraceEvent]
   ) {
-    takeCluster(server)
-    let owner = owner(server, rule: number)
+    if let cluster = facts.cluster { owners.names.put(server, into: cluster) }
+    let owner = owners.owner(server, facts, rule: number)
     takeOver(as: owner)
-    if lives.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
+    if owners.processes.isOfEarlierProcess(facts, of: owner.server) { return }
     carryHoles(of: owner, line)
-    let (before, progress) = (file, progress(of: owner, number))
-    file = parts.part(of: owner, at: facts.value(of: .time).map { Int64(bitPattern: $0) }, progress, symbols)
-    if file != before { carried.removeAll(of: owner) }
-    if lives.isFirst(facts.lifeOfOwner, of: owner), !matcher.mapping.rules[number].isStart {
+    let progress = progress(of: owner, number)
+    let time = facts.value(of: .time).map { Int64(bitPattern: $0) }
+    let place = order.place(UInt32(clamping: line), of: owner, at: time, progress, symbols)
+    file = place.file
+    if place.isBreak { carried.removeAll(of: owner) }
+    if owners.processes.namesNewProcess(facts, of: owner), !matcher.mapping.rules[number].isStart {
       addStart(of: owner, line, to: &events)
     }
-    if !matcher.mapping.rules[number].mayPrecedeStart, unloggedRestarts?.isFirst(progress, of: owner) == true
-    {
+    if !matcher.mapping.rules[number].mayPrecedeStart, owners.processes.impliesRestart(progress, of: owner) {
       if tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
         tally.assumedStarts.append(max(line - lineOffset, 1))
       }
       addStart(of: owner, line, to: &events)
     }
     if matcher.mapping.rules[number].isStart { carried.removeAll(of: owner) }
-    declareAliases(owner.server, rule: number)
+    owners.declareAliases(facts, of: owner.server, rule: number)
     if let part = matcher.mapping.rules[number].membership { blocks.add(part, facts.members, of: owner) }
     carryHoles(of: owner, line)
     for event in matcher.mapping.rules[number].events.indices {
@@ -161,6 +171,25 @@ extension TextLogReader {
     held.addBehindAll(start, to: &events)
   }
 
+  /// Adds the membership that the mapping declares for all servers, once for each process.
+  private mutating func addMembers(
+    of owner: LineOwner, _ line: Int, isStart: Bool, to events: inout [TraceEvent]
+  ) {
+    let voters = matcher.mapping.voters
+    guard !voters.isEmpty, withMembers.insert(owner).inserted || isStart else { return }
+    var draft = EventDraft()
+    draft.name = .configurationInUse
+    draft.server = .known(owner.server)
+    draft.group = owner.group
+    draft.configuration = .known(
+      symbols.configuration(Configuration(voters: voters.map { symbols.canonical(owners.names.server($0)) })))
+    guard let made = try? draft.finish(at: SourcePosition(file: file, line: UInt32(clamping: line))) else {
+      return
+    }
+    tally.events += 1
+    held.add(made, rule: -1, mayPrecedeStart: false, to: &events)
+  }
+
   /// Adds one event of a rule, unless it needs a value that the log has not told.
   private mutating func add(
     _ event: Int, ofRule number: Int, _ owner: LineOwner, _ line: Int, to events: inout [TraceEvent]
@@ -190,9 +219,11 @@ extension TextLogReader {
     draft.completeVote()
     guard var made = try? draft.finish(at: position) else { return }
     made.alwaysLogs = matcher.mapping.rules[number].alwaysLogs
-    if killed?.areShown(by: made) ?? false { return }
-    whose.subject.consider(made, symbols)
-    if case .serverNamed(let name) = made.kind { symbols.setDisplayName(name, of: owner.server) }
+    guard owners.accepts(made) else { return }
+    if case .serverNamed(let name) = made.kind {
+      made.kind = .serverNamed(owners.names.qualified(name))
+      symbols.setDisplayName(owners.names.qualified(name), of: owner.server)
+    }
     tally.events += 1
     if recordsEvents { lastEvents.append(filledEvent(rule, owner, draft)) }
     held.add(

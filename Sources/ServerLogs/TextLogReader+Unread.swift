@@ -7,8 +7,12 @@ extension TextLogReader {
     tally.unreadElectionLines.add(.noServer, line: lines.unwrapping.line(of: max(number - lineOffset, 1)))
   }
 
-  mutating func drop(_ waiting: [WaitingLines.Line]) {
-    for line in waiting { dropLine(line.number, rule: line.rule) }
+  /// Skips a line from a period that an earlier file of the log covers.
+  mutating func skipOverlap(_ bytes: Span<UInt8>, _ line: LineReader.Line, _ novelty: FileSeams.Novelty) {
+    if novelty == .copy { return tally.repeatedLines += 1 }
+    guard (try? matcher.matchBeforeBlanks(bytes))?.outcome.isRule == true else { return }
+    tally.linesOnlyInCopy += 1
+    noteUnread(bytes, line, .onlyInCopy)
   }
 
   mutating func skipTruncated(_ bytes: Span<UInt8>, _ line: LineReader.Line) {

@@ -3,19 +3,25 @@
 /// Lines that are not of the mapping's shape, or follow none of its rules, are lines without events. A line that begins
 /// as a JSON object and is none is a bad line. A last line without a newline tells nothing where a value may be cut.
 public struct TextLogReader: TraceReader {
-  /// The mapping's dialect; after a line about Raft was skipped, it says that lines are missing.
+  /// The mapping's dialect; once a line about Raft was skipped or its place is in doubt, it says that lines are missing.
   public var dialect: SourceDialect {
     var dialect = matcher.mapping.dialect
-    if tally.linesWithoutServer > 0 || skippedLinesOfOlderFile { dialect.coverage = .partial }
+    if tally.linesWithoutServer + tally.linesOnlyInCopy > 0 || skippedLinesOfOlderFile
+      || !order.doubts.isEmpty
+    {
+      dialect.coverage = .partial
+    }
     return dialect
   }
   public internal(set) var tally = ReadingTally()
 
   /// What the latest line was.
-  enum LineReading: Equatable {
+  enum LineReading: Hashable {
     case otherShape, noRule, noServer, cut, waiting
     /// The rule's line in the mapping.
     case rule(line: Int?)
+
+    var followsRule: Bool { self != .otherShape && self != .noRule && self != .cut }
   }
 
   var lastReading = LineReading.otherShape
@@ -32,8 +38,8 @@ public struct TextLogReader: TraceReader {
   let recordsEvents: Bool
 
   var lines: LineReader
-  /// Nil where no file of the same log follows.
-  package var seam: RotationSeam?
+  /// Nil unless the file is one of several that may hold the same log.
+  package var seams: FileSeams?
   /// How many lines the older files of the log have.
   var lineOffset = 0
   var skippedLinesOfOlderFile = false
@@ -44,11 +50,11 @@ public struct TextLogReader: TraceReader {
   private var ends = LineEnds()
   /// A line whose last number may have been cut, until the next line tells.
   private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin)?
-  /// The part of the file that the latest line is of.
+  /// The part of the file that the latest line belongs to.
   var file: FileID
-  let fileName: String
   let symbols: TraceSymbols
-  let names: ServerAliases
+  /// The aliases of the whole input.
+  private let allNames: ServerAliases
   var matcher: LineMatcher
   /// Nil until a line that the mapping cannot read has to be searched for them.
   var electionPhrases: ElectionPhrases?
@@ -59,23 +65,13 @@ public struct TextLogReader: TraceReader {
   /// Whether the collector's times are taken, as the first line has no other: the two may differ by a zone or by years, so that one
   /// file has times of one of them only.
   var hasCollectorTimes: Bool?
-  var whose = SourceOwner()
-  var sources = LineSources()
-  /// What the last heading of a file within the file names.
-  var heading: LineSource?
-  var lives = ProcessIncarnations()
-  var unloggedRestarts: UnloggedRestarts?
+  var owners: LineOwnership
+  var order: OrderWatch
   var carried: CarriedValues
   var held = HeldEvents()
   var blocks = MembershipBlocks()
-  var clusters = SuccessiveClusters()
-  /// The groups that other names mean at this place of the file: a name may go from one group to the next.
-  var groupAliases: [GroupID: GroupID] = [:]
-  /// Nil where no line begins a cluster, or lines tell processes apart.
-  var killed: KilledServers?
-  /// Those that the membership of the mapping was told of.
+  /// The servers that were given the membership which the mapping declares.
   var withMembers: Set<LineOwner> = []
-  var parts: FileParts
 
   /// Reads the lines of a file; `names` is shared by the readers of one input.
   public init(
@@ -90,18 +86,52 @@ public struct TextLogReader: TraceReader {
   ) {
     self.lines = lines
     self.symbols = symbols
-    self.names = names ?? ServerAliases(symbols: symbols)
     self.recordsEvents = recordsEvents
-    fileName = lines.name
+    allNames = names ?? ServerAliases(symbols: symbols)
     file = symbols.file(lines.name)
-    parts = FileParts(of: file, termsOnlyRise: mapping.isOfKnownSystem)
+    order = OrderWatch(of: file, isOfKnownSystem: mapping.isOfKnownSystem)
+    owners = LineOwnership(ofFile: lines.name, mapping: mapping, names: allNames)
     matcher = LineMatcher(mapping)
-    unloggedRestarts = UnloggedRestarts(mapping)
     carried = CarriedValues(variableCount: mapping.variables.count)
-    if mapping.rules.contains(where: \.beginsCluster), !mapping.shapes.contains(where: \.tellsLife) {
-      killed = KilledServers()
+  }
+
+  /// Puts the lines in order and announces their clusters; best called for all files of an input before any is read.
+  ///
+  /// - Returns: what the order stage saw of the lines, at the first call.
+  @discardableResult
+  package func prepare() -> ExaminedLines? {
+    let mapping = matcher.mapping
+    lines.unwrap(.cautious)
+    // The author of a mapping wants to see its lines where they are in the file.
+    let examined = lines.restoreOrder { !recordsEvents && OwnerSurvey.showsOneServerPerSource($0, mapping) }
+    guard let examined else { return nil }
+    for scope in OwnerSurvey.scopes(of: lines, mapping, scopeOfFile: owners.scopeOfFile) {
+      allNames.expect(scope: scope)
     }
-    if mapping.fileIsOfOneServer { self.names.addFile(lines.name) }
+    return examined
+  }
+
+  /// At the end of a file, the reader of the next file with all that this one has learned; nil if that does not continue the log.
+  package func continued() -> TextLogReader? {
+    guard let seam = seams?.seam, let next = seams?.next else { return nil }
+    var reader = self
+    (reader.lines, reader.tally) = (next, ReadingTally())
+    reader.seams?.advance()
+    reader.lineOffset += max(tally.lines, latestLine)
+    reader.skippedLinesOfOlderFile = dialect.coverage == .partial
+    symbols.note(
+      TraceSymbols.Sequel(file: symbols.file(next.name), offset: UInt32(clamping: reader.lineOffset)),
+      of: file)
+    reader.beginFile(after: seam)
+    return reader
+  }
+
+  private mutating func beginFile(after seam: FileSeams.Seam? = nil) {
+    if lines.unwrapping.renumbers { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
+    if lines.unwrapping.isReversed { symbols.noteTurned(file) }
+    tally.repeatedLines += lines.unwrapping.copyCount
+    order.begin(lines.unwrapping, offset: lineOffset, after: seam)
+    owners.isExport = lines.isUnwrapped
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -110,14 +140,14 @@ public struct TextLogReader: TraceReader {
     while events.count < start + 256, case .success(true) = result {
       result = Result { () throws(ReadingError) in try readLine(into: &events) }
     }
+    tally.orderDoubts = order.doubts
     try refuseHiddenOwners(in: &events, from: start)
     return try result.get()
   }
 
   public mutating func release(into events: inout [TraceEvent]) {
-    releaseUnnamed(into: &events)
-    releaseHarmless(whose.waiting.take(), &events)
-    drop(sources.releaseWaiting())
+    owners.finish()
+    takeReleases(into: &events)
     held.releaseAll(to: &events)
   }
 
@@ -125,19 +155,22 @@ public struct TextLogReader: TraceReader {
   mutating func readLine(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     let lines = lines
     do throws(ReadingError) {
-      if looksAhead { try lookAhead() }
+      if looksAhead { lookAhead() }
       guard let line = try lines.next() else {
         if lines.isGrowing { return false }
-        if let seam, seam.fits { try settleDoubt(before: seam.next.prefix(1024).span, into: &events) }
+        let next = seams?.seam == nil ? nil : seams?.next
+        if let next { try settleDoubt(before: next.prefix(1024).span, into: &events) }
         if let (bytes, line, _) = doubtful.take() { skipTruncated(bytes.span, line) }
-        if seam?.fits != true { release(into: &events) }
+        if next == nil { release(into: &events) }
         return false
       }
       tally.lines += 1
       latestLine = line.number
       let before = tally.events
       try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
-        seam?.consider(bytes, lines.origin)
+        if let novelty = seams?.consider(bytes, lines.origin), novelty != .new {
+          return skipOverlap(bytes, line, novelty)
+        }
         tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
@@ -164,32 +197,15 @@ public struct TextLogReader: TraceReader {
     }
   }
 
-  /// The most bytes of a file that is written from the end to the beginning.
-  private static let turnedLengthMaximum = 256 << 20
-
-  private mutating func lookAhead() throws(ReadingError) {
+  private mutating func lookAhead() {
     looksAhead = false
-    lines.unwrap(.cautious)
+    prepare()
+    beginFile()
     let prefix = lines.prefix(LineReader.probeLength)
     isOfPage = PageText.occurs(in: prefix)
     symbols.calendar.learnDateOrder(from: prefix)
-    if !lines.isGrowing, LineOrder.isNewestFirst(prefix) {
-      do throws(ReadingError) {
-        try lines.turnRound(lengthMaximum: Self.turnedLengthMaximum)
-      } catch {
-        throw ReadingError(file: lines.name, kind: .orderNotRestorable)
-      }
-    }
-    if lines.unwrapping.isReversed {
-      symbols.noteTurned(file)
-      seam = nil
-    }
-    parts.instantsAreUnordered = lines.unwrapping.isReversed || lines.unwrapping.isOrderUncertain
-    if lines.isUnwrapped { surveySources() }
-    frames = FrameReading(matcher.mapping, prefix: lines.prefix(LineReader.probeLength))
-    if matcher.mapping.fileIsOfOneServer, Self.isMerge(lines.preview(), matcher.mapping, frames) {
-      whose.subject.showSeveral()
-    }
+    frames = FrameReading(matcher.mapping, prefix: prefix)
+    owners.expect(OwnerSurvey(of: lines, matcher.mapping, frames))
   }
 
   /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
@@ -237,7 +253,9 @@ public struct TextLogReader: TraceReader {
       let collector = LineEnvelope.source(of: whole, before: start).flatMap {
         $0.kind == .collector ? $0 : nil
       }
-      enterSource(collector ?? origin.source ?? sourceOfFrame ?? heading, framed.text.span, framed.outcome)
+      enter(
+        collector ?? origin.source ?? sourceOfFrame ?? owners.heading, origin, framed.text.span,
+        framed.outcome)
       collectorTime = origin.time.map { UInt64(bitPattern: $0) }
       return try read(
         framed.text.span, of: whole, line, origin, framed.outcome, isCertain: isCertain,
@@ -250,18 +268,21 @@ public struct TextLogReader: TraceReader {
         origin.time.map { UInt64(bitPattern: $0) }
         ?? (contents.lowerBound == 0 ? nil : LineEnvelope.time(of: whole))
     }
-    if let named = LineEnvelope.heading(whole) {
-      heading = named
-    } else if let named = LineEnvelope.serverInComment(whole) {
-      (heading, sources.expectsSeveral) = (named, true)
-    } else if outcome != .otherShape {
-      enterSource(
-        source(of: whole, before: contents.lowerBound, outcome, origin) ?? sourceOfFrame, bytes, outcome)
+    if !owners.enterHeading(whole), outcome != .otherShape {
+      let outer = matcher.outerSource(of: whole, before: contents.lowerBound, outcome, origin)
+      enter(outer ?? owners.heading ?? sourceOfFrame, origin, bytes, outcome)
     }
     if outcome == .otherShape || !outcome.isRule && contents.lowerBound > 0, line.isTerminated {
       noteUnread(whole, line, .unknownFormat)
     }
     try read(bytes, of: whole, line, origin, outcome, isCertain: isCertain, isWhole: false, into: &events)
+  }
+
+  private mutating func enter(
+    _ source: LineSource?, _ origin: LineOrigin, _ bytes: Span<UInt8>, _ outcome: LineMatcher.Outcome
+  ) {
+    owners.enter(
+      source, origin, program: matcher.source(of: outcome, in: bytes), begins: matcher.begins(outcome))
   }
 
   /// Reads the matched part of a line, unless a value in it may have been cut.

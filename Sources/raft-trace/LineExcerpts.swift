@@ -162,13 +162,9 @@ struct LineExcerpts {
   private static func lines(of trace: RecordedTrace, _ symbols: TraceSymbols) -> [String: [Int]] {
     var lines: [String: Set<Int>] = [:]
     for line in trace.lines where line.event.position.line > 0 {
-      let file = symbols[line.event.position.file]
-      if symbols.entryLocator(ofFile: file)?.renumbers == true {
-        lines[file, default: []].insert(Int(line.event.position.line))
-        continue
-      }
-      let needed = symbols.earlierContext(of: line.event.position) + [line.event.position]
-      for place in needed.map(symbols.located) {
+      for place in (symbols.earlierContext(of: line.event.position) + [line.event.position]).map(
+        symbols.inOwnFile)
+      {
         lines[symbols[place.file], default: []].insert(Int(place.line))
       }
     }

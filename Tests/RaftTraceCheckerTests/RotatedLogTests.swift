@@ -37,7 +37,7 @@ struct RotatedLogTests {
     "A proof goes over the seam, and names each line in its own file",
     arguments: [
       ("a.log.1", "a.log"), ("x/a.log.10.gz", "x/a.log.9"), ("a.log-20310306", "a.log-20310307"),
-      ("a-1-1930000000.log", "a-1.log"), ("a-2031-03-07T10-00-00.000.log.gz", "a.log"),
+      ("a.log", "a.log.1"), ("a-1-1930000000.log", "a-1.log"), ("a-2031-03-07T10-00-00.000.log.gz", "a.log"),
     ])
   func joined(older: String, newer: String) throws {
     #expect(try proof(rivals(older, newer)) == [older + ":2", newer + ":1", "b.log:3"])
@@ -46,7 +46,7 @@ struct RotatedLogTests {
   @Test(
     "Other files stay apart",
     arguments: [
-      ("a.log.1", "a.log", 9), ("a.log.1", "a.log", 10), ("a.log", "a.log.1", 11),
+      ("a.log.1", "a.log", 10),
       ("x/a.log.1", "y/a.log", 11),
       ("a-1.log", "a-2.log", 11), ("a.log.2", "a.log", 11), ("a-20310307-1.log", "a-20310307-2.log", 11),
       ("a-192.168.100.101.log", "a-192.168.100.102.log", 11),

@@ -66,7 +66,7 @@ struct ServerSlots {
 
   private func serversInSeveral<Part: Hashable>(_ part: (FileID) -> Part) -> Set<ServerID> {
     var parts: [ServerID: Set<Part>] = [:]
-    for key in slots.keys { parts[key.server, default: []].insert(part(key.file)) }
+    for key in slots.keys { parts[symbols.canonical(key.server), default: []].insert(part(key.file)) }
     return Set(parts.filter { $0.value.count > 1 }.keys)
   }
 

@@ -8,6 +8,8 @@ extension CheckReport {
     case unreadElectionLines(count: Int, file: String, first: UnreadElectionLines)
     /// A violation appeared that another order of the file's events might explain.
     case unknownOrder(file: String)
+    /// A violation appeared whose proof needs the order across a line at which a server's timestamps go back.
+    case timeGoesBack(file: String, line: Int)
   }
 
   /// The properties whose violations compare what servers state, in whatever order they state it.
@@ -15,12 +17,16 @@ extension CheckReport {
     .electionSafety, .stateMachineSafety, .stateHashAgrees,
   ]
 
-  /// Takes back the violations that depend on an unknown order, and a `conforms` that rests on unread lines.
-  mutating func limit(by doubts: InputDoubts) {
+  /// Takes back the violations that depend on an order in doubt, and a `conforms` that rests on unread lines.
+  mutating func limit(by doubts: InputDoubts, _ symbols: TraceSymbols) {
+    (orderDoubts, separateScopes) = (doubts.places, doubts.separateScopes)
     if !doubts.unorderedFiles.isEmpty { conformance?.deviations = [] }
     if let file = doubts.unorderedFiles.first, verdict == .violates {
-      withdrawOrderDependentViolations()
+      withdraw { !Self.orderIndependent.contains($0.property) }
+      conformance = nil
       reservation = .unknownOrder(file: file)
+    } else if let place = withdrawAcrossSteps(symbols).map(symbols.located) {
+      reservation = .timeGoesBack(file: symbols.path(of: place.file), line: Int(place.line))
     } else if let first = doubts.unread.min(by: { $0.file < $1.file }) {
       let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
       reservation = .unreadElectionLines(count: count, file: first.file, first: first.lines)
@@ -34,14 +40,52 @@ extension CheckReport {
     if verdict == .conforms, reservation != nil { verdict = .inconclusive }
   }
 
-  private mutating func withdrawOrderDependentViolations() {
-    violations.removeAll { !Self.orderIndependent.contains($0.property) }
-    for i in properties.indices
-    where properties[i].status == .violated && !Self.orderIndependent.contains(properties[i].name) {
-      properties[i] = PropertyResult(
-        name: properties[i].name, status: .notObservable, facts: 0, violationCount: 0,
-        missing: ["the order of the events"])
+  /// Takes back what rests on the order of a server's lines across a step back of its timestamps, and returns the first such step.
+  private mutating func withdrawAcrossSteps(_ symbols: TraceSymbols) -> SourcePosition? {
+    let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
+    guard verdict == .violates, !steps.isEmpty else { return nil }
+    let order = lineOrder
+    // Only the first steps are recorded, so any later line may be another.
+    let lastKnown = steps.count >= OrderDoubts.placeMaximum ? steps.last : nil
+    func step(within witnesses: [Witness]) -> SourcePosition? {
+      steps.first { step in
+        let lines = witnesses.filter {
+          $0.position.file == step.position.file
+            && symbols.canonical($0.server) == symbols.canonical(step.server)
+        }
+        let later = lines.count { order.rank($0.position) >= order.rank(step.position) }
+        return later > 0 && (later < lines.count || later > 1 && step == lastKnown)
+      }?.position
     }
-    conformance = nil
+    var first: SourcePosition?
+    withdraw { violation in
+      guard !Self.orderIndependent.contains(violation.property), let step = step(within: violation.witnesses)
+      else {
+        return false
+      }
+      first = first ?? step
+      return true
+    }
+    // The replay of a complete source carries a server's whole state from line to line.
+    if let step = steps.first(where: { step in
+      conformance?.refutations.contains { $0.position.file == step.position.file } ?? false
+    }) {
+      (conformance, first) = (nil, first ?? step.position)
+    }
+    return first
+  }
+
+  private mutating func withdraw(where isInDoubt: (Violation) -> Bool) {
+    let before = violations
+    violations.removeAll(where: isInDoubt)
+    for i in properties.indices where properties[i].status == .violated {
+      let name = properties[i].name
+      let (kept, all) = (violations.count { $0.property == name }, before.count { $0.property == name })
+      guard kept < all else { continue }
+      properties[i].violationCount = kept
+      guard kept == 0 else { continue }
+      properties[i] = PropertyResult(
+        name: name, status: .notObservable, facts: 0, violationCount: 0, missing: ["the order of the events"])
+    }
   }
 }

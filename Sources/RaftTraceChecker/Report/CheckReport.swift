@@ -34,6 +34,10 @@ public struct CheckReport: Sendable {
   public var conformance: ConformanceResult?
   /// Why the verdict cannot be `conforms`, whatever the properties say.
   package internal(set) var reservation: Reservation?
+  /// The places in server logs at which the order of the lines is in doubt.
+  package internal(set) var orderDoubts: [OrderDoubts.Place] = []
+  /// The collector's labels of the clusters that were checked separately, if there are several.
+  package internal(set) var separateScopes: [String] = []
   /// The order in which the cited lines of each file happened.
   package internal(set) var lineOrder = LineOrder()
 

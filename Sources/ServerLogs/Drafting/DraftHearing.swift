@@ -31,7 +31,7 @@ struct DraftHearing {
       readers.append(
         TextLogReader(try open(file), mapping: mapping, symbols: symbols, names: names, recordsEvents: true))
       // What falls is more often a hole that was guessed wrong than a restart.
-      readers[readers.count - 1].unloggedRestarts = nil
+      readers[readers.count - 1].owners.processes.assumesRestarts = false
     }
     for file in readers.indices {
       hear(&readers[file]) { judge.consider($0, dialect: mapping.dialect, file: file) }

@@ -63,7 +63,7 @@ extension TextLogReader {
       tally.events = max(0, tally.events - (events.count - start))
       events.removeSubrange(start...)
       throw ReadingError(
-        file: fileName,
+        file: symbols.path(of: file),
         kind: .malformed(
           found: found,
           expected:

@@ -1,11 +1,3 @@
-/// The server and the group that a line is of.
-struct LineOwner: MixedKey {
-  let server: ServerID
-  let group: GroupID
-
-  var mixed: UInt64 { UInt64(high: group.rawValue, low: server.rawValue) }
-}
-
 /// The values of a mapping's variables: what earlier lines of a server told and later ones leave out.
 ///
 /// A server that starts anew has none.

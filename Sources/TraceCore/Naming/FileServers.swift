@@ -28,6 +28,14 @@ package struct FileServers {
     for component in Set(log) { componentCounts[component, default: 0] += 1 }
   }
 
+  /// Forgets a file that turned out to be a copy or a continuation of a log with another name.
+  mutating func remove(_ path: String, continuing other: String) {
+    let log = Self.log(path)
+    guard log != Self.log(other), logs.remove(log) != nil else { return }
+    for count in 1...log.count { suffixCounts[Array(log.suffix(count)), default: 0] -= 1 }
+    for component in Set(log) { componentCounts[component, default: 0] -= 1 }
+  }
+
   /// The shortest name of the log that no other log has: its file name, a folder of its own, or the end of its path.
   func name(of path: String) -> String {
     let log = Self.log(path)
@@ -55,11 +63,17 @@ package struct FileServers {
     var parts = path.split(separator: "/").map(String.init)
     guard let last = parts.popLast() else { return [path] }
     let name = RotatedName(last)
-    return parts + [pod(of: name.log, in: parts) ?? (name.keepsStem ? name.log : last)]
+    return parts + [pod(of: name.log, in: parts)?.name ?? (name.keepsStem ? name.log : last)]
+  }
+
+  /// The namespace of a file that kubelet wrote.
+  package static func namespace(of path: String) -> String? {
+    var parts = path.split(separator: "/").map(String.init)
+    return parts.popLast().flatMap { pod(of: RotatedName($0).log, in: parts) }?.namespace
   }
 
   /// The pod in kubelet's `NAMESPACE_POD_UID/CONTAINER/0.log`, where the number counts the restarts of the container.
-  private static func pod(of file: String, in folders: [String]) -> String? {
+  private static func pod(of file: String, in folders: [String]) -> (namespace: String, name: String)? {
     guard file.hasSuffix(".log"), UInt32(file.dropLast(4)) != nil, let folder = folders.dropLast().last else {
       return nil
     }
@@ -67,6 +81,6 @@ package struct FileServers {
     guard words.count == 3, words[2].count >= 32, words[2].allSatisfy({ $0.isHexDigit || $0 == "-" }) else {
       return nil
     }
-    return String(words[1])
+    return (String(words[0]), String(words[1]))
   }
 }

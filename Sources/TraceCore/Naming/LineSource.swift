@@ -51,7 +51,8 @@ extension LineSource {
   ///
   /// The first processes of containers all have the same numbers, of fewer digits.
   package func isOfProcess(of other: LineSource?) -> Bool {
-    process.count > 3 && process == other?.process && name == other?.name && !name.isEmpty
+    process.count > 3 && process == other?.process && name == other?.name && scope == other?.scope
+      && !name.isEmpty
   }
 
   /// Whether it may be the next process of the same program.

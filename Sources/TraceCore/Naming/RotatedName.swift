@@ -2,7 +2,7 @@
 ///
 /// `n1.log.2.gz`, `n1.log-20311224` and `n1-2031-12-24T10-00-00.000.log` are of `n1.log`.
 public struct RotatedName {
-  /// From the oldest file to the one that is being written.
+  /// From the oldest file to the one that is being written, if higher numbers are older; timestamps may show otherwise.
   package enum Place: Comparable {
     /// The negative of the file's number.
     case numbered(Int)
@@ -19,10 +19,12 @@ public struct RotatedName {
   /// The endings of the names of compressed files.
   package static let compressionEndings = [".gz", ".zst", ".xz", ".bz2"]
   static let endings = [".log", ".txt", ".json", ".out", ".err"]
+  /// How the names of further logs end: those of Nomad's tasks and of syslog.
+  private static let otherEndings = [".stdout", ".stderr", "messages", "syslog"]
   /// The lengths of the runs of digits in dates and times; other numbers may tell a server or a port.
   private static let dateShapes: Set<[Int]> = [
     [8], [10], [12], [13], [14], [19], [8, 6], [8, 10], [4, 2, 2], [4, 2, 2, 2, 2, 2], [4, 2, 2, 2, 2, 2, 3],
-    [4, 2, 2, 2, 2, 2, 9],
+    [4, 2, 2, 2, 2, 2, 9], [4, 2, 2, 2], [4, 2, 2, 2, 2], [8, 2], [8, 4],
   ]
 
   /// The path of the file that is being written.
@@ -30,6 +32,11 @@ public struct RotatedName {
   package let place: Place
   /// Whether nothing was put in front of the ending, where names of servers stand too.
   package let keepsStem: Bool
+
+  /// Whether a path ends as those of logs do, apart from what rotation and compression add.
+  package static func isOfLog(_ path: String) -> Bool {
+    (endings + otherEndings).contains(where: RotatedName(path).log.hasSuffix)
+  }
 
   public init(_ path: String) {
     var name = path[...]
@@ -43,11 +50,11 @@ public struct RotatedName {
     }
     keepsStem = ending.isEmpty || date == nil
     if let date, case let base = stem.dropLast(date.count) + ending,
-      Self.endings.contains(where: base.hasSuffix)
+      (Self.endings + Self.otherEndings).contains(where: base.hasSuffix)
     {
       (log, place) = (String(base), .dated(String(date.dropFirst())))
     } else if ending.isEmpty, tail.first == ".", let number = UInt32(tail.dropFirst()),
-      Self.endings.contains(where: stem.dropLast(tail.count).hasSuffix)
+      (Self.endings + Self.otherEndings).contains(where: stem.dropLast(tail.count).hasSuffix)
     {
       (log, place) = (String(stem.dropLast(tail.count)), .numbered(-Int(number)))
     } else {

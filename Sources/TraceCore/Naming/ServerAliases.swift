@@ -1,13 +1,18 @@
-/// The servers of a trace under all their names: identities, addresses, names for people.
+/// The servers of a trace under all their names: identities, addresses, display names.
 ///
-/// One for all files of an input, as `TraceSymbols`: what one file tells of a name holds for the others.
+/// All files of an input share one, as they share `TraceSymbols`, so what one file shows about a name holds for the others.
 public final class ServerAliases {
   package let symbols: TraceSymbols
   private var names = NameTable()
   /// What is known of each name of `names`.
   private var meanings: [Meaning] = []
-  private var files = FileServers()
-  package var clusters = ServerClusters()
+  private var clusters = ServerClusters()
+  /// What the aliases of all scopes share.
+  private let shared: Shared
+  /// The label that qualifies the names of these servers and groups, such as a namespace; nil if there is none.
+  private let scope: String?
+  private var scopes = ClusterScopes()
+  private var scopedGroups: [GroupID: GroupID] = [:]
   /// The servers that are named by files, and of those that have said who they are, who.
   private var identities: [ServerID: ServerID?] = [:]
 
@@ -19,8 +24,56 @@ public final class ServerAliases {
     case declared(ServerID)
   }
 
-  public init(symbols: TraceSymbols) {
-    self.symbols = symbols
+  private final class Shared {
+    var files = FileServers()
+  }
+
+  private var files: FileServers { shared.files }
+
+  public convenience init(symbols: TraceSymbols) { self.init(symbols: symbols, shared: Shared(), scope: nil) }
+
+  private init(symbols: TraceSymbols, shared: Shared, scope: String?) {
+    (self.symbols, self.shared, self.scope) = (symbols, shared, scope)
+  }
+
+  /// Takes note of a scope that has lines about Raft; for the clearest names, before any line is read.
+  package func expect(scope: [UInt8]) { scopes.expect(scope) }
+
+  /// The aliases for the lines of a scope, which are these unless the input has several scopes.
+  ///
+  /// - Parameter isAboutRaft: whether the line shows that the scope holds a cluster.
+  package func names(in scope: [UInt8], isAboutRaft: Bool) -> ServerAliases {
+    let (symbols, shared) = (symbols, shared)
+    return scopes.aliases(of: scope, isAboutRaft: isAboutRaft) {
+      ServerAliases(symbols: symbols, shared: shared, scope: $0)
+    } ?? self
+  }
+
+  /// The labels of the clusters that are kept apart; empty if there is only one.
+  package var separateScopes: [String] { scopes.separate }
+
+  private func qualified(_ name: String) -> String { scope.map { "\($0)/\(name)" } ?? name }
+
+  /// A display name that differs from the same name in another scope.
+  package func qualified(_ name: NameID) -> NameID {
+    scope == nil ? name : symbols.name(qualified(symbols[name]))
+  }
+
+  /// Takes note of the cluster that a server says it belongs to.
+  package func put(_ server: ServerID, into cluster: NameID) { clusters.put(server, into: cluster) }
+
+  /// The group of a server's line: the one that the line names, or else that of the server's cluster.
+  @inline(__always)
+  package func group(_ named: GroupID?, of server: ServerID) -> GroupID {
+    let group = named ?? clusters.group(of: server, symbols)
+    return scope == nil ? group : scoped(group)
+  }
+
+  private func scoped(_ group: GroupID) -> GroupID {
+    if let known = scopedGroups[group] { return known }
+    let scoped = symbols.group(group == TraceSymbols.defaultGroup ? scope ?? "" : qualified(symbols[group]))
+    scopedGroups[group] = scoped
+    return scoped
   }
 
   /// The server of a name, new where the name was never seen.
@@ -29,7 +82,7 @@ public final class ServerAliases {
     switch meanings[number] {
     case .itself(let server), .declared(let server): return server
     case .none:
-      let server = symbols.server(name)
+      let server = scope == nil ? symbols.server(name) : symbols.server(qualified(names[UInt32(number)]))
       meanings[number] = .itself(server)
       return server
     }
@@ -56,7 +109,7 @@ public final class ServerAliases {
       symbols.unite(used, server)
     }
     meanings[name] = .declared(server)
-    symbols.addOtherName(names[UInt32(name)], of: server)
+    symbols.addOtherName(qualified(names[UInt32(name)]), of: server)
   }
 
   /// Remembers another name of the server whose log a file is; two logs whose servers have one such name are of one server.
@@ -73,7 +126,12 @@ public final class ServerAliases {
   }
 
   /// Takes note of a file that is the log of one server, before any is read.
-  package func addFile(_ path: String) { files.add(path) }
+  package func addFile(_ path: String) { shared.files.add(path) }
+
+  /// Takes note that a file belongs to the log of another, so that it takes no part in naming servers.
+  package func removeFile(_ path: String, continuing other: String) {
+    shared.files.remove(path, continuing: other)
+  }
 
   /// The server that a file is the log of, or one of several sources in it, as long as it has not said who it is.
   package func serverOfFile(_ path: String, source: LineSource? = nil) -> ServerID {
@@ -85,11 +143,11 @@ public final class ServerAliases {
     let server =
       source == nil && isOfNode(path)
       ? self.server(FileServers.displayName(file))
-      : symbols.server(file + (source.map(FileServers.part) ?? ""))
+      : symbols.server(file + (source.map { (scope.map { "/" + $0 } ?? "") + FileServers.part($0) } ?? ""))
     if identities[server] == nil {
       identities[server] = .some(nil)
       if let source, !source.displayName.isEmpty {
-        symbols.setDisplayName(symbols.name(source.displayName), of: server)
+        symbols.setDisplayName(symbols.name(qualified(source.displayName)), of: server)
       }
     }
     return server

@@ -65,10 +65,12 @@ public final class TraceSymbols {
   package var calendar = LogCalendar()
   /// Whether any source's events are guesses, so that every output must say so.
   package var hasGuesses = false
-  /// By the name of the oldest file of a rotated log, the others in their order.
+  /// By the name of a log's oldest file, where its numbers lead, in rising order.
   var sequels: [String: [Sequel]] = [:]
-  /// By file name, where the entries of an export are, and the file number of positions that were already located.
-  var exports: [String: (locator: any EntryLocator, locatedFile: FileID?)] = [:]
+  /// By file name, where the entries of a file are that was unwrapped or sorted.
+  var exports: [String: any EntryLocator] = [:]
+  /// By file name, the file number of positions that were already located.
+  var locatedFiles: [String: FileID] = [:]
   var spare = SpareSpellings()
 
   /// The group of an input that has only one.

@@ -13,14 +13,12 @@ package struct FollowedInput {
   private var unfinished: Set<Int> = []
   private let options: ReadingOptions
   private let symbols: TraceSymbols
-  private let aliases: ServerAliases
 
   private static let fileMaximum = 1 << 24
 
   /// - Throws: why a path cannot be opened.
   package init(paths: [String], options: ReadingOptions, symbols: TraceSymbols) throws(ReadingError) {
     (self.paths, self.options, self.symbols) = (FollowedPaths(paths, options: options), options, symbols)
-    aliases = ServerAliases(symbols: symbols)
     // One bad line must not end the watch.
     var tolerant = options
     tolerant.skipsBadLines = true
@@ -104,7 +102,7 @@ package struct FollowedInput {
 
   /// What limits the verdict so far.
   package var doubts: InputDoubts {
-    input.files.indices.reduce(into: InputDoubts()) { $0.add(input.doubts(of: $1)) }
+    input.files.indices.reduce(into: InputDoubts()) { $0.add(InputDoubts(of: $1, in: input)) }
   }
 
   /// Why the files that were named have given no event.
@@ -215,7 +213,7 @@ package struct FollowedInput {
       fail(log, ReadingError(file: log.name, kind: .unreadable(reason: reason)))
       return false
     }
-    input.open(log.open(as: format, like: probe, file: input.files.count), format, symbols, aliases)
+    input.open(log.open(as: format, like: probe, file: input.files.count), format)
     // It is not read until it is resumed.
     input.sources[input.files.count - 1].hasEnded = true
     notices.append(.opened(log.name, format: format.name))

@@ -24,31 +24,30 @@ final class JoinedFiles: LiveSource {
   /// As in a check of finished files, only server logs are joined, and only if both their names and their times agree.
   static func predecessors(among paths: [String], options: ReadingOptions) -> [String: String] {
     var predecessors: [String: String] = [:]
-    for log in Dictionary(grouping: Set(paths), by: { RotatedName($0).log }).values {
-      let order = log.sorted { (RotatedName($0).place, $0) < (RotatedName($1).place, $1) }
-      for (older, newer) in zip(order, order.dropFirst())
-      where RotatedName(older).place.isRight(before: RotatedName(newer).place)
-        && continues(older, in: newer, options)
-      {
-        predecessors[newer] = older
+    for log in Dictionary(grouping: Set(paths).sorted(), by: { RotatedName($0).log }).values
+    where log.count > 1 {
+      for sequence in FileSequence.sequences(among: logFiles(log, options)) {
+        for (older, newer) in sequence.adjoiningFiles() { predecessors[newer] = older }
       }
     }
     return predecessors
   }
 
-  private static func continues(_ older: String, in newer: String, _ options: ReadingOptions) -> Bool {
-    let opened = [older, newer].compactMap { path -> (lines: LineReader, format: InputFormat?)? in
+  private static func logFiles(_ paths: [String], _ options: ReadingOptions) -> [LogFile] {
+    let readers = paths.compactMap { path -> LineReader? in
       guard Platform.status(of: path)?.kind == .regular, let source = try? ByteSource(path: path) else {
         return nil
       }
-      let lines = options.table.lines(of: source, as: options.format)
-      return (lines, options.format ?? (try? options.table.guess(lines)))
+      return options.table.lines(of: source, as: options.format)
     }
     // A file without a line about Raft has no format of its own.
-    let formats = opened.compactMap(\.format)
-    guard opened.count == 2, let format = formats.first, formats.allSatisfy({ $0.name == format.name }),
-      [older, newer].allSatisfy({ format.joinsFile(RotatedName($0)) })
-    else { return false }
-    return RotationSeam.fits(between: opened[0].lines, and: opened[1].lines)
+    let formats = readers.compactMap { options.format ?? (try? options.table.guess($0)) }
+    guard let format = formats.first, formats.allSatisfy({ $0.name == format.name }) else { return [] }
+    return readers.enumerated().compactMap { number, lines in
+      guard let examined = lines.restoreOrder(isOfOneServer: { _ in false }), !lines.needsWholeInput else {
+        return nil
+      }
+      return format.logFile(lines, number: number, examined: examined)
+    }
   }
 }

@@ -19,6 +19,8 @@ struct NativeEventParser {
   private var part = 0
   /// The unordered parts of files, by file and by their number in this trace.
   private var parts: [FileID: [Int: FileID]] = [:]
+  /// For each original file, the highest line that an event has cited under its own number.
+  private var lastOwnLines: [FileID: UInt32] = [:]
   private var payloadText: JSONString?
   private var expectedText: JSONString?
   private var origin: SourcePosition?
@@ -47,10 +49,7 @@ struct NativeEventParser {
     try scanner.end(line)
     draft.name = try name(for: seen, line)
     draft.entries = try batch.entryBatch()
-    if let joined = joinedOrigin, let own = origin, joined.line > own.line {
-      symbols.note(TraceSymbols.Sequel(file: own.file, offset: joined.line - own.line), of: joined.file)
-      origin = joined
-    }
+    if let own = origin { origin = position(of: own) }
     describe(draft.payload, as: payloadText, line)
     describe(draft.expected, as: expectedText, line)
     origin?.context = context
@@ -64,6 +63,16 @@ struct NativeEventParser {
     } catch {
       throw missing(error.field, seen)
     }
+  }
+
+  /// The position of an event whose line is at a place, which differs if its log was joined from files or sorted.
+  private mutating func position(of place: SourcePosition) -> SourcePosition {
+    guard let joined = joinedOrigin else {
+      lastOwnLines[place.file] = max(lastOwnLines[place.file] ?? 0, place.line)
+      return place
+    }
+    symbols.note(joined, isAt: place, lastOwnLine: lastOwnLines[joined.file] ?? 0)
+    return joined
   }
 
   private mutating func part(of file: FileID) -> FileID {

@@ -4,8 +4,14 @@ package struct InputDoubts: Sendable {
   package private(set) var unread: [(file: String, lines: UnreadElectionLines)] = []
   /// The traces whose events may not be in the order in which they happened.
   package private(set) var unorderedFiles: [String] = []
+  /// The labels of the clusters that were kept apart, if there are several.
+  package private(set) var separateScopes: [String] = []
+  /// The places in server logs at which the order is in doubt, by the number of each log's first file.
+  private var placesOfLogs: [Int: [OrderDoubts.Place]] = [:]
 
   package init() {}
+
+  package var places: [OrderDoubts.Place] { placesOfLogs.sorted { $0.key < $1.key }.flatMap(\.value) }
 
   /// Adds the doubts about other files, and replaces those about a file that has grown.
   package mutating func add(_ other: InputDoubts) {
@@ -14,24 +20,27 @@ package struct InputDoubts: Sendable {
       unread.append(entry)
     }
     unorderedFiles += other.unorderedFiles.filter { !unorderedFiles.contains($0) }
+    if !other.separateScopes.isEmpty { separateScopes = other.separateScopes }
+    placesOfLogs.merge(other.placesOfLogs) { $1 }
   }
 
-  fileprivate init(file: String, unread: UnreadElectionLines, isUnordered: Bool) {
-    if unread.count > 0 { self.unread = [(file, unread)] }
-    if isUnordered { unorderedFiles = [file] }
-  }
-}
-
-extension TraceInput {
   /// The doubts about a file that has been read.
-  func doubts(of number: Int) -> InputDoubts {
-    let (file, source) = (files[number], sources[number])
+  init(of number: Int, in input: TraceInput) {
+    let (file, source) = (input.files[number], input.sources[number])
     let unwrapping = source.lines.unwrapping
     let isHistory = [InputFormat.clients, .jepsen].contains { $0.name == file.format.name }
-    // The reader of a log splits it where times and terms go back. A trace has no such protection.
-    let isUnordered =
-      file.format.mapping == nil
-      && (unwrapping.isOrderUncertain || unwrapping.hasSeveralSources && (source.wasOrdered || isHistory))
-    return InputDoubts(file: file.name, unread: file.tally.unreadElectionLines, isUnordered: isUnordered)
+    if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
+    separateScopes = input.aliases.separateScopes
+    guard let mapping = file.format.mapping else {
+      if unwrapping.isOrderUncertain || unwrapping.hasSeveralSources && (source.wasOrdered || isHistory) {
+        unorderedFiles = [file.name]
+      }
+      return
+    }
+    let isWhole = input.options.overriding(mapping.dialect).coverage == .whole
+    let places = file.tally.orderDoubts.places.filter {
+      isWhole || $0.cause == .progressGoesBack || $0.cause == .timeGoesBack
+    }
+    if !places.isEmpty { placesOfLogs[source.head ?? number] = places }
   }
 }

@@ -26,8 +26,9 @@ public struct TraceInput {
   var sources: [Source] = []
   /// The files that have more to give, except one that is being read.
   var queue = FileQueue()
-  private let options: ReadingOptions
+  let options: ReadingOptions
   let symbols: TraceSymbols
+  let aliases: ServerAliases
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
   private var sourceCount = 0
 
@@ -42,7 +43,7 @@ public struct TraceInput {
     var wasOrdered = false
     /// The lines of a trace that could not be parsed and are about elections.
     var unread = UnreadElectionLines()
-    /// The file that follows this one in a rotated log, by their names.
+    /// The file that follows this one in a log of several files.
     var successor: Int?
     var awaitsPredecessor = false
     /// The oldest of the files that this one goes on from.
@@ -85,7 +86,7 @@ public struct TraceInput {
     self.options = options
     self.symbols = symbols
     let (format, table) = (options.format, options.table)
-    let aliases = ServerAliases(symbols: symbols)
+    aliases = ServerAliases(symbols: symbols)
     let readers = sources.map { table.lines(of: $0, as: format) }
     var guesses = readers.map { lines in
       Result { () throws(ReadingError) in
@@ -106,13 +107,13 @@ public struct TraceInput {
       // One program's logs call its servers by the same names only if all are read by one mapping.
       case .success(.mapped(let builtIn)) where !table.isOwn(.mapped(builtIn)):
         let isOwn = own?.hasLines(in: prefix) ?? false
-        open(lines, .mapped(isOwn ? own ?? builtIn : builtIn), symbols, aliases)
-      case .success(let format): open(lines, format, symbols, aliases)
+        open(lines, .mapped(isOwn ? own ?? builtIn : builtIn))
+      case .success(let format): open(lines, format)
       case .failure(let refusal):
         if let mapping = logs[RotatedName(lines.name).log] {
-          open(lines, .mapped(mapping), symbols, aliases)
+          open(lines, .mapped(mapping))
         } else if let mapping, mapping.hasLines(in: prefix) {
-          open(lines, .mapped(mapping), symbols, aliases)
+          open(lines, .mapped(mapping))
         } else {
           refusals.append(refusal)
         }
@@ -123,7 +124,7 @@ public struct TraceInput {
     for file in files where !options.skipsBadLines {
       if case .etcdWAL = file.format { try EtcdWALReader.verifyCompletedSegment(at: file.name) }
     }
-    linkRotatedFiles()
+    linkLogFiles()
     for file in files.indices where !self.sources[file].awaitsPredecessor {
       queue.add(file, at: RaftProgress())
     }
@@ -133,6 +134,7 @@ public struct TraceInput {
   init(fileMaximum: Int, options: ReadingOptions, symbols: TraceSymbols) {
     self.options = options
     self.symbols = symbols
+    aliases = ServerAliases(symbols: symbols)
     sourceCount = fileMaximum
   }
 
@@ -155,9 +157,7 @@ public struct TraceInput {
     return only
   }
 
-  mutating func open(
-    _ lines: LineReader, _ format: InputFormat, _ symbols: TraceSymbols, _ aliases: ServerAliases
-  ) {
+  mutating func open(_ lines: LineReader, _ format: InputFormat) {
     files.append(File(name: lines.name, format: format))
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
@@ -259,7 +259,7 @@ public struct TraceInput {
     files[next].tally.unreadElectionLines.add(sources[next].lines.unwrapping.unread)
     files[next].tally.unreadElectionLines.add(sources[next].unread)
     if batch.dialect.isOrdered { sources[next].wasOrdered = true }
-    if sources[next].hasEnded { batch.doubts = doubts(of: next) }
+    if sources[next].hasEnded { batch.doubts = InputDoubts(of: next, in: self) }
     for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {
       batch.notes.append((batch.source, .unreadElection(location: "\(name):\(lines.firstLine)")))
     }

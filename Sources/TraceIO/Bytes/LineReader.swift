@@ -130,9 +130,9 @@ public final class LineReader {
     return Array(buffer[unread].prefix(count))
   }
 
-  /// A reader of the lines that format detection examines, with their origins; this reader does not move.
-  package func preview() -> LineReader {
-    let text = prefix(Self.probeLength)
+  /// A reader of the first lines with their origins, by default those that format detection examines; this reader does not move.
+  package func preview(length: Int = probeLength) -> LineReader {
+    let text = prefix(length)
     let copy = LineReader(continuing: self)
     (copy.buffer, copy.unread) = (text, text.indices)
     (copy.sourceHasEnded, copy.failure) = (true, nil)
@@ -174,14 +174,9 @@ public final class LineReader {
   /// All of them are held in memory; throws `inputTooLong` past a maximum, and what the source throws.
   public func turnRound(lengthMaximum: Int) throws(ReadingError) {
     precondition(number == 0, "the lines are reversed before they are read")
-    var failure: ReadingError?
-    insertStage { lines in
-      let reversed = OrderedEntries(
-        LineEntries(lines), plan: .reverse(lengthMaximum: lengthMaximum), name: name, unwrapping: unwrapping)
-      do throws(ReadingError) { try reversed.prepare() } catch { failure = error }
-      return reversed
+    if let refusal = insertOrder(.reverse(lengthMaximum: lengthMaximum), isOfOneServer: { _ in false }) {
+      throw refusal
     }
-    if let failure { throw failure }
   }
 
   /// Makes the entries of a stage the lines of this reader; the stage reads what this reader would have read.

@@ -12,6 +12,8 @@ package enum LinePrefix: CaseIterable {
   case labels
   /// `--timestamps` of Docker and kubectl, and Grafana's text download: `2026-01-05T10:00:01.100000000Z `.
   case timestamp
+  /// `grep` and `zgrep` on several files, with or without line numbers: `etcd.log.1:` and `etcd.log.1:57:`.
+  case fileName
 
   /// What a prefix says.
   package struct Match {
@@ -39,6 +41,7 @@ package enum LinePrefix: CaseIterable {
     case .compose: Self.compose(line)
     case .labels: Self.labels(line)
     case .timestamp: Self.timestamp(line)
+    case .fileName: Self.fileName(line)
     }
   }
 
@@ -51,6 +54,23 @@ package enum LinePrefix: CaseIterable {
       return nil
     }
     return Match(end: min(time.end + 1, line.count), time: time.nanoseconds)
+  }
+
+  private static func fileName(_ line: Span<UInt8>) -> Match? {
+    let name = endOfName(line, from: 0)
+    guard line.byte(name).is(":"), isSourceName(line.extracting(first: name)), Timestamp.read(line) == nil
+    else {
+      return nil
+    }
+    // A time of day after the name also has digits and a colon.
+    let number = line.skipping(from: name + 1, while: \.isDecimalDigit)
+    let isNumbered =
+      number > name + 1 && line.byte(number).is(":")
+      && (Timestamp.read(line, at: name + 1) == nil
+        || Timestamp.read(line, at: number + 1)?.hasSeconds == true)
+    return Match(
+      end: (isNumbered ? number : name) + 1,
+      source: LineSource(name: line.extracting(first: name).array, kind: .collector))
   }
 
   private static func containerRuntime(_ line: Span<UInt8>) -> Match? {

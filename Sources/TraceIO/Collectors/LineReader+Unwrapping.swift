@@ -19,6 +19,7 @@ extension LineReader {
     mayUnwrap = false
     unwrapping.removesColours = earlier.removesColours
     for wrapper in earlier.wrappers { remove(wrapper) }
+    if earlier.renumbers { for stage in earlier.orderStages { stage(self) } }
   }
 
   /// Whether any wrapper is being removed.

@@ -11,6 +11,17 @@ package final class Unwrapping: EntryLocator {
   var wrappers: [Wrapper] = []
   /// Whether the lines are delivered from the file's last to its first.
   package internal(set) var isReversed = false
+  /// Whether some lines were reversed before all got new numbers.
+  var hasReversedLines = false
+  /// Whether pieces of a log were moved to their place or given one name.
+  package internal(set) var hasJoinedPieces = false
+  /// The numbers of the lines that only timestamps have placed after the line before them.
+  var seams: [Int] = []
+  /// The number of lines that were dropped because overlapping pieces repeat them.
+  package internal(set) var copyCount = 0
+  /// Whether the order of the program's own lines was examined, and the stages that restore it in another reader of the file.
+  var wasExamined = false
+  var orderStages: [(LineReader) -> Void] = []
   /// Whether the timestamps of an export did not determine the order of a source's lines.
   package internal(set) var isOrderUncertain = false
   /// Whether the lines of a trace came from several sources, whose order among each other is unknown.
@@ -28,9 +39,9 @@ package final class Unwrapping: EntryLocator {
   /// For each time that entries were sorted, the former number of each.
   private var formerNumbers: [[UInt32]] = []
 
-  /// Whether each line of the file shows a program's whole line as it was printed, after a prefix.
+  /// Whether each line of the file shows a program's whole line as it was printed, after a prefix and in its place.
   package var keepsLines: Bool {
-    !hasJoinedLines && wrappers.allSatisfy { if case .prefix = $0 { true } else { false } }
+    !hasJoinedLines && !renumbers && wrappers.allSatisfy { if case .prefix = $0 { true } else { false } }
   }
 
   package var renumbers: Bool { !sharedLines.isEmpty || !formerNumbers.isEmpty }
@@ -51,6 +62,12 @@ package final class Unwrapping: EntryLocator {
   func noteSorted(_ numbers: [UInt32]) {
     formerNumbers.append(numbers)
     isReversed = false
+  }
+
+  /// The next number after `noteSorted`, for an entry that had another.
+  func number(replacing former: Int) -> Int {
+    formerNumbers[formerNumbers.count - 1].append(UInt32(clamping: former))
+    return formerNumbers[formerNumbers.count - 1].count
   }
 
   package func place(of number: UInt32) -> (line: UInt32, entry: UInt32) {
@@ -76,7 +93,7 @@ package final class Unwrapping: EntryLocator {
 
   /// The error with the line of the file in place of an entry's number.
   package func located(_ error: ReadingError) -> ReadingError {
-    guard !wrappers.isEmpty, let number = error.line else { return error }
+    guard !wrappers.isEmpty || renumbers, let number = error.line else { return error }
     // A column would count the bytes of the unwrapped text.
     return ReadingError(file: error.file, line: line(of: number), kind: error.kind)
   }

@@ -24,7 +24,7 @@ enum Wrapper {
     // A pipe must not be read further than format detection reads it anyway.
     let count = isPerLine ? input.prefix(LineReader.probeLength).count { $0 == 0x0a } : .max
     let ordered = OrderedEntries(
-      records(of: input, unwrapping), plan: .examine(count: count, isSearchResult: isSearchResult),
+      records(of: input, unwrapping), task: .examine(count: count, isSearchResult ? .search : .collector),
       name: input.name, unwrapping: unwrapping)
     return JoinedEntries(ordered, lengthMaximum: input.lineLengthMaximum, unwrapping: unwrapping)
   }

@@ -123,6 +123,10 @@ package struct WrapperDetector {
     case .journal:
       let spelling = JournalEntries.timestamp(of: line)?.spelling
       return match.origin.source?.process.isEmpty == false || spelling == .syslog || spelling == .monthFirst
+    case .fileName:
+      // A source file and a line, as in `raft.go:741:`, are part of the program's own line.
+      guard let name = match.origin.source?.name, !line.byte(match.end).isWhiteSpace else { return false }
+      return RotatedName.isOfLog(String(decoding: name, as: UTF8.self))
     case .timestamp:
       let hasNanoseconds = match.end == 31 && line.matches("Z ", at: 29)
       return hasNanoseconds || JSONEntry.isWholeLine(line.extracting(match.end..<line.count))

@@ -51,6 +51,12 @@ public struct ReadingTally: Hashable, Sendable {
   /// The tests that the input reports.
   package var tests = TesterOutput()
   package var unreadSteps = UnreadSteps()
+  /// The places at which the order of a server's lines is in doubt, in this file and those that it continues.
+  package var orderDoubts = OrderDoubts()
+  /// The lines that repeat those of an earlier file or piece of the log, and count once.
+  package var repeatedLines = 0
+  /// The lines about Raft that were skipped because an earlier file covers their period, although it does not have them.
+  package var linesOnlyInCopy = 0
 
   package static let assumedStartMaximum = 20
 

@@ -10,6 +10,8 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case unparsed
     /// The message is known, but the text around it is not.
     case unknownFormat
+    /// The line is in one of two overlapping copies of a log, and the other copy was read for that period.
+    case onlyInCopy
     /// A converted trace records that its input had such lines.
     case lostInConversion
   }

@@ -68,6 +68,9 @@ public struct ReportJSON {
     writePossibleLosses(to: &writer)
     writeSetbacks(to: &writer)
     writeSecondVotes(to: &writer)
+    if case let remarks = ReadingRemark.all(report, context, sentences), !remarks.isEmpty {
+      writer.objects("readingRemarks", remarks) { $1.write(to: &$0, context.symbols) }
+    }
   }
 
   /// Tells which identity each name stands for, where a trace has both.

@@ -33,36 +33,12 @@ extension ReportText {
           TextSpan("the input ends without a newline, so a value may be truncated"),
         ], indent: 2, hanging: 4)
     }
-    // What was on a disk cannot be joined with anything.
-    let logCount = context.inputs.count { !InputFormat.ofDisks.map(\.name).contains($0.format) }
-    if !report.serversInSeveralFiles.isEmpty,
-      logCount == context.inputs.count || logCount > report.servers.count
-    {
-      let names = report.serversInSeveralFiles.map { sentences.name($0) }
+    if case let count = context.inputs.reduce(0, { $0 + $1.tally.repeatedLines }), count > 0 {
       page.flow(
-        [
-          TextSpan("\(Numerals.list(names, "and")): lines in several files.", .undecided),
-          TextSpan(
-            "The order of the files is unknown. Concatenate each server's files, oldest first, to check across them."
-          ),
-        ], indent: 2, hanging: 4)
+        [TextSpan("\(Numerals.count(count, "line")) in overlapping copies of a log counted once")], indent: 2)
     }
-    if !report.doubtfulServers.isEmpty {
-      let names = report.doubtfulServers.map { sentences.name($0) }
-      page.flow(
-        [
-          TextSpan("\(Numerals.list(names, "and")): not checked.", .undecided),
-          TextSpan("Several servers used the same name, perhaps because an address was reassigned."),
-        ], indent: 2, hanging: 4)
-    }
-    if !report.serversInParts.isEmpty {
-      let names = report.serversInParts.map { sentences.name($0) }
-      page.flow(
-        [
-          TextSpan("\(Numerals.list(names, "and")): lines out of order.", .undecided),
-          TextSpan(
-            "Both timestamps and terms go backwards. Events before and after that point are not compared."),
-        ], indent: 2, hanging: 4)
+    for remark in ReadingRemark.all(report, context, sentences) {
+      page.flow([TextSpan(remark.summary, .undecided), TextSpan(remark.advice)], indent: 2, hanging: 4)
     }
     writeSetbacks(to: &page)
     if rest > 0, tally.badLines > 0 {

@@ -5,7 +5,9 @@ extension ReportText {
   /// Says that nothing was found, and how far that reaches.
   func writeConformity(to page: inout TextPage) {
     let cut = context.unfinishedCount
-    let extent = cut > 0 ? "in the part that was read " : ""
+    let extent =
+      cut > 0
+      ? "in the part that was read " : report.serversInParts.isEmpty ? "" : "where the order is known "
     let exception = DeviationSentences.summary(of: report).map { ", apart from \($0)" } ?? ""
     page.flow(
       [

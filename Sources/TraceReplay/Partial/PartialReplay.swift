@@ -10,9 +10,13 @@ package struct PartialReplay {
   private var servers: [PartialServer] = []
   private var summary = PartialReplayResult()
   private var facts = 0
-  private var refuted = Rejections()
+  /// The rejected lines of each input that was whole when they were read, and those of all other inputs.
+  private var refuted: [Int: Rejections] = [:]
   private var unexplained = Rejections()
   private var deviations = DeviationTally()
+  private var hasRejectedWholeInput = false
+  /// The servers whose input turned out not to be whole after a line was rejected.
+  private var serversWithMissingLines: Set<ServerID> = []
   /// The inputs with a line that could not be read, which are not whole whatever their dialect says.
   private var inputsWithGaps: Set<Int> = []
 
@@ -36,7 +40,7 @@ package struct PartialReplay {
     var check = LineCheck(
       symbols: symbols, divergences: dialect.divergences, isWhole: isWhole(dialect, input))
     servers[slot].replay(event, &check)
-    record(check, event)
+    record(check, event, dialect, input)
   }
 
   /// Takes in a diagnostic that shows no state.
@@ -53,7 +57,7 @@ package struct PartialReplay {
     var check = LineCheck(
       symbols: symbols, divergences: dialect.divergences, isWhole: isWhole(dialect, input))
     let term = servers[slot].answerLastRequest(of: candidate, event, &check)
-    record(check, event)
+    record(check, event, dialect, input)
     guard let term, check.isWhole else { return nil }
     var vote = event
     vote.kind = .voteDecided(
@@ -68,14 +72,17 @@ package struct PartialReplay {
     guard summary.events > 0 else { return complete }
     var (conformance, partial) = (complete, summary)
     (partial.unexplained, partial.unexplainedCount) = unexplained.ofDistinctServers(symbols)
-    let (refutations, count) = refuted.ofDistinctServers(symbols)
+    let ofAllInputs = refuted.sorted { $0.key < $1.key }.reduce(into: Rejections()) { $0.add($1.value) }
+    let (refutations, count) = ofAllInputs.ofDistinctServers(symbols)
     conformance.partial = partial
     conformance.replayedEvents += summary.events
     conformance.facts += facts
     conformance.refutations = Array(
       (conformance.refutations + refutations).prefix(ConformanceResult.refutationMaximum))
     conformance.refutationCount += count
-    conformance.deviations += deviations.deviations(excluding: symbols.isDoubtful)
+    conformance.deviations += deviations.deviations {
+      symbols.isDoubtful($0) || serversWithMissingLines.contains($0)
+    }
     conformance.status =
       conformance.refutationCount > 0
       ? .violates : conformance.facts > 0 && partial.unexplainedCount == 0 ? .conforms : .inconclusive
@@ -86,8 +93,16 @@ package struct PartialReplay {
     dialect.coverage == .whole && !inputsWithGaps.contains(input)
   }
 
-  private mutating func record(_ check: LineCheck, _ event: TraceEvent) {
+  private mutating func record(
+    _ check: LineCheck, _ event: TraceEvent, _ dialect: SourceDialect, _ input: Int
+  ) {
     facts += check.facts
+    // A reader may learn late that lines are missing or out of order, which also explains the earlier rejections.
+    if dialect.coverage == .partial, hasRejectedWholeInput {
+      if let earlier = refuted.removeValue(forKey: input) { unexplained.add(earlier) }
+      serversWithMissingLines.insert(event.server)
+    }
+    if check.isWhole, check.rejection != nil || !check.deviations.isEmpty { hasRejectedWholeInput = true }
     for var deviation in check.deviations {
       // The dialect parameters apply to complete traces only.
       deviation.nearMiss.dialectParameter = nil
@@ -95,7 +110,11 @@ package struct PartialReplay {
     }
     guard let rejection = check.rejection else { return }
     let refutation = Self.refutation(rejection, of: event)
-    if check.isWhole { refuted.add(refutation) } else { unexplained.add(refutation) }
+    if check.isWhole {
+      refuted[input, default: Rejections()].add(refutation)
+    } else {
+      unexplained.add(refutation)
+    }
   }
 
   private static func refutation(_ rejection: LineCheck.Rejection, of event: TraceEvent) -> Refutation {
@@ -109,22 +128,51 @@ package struct PartialReplay {
 
 /// The first rejected lines, and the number of all.
 private struct Rejections {
+  /// The servers on whose identity a rejection rests.
+  private struct Subjects: Hashable {
+    let server: ServerID
+    /// Two servers that the failed requirement took for different ones.
+    var distinct: [ServerID] = []
+
+    init(_ refutation: Refutation) {
+      server = refutation.server
+      if case .server(let expected?)? = refutation.nearMisses.first?.expected,
+        case .server(let found?)? = refutation.nearMisses.first?.found
+      {
+        distinct = [expected, found]
+      }
+    }
+
+    /// False if the server's name was also another's, or if the two servers may be one.
+    ///
+    /// A server's ID may appear after the rejected line, or never, if only its file names it.
+    func areCertain(_ symbols: TraceSymbols) -> Bool {
+      !symbols.isDoubtful(server) && Set(distinct.map(symbols.canonical)).count == distinct.count
+        && !distinct.contains(where: symbols.isNamedByFile)
+    }
+  }
+
   private var first: [Refutation] = []
-  private var counts: [ServerID: Int] = [:]
+  private var counts: [Subjects: Int] = [:]
   private var lastPosition: SourcePosition?
 
   mutating func add(_ refutation: Refutation) {
     guard refutation.position != lastPosition else { return }
     lastPosition = refutation.position
-    counts[refutation.server, default: 0] += 1
+    counts[Subjects(refutation), default: 0] += 1
     if first.count < ConformanceResult.refutationMaximum { first.append(refutation) }
   }
 
-  /// Omits the servers whose name was also used by another server, because their lines may be mixed.
+  mutating func add(_ other: Rejections) {
+    first += other.first.prefix(ConformanceResult.refutationMaximum - first.count)
+    counts.merge(other.counts, uniquingKeysWith: +)
+  }
+
+  /// Omits the rejections that rest on an identity which is not certain at the end of the input.
   func ofDistinctServers(_ symbols: TraceSymbols) -> (first: [Refutation], count: Int) {
     (
-      first.filter { !symbols.isDoubtful($0.server) },
-      counts.reduce(0) { symbols.isDoubtful($1.key) ? $0 : $0 + $1.value }
+      first.filter { Subjects($0).areCertain(symbols) },
+      counts.reduce(0) { $1.key.areCertain(symbols) ? $0 + $1.value : $0 }
     )
   }
 }

@@ -152,7 +152,9 @@ extension PartialServer {
 
   private mutating func checkQuorum(_ shown: Statement, _ event: TraceEvent, _ check: inout LineCheck) {
     guard let election, election.logged.contains(.voteResponse), election.value == event.termAfter,
-      let configuration, configuration.logged.contains(.configuration)
+      let configuration, configuration.logged.contains(.configuration),
+      // The candidate's own vote cannot be found among the voters if only its file names it.
+      !check.symbols.isNamedByFile(event.server)
     else { return }
     check.facts += 1
     let (symbols, server) = (check.symbols, event.server)

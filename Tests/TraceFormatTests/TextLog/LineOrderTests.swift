@@ -17,6 +17,12 @@ import Testing
     return events.map { ($0.observation.currentTerm.value?.rawValue, $0.position.line) }
   }
 
+  private static func isReversed(_ text: String) -> Bool {
+    let lines = LineReader(ByteSource(bytes: Array(text.utf8)))
+    lines.restoreOrder { _ in true }
+    return lines.unwrapping.isReversed
+  }
+
   @Test("A log that begins with its newest line is read from its end, with the numbers that its lines have")
   func newestFirst() throws {
     let read = try Self.terms(Self.lines.reversed())
@@ -29,7 +35,7 @@ import Testing
     var lines = Self.lines
     lines.swapAt(1, 2)
     #expect(try Self.terms(lines).map(\.line) == [1, 2, 3, 4, 5, 6])
-    #expect(!LineOrder.isNewestFirst(Array("no time\nnone here\nnor here\n".utf8)))
+    #expect(!Self.isReversed("no time\nnone here\nnor here\n"))
   }
 
   @Test("In a short excerpt one fall tells, where no time rises")
@@ -42,7 +48,7 @@ import Testing
   @Test("A date without a year is not earlier than a full date")
   func mixedDates() {
     let text = "2031-03-07T10:00:10Z a\n2031-03-07T10:00:10Z b\nI0307 10:00:13.200000 c\n"
-    #expect(!LineOrder.isNewestFirst(Array(text.utf8)))
+    #expect(!Self.isReversed(text))
   }
 
   @Test("Nanoseconds since 1970 are times too")
@@ -50,7 +56,7 @@ import Testing
     let lines = (0..<6).map {
       "LIBRAFT   17954173698\(40_716_696 - $0 * 1000) src/election.c:280 vote granted"
     }
-    #expect(LineOrder.isNewestFirst(Array(lines.joined(separator: "\n").utf8)))
-    #expect(!LineOrder.isNewestFirst(Array(lines.reversed().joined(separator: "\n").utf8)))
+    #expect(Self.isReversed(lines.joined(separator: "\n")))
+    #expect(!Self.isReversed(lines.reversed().joined(separator: "\n")))
   }
 }

@@ -52,8 +52,8 @@ struct EtcdWALInterpreter {
   /// The empty log of a member, in the group of its cluster.
   func emptyLog(of node: UInt64, in cluster: UInt64?) -> DurableLog {
     let server = server(node)
-    if let cluster { names.clusters.put(server, into: symbols.name(String(cluster, radix: 16))) }
-    return DurableLog(server: server, group: names.clusters.group(of: server, symbols))
+    if let cluster { names.put(server, into: symbols.name(String(cluster, radix: 16))) }
+    return DurableLog(server: server, group: names.group(nil, of: server))
   }
 
   private func report(_ change: EtcdMemberChange, at index: LogIndex) -> TroubleReport {

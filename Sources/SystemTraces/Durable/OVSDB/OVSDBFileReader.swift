@@ -89,8 +89,8 @@ public struct OVSDBFileReader: TraceReader {
       guard let server = record.server else {
         throw fault(line, "no server_id", "this field in the first record")
       }
-      if let cluster = record.cluster { names.clusters.put(server, into: cluster) }
-      let group = names.clusters.group(of: server, symbols)
+      if let cluster = record.cluster { names.put(server, into: cluster) }
+      let group = names.group(nil, of: server)
       begin(DurableLog(server: server, group: group), record, position, &events)
     } else {
       tell(record, position, &events)

@@ -9,7 +9,7 @@ extension FirstScreen {
       VisibleText.keepingEnd(of: rows.places.name($0), width: whole.options.width / 2)
     }
     if let explanation { page.flow([TextSpan(explanation, .undecided)], indent: 2, hanging: 4, maximum: 4) }
-    let remarks = unreadFiles + skippedLines + uncheckedServers
+    let remarks = unreadFiles + skippedLines + readingRemarks
     let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
     for remark in shown { page.flow([TextSpan(remark, .undecided)], indent: 2, hanging: 4, maximum: 2) }
     guard shown.count < remarks.count else { return }
@@ -29,7 +29,8 @@ extension FirstScreen {
       case (true, false): return "\(shortName(input)): \(bad), and reading stopped early."
       case (false, false): return "\(shortName(input)): reading stopped early."
       case (false, true):
-        return input.tally.events == 0 && !context.hasOnlyTestResults(report)
+        let isSequel = context.symbols.isSequel(context.symbols.file(input.file))
+        return input.tally.events == 0 && !context.hasOnlyTestResults(report) && !isSequel
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }
@@ -50,15 +51,11 @@ extension FirstScreen {
     ].filter { $0.0 > 0 }.map { "Skipped \(Numerals.count($0, "line")) \($1): \($2)." }
   }
 
-  private var uncheckedServers: [String] {
-    // The files of a data directory cannot be concatenated with a log.
-    let logCount = context.inputs.count { !InputFormat.ofDisks.map(\.name).contains($0.format) }
-    let areLogs = logCount == context.inputs.count || logCount > report.servers.count
-    return [
-      (areLogs ? report.serversInSeveralFiles : [], "lines are in several files, whose order is unknown"),
-      (report.doubtfulServers, "not checked, because several servers used the same name"),
-      (report.serversInParts, "lines are out of order; both timestamps and terms go backwards"),
-    ].filter { !$0.0.isEmpty }.map { "\(sentences.names($0)): \($1)." }
+  private var readingRemarks: [String] {
+    ReadingRemark.all(report, context, sentences).filter {
+      report.verdict != .violates || !$0.limitsConformity
+    }
+    .map(\.summary)
   }
 
   /// Repeats a failure that the input reports itself, and says how the check relates to it.

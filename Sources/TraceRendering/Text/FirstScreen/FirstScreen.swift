@@ -72,7 +72,9 @@ struct FirstScreen {
     switch report.verdict {
     case .violates: return page.flow([TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading)])
     case .conforms:
-      let extent = context.unfinishedCount == 0 ? "" : " in the part that was read"
+      let extent =
+        context.unfinishedCount > 0
+        ? " in the part that was read" : report.serversInParts.isEmpty ? "" : " where the order is known"
       let count = report.properties.count
       let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
       let scope = report.isRestricted && count > 0 ? "no violation of \(chosen)" : "no safety violation"

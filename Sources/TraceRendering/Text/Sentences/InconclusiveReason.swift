@@ -55,6 +55,12 @@ package struct InconclusiveReason {
         detail:
           "does not determine the order of its events, and a violation appears in the order that was tried. "
           + "Export the oldest line first, or check the original files.")
+    case .timeGoesBack(let file, let line):
+      self.init(
+        "unknownOrder", "the order of some events is unknown", at: Place(file: file, line: line),
+        detail:
+          "has an earlier time than the line before it, and a violation appears only if the file's order is right. "
+          + "Pass the log's files separately, as the server wrote them.")
     }
   }
 
@@ -98,6 +104,8 @@ package struct InconclusiveReason {
         + "Pass one file per server, or keep the pod or host name on each line."
     case .truncated: "may be truncated. Pass the whole log, including its final newline."
     case .unparsed: "is malformed. Repair the line, or copy the log again."
+    case .onlyInCopy:
+      "is missing from another copy of the log, which was read for that period. Check each copy by itself."
     case .lostInConversion:
       "records that the conversion could not read such lines. Check the original logs to see why."
     case .unknownFormat:

@@ -7,6 +7,20 @@ extension LineMatcher {
       || mapping.rules[rule].isStart
   }
 
+  /// The source that is named outside the program's own line, which begins at `start`.
+  func outerSource(of whole: Span<UInt8>, before start: Int, _ outcome: Outcome, _ origin: LineOrigin)
+    -> LineSource?
+  {
+    if start == 0, let source = LineEnvelope.source(of: whole, before: endOfIgnoredStart(outcome, whole)),
+      source.kind == .collector
+    {
+      return source
+    }
+    let own = LineEnvelope.source(of: whole, before: start) ?? LineEnvelope.column(behind: whole)
+    // Words inside a wrapper that names the source are the program's own.
+    return own?.kind == .collector ? own : origin.source ?? own
+  }
+
   /// The program or the host that the line's prefix names; nil where it has no hole for them, or nothing stands there.
   func source(of outcome: Outcome, in line: Span<UInt8>) -> [UInt8]? {
     guard let shape = outcome.shape, mapping.shapes[shape].layout == .text else { return nil }

@@ -13,7 +13,7 @@ struct UnloggedRestarts {
   }
 
   /// Takes note of a line; returns whether it may be the first of a new life, and does not say so.
-  mutating func isFirst(_ progress: FileParts.Progress, of owner: LineOwner) -> Bool {
+  mutating func isFirst(_ progress: OrderWatch.Progress, of owner: LineOwner) -> Bool {
     var known = reached[owner] ?? (0, 0)
     let hasFallen = progress.term == 0 && known.term > 0 || progress.commitIndex ?? .max < min(known.index, 2)
     if hasFallen || progress.isStart { known = (0, 0) }

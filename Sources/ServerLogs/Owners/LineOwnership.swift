@@ -1,0 +1,341 @@
+/// The owner stage: assigns each line of a log to a cluster, a server and a process.
+///
+/// A line that names no server belongs to the only server that its source has shown. It waits if it comes from a new process that
+/// has not given its name yet, and belongs to nobody if its source has shown several servers. The stage never guesses.
+struct LineOwnership {
+  /// Whose a line is.
+  enum Answer {
+    case server(ServerID)
+    /// A later line may name the server; the line then comes back as a `Release`.
+    case waiting
+    case nobody
+  }
+
+  /// What a line has revealed about earlier lines; the reader acts on it before it goes on.
+  enum Release {
+    /// A line that waited belongs to a server.
+    case line(WaitingLines.Line, ServerID)
+    /// Only the start that a line shows is given to a server, and not the state that it shows.
+    case start(WaitingLines.Line, ServerID)
+    case dropped(WaitingLines.Line)
+    /// A process began that could be any server's.
+    case unknownStart
+    /// The lines that follow are from a server's next process.
+    case newProcess(ServerID)
+    /// The server that was named after the file has given its own name.
+    case identified(ServerID, as: ServerID)
+  }
+
+  /// The aliases of the latest line's cluster.
+  private(set) var names: ServerAliases
+  /// What the reader has not yet taken.
+  var releases: [Release] = []
+  /// What is known about the latest line's source.
+  private(set) var whose = SourceOwner()
+  private(set) var sources = LineSources()
+  /// The file or server that the latest heading of a paste names.
+  private(set) var heading: LineSource?
+  /// Whether a collector's wrapper was removed from the lines.
+  var isExport = false
+  var processes: ProcessTracker
+
+  private let mapping: LogMapping
+  private let symbols: TraceSymbols
+  private let allNames: ServerAliases
+  private let fileName: String
+  private let file: FileID
+  /// The namespace in the file's path.
+  let scopeOfFile: [UInt8]
+  /// The scope for which `names` is final.
+  private var settledScope: [UInt8]?
+  private var clusters = SuccessiveClusters()
+  /// The groups that other names mean at this place of the file; a name may pass from one group to the next.
+  private var groupAliases: [GroupID: GroupID] = [:]
+
+  init(ofFile fileName: String, mapping: LogMapping, names: ServerAliases) {
+    (self.fileName, self.mapping, self.names, allNames, symbols) = (
+      fileName, mapping, names, names, names.symbols
+    )
+    file = symbols.file(fileName)
+    scopeOfFile = Array((FileServers.namespace(of: fileName) ?? "").utf8)
+    processes = ProcessTracker(mapping)
+    if mapping.fileIsOfOneServer { names.addFile(fileName) }
+  }
+
+  /// Takes in what the first lines of the file show together.
+  mutating func expect(_ survey: OwnerSurvey) {
+    if survey.hasSeveralSources { sources.expectsSeveral = true }
+    if survey.isMerge { whose.subject.showSeveral() }
+  }
+
+  /// Takes in a line that names the file or the server of the lines after it; false for any other line.
+  mutating func enterHeading(_ line: Span<UInt8>) -> Bool {
+    if let named = LineEnvelope.heading(line) {
+      heading = named
+    } else if let named = LineEnvelope.serverInComment(line) {
+      (heading, sources.expectsSeveral) = (named, true)
+    } else {
+      return false
+    }
+    return true
+  }
+
+  /// Begins a line.
+  ///
+  /// - Parameters:
+  ///   - outer: the source that is named outside the program's own line.
+  ///   - program: the program or host that the line's own prefix names.
+  ///   - begins: whether a process begins with the line; nil if it follows no rule.
+  mutating func enter(_ outer: LineSource?, _ origin: LineOrigin, program: [UInt8]?, begins: Bool?) {
+    var source = outer
+    if let program, outer?.program.isEmpty ?? true {
+      source = source ?? LineSource(name: [], kind: .collector)
+      source?.program = program
+    }
+    if let scope = origin.source?.scope, !scope.isEmpty { source?.scope = scope }
+    sources.enter(source, begins: begins, &whose)
+    if settledScope != nil, source == nil, !sources.hasSeveral { return }
+    let scope = source.flatMap { $0.scope.isEmpty ? nil : $0.scope } ?? scopeOfFile
+    guard scope != settledScope else { return }
+    names = allNames.names(in: scope, isAboutRaft: begins != nil)
+    settledScope = begins != nil || scope.isEmpty ? scope : nil
+  }
+
+  /// Takes in a line after which all servers belong to a new cluster.
+  mutating func beginCluster(_ facts: LineFacts) {
+    processes.beginCluster()
+    clusters.begin(facts.cluster, symbols)
+  }
+
+  /// Decides whose a line is that follows a rule.
+  mutating func assign(_ facts: LineFacts, rule: Int, line: Int) -> Answer {
+    if mapping.rules[rule].beginsProcess { whose.subject.noteBeginning() }
+    let isTold = mapping.rules[rule].ownerFollows && whose.numbering.mayBeFirst(facts.sequence)
+    let isOfOther = whose.numbering.isOfOtherProcess(facts, at: line, begins: isTold)
+    if mapping.rules[rule].isStart, whose.serverOfFile != nil { whose.hasNewProcess = true }
+    let named = facts.server
+    if named == nil, !facts.isOfUnnamedServer, isTold || isOfOther || whose.waiting.isWaiting,
+      !whose.subject.isSeveral
+    {
+      wait(
+        WaitingLines.Line(facts: facts, rule: rule, number: line),
+        begins: isTold ? .told : isOfOther ? .untold : nil)
+      return .waiting
+    }
+    if isOfOther {
+      // A name in this line is not that of the process before it.
+      whose.hasNewProcess = whose.serverOfFile != nil
+      whose.waiting.endProcess()
+    }
+    guard let server = whose.waiting.isWaiting ? serverEndingWait(named) : server(named) else {
+      if mapping.rules[rule].isStart { releases.append(.unknownStart) }
+      return .nobody
+    }
+    guard named != nil || !refusesItself(server, facts, rule) else {
+      // No server refuses its own candidacy, so the file holds another server's lines too.
+      whose.subject.showSeveral()
+      return .nobody
+    }
+    return .server(server)
+  }
+
+  /// Takes in the server and the process that a line names although it follows no rule.
+  mutating func consider(other facts: LineFacts) {
+    if let life = facts.life {
+      if let server = server(facts.server) { processes.note(life, of: server) }
+    } else if let server = facts.server {
+      show(server)
+    }
+  }
+
+  /// The server and the group of a line; all names of one server give the same owner.
+  @inline(__always)
+  func owner(_ server: ServerID, _ facts: LineFacts, rule: Int) -> LineOwner {
+    let named = mapping.rules[rule].group.map { symbols.group($0) } ?? group(of: facts)
+    return LineOwner(
+      server: symbols.canonical(server), group: names.group(named ?? clusters.latest, of: server))
+  }
+
+  /// The owner that a line would have under a rule, without taking the line in.
+  mutating func expectedOwner(_ facts: LineFacts, rule: Int) -> LineOwner? {
+    (facts.server ?? serverOfNamelessLine(mayBeNew: false)).map { owner($0, facts, rule: rule) }
+  }
+
+  /// The group that a line names, by any of its names.
+  @inline(__always)
+  func group(of facts: LineFacts) -> GroupID? {
+    facts.value(of: .event(.group)).map { groupAliases[GroupID(UInt32($0))] ?? GroupID(UInt32($0)) }
+  }
+
+  /// Makes an owner that of the latest line, and returns the name that its server had on the line before if that was another.
+  mutating func formerName(of owner: LineOwner) -> ServerID? {
+    defer { whose.latest = owner }
+    guard let latest = whose.latest, latest.server != owner.server,
+      symbols.canonical(latest.server) == owner.server
+    else { return nil }
+    return latest.server
+  }
+
+  /// Remembers the other names of servers and groups that a line gives.
+  mutating func declareAliases(_ facts: LineFacts, of owner: ServerID, rule: Int) {
+    for alias in facts.members.aliases { names.declare(alias.name, as: alias.server) }
+    for title in facts.titles {
+      let value = facts.value(of: title.field).map { ServerID(UInt32(truncatingIfNeeded: $0)) }
+      guard let server = title.field == .event(.server) ? owner : value else { continue }
+      symbols.offerDisplayName(names.qualified(title.name), of: server)
+    }
+    if let other = facts.otherGroup, let group = group(of: facts) { groupAliases[other] = group }
+    for alias in facts.aliases {
+      if let value = facts.value(of: alias.field), value != FieldKind.nobody {
+        names.declare(alias.name, as: ServerID(UInt32(value)))
+      } else if alias.field == .event(.server), whose.subject.showName(alias.name, rule: rule) {
+        names.declareOwn(alias.name, as: owner)
+      }
+    }
+  }
+
+  /// Takes in an event of the latest line; false if it comes from a server that an earlier test has killed.
+  mutating func accepts(_ event: TraceEvent) -> Bool {
+    if processes.isOfKilledServer(event) { return false }
+    whose.subject.consider(event, symbols)
+    return true
+  }
+
+  /// Releases all lines that still wait, because no further line will name their server.
+  mutating func finish() {
+    releaseUnnamed()
+    releaseHarmless(whose.waiting.take())
+    releases += sources.releaseWaiting().map(Release.dropped)
+  }
+
+  private mutating func server(_ named: ServerID?) -> ServerID? {
+    guard let named else { return serverOfNamelessLine() }
+    show(named)
+    return named
+  }
+
+  /// The server of a line that names none; nil if that would be a guess.
+  ///
+  /// - Parameter mayBeNew: whether a server may be named after the file, if none has been so far.
+  private mutating func serverOfNamelessLine(mayBeNew: Bool = true) -> ServerID? {
+    if let server = whose.unnamedProcess, !whose.subject.isSeveral { return server }
+    if let server = whose.subject.server { return server }
+    guard whose.subject.isUnknown, mapping.fileIsOfOneServer else { return nil }
+    if let server = whose.serverOfFile { return server }
+    guard mayBeNew || names.isOfNode(fileName) else { return nil }
+    whose.serverOfFile = names.serverOfFile(fileName, source: namesServersBySource ? whose.source : nil)
+    return whose.serverOfFile
+  }
+
+  /// Whether the file holds the logs of several sources, so that a pod or host is a better name than the file's.
+  private var namesServersBySource: Bool { sources.hasSeveral || sources.expectsSeveral }
+
+  /// Whether the running process may be another server than the one of the file's first lines, which named none.
+  private var mayHaveNewIdentity: Bool {
+    whose.hasNewProcess && mapping.dialect.mixesClusters && !mapping.dialect.reusesIdentities
+  }
+
+  /// Takes in that a line names its own server.
+  private mutating func show(_ server: ServerID) {
+    whose.unnamedProcess = nil
+    guard whose.subject.show(server, symbols) else { return }
+    if let serverOfFile = whose.serverOfFile, !mayHaveNewIdentity {
+      names.identify(serverOfFile, as: server)
+      releases.append(.identified(serverOfFile, as: server))
+    }
+    if isExport, namesServersBySource, let source = whose.source, source.kind == .collector,
+      !source.name.isEmpty
+    {
+      symbols.offerDisplayName(names.qualified(symbols.name(source.name.span)), of: server)
+    }
+  }
+
+  /// Whether a line would be of the very server whose request for a vote it refuses.
+  private func refusesItself(_ server: ServerID, _ facts: LineFacts, _ rule: Int) -> Bool {
+    guard let candidate = facts.value(of: .event(.candidate)),
+      mapping.rules[rule].events.contains(where: { $0.name == .voteRefused || $0.name == .preVoteRefused })
+    else { return false }
+    return symbols.canonical(ServerID(UInt32(truncatingIfNeeded: candidate))) == symbols.canonical(server)
+  }
+
+  private mutating func wait(_ line: WaitingLines.Line, begins: WaitingLines.Beginning?) {
+    if begins != nil { (whose.hasNewProcess, whose.unnamedProcess) = (whose.serverOfFile != nil, nil) }
+    releases += whose.waiting.add(line, begins: begins).map(Release.dropped)
+    if whose.waiting.isFull, whose.waiting.lines.last?.number == line.number { releaseUnnamed() }
+  }
+
+  /// The server of a line that others have waited for.
+  ///
+  /// A process between two processes of one server is that server's too. Any other may be from a log that precedes this one.
+  private mutating func serverEndingWait(_ named: ServerID?) -> ServerID? {
+    let before = whose.subject.server.map(symbols.canonical)
+    guard let server = server(named) else { return nil }
+    if whose.waiting.isBroken { releases.append(.unknownStart) }
+    for process in whose.waiting.takeEarlier() {
+      if before == symbols.canonical(server) { release(process, to: server) } else { releaseEnded(process) }
+    }
+    release(whose.waiting.take(), to: server)
+    return server
+  }
+
+  /// Ends the wait for the lines that can do without a name.
+  private mutating func releaseUnnamed() {
+    for process in whose.waiting.takeEarlier() { releaseEnded(process) }
+    guard mapping.fileIsOfOneServer, !whose.waiting.lines.isEmpty else { return }
+    if whose.subject.isUnknown, !mayHaveNewIdentity, let server = serverOfNamelessLine() {
+      release(whose.waiting.take(), to: server)
+    } else if let server = server(ofUnnamed: whose.waiting.lines) {
+      whose.unnamedProcess = server
+      release(whose.waiting.take(), to: server)
+    }
+  }
+
+  /// Gives the file's server the lines that no violation can rest on: starts, timeouts and diagnostics.
+  ///
+  /// A server that fails during its start is thus shown with its error.
+  private mutating func releaseHarmless(_ lines: [WaitingLines.Line]) {
+    for line in lines where !mapping.rules[line.rule].events.isEmpty {
+      let (isStart, isHarmless) = (mapping.rules[line.rule].isStart, line.showsNoState(mapping))
+      if isStart || isHarmless, let server = serverOfNamelessLine() {
+        releases.append(isHarmless ? .line(line, server) : .start(line, server))
+      } else {
+        if isStart { releases.append(.unknownStart) }
+        releases.append(.dropped(line))
+      }
+    }
+  }
+
+  private mutating func releaseEnded(_ process: [WaitingLines.Line]) {
+    guard let server = server(ofUnnamed: process) else { return releaseHarmless(process) }
+    release(process, to: server)
+  }
+
+  /// A server that stands for one process, if rising line numbers show that the lines are of one process and it took part in Raft.
+  private func server(ofUnnamed lines: [WaitingLines.Line]) -> ServerID? {
+    guard !whose.subject.isSeveral,
+      lines.contains(where: { !LineNumbering.mayBegin($0.facts.sequence) && !$0.showsNoState(mapping) })
+    else { return nil }
+    return names.serverOfProcess(
+      fileName, from: SourcePosition(file: file, line: UInt32(clamping: lines[0].number)))
+  }
+
+  private mutating func release(_ process: [WaitingLines.Line], to server: ServerID) {
+    releases.append(.newProcess(server))
+    releases += process.map { Release.line($0, server) }
+  }
+}
+
+extension WaitingLines.Line {
+  fileprivate func showsNoState(_ mapping: LogMapping) -> Bool {
+    let events = mapping.rules[rule].events
+    let fields = facts.assignments.map(\.field) + events.flatMap { $0.settings.map(\.field) }
+    return facts.aliases.isEmpty
+      && events.allSatisfy { [.troubleReported, .campaignStarted, .crash, .stop].contains($0.name) }
+      && !fields.contains { if case .state = $0 { true } else { false } }
+  }
+}
+
+extension LineFacts {
+  /// The server that the line calls its own.
+  var server: ServerID? { value(of: .event(.server)).map { ServerID(UInt32($0)) } }
+}

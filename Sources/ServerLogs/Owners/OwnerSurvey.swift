@@ -1,0 +1,121 @@
+/// What many lines of a log show together about their owners, which no single line shows.
+///
+/// The lines are read on trial, with symbols of their own, so the input's servers are not affected.
+package struct OwnerSurvey {
+  /// Whether a collector names several pods or hosts.
+  private(set) var hasSeveralSources = false
+  /// Whether lines of two servers follow each other without the start of a process between them.
+  ///
+  /// A line that names no server could then be anybody's, from the first line on.
+  private(set) var isMerge = false
+
+  /// Examines the first lines of a file, and does not move its reader.
+  init(of lines: LineReader, _ mapping: LogMapping, _ frames: FrameReading) {
+    if lines.isUnwrapped {
+      var first: LineSource?
+      lines.preview().forEachLine { _, origin in
+        guard let place = origin.source?.place, !place.name.isEmpty else { return true }
+        hasSeveralSources = place != first ?? place
+        first = first ?? place
+        return !hasSeveralSources
+      }
+    }
+    guard mapping.fileIsOfOneServer else { return }
+    var wasBeginning = false
+    Self.read(lines.preview(), mapping, frames) { reader in
+      let (waiting, subject) = (reader.owners.whose.waiting, reader.owners.whose.subject)
+      defer { wasBeginning = waiting.isTold }
+      if waiting.isBroken, !waiting.isTold, subject.isUnknown {
+        isMerge = true
+      } else if subject.isSeveral, !reader.owners.sources.isBesideSources {
+        isMerge = !wasBeginning
+      } else {
+        return true
+      }
+      return false
+    }
+  }
+
+  /// The scopes, such as namespaces, in which the first lines of a file follow a rule.
+  static func scopes(of lines: LineReader, _ mapping: LogMapping, scopeOfFile: [UInt8]) -> [[UInt8]] {
+    var hasScopes = !scopeOfFile.isEmpty
+    if lines.isUnwrapped, !hasScopes {
+      lines.preview().forEachLine { _, origin in
+        hasScopes = origin.source?.scope.isEmpty == false
+        return !hasScopes
+      }
+    }
+    guard hasScopes else { return [] }
+    var scopes: [[UInt8]] = []
+    read(lines.preview(), mapping) { reader in
+      let own = reader.lines.origin.source?.scope ?? []
+      let scope = own.isEmpty ? scopeOfFile : own
+      if reader.lastReading.followsRule, !scopes.contains(scope) { scopes.append(scope) }
+      return true
+    }
+    return scopes
+  }
+
+  /// The server that the first lines of a file call their own, if they agree on one.
+  package static func onlyServer(of lines: LineReader, _ mapping: LogMapping) -> String? {
+    var (servers, count): (Set<ServerID>, Int) = ([], 0)
+    let symbols = read(lines.preview(), mapping) { reader in
+      guard reader.lastReading.followsRule, let server = reader.facts.server else { return true }
+      servers.insert(server)
+      count += 1
+      return count < namingLineCount
+    }
+    return servers.count == 1 ? servers.first.map { symbols[$0] } : nil
+  }
+
+  private static let namingLineCount = 8
+
+  /// Whether the lines of each source name at most one server as their own, and no heading says whose they are.
+  static func showsOneServerPerSource(_ lines: LineReader, _ mapping: LogMapping) -> Bool {
+    struct Key: Hashable {
+      let log: LineSource?
+      /// Two rules may give different kinds of names, such as an address and a host name.
+      let rule: TextLogReader.LineReading
+    }
+    var servers: [LineSource?: Set<ServerID>] = [:]
+    var aliases: [Key: Int] = [:]
+    var isOne = true
+    let symbols = read(lines, mapping) { reader in
+      if reader.owners.heading != nil { isOne = false }
+      guard reader.lastReading.followsRule else { return isOne }
+      let log = reader.lines.origin.source?.log
+      if let server = reader.facts.server { servers[log, default: []].insert(server) }
+      for alias in reader.facts.aliases where alias.field == .event(.server) && reader.lastReading != .waiting
+      {
+        if aliases.updateValue(alias.name, forKey: Key(log: log, rule: reader.lastReading)) ?? alias.name
+          != alias.name
+        {
+          isOne = false
+        }
+      }
+      return isOne
+    }
+    return isOne && servers.values.allSatisfy { Set($0.map(symbols.canonical)).count == 1 }
+  }
+
+  /// Shows the state of a trial reader after each line to a closure, until that returns false.
+  @discardableResult
+  private static func read(
+    _ lines: LineReader, _ mapping: LogMapping, _ frames: FrameReading? = nil,
+    while goesOn: (borrowing TextLogReader) -> Bool
+  ) -> TraceSymbols {
+    var reader = TextLogReader(lines, mapping: mapping, symbols: TraceSymbols())
+    reader.looksAhead = false
+    reader.frames = frames ?? FrameReading(mapping, prefix: lines.prefix(LineReader.probeLength))
+    var events: [TraceEvent] = []
+    repeat {
+      events.removeAll(keepingCapacity: true)
+      do throws(ReadingError) {
+        guard try reader.readLine(into: &events) else { break }
+      } catch {
+        if !error.linesBehindAreReadable { break }
+      }
+    } while goesOn(reader)
+    return reader.symbols
+  }
+}

@@ -1,0 +1,40 @@
+/// The labels of a collector that separate clusters, such as namespaces.
+///
+/// Two installations of one chart have servers with the same names, and their terms are unrelated. Each scope therefore has
+/// aliases of its own. Names are left as they are if the input has only one scope.
+struct ClusterScopes {
+  /// Further scopes are not separated, so that memory is bounded.
+  private static let scopeMaximum = 10_000
+
+  /// The scopes with lines about Raft, in the order of their appearance.
+  private var expected: [[UInt8]] = []
+  private var known: Set<[UInt8]> = []
+  /// The scope whose names are not qualified, because it was the only one when its first line was read.
+  private var plain: [UInt8]?
+  private var aliases: [[UInt8]: ServerAliases] = [:]
+
+  /// The labels of the clusters, if there are several.
+  var separate: [String] { expected.count > 1 ? expected.map { String(decoding: $0, as: UTF8.self) } : [] }
+
+  mutating func expect(_ scope: [UInt8]) {
+    if !scope.isEmpty, known.count < Self.scopeMaximum, known.insert(scope).inserted {
+      expected.append(scope)
+    }
+  }
+
+  /// The aliases of a scope; nil if its names are not qualified.
+  mutating func aliases(of scope: [UInt8], isAboutRaft: Bool, make: (String) -> ServerAliases)
+    -> ServerAliases?
+  {
+    guard !scope.isEmpty, scope != plain else { return nil }
+    if isAboutRaft { expect(scope) }
+    if let own = aliases[scope] { return own }
+    guard !expected.isEmpty, aliases.count < Self.scopeMaximum else { return nil }
+    if expected == [scope] {
+      plain = scope
+      return nil
+    }
+    aliases[scope] = make(String(decoding: scope, as: UTF8.self))
+    return aliases[scope]
+  }
+}

@@ -1,0 +1,137 @@
+/// Maps the numbers that a reader gave to the entries of a file back to places in the file.
+package protocol EntryLocator: AnyObject {
+  /// Whether any entry's number differs from the number of its line.
+  var renumbers: Bool { get }
+
+  /// The line of an entry, and its position from 1 among the entries of that line; 0 if it is the only one.
+  func place(of number: UInt32) -> (line: UInt32, entry: UInt32)
+}
+
+/// The numbers in events rise in the order of a log, also across its files and after sorting. These methods give their places.
+extension TraceSymbols {
+  /// Consecutive numbers of a log that belong to consecutive lines of one file, or to consecutive entries of one line.
+  package struct Sequel {
+    package let file: FileID
+    /// The first number, and the highest that is known to belong here.
+    fileprivate var first: UInt32
+    fileprivate var last: UInt32
+    /// How much greater a number is than its line or entry.
+    fileprivate let offset: Int64
+    /// The line that holds the entries; nil if the numbers count lines.
+    fileprivate var sharedLine: UInt32?
+
+    /// A file in which a log goes on after `offset` numbers.
+    package init(file: FileID, offset: UInt32) {
+      (self.file, self.offset) = (file, Int64(offset))
+      (first, last) = (offset &+ 1, offset)
+    }
+
+    fileprivate init(number: UInt32, at place: SourcePosition) {
+      (file, sharedLine) = (place.file, place.state > 0 ? place.line : nil)
+      offset = Int64(number) - Int64(place.state > 0 ? place.state : place.line)
+      (first, last) = (number, number)
+    }
+
+    fileprivate func place(of number: UInt32, state: UInt32) -> SourcePosition {
+      let own = UInt32(clamping: Int64(number) - offset)
+      return SourcePosition(file: file, line: sharedLine ?? own, state: sharedLine == nil ? state : own)
+    }
+  }
+
+  /// Records that a log goes on in another file.
+  package func note(_ sequel: Sequel, of log: FileID) {
+    var list = sequels.removeValue(forKey: path(of: log)) ?? []
+    list.removeAll { $0.first == sequel.first }
+    list.insert(sequel, at: list.partitioningIndex { $0.first > sequel.first })
+    sequels[path(of: log)] = list
+  }
+
+  /// Records the place of one number of a log, as a converted trace gives it.
+  ///
+  /// - Parameter lastOwnLine: the highest number that is known to be a line of the log's first file.
+  package func note(_ position: SourcePosition, isAt place: SourcePosition, lastOwnLine: UInt32) {
+    let (name, number) = (path(of: position.file), position.line)
+    var place = place
+    let isOwnFile = path(of: place.file) == name
+    if isOwnFile { place.file = locatedFile(position.file) }
+    var list = sequels.removeValue(forKey: name) ?? []
+    defer { sequels[name] = list }
+    let next = list.partitioningIndex { $0.first > number }
+    var sequel = Sequel(number: number, at: place)
+    if next > 0, list[next - 1].place(of: number, state: 0) == place {
+      return list[next - 1].last = max(list[next - 1].last, number)
+    }
+    let taken = max(next > 0 ? list[next - 1].last : 0, lastOwnLine)
+    if next > 0, list[next - 1].last > number {
+      var rest = list[next - 1]
+      rest.first = number + 1
+      list.insert(rest, at: next)
+    } else if !isOwnFile, sequel.sharedLine == nil, sequel.offset >= taken {
+      // The file's earlier lines may be context lines.
+      sequel.first = UInt32(clamping: sequel.offset + 1)
+    }
+    list.insert(sequel, at: next)
+  }
+
+  /// Replaces the files of a log, ordered by offset, after a rotation has renamed them.
+  package func setSequels(_ files: [Sequel], of log: FileID) { sequels[path(of: log)] = files }
+
+  /// Whether the file's events have positions in an older file of its log.
+  public func isSequel(_ file: FileID) -> Bool { sequels.values.joined().contains { $0.file == file } }
+
+  /// Records how the entries of a file that was unwrapped or sorted are found.
+  package func note(_ locator: any EntryLocator, of file: FileID) { exports[path(of: file)] = locator }
+
+  /// The locator of a file that was unwrapped or sorted.
+  package func entryLocator(ofFile name: String) -> (any EntryLocator)? { exports[name] }
+
+  /// The file and line at which a person finds a position, with the context lines that are in the same file.
+  ///
+  /// Locating the result again changes nothing.
+  public func located(_ position: SourcePosition) -> SourcePosition {
+    guard !sequels.isEmpty || !exports.isEmpty else { return position }
+    let own = inOwnFile(position)
+    guard let locator = exports[path(of: own.file)], locator.renumbers,
+      own.file != locatedFiles[path(of: own.file)]
+    else {
+      return own
+    }
+    let (line, entry) = locator.place(of: own.line)
+    var place = SourcePosition(file: locatedFile(own.file), line: line, state: entry > 0 ? entry : own.state)
+    for number in own.context.numbers {
+      let context = locator.place(of: UInt32(number))
+      if context.entry == 0 { place.context.add(context.line) }
+    }
+    return place
+  }
+
+  /// The file of a log that holds a position, with the number that the file's reader gives to the line or entry.
+  package func inOwnFile(_ position: SourcePosition) -> SourcePosition {
+    guard !sequels.isEmpty, let list = sequels[path(of: position.file)],
+      position.file != locatedFiles[path(of: position.file)]
+    else { return position }
+    func place(of number: UInt32, state: UInt32) -> SourcePosition? {
+      let next = list.partitioningIndex { $0.first > number }
+      return next > 0 ? list[next - 1].place(of: number, state: state) : nil
+    }
+    guard var result = place(of: position.line, state: position.state) else { return position }
+    for number in position.context.numbers {
+      guard let context = place(of: UInt32(number), state: 0) else { continue }
+      if context.file == result.file, context.state == 0 { result.context.add(context.line) }
+    }
+    return result
+  }
+
+  /// The positions of the context lines that are in an older file than the line itself.
+  public func earlierContext(of position: SourcePosition) -> [SourcePosition] {
+    position.context.numbers.map { SourcePosition(file: position.file, line: UInt32($0)) }
+      .filter { path(of: located($0).file) != path(of: located(position).file) }
+  }
+
+  /// A second number for a file, which marks positions as located.
+  private func locatedFile(_ file: FileID) -> FileID {
+    let located = locatedFiles[path(of: file)] ?? FileID(tables.fileNames.addAgain(file.rawValue))
+    locatedFiles[path(of: file)] = located
+    return located
+  }
+}

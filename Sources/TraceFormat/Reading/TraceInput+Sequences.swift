@@ -1,0 +1,47 @@
+/// The files of one log are read one after the other, by one reader, where the order stage finds that they continue each other.
+extension TraceInput {
+  /// Prepares the readers of all server logs, and makes each file of a `FileSequence` wait for the one before it.
+  mutating func linkLogFiles() {
+    var logs: [LogFile] = []
+    for number in files.indices {
+      guard let examined = (sources[number].reader as? TextLogReader)?.prepare(), files.count > 1,
+        let log = files[number].format.logFile(sources[number].lines, number: number, examined: examined)
+      else { continue }
+      logs.append(log)
+    }
+    for sequence in FileSequence.sequences(among: logs) {
+      let numbers = sequence.files.map(\.number)
+      for (position, number) in numbers.enumerated() {
+        guard var reader = sources[number].reader as? TextLogReader else { continue }
+        reader.seams = FileSeams(sequence, from: position)
+        sources[number].reader = reader
+        guard position > 0 else { continue }
+        (sources[numbers[position - 1]].successor, sources[number].awaitsPredecessor) = (number, true)
+        aliases.removeFile(files[number].name, continuing: files[numbers[0]].name)
+      }
+    }
+  }
+
+  /// Lets the successor of a file that has ended be read.
+  mutating func goOn(from file: Int) {
+    guard let next = sources[file].successor else { return }
+    sources[next].awaitsPredecessor = false
+    queue.add(next, at: RaftProgress())
+    guard !sources[file].isStopped, let reader = (sources[file].reader as? TextLogReader)?.continued() else {
+      return
+    }
+    (sources[next].reader, sources[next].head) = (reader, sources[file].head ?? file)
+  }
+}
+
+extension InputFormat {
+  /// A file of this format as the order stage sees it; nil if it cannot be part of a longer log.
+  ///
+  /// A log that its mapping declares complete is never joined, because one of its files may be missing.
+  func logFile(_ lines: LineReader, number: Int, examined: ExaminedLines) -> LogFile? {
+    guard let mapping, !mapping.dialect.isComplete else { return nil }
+    return LogFile(
+      lines, number: number, examined: examined, format: name, isOfKnownSystem: mapping.isOfKnownSystem,
+      isAboutRaft: RaftWords.occur(in:), server: { OwnerSurvey.onlyServer(of: lines, mapping) })
+  }
+}

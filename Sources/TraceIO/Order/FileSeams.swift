@@ -1,0 +1,135 @@
+/// Follows the lines of a `FileSequence` as they are read: decides whether each file continues the ones before it, and recognizes
+/// the lines that it repeats.
+package struct FileSeams {
+  /// How a file continues the log.
+  package enum Seam {
+    /// It is the next rotated file, or it overlaps the log so far.
+    case certain
+    /// Only timestamps say that it comes next; `mayLackLines` if its name does not show that no file is between.
+    case byTime(mayLackLines: Bool)
+  }
+
+  /// What a line is, compared with the earlier files.
+  package enum Novelty {
+    case new, copy
+    /// It is from a period that an earlier file covers, and that file does not have it.
+    case onlyInCopy
+  }
+
+  /// The most lines that are remembered; later lines of an overlap that was verified this far are taken for copies.
+  private static let seenMaximum = 1 << 18
+  private static let logMaximum = 1000
+  /// Threads log slightly out of order, so a file may begin this many nanoseconds before the end of the previous one.
+  private static let jitterMaximum: Int64 = 50_000_000
+
+  private let sequence: FileSequence
+  private var current: Int
+  private var first: Timestamp?
+  private var latest: (stamp: Timestamp, fingerprint: UInt64)?
+  /// The time of each source's latest line.
+  private var ends: [LineSource?: Timestamp] = [:]
+  private var source: (source: LineSource?, log: LineSource?) = (nil, nil)
+  /// The lines since the next file's first.
+  private var seen: Set<UInt64> = []
+  /// The time at which `seen` was full.
+  private var endOfSeen: Timestamp?
+  /// The same values at the start of the current file; nil once it has left the period that the earlier files cover.
+  private var overlap:
+    (seen: Set<UInt64>, ends: [LineSource?: Timestamp], end: Timestamp, endOfSeen: Timestamp?)?
+  private var novelty = Novelty.new
+
+  /// Begins with one file of a sequence, which continues none.
+  package init(_ sequence: FileSequence, from file: Int) { (self.sequence, current) = (sequence, file) }
+
+  /// The file that may continue the current one.
+  package var next: LineReader? { upcoming?.lines }
+
+  private var upcoming: LogFile? { current + 1 < sequence.files.count ? sequence.files[current + 1] : nil }
+
+  /// Takes in the next line of the current file.
+  package mutating func consider(_ text: Span<UInt8>, _ origin: LineOrigin) -> Novelty {
+    guard overlap != nil || current + 1 < sequence.files.count else { return .new }
+    let clock = sequence.files[current].examined.clock
+    // A line without a stamp goes with the one before it.
+    guard let stamp = clock.stamp(of: text, origin) else { return novelty == .new ? .new : .copy }
+    if origin.source != source.source { source = (origin.source, origin.source?.log) }
+    let fingerprint = clock.fingerprint(of: text, origin)
+    novelty = compare(stamp, fingerprint)
+    if novelty == .new { remember(stamp, fingerprint) }
+    return novelty
+  }
+
+  private mutating func compare(_ stamp: Timestamp, _ fingerprint: UInt64) -> Novelty {
+    guard let overlap else { return .new }
+    if overlap.seen.contains(fingerprint) { return .copy }
+    // The sources of an export may follow each other, so only a single log ends the overlap for good.
+    if overlap.ends.count == 1, overlap.end.stepBack(from: stamp) ?? 0 > .second { self.overlap = nil }
+    guard let end = overlap.ends[source.log], let step = stamp.stepBack(from: end), step >= 0 else {
+      return .new
+    }
+    if let full = overlap.endOfSeen, full.stepBack(from: stamp) ?? -1 >= 0 { return .copy }
+    // Threads log slightly out of order, so the last second of the earlier file may be incomplete.
+    return step > .second ? .onlyInCopy : .new
+  }
+
+  private mutating func remember(_ stamp: Timestamp, _ fingerprint: UInt64) {
+    first = first ?? stamp
+    latest = (stamp, fingerprint)
+    if ends.count < Self.logMaximum { ends[source.log] = stamp }
+    guard current + 1 < sequence.files.count, let start = sequence.files[current + 1].start,
+      stamp.stepBack(from: start) ?? .max <= .second
+    else { return }
+    if seen.count < Self.seenMaximum { seen.insert(fingerprint) } else { endOfSeen = endOfSeen ?? stamp }
+  }
+
+  /// How the next file continues the lines so far; nil if it does not, or if there is none.
+  package var seam: Seam? {
+    guard let file = upcoming, let first else { return nil }
+    let link = sequence.links[current]
+    if isOverlapped(by: file) { return .certain }
+    if let start = file.start {
+      guard let lead = first.stepBack(from: start), lead > 0 else { return nil }
+      let jitter = lead > .second ? Self.jitterMaximum : 0
+      let samples = ends.count == 1 ? file.firstLines.prefix(1) : file.firstLines[...]
+      guard samples.allSatisfy({ stepBack(of: $0) ?? (ends.count == 1 ? .max : 0) <= jitter }) else {
+        return nil
+      }
+    } else {
+      guard file.isBlank else { return nil }
+    }
+    switch link {
+    case .rotation(let isUsual): return isUsual ? .certain : .byTime(mayLackLines: false)
+    case .download: return .byTime(mayLackLines: true)
+    case .copy: return nil
+    }
+  }
+
+  /// Moves on to the next file, which `seam` has shown to continue the log.
+  package mutating func advance() {
+    overlap = nil
+    if let file = upcoming, let latest, isOverlapped(by: file) {
+      overlap = (seen, ends, latest.stamp, endOfSeen)
+    }
+    novelty = overlap == nil ? .new : .copy
+    if overlap == nil { (seen, endOfSeen) = ([], nil) }
+    current += 1
+  }
+
+  /// How far a line lies before the end of its source in the files so far.
+  private func stepBack(of sample: LogFile.Sample) -> Int64? {
+    (ends[sample.log] ?? (ends.count == 1 ? latest?.stamp : nil)).flatMap(sample.stamp.stepBack(from:))
+  }
+
+  /// Whether a file repeats the lines so far from its start on.
+  func isOverlapped(by file: LogFile) -> Bool {
+    // Two collectors keep different lines of other programs, so those about Raft decide if there are any.
+    for samples in [file.raftLines, file.firstLines] {
+      let covered = samples.filter { stepBack(of: $0) ?? 0 > 0 }
+      if !covered.isEmpty { return covered.count { seen.contains($0.fingerprint) } * 4 >= covered.count * 3 }
+    }
+    // The overlap lies within one instant.
+    return file.firstLines.contains { $0.fingerprint == latest?.fingerprint }
+      && seen.contains(file.firstLines[0].fingerprint)
+      || ends.count > 1 && file.firstLines.contains { seen.contains($0.fingerprint) }
+  }
+}

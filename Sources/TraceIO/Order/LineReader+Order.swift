@@ -1,0 +1,81 @@
+/// Applies the order stage to a server's own lines.
+extension LineReader {
+  /// How much of an export or of data in memory is examined; it has to be buffered.
+  private static let bufferedLengthMaximum = 1 << 20
+
+  /// Makes the lines come oldest first, as far as their timestamps determine that; has an effect only once, before the first is read.
+  ///
+  /// - Parameter isOfOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
+  /// - Returns: what was seen of the lines; nil if they are still growing or were examined before.
+  @discardableResult
+  package func restoreOrder(isOfOneServer: (LineReader) -> Bool) -> ExaminedLines? {
+    guard !isGrowing, !unwrapping.wasExamined else { return nil }
+    unwrapping.wasExamined = true
+    let clock = LineClock(for: preview())
+    var (timed, length) = (TimedLines(clock: clock), 0)
+    examinedLines().forEachLine { text, origin in
+      timed.append(text, origin)
+      length += text.count + 1
+      return length < OrderedEntries.examinedLengthMaximum
+    }
+    let plan = OrderPlan(timed, author: .program(joinsPieces: true))
+    let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)
+    if !plan.keepsInput || isLonger && timed.logCount == 1 && OrderSamples(of: name).showPieces {
+      let isNewestFirst = !OrderPlan(timed, author: .program(joinsPieces: false)).keepsInput
+      insertOrder(.restore(clock, isRequired: isNewestFirst), isOfOneServer: isOfOneServer)
+      let joins = unwrapping.hasJoinedPieces
+      unwrapping.orderStages.append {
+        $0.insertOrder(.restore(clock, isRequired: isNewestFirst)) { _ in joins }
+      }
+    }
+    let newest = plan.indices.last { timed.lines[$0].time != nil }
+    return ExaminedLines(
+      clock: clock, fingerprints: timed.lines.map(\.fingerprint),
+      newest: newest.map { timed.lines[$0].fingerprint })
+  }
+
+  /// Gives rising numbers to lines that come from the file's last to its first, so that another file can continue them.
+  func renumberInOrder() {
+    guard unwrapping.isReversed else { return }
+    let unwrapping = unwrapping
+    unwrapping.hasReversedLines = true
+    unwrapping.noteSorted([])
+    insertStage { lines in LineEntries(lines) { $0.number = unwrapping.number(replacing: $0.number) } }
+    unwrapping.orderStages.append { $0.renumberInOrder() }
+  }
+
+  /// - Returns: why the input is refused.
+  @discardableResult
+  func insertOrder(_ task: OrderedEntries.Task, isOfOneServer: (LineReader) -> Bool) -> ReadingError? {
+    var refusal: ReadingError?
+    insertStage { lines in
+      let ordered = OrderedEntries(LineEntries(lines), task: task, name: name, unwrapping: unwrapping)
+      refusal = ordered.prepare(isOfOneServer: isOfOneServer)
+      return ordered
+    }
+    return refusal
+  }
+
+  /// The first lines, without moving this reader; a file is opened again so that they need no memory.
+  private func examinedLines() -> LineReader {
+    let start = prefix(Self.probeLength)
+    guard start.count == Self.probeLength else { return preview() }
+    if name == ByteSource.standardInputName || InputPath.isPipe(name) {
+      return preview(length: OrderedEntries.examinedLengthMaximum)
+    }
+    if !isUnwrapped, let source = try? ByteSource(path: name), case let again = LineReader(source),
+      again.prefix(Self.probeLength) == start
+    {
+      return again
+    }
+    return preview(length: Self.bufferedLengthMaximum)
+  }
+}
+
+/// The first lines of a log, by which a copy of them in another file is recognized.
+package struct ExaminedLines {
+  let clock: LineClock
+  var fingerprints: [UInt64]
+  /// The fingerprint of the latest of these lines.
+  let newest: UInt64?
+}

@@ -1,0 +1,34 @@
+/// The places of a log at which the order of a server's lines is in doubt.
+package struct OrderDoubts: Hashable, Sendable {
+  package enum Cause: String, Hashable, Sendable {
+    /// Raft's own clock goes back where the timestamps do not vouch for the order; the lines on the two sides are not compared.
+    case progressGoesBack
+    /// Only the timestamps go back, as they also do if a clock is set back; the lines are read in the file's order.
+    case timeGoesBack
+    /// Lines about elections are repeated, or their timestamps do not confirm their order; this matters only if no line may be missing.
+    case stepsUnordered
+    /// Lines may be missing between two files; this too matters only if no line may be missing.
+    case filesNotAdjacent
+  }
+
+  /// The first line after a place.
+  package struct Place: Hashable, Sendable {
+    package let cause: Cause
+    package let position: SourcePosition
+    package let server: ServerID
+  }
+
+  /// The most places that are kept for each cause.
+  package static let placeMaximum = 64
+
+  package private(set) var places: [Place] = []
+
+  package init() {}
+
+  package var isEmpty: Bool { places.isEmpty }
+
+  mutating func add(_ cause: Cause, at position: SourcePosition, of server: ServerID) {
+    guard places.count(where: { $0.cause == cause }) < Self.placeMaximum else { return }
+    places.append(Place(cause: cause, position: position, server: server))
+  }
+}

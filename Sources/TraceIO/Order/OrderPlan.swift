@@ -1,0 +1,143 @@
+/// Decides from their timestamps in which order the lines of an input were written.
+///
+/// Only lines of the same log are compared. Small steps back are left as they are, because threads do not log in the order of
+/// their clock readings. Documentation/Order.md lists the arrangements that are restored.
+struct OrderPlan {
+  /// Who chose the order of the lines.
+  enum Author: Equatable {
+    /// A database, which may sort in either direction or not at all.
+    case search
+    /// A collector that prints a program's lines in their order or in its exact reverse.
+    case collector
+    /// The program, and whoever cut and joined its files; `joinsPieces` allows pieces of a log to be moved.
+    case program(joinsPieces: Bool)
+  }
+
+  /// The indices of the lines, oldest first and without copies.
+  private(set) var indices: [Int]
+  /// The positions in `indices` at which only timestamps say that a piece follows the one before it.
+  private(set) var seams: [Int] = []
+  /// The logs whose pieces were put together.
+  private(set) var joinedLogs: Set<Int32> = []
+  /// Whether the timestamps leave the order of some lines of a search result open.
+  private(set) var isUncertain = false
+
+  /// Whether the lines stay as they are.
+  var keepsInput: Bool { joinedLogs.isEmpty && indices.elementsEqual(0..<lineCount) }
+  var reversesInput: Bool { joinedLogs.isEmpty && indices.elementsEqual((0..<lineCount).reversed()) }
+  var copyCount: Int { lineCount - indices.count }
+
+  private let lineCount: Int
+
+  /// - Parameter entries: the texts of the lines, or none; without them, terms cannot object to the plan.
+  init(_ timed: TimedLines, author: Author, entries: [LogEntry] = []) {
+    let direction = Direction(timed)
+    lineCount = timed.lines.count
+    indices = Array(timed.lines.indices)
+    switch author {
+    case .search:
+      sort(timed, direction, entries)
+    case .collector:
+      if direction.isNewestFirst { indices.reverse() }
+    case .program(let joinsPieces):
+      if direction.isNewestFirst, direction.endsBeforeItsBeginning { indices.reverse() }
+      // If a collector received the lines in this order, it was the program's clock that was set back.
+      let isConfirmed = timed.collectorSteps.rises > 0 && timed.collectorSteps.falls == 0
+      if joinsPieces, timed.clock.hasDates, !isConfirmed { joinPieces(timed, entries) }
+    }
+  }
+
+  private mutating func sort(_ timed: TimedLines, _ direction: Direction, _ entries: [LogEntry]) {
+    isUncertain =
+      !direction.isScattered && min(direction.withinStreams.rises, direction.withinStreams.falls) > 0
+    guard direction.isFalling || direction.isScattered else { return }
+    if direction.isFalling { indices.reverse() }
+    var times: [Int64] = []
+    for line in timed.lines { times.append(line.time ?? times.last ?? .min) }
+    if direction.isScattered {
+      if !direction.withinStreams.isUnsorted { removeCopiesInOtherStreams(timed) }
+      indices.sort { times[$0] < times[$1] }
+    }
+    guard !entries.isEmpty else { return }
+    if TiedEntries(entries, times: times).order(&indices) == .guessed { isUncertain = true }
+  }
+
+  /// Two downloads from Loki whose periods overlap hold the same entries in different streams.
+  private mutating func removeCopiesInOtherStreams(_ timed: TimedLines) {
+    var streams: [UInt64: Int32] = [:]
+    indices.removeAll { index in
+      let line = timed.lines[index]
+      guard line.time != nil else { return false }
+      let key = line.fingerprint ^ UInt64(line.log).mixed
+      if streams[key] == nil { streams[key] = line.stream }
+      return streams[key] != line.stream
+    }
+  }
+
+  private mutating func joinPieces(_ timed: TimedLines, _ entries: [LogEntry]) {
+    var logs = [[Int]](repeating: [], count: timed.logCount)
+    for index in indices { logs[Int(timed.lines[index].log)].append(index) }
+    var all: [LogPiece.Line] = []
+    for (log, own) in logs.enumerated() {
+      let pieces = LogPiece.pieces(of: own, timed.lines)
+      let needsJoin = pieces.count > 1 || timed.rotatedLogs[Int32(log)] != nil
+      if needsJoin, let joined = LogPiece(joining: pieces), entries.isEmpty || joined.agreesWithTerms(entries)
+      {
+        joinedLogs.insert(Int32(log))
+        all += joined.lines
+      } else {
+        all += LogPiece(unchanged: own, timed.lines).lines
+      }
+    }
+    guard !joinedLogs.isEmpty else { return }
+    // The times of each log never fall here, so a stable sort only interleaves the logs.
+    if logs.count > 1 { all.sort { $0.time < $1.time } }
+    indices = all.map(\.index)
+    seams = all.indices.filter { all[$0].followsSeam }
+  }
+}
+
+/// In which direction the times of each log run.
+private struct Direction {
+  private(set) var withinStreams = TimeSteps()
+  private var betweenStreams = TimeSteps()
+  private var overall = TimeSteps()
+  private(set) var endsBeforeItsBeginning = false
+
+  init(_ timed: TimedLines) {
+    var latest = [(time: Int64, stream: Int32)?](repeating: nil, count: timed.logCount)
+    var (firstTime, latestTime): (Int64?, Int64?) = (nil, nil)
+    for line in timed.lines {
+      guard let time = line.time else { continue }
+      overall.add(from: latestTime, to: time)
+      (firstTime, latestTime) = (firstTime ?? time, time)
+      if let before = latest[Int(line.log)] {
+        if before.stream == line.stream {
+          withinStreams.add(from: before.time, to: time)
+        } else {
+          betweenStreams.add(from: before.time, to: time)
+        }
+      }
+      latest[Int(line.log)] = (time, line.stream)
+    }
+    // Many falls also count if the pieces of a log are each newest first, but follow each other oldest first.
+    endsBeforeItsBeginning = latestTime ?? 0 < firstTime ?? 0 || withinStreams.falls >= 8
+  }
+
+  /// Whether the times fall as a rule: at least twice, or once in an excerpt whose other lines share their times.
+  var isNewestFirst: Bool {
+    let steps = withinStreams.hasDirection ? withinStreams : overall
+    return steps.falls > 2 * steps.rises && (steps.falls >= 2 || steps.equals > 0)
+  }
+
+  /// Whether a search result, which has no reason to be oldest first, has more falls than rises.
+  var isFalling: Bool {
+    let steps = withinStreams.hasDirection ? withinStreams : betweenStreams
+    return steps.falls > steps.rises
+  }
+
+  /// Whether a search result is unsorted, or has the lines of one log spread over several streams.
+  var isScattered: Bool {
+    withinStreams.isUnsorted || (isFalling ? betweenStreams.rises : betweenStreams.falls) > 0
+  }
+}

@@ -1,0 +1,168 @@
+/// The last step of the order stage: finds the places at which a server's events are still not in a known order.
+///
+/// A new part of the file begins where Raft's own clock, a term or an index, goes back and the timestamps do not vouch for the
+/// order. The checker does not compare the order of events in different parts. One clock alone begins no part, so that neither a
+/// clock that was set back nor a term that was lost hides a violation.
+package struct OrderWatch {
+  /// How far a server has come in a group, as one line shows it.
+  package struct Progress {
+    package var term: UInt64?
+    /// The term of an entry that the server holds, which its own term is not below.
+    package var entryTerm: UInt64?
+    package var commitIndex: UInt64?
+    package var appliedIndex: UInt64?
+    package var lastLogIndex: UInt64?
+    package var isStart = false
+    /// Whether the line shows more than a diagnostic.
+    package var isOfRaft = false
+    /// For a change of role or a vote, a hash that is equal if the line is repeated.
+    package var step: UInt64?
+
+    package init() {}
+  }
+
+  private struct Part {
+    var file: FileID
+    /// The highest time so far, and that of the latest line about Raft.
+    var time = Int64.min
+    var latestTime = Int64.min
+    /// Whether its times or its terms have risen, which shows that its lines are oldest first.
+    var hasAdvanced = false
+    /// The latest term, which is lower than an earlier one after a lost disk.
+    var term: UInt64 = 0
+    var termTime = Int64.min
+    var commitIndex: UInt64 = 0
+    var appliedIndex: UInt64 = 0
+    /// The lines that showed the term and the indices.
+    var termLine: UInt32 = 0
+    var indexLine: UInt32 = 0
+    /// The time of the latest change of role or vote, and the last few of that instant.
+    var stepTime = Int64.min
+    var steps: [UInt64] = []
+
+    func hasHigherTerm(than progress: Progress) -> Bool { progress.term ?? .max < term }
+
+    /// A new process learns its commit index anew.
+    func hasHigherIndex(than progress: Progress) -> Bool {
+      !progress.isStart
+        && (progress.commitIndex ?? .max < commitIndex || progress.appliedIndex ?? .max < appliedIndex
+          || progress.lastLogIndex ?? .max < max(commitIndex, appliedIndex))
+    }
+
+    mutating func advance(to progress: Progress, at time: Int64, line: UInt32) {
+      // An older line cannot contradict lines that showed no progress.
+      if term == 0, commitIndex == 0, appliedIndex == 0 { self.time = min(self.time, time) }
+      if time > self.time {
+        hasAdvanced = self.time != .min
+        self.time = time
+      }
+      if progress.isOfRaft { latestTime = time }
+      if let term = progress.term, self.term > 0, term > self.term { hasAdvanced = true }
+      if let term = progress.term { (self.term, termTime, termLine) = (term, time, line) }
+      if let term = progress.entryTerm, term > self.term {
+        (self.term, termTime, termLine) = (term, time, line)
+      }
+      if progress.commitIndex != nil || progress.appliedIndex != nil { indexLine = line }
+      commitIndex = max(progress.isStart ? 0 : commitIndex, progress.commitIndex ?? 0)
+      appliedIndex = max(progress.isStart ? 0 : appliedIndex, progress.appliedIndex ?? 0)
+    }
+  }
+
+  /// This many parts are told apart; the lines after them count as one.
+  private static let partMaximum = 1000
+  private static let stepMaximum = 16
+
+  package private(set) var doubts = OrderDoubts()
+
+  /// Whether lines of one instant may be in any order, as in an export that is newest first.
+  private var instantsAreUnordered = false
+  /// Whether a known system wrote the log, whose terms never fall while it runs.
+  private let isOfKnownSystem: Bool
+  /// The lines that only timestamps have placed after the line before them, in rising order.
+  private var seams: [UInt32] = []
+  private var followsGap = false
+  private let file: FileID
+  private var parts: [LineOwner: Part] = [:]
+  private var partCount = 1
+
+  package init(of file: FileID, isOfKnownSystem: Bool) {
+    (self.file, self.isOfKnownSystem) = (file, isOfKnownSystem)
+  }
+
+  /// Takes in how the lines of the next file were ordered; their numbers begin after `offset`.
+  package mutating func begin(_ unwrapping: Unwrapping, offset: Int, after seam: FileSeams.Seam? = nil) {
+    instantsAreUnordered = unwrapping.isReversed || unwrapping.hasReversedLines || unwrapping.isOrderUncertain
+    if case .byTime(let mayLackLines) = seam {
+      seams.append(UInt32(clamping: offset + 1))
+      followsGap = followsGap || mayLackLines
+    }
+    seams += unwrapping.seams.map { UInt32(clamping: offset + $0) }
+  }
+
+  package mutating func rename(_ server: ServerID, to name: ServerID) {
+    for owner in parts.keys where owner.server == server {
+      parts[LineOwner(server: name, group: owner.group)] = parts.removeValue(forKey: owner)
+    }
+  }
+
+  /// The part that a line belongs to, and whether the line may not be the successor of its server's previous one.
+  ///
+  /// A line without a time stays in the part of the line before it.
+  package mutating func place(
+    _ line: UInt32, of owner: LineOwner, at time: Int64?, _ progress: Progress, _ symbols: TraceSymbols
+  ) -> (file: FileID, isBreak: Bool) {
+    guard let time else { return (parts[owner]?.file ?? file, false) }
+    var part = parts.removeValue(forKey: owner) ?? Part(file: file)
+    defer { parts[owner] = part }
+    if Self.wrapsAround(from: part.time, to: time) {
+      (part.time, part.latestTime, part.stepTime) = (time, time, .min)
+    }
+    var cause: OrderDoubts.Cause?
+    if partCount < Self.partMaximum, contradicts(part, progress, at: time, line: line) {
+      (part, cause) = (Part(file: symbols.part(of: file)), .progressGoesBack)
+      partCount += 1
+    } else if progress.isOfRaft, time.stepBack(from: part.latestTime) > .second {
+      cause = .timeGoesBack
+    } else if followsGap {
+      (cause, followsGap) = (.filesNotAdjacent, false)
+    }
+    let position = SourcePosition(file: part.file, line: line)
+    if let cause { doubts.add(cause, at: position, of: owner.server) }
+    if let step = progress.step, !isInOrder(step, at: time, in: &part), cause == nil {
+      doubts.add(.stepsUnordered, at: position, of: owner.server)
+    }
+    part.advance(to: progress, at: time, line: line)
+    return (part.file, cause == .progressGoesBack || cause == .timeGoesBack)
+  }
+
+  /// Whether a line shows less progress than the part, at a place where the timestamps do not vouch for the order.
+  private func contradicts(_ part: Part, _ progress: Progress, at time: Int64, line: UInt32) -> Bool {
+    let (termFalls, indexFalls) = (part.hasHigherTerm(than: progress), part.hasHigherIndex(than: progress))
+    guard termFalls || indexFalls else { return false }
+    let earlier = termFalls ? part.termLine : part.indexLine
+    if seams.contains(where: { $0 > earlier && $0 <= line }) { return true }
+    let step = time.stepBack(from: part.time)
+    // The first lines of a process may have slightly earlier times than the last lines of the one before it.
+    if step >= (progress.isStart ? .second : 1) { return true }
+    let isUnordered = instantsAreUnordered || !part.hasAdvanced || isOfKnownSystem && !progress.isStart
+    return step == 0 && termFalls && part.termTime == time && isUnordered
+  }
+
+  /// Whether a change of role or a vote certainly followed the previous one, which one thread logs in order.
+  private func isInOrder(_ step: UInt64, at time: Int64, in part: inout Part) -> Bool {
+    let (isEarlier, isTied) = (time.stepBack(from: part.stepTime) > 0, time == part.stepTime)
+    if !isTied { part.steps.removeAll(keepingCapacity: true) }
+    let isRepeated = isOfKnownSystem && part.steps.contains(step)
+    if part.steps.count < Self.stepMaximum { part.steps.append(step) }
+    part.stepTime = time
+    return !isEarlier && !isRepeated && !(isTied && instantsAreUnordered)
+  }
+
+  /// Whether stamps without a year have passed New Year, or stamps without a date have passed midnight.
+  private static func wrapsAround(from earlier: Int64, to later: Int64) -> Bool {
+    guard later < earlier else { return false }
+    if later >= 0, earlier < Timestamp.day { return earlier - later > Timestamp.day / 2 }
+    return LineClock.year2000.contains(later) && LineClock.year2000.contains(earlier)
+      && earlier - later > 183 * Timestamp.day
+  }
+}

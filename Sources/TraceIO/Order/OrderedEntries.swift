@@ -1,0 +1,171 @@
+/// The order stage: delivers entries oldest first, and each overlap once.
+///
+/// It runs after each wrapper, with the collector's times, and last on a server's own lines. Entries that are in order are
+/// streamed. Otherwise all of them are held in memory and rearranged as an `OrderPlan` says.
+final class OrderedEntries: EntryReader {
+  enum Task {
+    /// Examines up to this many of a collector's entries, and holds all if those are out of order.
+    case examine(count: Int, OrderPlan.Author)
+    /// Holds all lines of a program; if they are too many, they are refused if `isRequired`, and otherwise left as they are.
+    case restore(LineClock, isRequired: Bool)
+    /// Reverses all entries, whose texts may have this many bytes together.
+    case reverse(lengthMaximum: Int)
+  }
+
+  /// The most memory in bytes for entries that are out of order.
+  static let heldLengthMaximum = 256 << 20
+  /// The most bytes that are examined before an input is streamed.
+  static let examinedLengthMaximum = 8 << 20
+  /// The memory in bytes that an entry takes besides its text.
+  private static let overhead = 192
+
+  private let entries: any EntryReader
+  private let task: Task
+  private let name: String
+  private let unwrapping: Unwrapping
+  private var held: [LogEntry] = []
+  private var textLength = 0
+  /// The indices of the held entries that are still to be delivered, the next one last; nil before they were examined.
+  private var queue: [Int]?
+  private var hasEnded = false
+  private var failure: ReadingError?
+  /// The origin of the latest entry that was streamed.
+  private var latest = LineOrigin()
+
+  init(_ entries: any EntryReader, task: Task, name: String, unwrapping: Unwrapping) {
+    self.entries = entries
+    self.task = task
+    self.name = name
+    self.unwrapping = unwrapping
+  }
+
+  func next() throws(ReadingError) -> LogEntry? {
+    if queue == nil { prepare { _ in false } }
+    if let index = queue?.popLast() {
+      defer { if queue?.isEmpty == true { held = [] } else { held[index].text = [] } }
+      return held[index]
+    }
+    if let failure { throw failure }
+    guard !hasEnded, let entry = try entries.next() else { return nil }
+    noteStreamed(entry)
+    return entry
+  }
+
+  /// Reads ahead and decides on the order; returns why the input is refused, which `next()` throws too.
+  ///
+  /// - Parameter isOfOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
+  @discardableResult
+  func prepare(isOfOneServer: (LineReader) -> Bool) -> ReadingError? {
+    queue = []
+    switch task {
+    case .reverse(let lengthMaximum):
+      hold { textLength + held.count <= lengthMaximum }
+      guard hasEnded else { return refuse(.inputTooLong(maximum: lengthMaximum)) }
+      queue = Array(held.indices)
+      unwrapping.isReversed.toggle()
+    case .examine(let count, let author):
+      hold { held.count < count && heldLength < Self.examinedLengthMaximum }
+      if !hasEnded, !OrderPlan(TimedLines(held, clock: .ofCollector), author: author).keepsInput {
+        hold { heldLength <= Self.heldLengthMaximum }
+        guard hasEnded else { return refuse(.orderNotRestorable) }
+      }
+      deliver(OrderPlan(TimedLines(held, clock: .ofCollector), author: author, entries: held))
+    case .restore(let clock, let isRequired):
+      // A log that is newest first cannot be read otherwise, so only its text counts against the limit.
+      hold { (isRequired ? textLength : heldLength) <= Self.heldLengthMaximum }
+      if hasEnded {
+        restore(TimedLines(held, clock: clock), isOfOneServer)
+      } else if isRequired {
+        return refuse(.orderNotRestorable)
+      } else {
+        queue = held.indices.reversed()
+      }
+    }
+    return nil
+  }
+
+  private func restore(_ timed: TimedLines, _ isOfOneServer: (LineReader) -> Bool) {
+    var plan = OrderPlan(timed, author: .program(joinsPieces: true), entries: held)
+    if !plan.joinedLogs.isEmpty, !isOfOneServer(LineReader(entries: held)) {
+      plan = OrderPlan(timed, author: .program(joinsPieces: false))
+    }
+    for (log, name) in timed.rotatedLogs where plan.joinedLogs.contains(log) {
+      for i in held.indices where timed.lines[i].log == log { held[i].origin.source?.name = name }
+    }
+    unwrapping.hasJoinedPieces = !plan.joinedLogs.isEmpty
+    if zip(plan.indices, plan.indices.dropFirst()).contains(where: { $1 == $0 - 1 }) {
+      unwrapping.hasReversedLines = true
+    }
+    deliver(plan)
+    unwrapping.seams = plan.seams.map { $0 + 1 }
+  }
+
+  private var heldLength: Int { textLength + held.count * Self.overhead }
+
+  private func hold(while hasRoom: () -> Bool) {
+    while !hasEnded, hasRoom() {
+      do {
+        guard var entry = try entries.next() else { return hasEnded = true }
+        // Neighbours share the storage of their source's name.
+        if let before = held.last?.origin.source, before == entry.origin.source {
+          entry.origin.source = before
+        }
+        textLength += entry.text.count
+        held.append(entry)
+      } catch {
+        (failure, hasEnded) = (error, true)
+      }
+    }
+  }
+
+  private func refuse(_ kind: ReadingError.Kind) -> ReadingError? {
+    (held, hasEnded, failure) = ([], true, ReadingError(file: name, kind: kind))
+    return failure
+  }
+
+  /// Queues the held entries, and renumbers them unless they keep or exactly reverse their order.
+  private func deliver(_ plan: OrderPlan) {
+    queue = plan.indices.reversed()
+    if plan.isUncertain { unwrapping.isOrderUncertain = true }
+    if plan.keepsInput { return }
+    if plan.reversesInput { return unwrapping.isReversed.toggle() }
+    if unwrapping.isReversed { unwrapping.hasReversedLines = true }
+    unwrapping.noteSorted(plan.indices.map { UInt32(clamping: held[$0].number) })
+    unwrapping.copyCount += plan.copyCount
+    for (position, index) in plan.indices.enumerated() {
+      (held[index].number, held[index].spansLines) = (position + 1, false)
+    }
+  }
+
+  /// Notices a source of a search result that continues at an earlier time, when it is too late to sort.
+  private func noteStreamed(_ entry: LogEntry) {
+    guard case .examine(_, .search) = task, let time = entry.origin.time else { return }
+    if time < latest.time ?? .min, latest.source == entry.origin.source { unwrapping.isOrderUncertain = true }
+    latest = entry.origin
+  }
+}
+
+extension ReadingError.Kind {
+  /// The input is out of order and too large to reorder.
+  package static let orderNotRestorable = Self.malformed(
+    found:
+      "lines that are newest first or unsorted and need more than \(OrderedEntries.heldLengthMaximum >> 20) MiB to reorder",
+    expected: "the oldest line first; export in ascending order, or export a shorter period")
+}
+
+extension LineReader {
+  /// Reads entries that are in memory.
+  fileprivate convenience init(entries: [LogEntry]) {
+    self.init(text: [])
+    mayUnwrap = false
+    insertStage { _ in StoredEntries(entries) }
+  }
+}
+
+private final class StoredEntries: EntryReader {
+  private var entries: ArraySlice<LogEntry>
+
+  init(_ entries: [LogEntry]) { self.entries = entries[...] }
+
+  func next() -> LogEntry? { entries.popFirst() }
+}

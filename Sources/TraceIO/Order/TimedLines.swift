@@ -1,0 +1,118 @@
+/// What the order stage needs to know about the lines of an input, without their text.
+struct TimedLines {
+  struct Line {
+    /// Nil for a line without a stamp, which stays with the line before it.
+    var time: Int64?
+    /// Equal for copies of a line.
+    var fingerprint: UInt64
+    /// Numbers the pods, hosts and logs; only lines of the same log are compared.
+    var log: Int32
+    /// Numbers Loki's streams, each of which is sorted by itself.
+    var stream: Int32
+    /// Whether it is a banner such as `==> Vault server started`, which stays with the line after it.
+    var isBanner: Bool
+  }
+
+  private(set) var lines: [Line] = []
+  private(set) var clock: LineClock
+  /// The logs whose lines carry the names of several of its rotated files, as in the output of `grep`, with the log's own name.
+  private(set) var rotatedLogs: [Int32: [UInt8]] = [:]
+  /// The steps of the collector's times from one line of a log to the next.
+  private(set) var collectorSteps = TimeSteps()
+
+  private var logOfSource: [LineSource?: Int32] = [:]
+  private var numbers: [LineSource?: Int32] = [:]
+  private var firstNames: [[UInt8]?] = []
+  private var collectorTimes: [Int64?] = []
+  private var latest: (source: LineSource?, log: Int32)?
+
+  init(clock: LineClock) { self.clock = clock }
+
+  init(_ entries: [LogEntry], clock: LineClock) {
+    self.clock = clock
+    lines.reserveCapacity(entries.count)
+    for entry in entries {
+      let text = entry.text
+      append(text.span, entry.origin, stream: entry.stream)
+    }
+  }
+
+  var logCount: Int { firstNames.count }
+
+  mutating func append(_ text: Span<UInt8>, _ origin: LineOrigin, stream: Int32 = 0) {
+    let (time, log) = (clock.time(of: text, origin), log(of: origin.source))
+    lines.append(
+      Line(
+        time: time, fingerprint: clock.fingerprint(of: text, origin), log: log, stream: stream,
+        isBanner: time == nil && text.matches("==> ")))
+    guard let collected = origin.time else { return }
+    collectorSteps.add(from: collectorTimes[Int(log)], to: collected)
+    collectorTimes[Int(log)] = collected
+  }
+
+  private mutating func log(of source: LineSource?) -> Int32 {
+    if let latest, latest.source == source { return latest.log }
+    let log = logOfSource[source] ?? addSource(source)
+    latest = (source, log)
+    return log
+  }
+
+  private mutating func addSource(_ source: LineSource?) -> Int32 {
+    let place = source?.log
+    let log = numbers[place] ?? Int32(firstNames.count)
+    if log == firstNames.count {
+      numbers[place] = log
+      firstNames.append(source?.name)
+      collectorTimes.append(nil)
+    } else if firstNames[Int(log)] != source?.name {
+      rotatedLogs[log] = place?.name
+    }
+    logOfSource[source] = log
+    return log
+  }
+}
+
+/// How often a value rises, stays and falls from one line to the next.
+struct TimeSteps {
+  var rises = 0
+  var equals = 0
+  var falls = 0
+
+  mutating func add(from earlier: Int64?, to later: Int64?) {
+    guard let earlier, let later else { return }
+    if later > earlier { rises += 1 } else if later < earlier { falls += 1 } else { equals += 1 }
+  }
+
+  var hasDirection: Bool { rises + falls > 0 }
+  var isMixed: Bool { min(rises, falls) >= 2 && min(rises, falls) * 3 > max(rises, falls) }
+  /// Whether more steps go against the direction than a clock that is set back now and then explains.
+  var isUnsorted: Bool { min(rises, falls) >= 2 && min(rises, falls) * 10 > max(rises, falls) }
+}
+
+extension LineClock {
+  /// A hash that is equal for two copies of a line, whichever collector wrapped them.
+  func fingerprint(of text: Span<UInt8>, _ origin: LineOrigin) -> UInt64 {
+    let time = isOfProgram ? 0 : UInt64(bitPattern: origin.time ?? 0)
+    return text.withUnsafeBytes { bytes in
+      var (hash, offset) = (time ^ UInt64(bytes.count), 0)
+      while offset + 8 <= bytes.count {
+        hash = (hash ^ bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)) &* 0x9e37_79b9_7f4a_7c15
+        hash ^= hash >> 32
+        offset += 8
+      }
+      var rest: UInt64 = 0
+      for i in offset..<bytes.count { rest = rest << 8 | UInt64(bytes[i]) }
+      return (hash.mixed ^ rest).mixed
+    }
+  }
+}
+
+extension LineSource {
+  /// The source's place, where the rotated files of one log have one name.
+  package var log: LineSource {
+    var place = place
+    guard name.contains(UInt8(ascii: ".")) || name.contains(UInt8(ascii: "-")) else { return place }
+    place.name = Array(RotatedName(String(decoding: name, as: UTF8.self)).log.utf8)
+    return place
+  }
+}
