@@ -1,0 +1,42 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
+@Suite("Cutting, reversing, joining and exporting logs neither makes nor hides a violation")
+struct RearrangedLogTests {
+  private static let seeds =
+    1...12 * (ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
+
+  /// Whether the report says CONFORMS without a remark on the order or a suspected violation.
+  private func isPlain(_ result: CheckResult) -> Bool {
+    let report = result.report
+    return report.verdict == .conforms && report.orderDoubts.isEmpty && report.serversInSeveralFiles.isEmpty
+      && !result.diagnosis.warnings.contains { $0.name.category == .suspectedViolation }
+  }
+
+  @Test(arguments: RearrangedSample.Run.all, [false, true])
+  func `A healthy run never violates, and a violating run never plainly conforms`(
+    run: RearrangedSample.Run, isComplete: Bool
+  ) throws {
+    let clean = try RearrangedSample(unchanged: run).check(isComplete: isComplete)
+    #expect(isPlain(clean) == run.isHealthy)
+    #expect(run.isHealthy || !isComplete || clean.verdict == .violates)
+    var keptVerdicts = 0
+    for seed in Self.seeds {
+      var random = SeededRandom(seed: seed * 1000 + UInt64(run.description.count) * 2 + (isComplete ? 1 : 0))
+      let sample = try RearrangedSample(run, using: &random)
+      let result = try sample.check(isComplete: isComplete)
+      #expect(run.isHealthy ? result.verdict != .violates : !isPlain(result), "seed \(seed): \(sample)")
+      if result.verdict == clean.verdict { keptVerdicts += 1 }
+    }
+    // Doubting everything would satisfy the rule above.
+    #expect(keptVerdicts * 2 >= Self.seeds.count)
+  }
+}

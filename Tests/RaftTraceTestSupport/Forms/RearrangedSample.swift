@@ -1,0 +1,153 @@
+public import RaftTraceChecker
+import TraceFormat
+
+/// A real run whose logs were cut, reversed, overlapped, joined and exported at random, as people bring them.
+public struct RearrangedSample: CustomStringConvertible {
+  /// The whole logs of a run.
+  public struct Run: Sendable, CustomStringConvertible {
+    public let description: String
+    /// The folder of a healthy run of the same system, which serves as a second cluster.
+    let twin: String
+
+    /// A healthy and a violating run of three systems; that of NATS violates only if its logs are declared complete.
+    public static let all = [
+      ("samples/etcd-leader-killed", "samples/etcd-two-leaders"),
+      ("Tests/Fixtures/Forms/hashicorp-healthy", "Tests/Fixtures/Forms/hashicorp-two-leaders"),
+      ("Tests/Fixtures/Forms/nats-healthy", "samples/nats-double-vote"),
+    ].flatMap { [Run(description: $0, twin: $0), Run(description: $1, twin: $0)] }
+
+    public var isHealthy: Bool { description == twin }
+  }
+
+  private enum Wrapper: CaseIterable { case bare, journal, containerRuntime, csv, json }
+  private enum Spelling: CaseIterable { case iso, monthFirst, kibana, milliseconds, seconds }
+  private enum Reversal: CaseIterable { case never, all, some }
+  private enum Layout: CaseIterable {
+    case joinedNewestFirst, joinedAtRandom, grep, countingDown, countingUp, hourly, downloads
+  }
+
+  private struct Line {
+    let text: String
+    let time: Int64
+    let server: String
+    let namespace: String
+  }
+
+  public private(set) var files: [StoredFile] = []
+  public private(set) var description: String
+  private var wrapper = Wrapper.bare
+  private var spelling = Spelling.iso
+
+  /// The logs as the servers wrote them.
+  public init(unchanged run: Run) throws {
+    description = run.description
+    files = try Self.logs(in: run.description, namespace: "").map {
+      StoredFile("\($0[0].server).log", text: $0.map { $0.text + "\n" }.joined())
+    }
+  }
+
+  public init(_ run: Run, using random: inout SeededRandom) throws {
+    wrapper = random.element(of: Wrapper.allCases + [.bare, .bare])
+    spelling = random.element(of: Spelling.allCases)
+    let isExport = wrapper == .csv || wrapper == .json
+    let hasTwin = isExport && random.isOnce(in: 2)
+    let reversal = random.element(of: Reversal.allCases + [.never, .never])
+    let layout =
+      wrapper == .csv
+      ? .downloads
+      : random.element(of: isExport ? [.joinedNewestFirst, .joinedAtRandom, .downloads] : Layout.allCases)
+    let (count, overlap) = (random.element(of: [1, 2, 2, 3, 5]), random.element(of: [0, 0, 1, 3, 20]))
+    description =
+      "\(run) as \(wrapper), \(spelling), reversed: \(reversal), \(count) pieces \(layout), overlap \(overlap), twin: \(hasTwin)"
+    var logs = try Self.logs(in: run.description, namespace: "prod")
+    if hasTwin { logs += try Self.logs(in: run.twin, namespace: "staging") }
+    if isExport { logs = [logs.joined().sorted { $0.time < $1.time }] }
+    for log in logs {
+      let cuts = [0] + (1..<log.count).shuffled(using: &random).prefix(count - 1).sorted() + [log.count]
+      var pieces = zip(cuts, cuts.dropFirst()).map { log[max($0 - overlap, 0)..<$1].map(wrapped) }
+      for i in pieces.indices where reversal == .all || reversal == .some && random.isOnce(in: 2) {
+        pieces[i].reverse()
+      }
+      files += store(pieces, as: isExport ? "export" : log[0].server, layout, using: &random)
+    }
+  }
+
+  public func check(isComplete: Bool) throws -> CheckResult {
+    var options = CheckOptions()
+    options.reading.assumesWholeLogs = isComplete
+    let sources = files.sorted { $0.path < $1.path }.map { ByteSource(bytes: $0.bytes, name: $0.path) }
+    return try TraceChecker.check(sources: sources, options: options)
+  }
+
+  /// The lines of each server, with the time at which a collector would have received them.
+  private static func logs(in folder: String, namespace: String) throws -> [[Line]] {
+    try ["n1", "n2", "n3"].map { server in
+      let texts = try PackageFile.text("\(folder)/\(server).log").split(separator: "\n").map(String.init)
+      let stamps = texts.map { text in
+        let bytes = Array(text.utf8)
+        return Timestamp.first(in: bytes.span)?.nanoseconds
+      }
+      var time = stamps.lazy.compactMap { $0 }.first ?? 0
+      return zip(texts, stamps).map { text, stamp in
+        time = max(time, stamp ?? time)
+        return Line(text: text, time: time, server: server, namespace: namespace)
+      }
+    }
+  }
+
+  private func wrapped(_ line: Line) -> String {
+    let fields = WallTime(nanoseconds: line.time).iso8601.split { !$0.isNumber }.map(String.init)
+    let (year, month, day, clock) = (fields[0], fields[1], fields[2], fields[3...5].joined(separator: ":"))
+    let fraction = ((fields.count > 6 ? fields[6] : "") + "000000000").prefix(9)
+    let monthName = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")[
+      (Int(month) ?? 1) - 1]
+    let iso = "\(year)-\(month)-\(day)T\(clock).\(fraction)Z"
+    switch wrapper {
+    case .bare: return line.text
+    case .journal: return "\(monthName) \(day) \(clock) host-\(line.server) db[4711]: \(line.text)"
+    case .containerRuntime: return "\(iso) stderr F \(line.text)"
+    case .json:
+      let labels = #"{"namespace":"\#(line.namespace)","pod":"db-\#(line.server)"}"#
+      return #"{"labels":\#(labels),"line":\#(CollectedLine.json(line.text)),"timestamp":"\#(iso)"}"#
+    case .csv:
+      let time =
+        switch spelling {
+        case .iso: iso
+        case .monthFirst: "\(month)/\(day)/\(year) \(clock).\(fraction.prefix(3))"
+        case .kibana: "\"\(monthName) \(day), \(year) @ \(clock).\(fraction.prefix(3))\""
+        case .milliseconds: String(line.time / 1_000_000)
+        case .seconds: "\(year)-\(month)-\(day) \(clock)"
+        }
+      return "\(time),\(line.namespace),db-\(line.server),\"\(line.text.replacing("\"", with: "\"\""))\""
+    }
+  }
+
+  /// - Parameter pieces: oldest first.
+  private func store(
+    _ pieces: [[String]], as name: String, _ layout: Layout, using random: inout SeededRandom
+  )
+    -> [StoredFile]
+  {
+    func file(_ path: String, _ lines: some Sequence<String>) -> StoredFile {
+      let header = wrapper == .csv ? "time,namespace,pod,message\n" : ""
+      return StoredFile(path, text: header + lines.map { $0 + "\n" }.joined())
+    }
+    func files(_ path: (Int) -> String) -> [StoredFile] { pieces.indices.map { file(path($0), pieces[$0]) } }
+    func rotated(_ piece: Int) -> String {
+      piece == pieces.count - 1 ? "\(name).log" : "\(name).log.\(pieces.count - 1 - piece)"
+    }
+    switch layout {
+    case .joinedNewestFirst: return [file("\(name).log", pieces.reversed().joined())]
+    case .joinedAtRandom: return [file("\(name).log", pieces.shuffled(using: &random).joined())]
+    case .grep:
+      return [
+        file(
+          "\(name).txt", pieces.indices.reversed().flatMap { i in pieces[i].map { "\(rotated(i)):\($0)" } })
+      ]
+    case .countingDown: return files(rotated)
+    case .countingUp: return files { "\(name).stderr.\($0)" }
+    case .hourly: return files { "\(name).log.2026-11-23-1\($0)" }
+    case .downloads: return files { "\(name) (\($0)).txt" }
+    }
+  }
+}
