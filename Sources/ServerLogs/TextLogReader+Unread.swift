@@ -10,9 +10,11 @@ extension TextLogReader {
   /// Skips a line from a period that an earlier file of the log covers.
   mutating func skipOverlap(_ bytes: Span<UInt8>, _ line: LineReader.Line, _ novelty: FileSeams.Novelty) {
     if novelty == .copy { return tally.repeatedLines += 1 }
-    guard (try? matcher.matchBeforeBlanks(bytes))?.outcome.isRule == true else { return }
+    guard case .rule(_, let pattern)? = (try? matcher.matchBeforeBlanks(bytes))?.outcome else { return }
     tally.linesOnlyInCopy += 1
-    noteUnread(bytes, line, .onlyInCopy)
+    let events = matcher.mapping.rules[matcher.mapping.patterns[pattern].rule].events
+    guard events.contains(where: { $0.name != .troubleReported }) else { return }
+    tally.unreadElectionLines.add(.onlyInCopy, line: lines.unwrapping.line(of: line.number))
   }
 
   mutating func skipTruncated(_ bytes: Span<UInt8>, _ line: LineReader.Line) {

@@ -49,7 +49,7 @@ public struct TextLogReader: TraceReader {
   private var isOfPage = false
   private var ends = LineEnds()
   /// A line whose last number may have been cut, until the next line tells.
-  private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin)?
+  private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?
   /// The part of the file that the latest line belongs to.
   var file: FileID
   let symbols: TraceSymbols
@@ -160,7 +160,14 @@ public struct TextLogReader: TraceReader {
         if lines.isGrowing { return false }
         let next = seams?.seam == nil ? nil : seams?.next
         if let next { try settleDoubt(before: next.prefix(1024).span, into: &events) }
-        if let (bytes, line, _) = doubtful.take() { skipTruncated(bytes.span, line) }
+        if let (bytes, line, origin, endsInCount) = doubtful.take() {
+          // A smaller count than before is no sign of truncation in a last line that has its newline.
+          if endsInCount {
+            try read(bytes.span, line, origin, isCertain: true, into: &events)
+          } else {
+            skipTruncated(bytes.span, line)
+          }
+        }
         if next == nil { release(into: &events) }
         return false
       }
@@ -205,7 +212,9 @@ public struct TextLogReader: TraceReader {
     isOfPage = PageText.occurs(in: prefix)
     symbols.calendar.learnDateOrder(from: prefix)
     frames = FrameReading(matcher.mapping, prefix: prefix)
-    owners.expect(OwnerSurvey(of: lines, matcher.mapping, frames))
+    let survey = OwnerSurvey(of: lines, matcher.mapping, frames)
+    owners.expect(survey)
+    if survey.hasSeveralSources { symbols.filesOfSeveralSources.insert(file) }
   }
 
   /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
@@ -220,7 +229,7 @@ public struct TextLogReader: TraceReader {
   private mutating func settleDoubt(
     before next: Span<UInt8>, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    guard let (bytes, line, origin) = doubtful else { return }
+    guard let (bytes, line, origin, _) = doubtful else { return }
     doubtful = nil
     if LineEnds.isOfOneLog(bytes.span, next) {
       try read(bytes.span, line, origin, isCertain: true, into: &events)
@@ -299,7 +308,7 @@ public struct TextLogReader: TraceReader {
       case .whole: break
       case .cut: return leaveCut(bytes, line, outcome)
       case .doubtful:
-        doubtful = (whole.withUnsafeBufferPointer { Array($0) }, line, origin)
+        doubtful = (whole.withUnsafeBufferPointer { Array($0) }, line, origin, mayFall && line.isTerminated)
         return
       }
     }

@@ -142,6 +142,20 @@ struct LineOrderAndOwnerTests {
     }
   }
 
+  @Test func `A label that some lines lack separates nothing`() throws {
+    let later = leader("b2", in: "prod", at: 20).replacing(#""pod""#, with: #""env":"live","pod""#)
+    #expect(try check(["logs.json": [leader("a1", in: "prod", at: 10), later]]).verdict == .violates)
+  }
+
+  @Test func `Lines without a term stay at the end after a clock was set back`() throws {
+    let tail = (0..<3).map {
+      "2031-03-07 09:30:0\($0).250000 W | wal: sync duration of 1.2s, expected less than 1s"
+    }
+    #expect(
+      try TestTrace(sources: sources(["n1.log": log(2...4) + tail])).symbols.entryLocator(ofFile: "n1.log")
+        == nil)
+  }
+
   @Test func `The namespace in kubelet's paths separates clusters`() throws {
     func lines(_ server: String) -> [String] {
       ["received MsgVoteResp from c3 at term 2", "became leader at term 2"].map {
@@ -157,6 +171,23 @@ struct LineOrderAndOwnerTests {
     }
     #expect(try verdict("prod") == .violates)
     #expect(try verdict("staging") == .conforms)
+  }
+
+  @Test func `An export of several pods has the verdict of their separate logs`() throws {
+    func run(_ pod: Int, at minute: Int, leads: Bool) -> [(pod: Int, line: String)] {
+      let id = ["a1", "b2", "c3"][pod]
+      let start = "newRaft \(id) [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"
+      let election = ["\(id) received MsgVoteResp from c3 at term 2", "\(id) became leader at term 2"]
+      return ([start] + (leads ? election : ["\(id) became follower at term 2"])).map {
+        (pod, "2031-03-07 10:\(minute):00.250000 I | raft: \($0)")
+      }
+    }
+    let lines =
+      run(1, at: 10, leads: false) + run(2, at: 10, leads: false) + run(0, at: 10, leads: true)
+      + run(2, at: 20, leads: false) + run(1, at: 20, leads: true)
+    func log(_ pod: Int) -> [String] { lines.filter { $0.pod == pod }.map(\.line) }
+    #expect(try check(["n1.log": log(0), "n2.log": log(1), "n3.log": log(2)]).verdict == .violates)
+    #expect(try check(["all.log": lines.map { "[pod/etcd-\($0.pod)/etcd] \($0.line)" }]).verdict == .violates)
   }
 
   @Test func `A server that only its file names may be the one that it votes for`() throws {

@@ -127,7 +127,8 @@ struct ClusterRecreations {
     guard renewed.count > 1 || isAlone || haveOtherCompanions(members) else { return false }
     return members.allSatisfy { history in
       let member = canonical(history.member)
-      return renewed.contains(member) || joined.behind.contains(member) || history.hasEnded(among: members)
+      return renewed.contains(member) || joined.behind.contains(member)
+        || symbols?.filesOfSeveralSources.contains(history.file) != true && history.hasEnded(among: members)
     }
   }
 

@@ -8,7 +8,7 @@ extension CheckReport {
     case unreadElectionLines(count: Int, file: String, first: UnreadElectionLines)
     /// A violation appeared that another order of the file's events might explain.
     case unknownOrder(file: String)
-    /// A violation appeared whose proof needs the order across a line at which a server's timestamps go back.
+    /// A violation appeared whose proof needs the order across a line whose place in its server's log is in doubt.
     case timeGoesBack(file: String, line: Int)
   }
 
@@ -43,7 +43,7 @@ extension CheckReport {
   /// Takes back what rests on the order of a server's lines across a step back of its timestamps, and returns the first such step.
   private mutating func withdrawAcrossSteps(_ symbols: TraceSymbols) -> SourcePosition? {
     let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
-    guard verdict == .violates, !steps.isEmpty else { return nil }
+    guard verdict == .violates, !orderDoubts.isEmpty else { return nil }
     let order = lineOrder
     // Only the first steps are recorded, so any later line may be another.
     let lastKnown = steps.count >= OrderDoubts.placeMaximum ? steps.last : nil
@@ -67,10 +67,9 @@ extension CheckReport {
       return true
     }
     // The replay of a complete source carries a server's whole state from line to line.
-    if let step = steps.first(where: { step in
-      conformance?.refutations.contains { $0.position.file == step.position.file } ?? false
-    }) {
-      (conformance, first) = (nil, first ?? step.position)
+    let refutedFiles = Set((conformance?.refutations ?? []).map { symbols.path(of: $0.position.file) })
+    if let doubt = orderDoubts.first(where: { refutedFiles.contains(symbols.path(of: $0.position.file)) }) {
+      (conformance, first) = (nil, first ?? doubt.position)
     }
     return first
   }

@@ -46,8 +46,9 @@ struct LineOwnership {
   private let file: FileID
   /// The namespace in the file's path.
   let scopeOfFile: [UInt8]
-  /// The scope for which `names` is final.
-  private var settledScope: [UInt8]?
+  /// The scope of the latest line, and its labels if `names` is final for them.
+  private var scope: [UInt8] = []
+  private var settledLabels: [UInt8]?
   private var clusters = SuccessiveClusters()
   /// The groups that other names mean at this place of the file; a name may pass from one group to the next.
   private var groupAliases: [GroupID: GroupID] = [:]
@@ -92,13 +93,21 @@ struct LineOwnership {
       source = source ?? LineSource(name: [], kind: .collector)
       source?.program = program
     }
-    if let scope = origin.source?.scope, !scope.isEmpty { source?.scope = scope }
+    if source != nil || sources.hasSeveral || settledLabels == nil {
+      enterScope(
+        origin.source.flatMap { $0.scope.isEmpty ? nil : $0.scope } ?? scopeOfFile, isAboutRaft: begins != nil
+      )
+    }
+    // Lines with and without labels come from one source, unless the labels separate clusters.
+    source?.scope = names === allNames ? [] : scope
     sources.enter(source, begins: begins, &whose)
-    if settledScope != nil, source == nil, !sources.hasSeveral { return }
-    let scope = source.flatMap { $0.scope.isEmpty ? nil : $0.scope } ?? scopeOfFile
-    guard scope != settledScope else { return }
-    names = allNames.names(in: scope, isAboutRaft: begins != nil)
-    settledScope = begins != nil || scope.isEmpty ? scope : nil
+  }
+
+  private mutating func enterScope(_ labels: [UInt8], isAboutRaft: Bool) {
+    guard labels != settledLabels else { return }
+    scope = allNames.representative(of: labels)
+    names = allNames.names(in: scope, isAboutRaft: isAboutRaft)
+    settledLabels = isAboutRaft || labels.isEmpty ? labels : nil
   }
 
   /// Takes in a line after which all servers belong to a new cluster.

@@ -13,6 +13,25 @@ struct ClusterScopes {
   private var plain: [UInt8]?
   private var aliases: [[UInt8]: ServerAliases] = [:]
 
+  /// The scope that stands for each spelling, and the most labels that any spelling of it had.
+  private var representatives: [[UInt8]: [UInt8]] = [:]
+  private var labels: [(scope: [UInt8], labels: Set<ArraySlice<UInt8>>)] = []
+
+  /// The scope that stands for all that differ from this one only in labels which some lines lack.
+  mutating func representative(of scope: [UInt8]) -> [UInt8] {
+    if let known = representatives[scope] { return known }
+    guard !scope.isEmpty, representatives.count < Self.scopeMaximum else { return scope }
+    let parts = scope.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+    // A label that is itself a path, such as a log group, cannot be taken apart.
+    let own: Set<ArraySlice<UInt8>> = parts.contains(where: \.isEmpty) ? [scope[...]] : Set(parts)
+    let related = labels.indices.filter {
+      own.isSubset(of: labels[$0].labels) || own.isSuperset(of: labels[$0].labels)
+    }
+    if related.count == 1 { labels[related[0]].labels.formUnion(own) } else { labels.append((scope, own)) }
+    representatives[scope] = related.count == 1 ? labels[related[0]].scope : scope
+    return representatives[scope] ?? scope
+  }
+
   /// The labels of the clusters, if there are several.
   var separate: [String] { expected.count > 1 ? expected.map { String(decoding: $0, as: UTF8.self) } : [] }
 

@@ -37,7 +37,10 @@ public final class ServerAliases {
   }
 
   /// Takes note of a scope that has lines about Raft; for the clearest names, before any line is read.
-  package func expect(scope: [UInt8]) { scopes.expect(scope) }
+  package func expect(scope: [UInt8]) { scopes.expect(representative(of: scope)) }
+
+  /// The scope that stands for all spellings of a cluster's labels.
+  package func representative(of scope: [UInt8]) -> [UInt8] { scopes.representative(of: scope) }
 
   /// The aliases for the lines of a scope, which are these unless the input has several scopes.
   ///

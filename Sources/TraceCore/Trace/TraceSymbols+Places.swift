@@ -23,7 +23,7 @@ extension TraceSymbols {
     /// A file in which a log goes on after `offset` numbers.
     package init(file: FileID, offset: UInt32) {
       (self.file, self.offset) = (file, Int64(offset))
-      (first, last) = (offset &+ 1, offset)
+      (first, last) = (offset &+ 1, .max)
     }
 
     fileprivate init(number: UInt32, at place: SourcePosition) {
@@ -51,6 +51,14 @@ extension TraceSymbols {
   /// - Parameter lastOwnLine: the highest number that is known to be a line of the log's first file.
   package func note(_ position: SourcePosition, isAt place: SourcePosition, lastOwnLine: UInt32) {
     let (name, number) = (path(of: position.file), position.line)
+    // A trace that is read back beside its own logs has nothing to add.
+    let known = located(position)
+    if known != position,
+      (path(of: known.file), known.line, known.state) == (path(of: place.file), place.line, place.state),
+      exports[name] != nil || exports[path(of: place.file)] != nil
+    {
+      return
+    }
     var place = place
     let isOwnFile = path(of: place.file) == name
     if isOwnFile { place.file = locatedFile(position.file) }
@@ -116,7 +124,9 @@ extension TraceSymbols {
     }
     guard var result = place(of: position.line, state: position.state) else { return position }
     for number in position.context.numbers {
-      guard let context = place(of: UInt32(number), state: 0) else { continue }
+      guard isPlaced(UInt32(number), in: list), let context = place(of: UInt32(number), state: 0) else {
+        continue
+      }
       if context.file == result.file, context.state == 0 { result.context.add(context.line) }
     }
     return result
@@ -124,8 +134,15 @@ extension TraceSymbols {
 
   /// The positions of the context lines that are in an older file than the line itself.
   public func earlierContext(of position: SourcePosition) -> [SourcePosition] {
-    position.context.numbers.map { SourcePosition(file: position.file, line: UInt32($0)) }
+    position.context.numbers.filter { isPlaced(UInt32($0), in: sequels[path(of: position.file)] ?? []) }
+      .map { SourcePosition(file: position.file, line: UInt32($0)) }
       .filter { path(of: located($0).file) != path(of: located(position).file) }
+  }
+
+  /// False for a number whose place a converted trace does not give, such as that of a context line without an event.
+  private func isPlaced(_ number: UInt32, in list: [Sequel]) -> Bool {
+    let next = list.partitioningIndex { $0.first > number }
+    return next == 0 || number <= list[next - 1].last
   }
 
   /// A second number for a file, which marks positions as located.

@@ -59,6 +59,8 @@ public final class TraceSymbols {
   package var payloadTexts: PayloadTexts
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
+  /// The exports in which a collector names several pods or hosts, each of which is like a file of its own.
+  package var filesOfSeveralSources: Set<FileID> = []
   /// Whether a timestamp had no time zone, so that times are shown as written and not as UTC.
   package var hasLocalTimes = false
   /// What the readers know about the dates of the input; analyses do not use it.

@@ -35,9 +35,11 @@ package struct InputDoubts: Sendable {
       if unwrapping.isOrderUncertain || unwrapping.hasSeveralSources && (source.wasOrdered || isHistory) {
         unorderedFiles = [file.name]
       }
+      if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }
       return
     }
-    let isWhole = input.options.overriding(mapping.dialect).coverage == .whole
+    let dialect = input.options.overriding(mapping.dialect)
+    let isWhole = dialect.coverage == .whole || dialect.isComplete && mapping.isOfKnownSystem
     let places = file.tally.orderDoubts.places.filter {
       isWhole || $0.cause == .progressGoesBack || $0.cause == .timeGoesBack
     }

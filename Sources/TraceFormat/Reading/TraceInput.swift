@@ -46,6 +46,7 @@ public struct TraceInput {
     /// The file that follows this one in a log of several files.
     var successor: Int?
     var awaitsPredecessor = false
+    var convertedOrder = ConvertedOrder()
     /// The oldest of the files that this one goes on from.
     var head: Int?
     /// The further sources of a converted trace: their numbers in the whole input, by their numbers in the file.
@@ -258,6 +259,9 @@ public struct TraceInput {
     files[next].tally = sources[next].reader.tally
     files[next].tally.unreadElectionLines.add(sources[next].lines.unwrapping.unread)
     files[next].tally.unreadElectionLines.add(sources[next].unread)
+    if files[next].format.keepsOrigins {
+      sources[next].convertedOrder.consider(events[start...], dialect: batch.dialect)
+    }
     if batch.dialect.isOrdered { sources[next].wasOrdered = true }
     if sources[next].hasEnded { batch.doubts = InputDoubts(of: next, in: self) }
     for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {

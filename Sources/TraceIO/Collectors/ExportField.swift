@@ -200,18 +200,15 @@ struct EntryFields {
   private static let standardOutput = Array("stdout".utf8)
   private static let standardError = Array("stderr".utf8)
 
-  /// The pod or host names the server; its containers and namespaces are kept apart as programs.
+  /// The pod or host names the server; its containers are kept apart as programs.
   private var source: LineSource? {
     let name = self[.place] ?? self[.container] ?? self[.sender] ?? []
-    var program =
+    let program =
       if self[.place] != nil {
         self[.container] ?? self[.program] ?? self[.sender] ?? []
       } else {
         self[self[.container] == nil ? .program : .sender] ?? []
       }
-    if let namespace = self[.namespace] {
-      program = namespace + (program.isEmpty ? [] : [UInt8(ascii: "/")] + program)
-    }
     let scope = Array(ExportField.Role.scopes.compactMap { self[$0] }.joined(separator: [UInt8(ascii: "/")]))
     guard !name.isEmpty || !program.isEmpty || !scope.isEmpty else { return nil }
     return LineSource(

@@ -2,6 +2,8 @@
 extension LineReader {
   /// How much of an export or of data in memory is examined; it has to be buffered.
   private static let bufferedLengthMaximum = 1 << 20
+  /// Lines may be tiny, and the work grows with their number.
+  private static let examinedLineMaximum = 1 << 18
 
   /// Makes the lines come oldest first, as far as their timestamps determine that; has an effect only once, before the first is read.
   ///
@@ -16,7 +18,7 @@ extension LineReader {
     examinedLines().forEachLine { text, origin in
       timed.append(text, origin)
       length += text.count + 1
-      return length < OrderedEntries.examinedLengthMaximum
+      return length < OrderedEntries.examinedLengthMaximum && timed.lines.count < Self.examinedLineMaximum
     }
     let plan = OrderPlan(timed, author: .program(joinsPieces: true))
     let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)

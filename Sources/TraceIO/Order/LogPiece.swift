@@ -116,10 +116,16 @@ struct LogPiece {
     }
     return starts.indices.dropFirst().allSatisfy { block in
       let (earlier, later) = (terms[block - 1], terms[block])
-      guard let highest = earlier.last, let low = later.first, let high = later.last else { return true }
+      let (last, first) = (lines[starts[block] - 1], lines[starts[block]])
+      let gap = first.time.stepBack(from: last.time).magnitude
+      // A clock is hardly set back by just so much that the blocks adjoin.
+      guard last.index > first.index, gap > 2 * Int64.second, let low = later.first, let high = later.last
+      else {
+        return true
+      }
+      guard let highest = earlier.last else { return gap < 300 * Int64.second }
       // Lines also mention old terms, so the median stands for the earlier block.
       return earlier[earlier.count / 2] < high || highest <= low
-        || lines[starts[block] - 1].index < lines[starts[block]].index
     }
   }
 }

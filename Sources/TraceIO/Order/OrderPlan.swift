@@ -80,8 +80,10 @@ struct OrderPlan {
     var all: [LogPiece.Line] = []
     for (log, own) in logs.enumerated() {
       let pieces = LogPiece.pieces(of: own, timed.lines)
-      let needsJoin = pieces.count > 1 || timed.rotatedLogs[Int32(log)] != nil
-      if needsJoin, let joined = LogPiece(joining: pieces), entries.isEmpty || joined.agreesWithTerms(entries)
+      let hasFileNames = timed.rotatedLogs[Int32(log)] != nil
+      let needsJoin = pieces.count > 1 || hasFileNames
+      if needsJoin, let joined = LogPiece(joining: pieces),
+        entries.isEmpty || hasFileNames || joined.agreesWithTerms(entries)
       {
         joinedLogs.insert(Int32(log))
         all += joined.lines

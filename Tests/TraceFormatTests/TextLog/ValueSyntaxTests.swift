@@ -20,7 +20,7 @@ import Testing
     let lines = LineReader(ByteSource(bytes: Array("2026-11-23 06:55:54 \(message)\n".utf8)))
     var (reader, events) = (TextLogReader(lines, mapping: mapping, symbols: symbols), [TraceEvent]())
     while try reader.read(into: &events) {}
-    let shown = try TextLogFixtures.lines("2026-11-23 06:55:54 \(message)\n", mapping).joined()
+    let shown = try TextLogFixtures.lines("2026-11-23 06:55:54 \(message)", mapping).joined(separator: " ")
     let candidate = shown.split(separator: " ").first { $0.hasPrefix("candidate=") }?.dropFirst(10)
     return (events.isEmpty ? nil : candidate.map(String.init), reader.tally.unreadElectionLines.count)
   }

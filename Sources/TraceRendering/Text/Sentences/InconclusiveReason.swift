@@ -47,7 +47,8 @@ package struct InconclusiveReason {
     switch reservation {
     case .unreadElectionLines(let count, let file, let lines):
       self.init(
-        "unreadElectionLines", "\(Numerals.count(count, "election line")) could not be checked",
+        "unreadElectionLines",
+        "\(Numerals.count(count, lines.firstCause == .onlyInCopy ? "line" : "election line")) could not be checked",
         at: Place(file: file, line: lines.firstLine), detail: Self.advice(lines.firstCause))
     case .unknownOrder(let file):
       self.init(
@@ -59,7 +60,7 @@ package struct InconclusiveReason {
       self.init(
         "unknownOrder", "the order of some events is unknown", at: Place(file: file, line: line),
         detail:
-          "has an earlier time than the line before it, and a violation appears only if the file's order is right. "
+          "may be out of order, and a violation appears only if the file's order is right. "
           + "Pass the log's files separately, as the server wrote them.")
     }
   }

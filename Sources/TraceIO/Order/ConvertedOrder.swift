@@ -1,0 +1,30 @@
+/// Finds again, in a trace that was converted from logs, the lines at which a server's timestamps go back.
+///
+/// The conversion keeps the times, and the mark that lines may be missing which `OrderWatch` caused there.
+package struct ConvertedOrder {
+  private struct Key: MixedKey {
+    let owner: LineOwner
+    let file: FileID
+
+    var mixed: UInt64 { owner.mixed ^ UInt64(file.rawValue).mixed }
+  }
+
+  package private(set) var doubts = OrderDoubts()
+  private var times: [Key: Int64] = [:]
+
+  package init() {}
+
+  package mutating func consider(_ events: ArraySlice<TraceEvent>, dialect: SourceDialect) {
+    guard !dialect.isComplete else { return }
+    for event in events {
+      if case .troubleReported = event.kind { continue }
+      guard let time = event.time.value?.nanoseconds else { continue }
+      let key = Key(owner: LineOwner(server: event.server, group: event.group), file: event.position.file)
+      if let before = times.updateValue(time, forKey: key), dialect.coverage == .partial,
+        time.stepBack(from: before) > .second
+      {
+        doubts.add(.timeGoesBack, at: event.position, of: event.server)
+      }
+    }
+  }
+}
