@@ -24,7 +24,9 @@ enum AppendedUTF16 {
     return length
   }
 
-  /// Whether about every second byte is zero. The zero of the last newline is a line by itself.
+  /// Whether about every second byte is zero.
+  ///
+  /// The zero of the last newline is a line by itself.
   private static func isWide(_ line: UnsafeRawBufferPointer) -> Bool {
     guard line.count >= 16 else { return line.count == 1 && line[0] == 0 }
     var zeros = 0
