@@ -96,7 +96,6 @@ let package = Package(
     library("TraceIO", ["TraceCore", "CArchive", "CZlib", "CZstd"], settings: inlinable),
     library("RaftModel", ["TraceCore"], settings: hot),
     library("TraceEvidence", ["TraceCore"], settings: inlinable),
-    library("TraceComparison", ["TraceCore"]),
     library("MappingSyntax", ["TraceCore", "TraceIO", .product(name: "Yams", package: "Yams")]),
 
     library("ServerLogs", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
@@ -109,9 +108,10 @@ let package = Package(
     library("TraceStatistics", ["TraceCore", "TraceEvidence"]),
     library("TraceReplay", ["TraceCore", "TraceEvidence"]),
 
+    library("TraceComparison", ["TraceCore", "TraceStatistics"]),
     library(
       "TraceFormat",
-      inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
+      inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces", "TraceStatistics"]),
     library(
       "RaftTraceChecker",
       inlined + [

@@ -1,4 +1,5 @@
 import TraceCore
+import TraceStatistics
 
 /// What is told of the differences.
 extension ServerAlignment {
@@ -12,20 +13,26 @@ extension ServerAlignment {
     let before = Sides(a: state(.a, before: numbers.a), b: state(.b, before: numbers.b))
     let shown = Sides(a: numbers.a.map { histories.a.event($0) }, b: numbers.b.map { histories.b.event($0) })
     var after = before
-    for side in ComparedSide.allCases { if let event = shown[side] { after[side].take(event) } }
+    for side in ComparedSide.allCases { if let number = numbers[side] { take(number, side, &after[side]) } }
     result.divergence = ServerDivergence(
       event: shown, fields: fields, stateBefore: before, state: after,
       differingColumns: differingColumns(after), time: Self.time(after))
   }
 
   private func state(_ side: ComparedSide, before number: Int?) -> ComparedState {
+    (0..<(number ?? histories[side].count)).reduce(into: ComparedState()) { take($1, side, &$0) }
+  }
+
+  private func take(_ number: Int, _ side: ComparedSide, _ state: inout ComparedState) {
     let history = histories[side]
-    return (0..<(number ?? history.count)).reduce(into: ComparedState()) { $0.take(history.event($1)) }
+    state.take(history.declaringEvent(number), dialect: history.dialect, symbols: symbols[side])
   }
 
   private static func time(_ states: Sides<ComparedState>) -> LogicalTime {
-    let terms = [states.a.term.value, states.b.term.value].compactMap { $0 }
-    let indices = [states.a, states.b].compactMap { $0.lastLogIndex.or($0.commitIndex).value }
+    let terms = [states.a, states.b].compactMap(\.shown.term.lowerBound)
+    let indices = [states.a, states.b].compactMap {
+      $0.shown.lastLogIndex.lowerBound ?? $0.shown.commitIndex.lowerBound
+    }
     return LogicalTime(term: Observed(terms.min()), index: Observed(indices.min()))
   }
 
@@ -41,7 +48,7 @@ extension ServerAlignment {
     return ComparedColumn.allCases.filter { column in
       switch column {
       case .role: differ(a.role, b.role)
-      case .term: differ(a.term, b.term)
+      case .term: differ(Observed(a.shown.term.lowerBound), Observed(b.shown.term.lowerBound))
       case .votedFor: differ(servers(.a, a.votedFor), servers(.b, b.votedFor))
       case .leader: differ(servers(.a, a.leader), servers(.b, b.leader))
       case .log: differ(a.lastLogIndex, b.lastLogIndex) || differ(a.lastLogTerm, b.lastLogTerm)

@@ -5,6 +5,7 @@ struct ServerAlignment {
   private let pair: HistoryPair
   private let options: ComparisonOptions
   let agreement: EventAgreement
+  let symbols: Sides<TraceSymbols>
   /// The numbers of the events that are compared.
   private(set) var events = Sides<[Int]>(a: [], b: [])
   var result: ServerComparison
@@ -15,9 +16,11 @@ struct ServerAlignment {
   private(set) var shownEvents = Sides<Set<EventName>>(a: [], b: [])
 
   init(
-    _ pair: HistoryPair, translations: Sides<SideTranslation>, options: ComparisonOptions, fields: FieldSet
+    _ pair: HistoryPair, symbols: Sides<TraceSymbols>, translations: Sides<SideTranslation>,
+    options: ComparisonOptions, fields: FieldSet
   ) {
     self.pair = pair
+    self.symbols = symbols
     self.options = options
     let blank = ServerHistory(group: GroupID(0), server: ServerID(0))
     agreement = EventAgreement(

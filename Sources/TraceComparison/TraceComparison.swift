@@ -28,7 +28,8 @@ public struct TraceComparison {
     report.isPairedByOrder = pairing.isByOrder
     let translations = SideTranslation.pair(sides.map(\.symbols), pairing)
     var servers = HistoryPair.all(sides, pairing).map {
-      ServerAlignment($0, translations: translations, options: options, fields: fields)
+      ServerAlignment(
+        $0, symbols: sides.map(\.symbols), translations: translations, options: options, fields: fields)
     }
     for i in servers.indices { servers[i].align(number: i) }
     report.servers = servers.map(\.result)

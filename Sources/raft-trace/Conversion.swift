@@ -65,10 +65,7 @@ struct Conversion {
   /// Reads the trace once to see what it shows, and again for each part of the document.
   func writeStates(as format: OutputFormat) throws -> TraceInput {
     let files = try surveyed ?? RereadableFiles(input.files.paths)
-    var survey = StateSurvey(symbols: symbols)
-    _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, _ in
-      for event in events { survey.consider(event) }
-    }
+    let survey = try survey(files)
     guard !symbols.hasGuesses else {
       throw Console.fail(
         "\(format.rawValue) cannot record that the events are a guess; draft a mapping with 'raft-trace formats --draft' and pass it with --mapping",
@@ -84,6 +81,20 @@ struct Conversion {
     return try pass(files, joinsSources: true) {
       TLCTraceWriter(symbols: $0, survey: survey, dialect: $1, part: .states)
     }
+  }
+
+  /// Surveys the trace in the dialect that all its sources share, which takes a second pass if the first source differs from it.
+  private func survey(_ files: RereadableFiles, in given: SourceDialect? = nil) throws -> StateSurvey {
+    var result = given.map { StateSurvey(symbols: symbols, dialect: $0) }
+    var dialects: [SourceDialect] = []
+    _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, batch in
+      guard !events.isEmpty else { return }
+      if !dialects.contains(batch.dialect) { dialects.append(batch.dialect) }
+      if result == nil { result = StateSurvey(symbols: symbols, dialect: batch.dialect) }
+      for event in events { result?.consider(event) }
+    }
+    if given == nil, dialects.count > 1 { return try survey(files, in: SourceDialect(common: dialects)) }
+    return result ?? StateSurvey(symbols: symbols)
   }
 
   /// The dialects of the sources that an earlier conversion joined into one of the files.

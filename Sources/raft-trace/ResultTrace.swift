@@ -37,7 +37,7 @@ struct ResultTrace {
     switch format {
     case .native: native
     case .shiViz: bytes(ShiVizTraceWriter(symbols: symbols, dialect: dialect))
-    case .perfetto: bytes(PerfettoTraceWriter(symbols: symbols))
+    case .perfetto: bytes(PerfettoTraceWriter(symbols: symbols, dialect: dialect))
     case .itf: bytes(ITFTraceWriter(symbols: symbols, survey: try survey, dialect: dialect))
     case .tlcJSON:
       bytes(TLCTraceWriter(symbols: symbols, survey: try survey, dialect: dialect, part: .steps))
@@ -70,7 +70,7 @@ struct ResultTrace {
 
   private var survey: StateSurvey {
     get throws {
-      var survey = StateSurvey(symbols: symbols)
+      var survey = StateSurvey(symbols: symbols, dialect: dialect)
       for event in events { survey.consider(event) }
       try survey.requireStates(symbols)
       return survey

@@ -247,10 +247,10 @@ def test_a_stale_read_begins_after_the_write_ends(page, viewer):
 
 
 def test_does_not_present_old_values_as_current(page, viewer, tmp_path):
-    start = {"event": "start", "server": "n1", "after": {"currentTerm": 1, "lastLogIndex": 3, "commitIndex": 0}}
+    start = {"event": "start", "server": "n1", "after": {"currentTerm": 1, "lastLogIndex": 3, "commitIndex": 2}}
     empty = {"event": "start", "server": "n1", "after": {"currentTerm": 1, "lastLogIndex": 0}}
     page.goto(viewer(write_trace(tmp_path / "old.ndjson", [start, elected("n1", 2)])) + "#step=2&show=all")
-    expect(page.locator("table.servers tbody td")).to_have_text(["leader", re.compile("^2"), "?", "≥3", "?"])
+    expect(page.locator("table.servers tbody td")).to_have_text(["leader", re.compile("^2"), "?", "≥2", "≥2"])
     page.goto(viewer(write_trace(tmp_path / "empty.ndjson", [empty, elected("n1", 2)])) + "#step=2&show=all")
     expect(page.locator("main")).to_contain_text("The trace has shown no entries so far.")
 

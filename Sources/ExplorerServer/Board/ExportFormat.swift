@@ -15,7 +15,9 @@ enum ExportFormat: String, CaseIterable {
     let native = trace.native
     func source() -> ByteSource { ByteSource(bytes: native, name: RunTrace.fileName) }
     func check() throws -> CheckResult { try TraceChecker.check(sources: [source()], symbols: trace.symbols) }
-    func selection() throws -> EventSelection { EventSelection(of: trace.events, checkedAs: try check()) }
+    func selection() throws -> EventSelection {
+      EventSelection(of: trace.events, dialect: trace.dialect, checkedAs: try check())
+    }
     switch self {
     case .trace: return native
     case .mermaid: return Array(SequenceDiagram(try selection(), symbols: trace.symbols).mermaid().utf8)

@@ -25,7 +25,10 @@ public struct ComparedTrace {
   }
 
   /// Takes the next event; those of one server come in the order of its lines.
-  public mutating func append(_ event: TraceEvent) {
+  public mutating func append(_ event: TraceEvent) { append(event, dialect: SourceDialect()) }
+
+  /// Takes the next event with the dialect of its source, which decides whether a state may have changed between two lines.
+  public mutating func append(_ event: TraceEvent, dialect: SourceDialect) {
     eventCount += 1
     let number = history(of: event.server, in: event.group)
     guard wordCount < wordMaximum else {
@@ -33,6 +36,7 @@ public struct ComparedTrace {
       eventsWithoutRoom += 1
       return
     }
+    histories[number].dialect = dialect
     let before = histories[number].words.count
     histories[number].append(event, taker: &taker)
     wordCount += histories[number].words.count - before

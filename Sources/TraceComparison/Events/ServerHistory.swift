@@ -7,6 +7,10 @@ struct ServerHistory {
   let group: GroupID
   let server: ServerID
   private(set) var words: [UInt64] = []
+  /// The dialect of the latest event.
+  var dialect = SourceDialect()
+  /// The declarations of steps that are always logged, by the number of the event; they are not compared.
+  private var declarations: [Int: LoggedSteps] = [:]
   private var starts: [Int] = []
   /// True where events were left out because there was no more room; what comes behind is not known.
   private(set) var isCut = false
@@ -33,13 +37,20 @@ struct ServerHistory {
     return joined(all.map(\.element), as: server, isCut: isCut || other.isCut)
   }
 
-  private var events: [TraceEvent] { (0..<count).map(event) }
+  private var events: [TraceEvent] { (0..<count).map(declaringEvent) }
+
+  /// An event with the steps that it declares to be always logged.
+  func declaringEvent(_ number: Int) -> TraceEvent {
+    var event = event(number)
+    event.alwaysLogs = declarations[number] ?? []
+    return event
+  }
 
   private func joined(_ events: [TraceEvent], as server: ServerID, isCut: Bool) -> ServerHistory {
     var result = ServerHistory(group: group, server: server)
     var taker = FieldTaker()
     for event in events { result.append(event, taker: &taker) }
-    result.isCut = isCut
+    (result.isCut, result.dialect) = (isCut, dialect)
     return result
   }
 
@@ -54,6 +65,7 @@ struct ServerHistory {
       var state = UInt64(event.position.state)
       taker.code(&state, .state)
     }
+    if !event.alwaysLogs.isEmpty { declarations[count] = event.alwaysLogs }
     starts.append(words.count)
     let before: UInt64 = observation.moment == .before ? 1 : 0
     words.append(

@@ -1,3 +1,5 @@
+import TraceStatistics
+
 /// What is drawn of one server in one group: a process whose threads are its role and its messages.
 struct PerfettoServer {
   struct Key: Hashable {
@@ -20,15 +22,16 @@ struct PerfettoServer {
 
   /// A time in which role and term stay the same.
   struct Period {
-    var role: Role
-    var term: Term?
+    var name: String
+    /// A bound if the term may have risen during the period.
+    var term: ShownNumber<Term>
     var begin: Int64
   }
 
   let process: Int
-  var term: Term?
-  var role: Role?
-  var commitIndex: LogIndex?
+  var state = ShownState()
+  /// The latest values of the counters.
+  var counters: (term: Term?, commitIndex: LogIndex?)
   var period: Period?
   /// The latest moment that was drawn, in nanoseconds.
   var latest: Int64

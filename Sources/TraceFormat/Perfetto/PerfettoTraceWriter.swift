@@ -1,3 +1,5 @@
+import TraceStatistics
+
 /// Writes Chrome's trace events, which Perfetto and chrome://tracing draw.
 ///
 /// A server is a process: its roles are periods on one thread, what it sends and gets are slices on another, an arrow goes
@@ -7,13 +9,19 @@ public struct PerfettoTraceWriter: TraceWriter {
   let symbols: TraceSymbols
   var json = JSONWriter()
 
+  /// The dialect of the events that are being written.
+  private var dialect: SourceDialect
   private var clock = PerfettoClock()
   private var servers: [PerfettoServer.Key: Int] = [:]
   private var drawn: [PerfettoServer] = []
   private var pairing = MessageLedger<UInt64>(capacity: 1 << 16)
   private var messageCount: UInt64 = 0
 
-  public init(symbols: TraceSymbols) {
+  public init(symbols: TraceSymbols) { self.init(symbols: symbols, dialect: SourceDialect()) }
+
+  /// - Parameter dialect: the dialect of events that are written without a batch.
+  package init(symbols: TraceSymbols, dialect: SourceDialect) {
+    self.dialect = dialect
     self.symbols = symbols
     json.beginObject()
     json.key("traceEvents")
@@ -31,11 +39,16 @@ public struct PerfettoTraceWriter: TraceWriter {
     let time = clock.time(of: event)
     let place = server(of: event, at: time)
     var server = drawn[place]
-    server.latest = max(server.latest, time)
     follow(event, &server, at: time)
+    server.latest = max(server.latest, time)
     writeInstant(event, server.process, at: time)
     writeMessage(event, &server, at: time)
     drawn[place] = server
+  }
+
+  public mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    dialect = batch.dialect
+    write(events)
   }
 
   public mutating func finish() {
@@ -74,38 +87,35 @@ public struct PerfettoTraceWriter: TraceWriter {
 
   /// Draws what an event changes of its server's role, term and commit index.
   private mutating func follow(_ event: TraceEvent, _ server: inout PerfettoServer, at time: Int64) {
-    let shown = event.observation
-    var role = shown.moment == .before ? shown.role.value ?? server.role : server.role
-    let term = shown.currentTerm.value ?? server.term
-    switch event.kind {
-    case .roleChanged(let new): role = new
-    case .stop, .crash: role = nil
-    default: break
+    // Unless the trace is complete, the earlier process may have ended at any moment after its last event.
+    if event.kind == .start { end(&server, at: dialect.isComplete ? time : server.latest) }
+    server.state.follow(event, dialect: dialect, symbols: symbols)
+    let state = server.state
+    let name = state.role.value?.word ?? (state.isCampaigning ? "campaigning" : nil)
+    if name != server.period?.name || state.term.lowerBound != server.period?.term.lowerBound {
+      end(&server, at: time)
+      server.period = name.map { PerfettoServer.Period(name: $0, term: state.term, begin: time) }
+    } else {
+      server.period?.term = state.term
     }
-    if shown.moment == .after { role = shown.role.value ?? role }
-    if role != server.role || term != server.term { begin(role, term, &server, at: time) }
-    if let term, term != server.term { writeCounter("term", term.rawValue, server.process, at: time) }
-    (server.role, server.term) = (role, term)
-
-    guard let commitIndex = event.commitIndexShown, commitIndex != server.commitIndex else { return }
-    server.commitIndex = commitIndex
-    writeCounter("commitIndex", commitIndex.rawValue, server.process, at: time)
-  }
-
-  private mutating func begin(_ role: Role?, _ term: Term?, _ server: inout PerfettoServer, at time: Int64) {
-    end(&server, at: time)
-    server.period = role.map { PerfettoServer.Period(role: $0, term: term, begin: time) }
+    if let term = state.term.value, term != server.counters.term {
+      server.counters.term = term
+      writeCounter("term", term.rawValue, server.process, at: time)
+    }
+    if let commitIndex = state.commitIndex.value, commitIndex != server.counters.commitIndex {
+      server.counters.commitIndex = commitIndex
+      writeCounter("commitIndex", commitIndex.rawValue, server.process, at: time)
+    }
   }
 
   private mutating func end(_ server: inout PerfettoServer, at time: Int64) {
     guard let period = server.period else { return }
     server.period = nil
-    writeSlice(
-      period.role.word, server.process, .role, begin: period.begin, duration: max(0, time - period.begin))
-    if let term = period.term {
+    writeSlice(period.name, server.process, .role, begin: period.begin, duration: max(0, time - period.begin))
+    if let term = period.term.lowerBound {
       json.key("args")
       json.beginObject()
-      json.key("term")
+      if period.term.isExact { json.key("term") } else { json.key("termAtLeast") }
       json.value(term.rawValue)
       json.endObject()
     }
@@ -149,13 +159,5 @@ public struct PerfettoTraceWriter: TraceWriter {
     json.endObject()
     json.endObject()
     return begin
-  }
-}
-
-extension TraceEvent {
-  /// The commit index that the event shows of its server.
-  fileprivate var commitIndexShown: LogIndex? {
-    if case .committed(let commit) = kind { return commit.index }
-    return observation.commitIndex.value
   }
 }

@@ -7,15 +7,20 @@ struct StateSequence {
   private(set) var number = 1
 
   private let symbols: TraceSymbols
+  private let dialect: SourceDialect
   private let names: [ServerID]
   private let entriesHaveValues: Bool
-  private var servers: [ServerID: RebuiltServer]
+  /// Each server after its latest event, and as it was last known in all variables.
+  private var latest: [ServerID: ExportedServer]
+  private var servers: [ServerID: ExportedServer]
   private var bag = MessageBag()
   private var started: Set<ServerID> = []
 
   init(symbols: TraceSymbols, survey: StateSurvey, dialect: SourceDialect) {
     self.symbols = symbols
+    self.dialect = survey.dialect
     names = survey.serversByName
+    latest = survey.initial
     servers = survey.initial
     entriesHaveValues = survey.entriesHaveValues
     variables = survey.variables(dialect: dialect)
@@ -23,17 +28,23 @@ struct StateSequence {
 
   /// Takes in an event that is one step with the next.
   mutating func absorb(_ event: TraceEvent) {
-    servers[event.server]?.follow(event)
+    update(event)
     if variables.contains(.messages) { bag.follow(event.kind) }
   }
 
   mutating func follow(_ event: TraceEvent) {
-    servers[event.server]?.follow(event)
+    update(event)
     if variables.contains(.messages) { bag.follow(event.kind) }
     let isFirstStart = event.kind == .start && started.insert(event.server).inserted
     action = event.kind == .start ? (isFirstStart ? "Start" : "Restart") : event.kind.actionInTLA
     server = event.server
     number += 1
+  }
+
+  private mutating func update(_ event: TraceEvent) {
+    latest[event.server]?.follow(event, dialect: dialect, symbols: symbols)
+    guard let server = latest[event.server], variables.allSatisfy(server.knows) else { return }
+    servers[event.server] = server
   }
 
   /// The value of a variable in the latest state.

@@ -1,29 +1,62 @@
+import TraceEvidence
+
 /// What a whole trace shows, looked at before its states are written: a state needs all servers, and each variable of all.
 ///
-/// A variable is written where it is known of every server in every state. The state before a server's first event is what
-/// that event shows to hold already: all that a start shows, what an event shows to hold before it, and otherwise what an
-/// event that changes nothing shows.
+/// A variable is written if it is known for every server in every state. A state cannot hold a bound, and must not combine an old
+/// role with a new term. An event that leaves a written variable uncertain therefore repeats all previous values of its server. That is
+/// allowed if the event shows nothing new, or if it is part of a step whose last event shows the server's state.
+///
+/// The state before a server's first event is what that event shows to hold already: all that a start shows, what an event shows to
+/// hold before it, and otherwise what an event that changes nothing shows.
 public struct StateSurvey {
   private let symbols: TraceSymbols
-  private var servers: [ServerID: RebuiltServer] = [:]
-  private(set) var initial: [ServerID: RebuiltServer] = [:]
+  /// Decides which values may have changed between two events of a server.
+  let dialect: SourceDialect
+  private var servers: [ServerID: ExportedServer] = [:]
+  private(set) var initial: [ServerID: ExportedServer] = [:]
   private var unknown: Set<StateVariable> = [.action]
+  /// The variables that a server has not shown again since its latest change.
+  private var pending: [ServerID: [StateVariable]] = [:]
   private(set) var entriesHaveValues = true
   private var messagesAreWhole = true
   /// The groups, in the order of their numbers.
   public private(set) var groups: [GroupID] = []
   public private(set) var eventCount = 0
 
-  public init(symbols: TraceSymbols) { self.symbols = symbols }
+  /// Surveys a trace that shows every change of a server's state.
+  public init(symbols: TraceSymbols) {
+    var dialect = SourceDialect()
+    dialect.isComplete = true
+    self.init(symbols: symbols, dialect: dialect)
+  }
+
+  /// Surveys a trace of a given dialect; unless that is complete, a value is known only at the events that show it.
+  public init(symbols: TraceSymbols, dialect: SourceDialect) {
+    self.symbols = symbols
+    self.dialect = dialect
+  }
 
   public mutating func consider(_ event: TraceEvent) {
     eventCount += 1
     if !groups.contains(event.group) { groups = (groups + [event.group]).sorted() }
-    if servers[event.server] == nil { initial[event.server] = Self.state(before: event) }
-    var server = servers[event.server] ?? initial[event.server] ?? RebuiltServer()
-    server.follow(event)
+    if servers[event.server] == nil { initial[event.server] = state(before: event) }
+    let earlier = servers[event.server] ?? initial[event.server] ?? ExportedServer()
+    var server = earlier
+    server.follow(event, dialect: dialect, symbols: symbols)
     servers[event.server] = server
-    for variable in StateVariable.allCases where !server.knows(variable) { unknown.insert(variable) }
+    let uncertain = StateVariable.allCases.filter { !server.knows($0) }
+    let endsLeadership = earlier.role == .known(.leader) && server.role != earlier.role
+    let showsNews = server.showsNews(since: earlier)
+    if uncertain.isEmpty {
+      pending[event.server] = nil
+    } else if dialect.isComplete || event.kind == .start || (showsNews && !event.observation.isEmpty) {
+      unknown.formUnion(uncertain)
+      pending[event.server] = nil
+    } else if endsLeadership || (showsNews && event.message == nil) {
+      pending[event.server] = uncertain
+    } else {
+      pending[event.server]?.removeAll { !uncertain.contains($0) }
+    }
     note(event.kind)
   }
 
@@ -48,7 +81,8 @@ public struct StateSurvey {
   private func isKnown(_ variable: StateVariable) -> Bool {
     switch variable {
     case .currentTerm, .state, .votedFor, .log, .commitIndex:
-      !unknown.contains(variable) && initial.values.allSatisfy { $0.knows(variable) }
+      !unknown.contains(variable) && !pending.values.joined().contains(variable)
+        && initial.values.allSatisfy { $0.knows(variable) }
     case .messages, .action, .stepsMayBeMissing: false
     }
   }
@@ -72,13 +106,13 @@ public struct StateSurvey {
     }
   }
 
-  private static func state(before event: TraceEvent) -> RebuiltServer {
-    var shown = RebuiltServer()
+  private func state(before event: TraceEvent) -> ExportedServer {
+    var shown = ExportedServer()
     let holds = event.observation.moment == .before || event.kind.leavesServerUnchanged
     if holds {
       var event = event
       event.kind = .observed
-      shown.follow(event)
+      shown.follow(event, dialect: dialect, symbols: symbols)
     }
     return shown
   }

@@ -1,3 +1,5 @@
+import TraceStatistics
+
 /// The variables of raft.tla that a state sequence is written in.
 enum StateVariable: String, CaseIterable {
   case currentTerm
@@ -13,7 +15,7 @@ enum StateVariable: String, CaseIterable {
   case stepsMayBeMissing
 }
 
-extension RebuiltServer {
+extension ExportedServer {
   /// Whether the server's part of a variable is known.
   func knows(_ variable: StateVariable) -> Bool {
     switch variable {
@@ -35,7 +37,7 @@ extension RebuiltServer {
     case .state: role.value.map { .text($0.nameInTLA) }
     case .votedFor: votedFor.value.map { .text($0.map { symbols.legibleName($0) } ?? "Nil") }
     case .commitIndex: commitIndex.value.map { .natural($0.rawValue) }
-    case .log: log.value.map { .sequence($0.map { $0.value(hasPayload: entriesHaveValues) }) }
+    case .log: log.value?.allEntries.map { .sequence($0.map { $0.value(hasPayload: entriesHaveValues) }) }
     case .messages, .action, .stepsMayBeMissing: nil
     }
   }

@@ -32,7 +32,7 @@ struct FoldedGraphDOT {
   private var signs: [String] {
     let tables = graph.nodes.filter { Self.isTable($0, graph.fold) }.map(Self.rows)
     let chips = graph.nodes.filter { !Self.isTable($0, graph.fold) }.flatMap(\.state.servers)
-    let letters = chips.filter { graph.fold != .commits && ($0.isDown || $0.role.isKnown) }
+    let letters = chips.filter { graph.fold != .commits && $0.role != .unknown }
       .map { "\(Self.letter($0)): \($0.text(.role) ?? "")" }
     let roles = Set(letters).sorted().joined(separator: ", ")
     let hasUnknown = chips.contains { Self.text(ofChip: $0, graph.fold).contains("?") }
@@ -116,18 +116,20 @@ struct FoldedGraphDOT {
   private static func text(ofChip server: StateSketch.Server, _ fold: StateFold) -> String {
     fold == .commits
       ? "\(server.name): \(server.text(.commit) ?? "?")"
-      : "\(server.name) \(letter(server))\(server.text(.term) ?? (server.role.isKnown ? "?" : ""))"
+      : "\(server.name) \(letter(server))\(server.text(.term) ?? ([.unknown, .down, .removed].contains(server.role) ? "" : "?"))"
   }
 
   private static func letter(_ server: StateSketch.Server) -> String {
-    switch server.role.value {
-    case _ where server.isDown: "D"
-    case .follower?: "F"
-    case .preCandidate?: "P"
-    case .candidate?: "C"
-    case .leader?: "L"
-    case .learner?: "N"
-    case nil: "?"
+    switch server.role {
+    case .down: "D"
+    case .removed: "R"
+    case .role(.follower): "F"
+    case .role(.preCandidate): "P"
+    case .role(.candidate): "C"
+    case .campaigning: "E"
+    case .role(.leader): "L"
+    case .role(.learner): "N"
+    case .unknown: "?"
     }
   }
 

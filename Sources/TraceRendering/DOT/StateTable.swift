@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Draws states as tables with one row per server; all tables of a diagram have the same columns.
@@ -60,6 +61,10 @@ struct StateTable {
         "A box in a log is an entry or a run of entries, with its term inside and its index above.",
         !cells.isEmpty
       ),
+      (
+        "A log that ends in ? may have changed since the trace showed it.",
+        showsLogs && rows.contains { $0.server.isLogOutdated && $0.server.log.lastKnownIndex > .zero }
+      ),
       ("×: removed.", cells.contains(.removed)),
       ("S: in a snapshot.", cells.contains(.snapshot)),
       ("1a, 1b: same index and term, different commands.", !cells.isEmpty && !variants.isEmpty),
@@ -69,9 +74,11 @@ struct StateTable {
 
   /// The background of a role; followers are pale, so that leaders and candidates stand out.
   static func background(of server: StateSketch.Server) -> String? {
-    guard !server.isDown else { return Palette.paleGrey }
-    return server.role.value.map {
-      Palette.colour(of: $0) + ($0 == .leader || $0 == .candidate ? "C0" : "50")
+    switch server.role {
+    case .role(let role): Palette.colour(of: role) + (role == .leader || role == .candidate ? "C0" : "50")
+    case .campaigning: Palette.colour(of: Role.candidate) + "50"
+    case .down, .removed: Palette.paleGrey
+    case .unknown: nil
     }
   }
 

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The order in which a picture shows events of several servers.
@@ -40,7 +41,7 @@ struct DisplayOrder {
 
     init(_ selected: SelectedEvent, isOneFile: Bool) {
       ordinal = selected.ordinal
-      term = isOneFile ? .zero : selected.after.term.or(selected.term).value ?? .zero
+      term = isOneFile ? .zero : selected.after.term.lowerBound ?? selected.term.value ?? .zero
       phase = isOneFile ? 0 : selected.event.phase
       time = isOneFile ? nil : selected.event.time.value
     }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Short words for what an event did, to stand on an arrow or an edge: "votes for n1 t4".
@@ -22,10 +23,10 @@ struct EventLabels {
     if selected.isContinuation, selected.event.kind == .start { return "is still starting" }
     if selected.isContinuation, selected.event.kind == .stop { return "is still shutting down" }
     if selected.event.kind == .start, !selected.isFirst { return "restarts" }
+    if selected.isRemoval { return "is removed from the cluster" }
     guard selected.event.kind == .observed else { return label(selected.event, term: selected.term) }
     let news = StateColumn.allCases.compactMap { column -> String? in
-      guard let text = selected.after.text(column, self) else { return nil }
-      return text == selected.before.text(column, self) ? nil : column.phrase(text)
+      selected.after.news(in: column, since: selected.before, self).map(column.phrase)
     }
     return news.isEmpty ? "is observed" : news.joined(separator: ", ")
   }

@@ -12,6 +12,7 @@ struct EventPool {
   private static let endSize = 1_500
 
   private let marks: StoryMarks
+  private let reading: StateReading
   private let terms: Set<Term>
   private let indices: [LogIndex]
   private var ends: EndsBuffer<SelectedEvent>
@@ -28,7 +29,8 @@ struct EventPool {
   private var latest: [SelectedEvent?] = []
 
   /// - Parameter capacity: the number of events up to which all that the filter admits are kept.
-  init(marks: StoryMarks, capacity: Int) {
+  init(marks: StoryMarks, reading: StateReading, capacity: Int) {
+    self.reading = reading
     self.marks = marks
     terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     indices = marks.logIndices
@@ -41,9 +43,11 @@ struct EventPool {
   }
 
   /// Follows the event's server through the event.
-  func advance(_ event: TraceEvent, ordinal: Int) -> SelectedEvent {
+  func advance(_ event: TraceEvent, ordinal: Int, dialect: SourceDialect) -> SelectedEvent {
     let server = Int(event.server.rawValue)
-    return SelectedEvent(event, ordinal: ordinal, following: server < latest.count ? latest[server] : nil)
+    return SelectedEvent(
+      event, ordinal: ordinal, following: server < latest.count ? latest[server] : nil, reading: reading,
+      dialect: dialect)
   }
 
   mutating func add(_ selected: SelectedEvent) {

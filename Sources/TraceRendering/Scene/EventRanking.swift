@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The events of a pool, as exchanges in the order in which a diagram adds them.
@@ -23,7 +24,7 @@ struct EventRanking {
     let pool = Self.ordered(pool)
     var marks = marks
     var events = pool.filter { selected in
-      let isRepeat = selected.event.kind == .observed && selected.after == selected.before
+      let isRepeat = selected.event.kind == .observed && !selected.after.showsNews(since: selected.before)
       return selected.isAdmitted && (!isRepeat || marks.mark(at: selected.event.position) != nil)
     }
     let marked = Self.attach(marks, to: &events)

@@ -45,16 +45,17 @@ public struct EventSelector {
       tally.ofOtherGroups += 1
       return
     }
-    let selected = advance(event)
-    let (before, after) = (selected.before, selected.after)
-    let term = event.ownTerm.or(after.term)
+    let selected = advance(event, symbols)
+    let term = event.latestTerm(leaving: selected.after)
     var located = event
     if let symbols { located.position = symbols.located(event.position) }
     let isAdmitted = filter.admits(located, term: term)
     tally.count(event, isAdmitted: isAdmitted)
     guard isAdmitted else { return }
     let significance = Significance(of: event, term: term, in: context, for: picture)
-    if significance != .witness, event.kind == .observed, after == before { return }
+    if significance != .witness, event.kind == .observed, !selected.after.showsNews(since: selected.before) {
+      return
+    }
     buffers[significance.rawValue].append(selected)
   }
 
@@ -69,10 +70,12 @@ public struct EventSelector {
     return EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
   }
 
-  private mutating func advance(_ event: TraceEvent) -> SelectedEvent {
+  private mutating func advance(_ event: TraceEvent, _ symbols: TraceSymbols?) -> SelectedEvent {
     let server = Int(event.server.rawValue)
     while latest.count <= server { latest.append(nil) }
-    let selected = SelectedEvent(event, ordinal: ordinal, following: latest[server])
+    let selected = SelectedEvent(
+      event, ordinal: ordinal, following: latest[server], reading: StateReading(symbols: symbols),
+      dialect: SourceDialect())
     latest[server] = selected
     return selected
   }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Groups the events that make sense only together, so that a diagram shows all of them or none.

@@ -66,11 +66,11 @@ struct RelevanceRating {
     let isOfElection = Self.election(of: selected).map(elections.contains) ?? false
     if selected.becomes(.leader) { return isOfElection ? .landmark : isDuring ? .surrounding : .routine }
     if selected.becomes(.candidate) { return isOfElection ? .turn : isViolation ? .routine : .surrounding }
-    if selected.event.kind.category == .lifecycle {
+    if selected.event.kind.category == .lifecycle || selected.isRemoval {
       let endsLeadership = selected.before.role == .known(.leader)
       return !isViolation ? (endsLeadership ? .landmark : .turn) : isDuring ? .surrounding : .routine
     }
-    if selected.before.role == .known(.leader), selected.after.role == .known(.follower), isDuring {
+    if selected.stepsDown, isDuring {
       return isViolation ? .surrounding : .turn
     }
     if isOfElection && selected.event.kind.grantsVote || triggers.contains(selected.ordinal) {
@@ -119,16 +119,18 @@ struct RelevanceRating {
 extension SelectedEvent {
   /// Whether the server takes up a role, or takes it up again in a new term.
   func becomes(_ role: Role) -> Bool {
-    after.role == .known(role) && (before.role != after.role || before.term != after.term)
+    guard after.role == .known(role) else { return false }
+    // A leader whose term is shown only by a later line is not elected again.
+    return before.role != after.role
+      || (before.term != after.term && (role != .leader || before.term.isExact))
   }
 
   /// Whether the event tells a reader of a diagram nothing that the events around it do not.
   var isBookkeeping: Bool {
-    if becomes(.leader) || becomes(.candidate) { return false }
-    if before.role == .known(.leader), after.role == .known(.follower) { return false }
+    if becomes(.leader) || becomes(.candidate) || stepsDown || isRemoval { return false }
     switch event.kind {
     case .start: return isFirst || isContinuation
-    case .stop, .crash: return isContinuation || before.isUp == .known(false)
+    case .stop, .crash: return isContinuation || before.isStopped
     case .roleChanged(let role): return role == .follower || before.role == after.role
     case .voteDecided(let vote): return vote.candidate == event.server
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// An event that is drawn, and what the trace had shown of its server before and after it.
@@ -12,10 +13,10 @@ struct SelectedEvent: Sendable {
   var event: TraceEvent
   /// Counted from 1 in the order of reading.
   let ordinal: Int
-  let before: ServerView
-  let after: ServerView
-  var logBefore = KnownLog()
-  var logAfter = KnownLog()
+  let before: ShownState
+  let after: ShownState
+  var logBefore = ShownLog()
+  var logAfter = ShownLog()
   /// The story's mark, if this is the event of the marked line that shows what the report cites.
   var mark: StoryMark?
   /// Whether the filter admits the event.
@@ -24,6 +25,8 @@ struct SelectedEvent: Sendable {
   var isFirst = false
   /// Whether the event is a further line about the start or shutdown that the server's previous event reported.
   var isContinuation = false
+  /// Whether the server's previous event was a message that ended its leadership, without showing its new role.
+  var followsDeposingMessage = false
   /// The number of the server's earlier events.
   var earlierEvents = 0
   /// The number of the server's earlier events for which `isTurn` holds; a jump between two events means that some were left out.
@@ -35,15 +38,24 @@ struct SelectedEvent: Sendable {
   var knownUntil: Int?
 
   /// The term that the event is about, or else the server's own as far as it is known.
-  var term: Observed<Term> { event.ownTerm.or(after.term) }
+  var term: Observed<Term> { event.term(leaving: after) }
 
   /// Sorts the events of one pool into the order of display.
   var displayKey: Int { displayRank ?? ordinal }
 
   /// Whether the server starts, stops or changes its role.
   var isTurn: Bool {
-    before.role != after.role || event.kind.category == .lifecycle || becomes(.leader)
+    DrawnRole(before) != DrawnRole(after) || event.kind.category == .lifecycle || becomes(.leader)
   }
+
+  /// Whether a leader becomes a follower, or reports that a message has just made it one.
+  var stepsDown: Bool {
+    after.role == .known(.follower)
+      && (before.role == .known(.leader) || (followsDeposingMessage && event.kind.category == .roles))
+  }
+
+  /// Whether the server learns that it is no longer a member.
+  var isRemoval: Bool { after.isRemoved && !before.isRemoved }
 }
 
 extension SelectedEvent {
@@ -53,12 +65,19 @@ extension SelectedEvent {
   /// Follows a server through an event.
   ///
   /// - Parameter previous: the server's previous event.
-  init(_ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?) {
-    let view = previous?.after ?? ServerView()
-    self.init(event: event, ordinal: ordinal, before: view, after: view.after(event))
+  init(
+    _ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?, reading: StateReading,
+    dialect: SourceDialect
+  ) {
+    let before = previous?.after ?? ShownState()
+    let after = reading.state(after: event, from: before, dialect: dialect)
+    self.init(event: event, ordinal: ordinal, before: before, after: after)
     isFirst = previous.map { $0.isFirst && $0.mayPrecedeFirstStart } ?? true
     if let previous {
       isContinuation = Self.continues(previous.event, with: event)
+      followsDeposingMessage =
+        previous.before.role == .known(.leader) && previous.event.kind.message != nil
+        && !previous.event.observation.role.isKnown
       earlierEvents = previous.earlierEvents + 1
       logBefore = previous.logAfter
       earlierTurns = previous.earlierTurns + (previous.isTurn ? 1 : 0)
@@ -70,8 +89,8 @@ extension SelectedEvent {
   /// Whether a server can log the event while it is set up.
   private var mayPrecedeFirstStart: Bool {
     switch event.kind {
-    case .serverNamed, .configurationProposed, .configurationInUse, .observed: after == ServerView()
-    case .troubleReported(let report): report.trouble == .memberAdded && after == ServerView()
+    case .serverNamed, .configurationProposed, .configurationInUse, .observed: after.isBlank
+    case .troubleReported(let report): report.trouble == .memberAdded && after.isBlank
     default: false
     }
   }
@@ -87,6 +106,19 @@ extension SelectedEvent {
 }
 
 extension TraceEvent {
+  /// The term that the event is about, given the state in which it leaves its server.
+  func term(leaving state: ShownState) -> Observed<Term> {
+    if kind == .campaignStarted, let term = state.campaignTerm { return .known(term) }
+    // A change of role can leave the term that was shown before it.
+    if kind.category == .roles, observation.moment == .before { return state.term.exact }
+    return ownTerm.or(state.term.exact)
+  }
+
+  /// The term by which a filter places the event: if its own is not known, the last one that its server showed.
+  func latestTerm(leaving state: ShownState) -> Observed<Term> {
+    term(leaving: state).or(Observed(state.term.lowerBound))
+  }
+
   /// The term that the event itself shows: of its vote, of its message, or of the server's state.
   var ownTerm: Observed<Term> {
     if case .voteDecided(let vote) = kind { return vote.term.or(observation.currentTerm) }

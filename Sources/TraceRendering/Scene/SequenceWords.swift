@@ -59,14 +59,15 @@ struct SequenceWords {
   }
 
   private func action(_ selected: SelectedEvent) -> String {
-    let (event, term) = (selected.event, inTerm(selected.after.term))
+    let (event, term) = (selected.event, inTerm(selected.after.term.exact))
+    if selected.isRemoval { return labels.label(selected) }
     switch event.kind {
     case .start:
       var recovered = Recovered(event.observation)
       recovered.commitIndex = .unknown
       return labels.label(selected) + sentences.phrase(recovered, of: event.server)
     case .stop: return selected.isContinuation ? labels.label(selected) : "shuts down"
-    case .roleChanged(.follower) where selected.before.role == .known(.leader):
+    case .roleChanged(.follower) where selected.stepsDown:
       return "steps down to follower" + term
     case .roleChanged(let role): return role.word + term
     case .campaignStarted: return selected.becomes(.candidate) ? "candidate" + term : "starts an election"

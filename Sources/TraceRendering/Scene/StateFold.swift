@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// What a folded state graph keeps of each state; states that agree in it become one node.
@@ -44,9 +45,9 @@ package enum StateFold: Hashable, Sendable {
       return StateSketch(
         servers: state.servers.map { StateSketch.Server(name: $0.name, commitIndex: $0.commitIndex) })
     case .leaders:
-      let leaders = state.servers.filter { $0.role == .known(.leader) }.map(\.roleAndTerm)
-      let term = state.servers.compactMap(\.term.value).max().map { "highest term \($0)" }
-      let areRolesKnown = state.servers.allSatisfy { $0.isDown || $0.role.isKnown }
+      let leaders = state.servers.filter { $0.role == .role(.leader) }.map(\.roleAndTerm)
+      let term = state.servers.compactMap(\.term.lowerBound).max().map { "highest term \($0)" }
+      let areRolesKnown = state.servers.allSatisfy { $0.role != .unknown }
       let absence = areRolesKnown ? "no leader" : "no known leader"
       return StateSketch(servers: leaders, notes: [leaders.isEmpty ? absence : nil, term].compactMap { $0 })
     case .server(let name): return StateSketch(servers: state.servers.filter { $0.name == name })
@@ -56,6 +57,6 @@ package enum StateFold: Hashable, Sendable {
 
 extension StateSketch.Server {
   fileprivate var roleAndTerm: Self {
-    Self(name: name, isDown: isDown, role: role, term: term, outdated: outdated.intersection([.term]))
+    Self(name: name, role: role, term: term)
   }
 }

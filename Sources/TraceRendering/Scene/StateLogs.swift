@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The logs of one state, aligned by index as in Figure 7 of the paper.
@@ -42,7 +43,7 @@ struct StateLogs {
   struct Variants {
     private var payloads: [LogPosition: [PayloadHash]] = [:]
 
-    init(_ logs: some Sequence<KnownLog>) {
+    init(_ logs: some Sequence<ShownLog>) {
       for log in logs {
         for entry in log.entriesWithPayloads {
           guard let position = log[entry.index].position.value, let payload = entry.payload.value,
@@ -98,7 +99,7 @@ extension StateRow {
 
   /// The indexes after which this row's cells may change.
   fileprivate func columnEnds(_ variants: StateLogs.Variants) -> [LogIndex] {
-    [server.log, before?.log].compactMap { $0 }.flatMap { (log: KnownLog) -> [LogIndex] in
+    [server.log, before?.log].compactMap { $0 }.flatMap { (log: ShownLog) -> [LogIndex] in
       let runs = log.runs.flatMap { [$0.indices.lowerBound.previous, $0.indices.upperBound] }
       let lettered = log.entriesWithPayloads.filter { !variants.letter(log[$0.index]).isEmpty }
       let bounds = [log.lastKnownIndex, log.snapshotIndex.value ?? .zero]

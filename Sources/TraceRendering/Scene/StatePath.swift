@@ -58,6 +58,7 @@ struct StatePath {
     let isOneFile = Set(selection.events.map(\.event.position.file)).count == 1
     var servers = initial
     var hasMoved: Set<Int> = []
+    var overtaken = OvertakenServers()
     var taken: [SelectedEvent] = []
     var latest = [SelectedEvent?](repeating: nil, count: servers.count)
     for (selected, row, isDrawn) in events {
@@ -68,7 +69,13 @@ struct StatePath {
       }
       servers[row].show(selected.after, log: selected.logAfter, labels: labels)
       latest[row] = selected
-      if !selection.isComplete { selected.update(&servers[row].outdated) }
+      let isLast = selected.sequel != .more && !selection.isComplete
+      for server in overtaken.follow(selected.event.server, selected.after, isLast: isLast) {
+        guard let other = latest.firstIndex(where: { $0?.event.server == server }), let last = latest[other]
+        else { continue }
+        servers[other].show(last.after.afterSilence, log: last.logAfter, labels: labels)
+        latest[other] = nil
+      }
       let step = isDrawn ? self.step(selected, number: opening.count + steps.count + 1, isOneFile) : nil
       let isCited = step?.mark != nil || selected.mark != nil
       if steps.isEmpty, !isDrawn || (!isCited && !hasMoved.contains(row) && selected.onlyReveals) {
@@ -78,7 +85,8 @@ struct StatePath {
         hasMoved.insert(row)
         var shown = servers
         for other in shown.indices where other != row {
-          shown[other].outdated.formUnion(latest[other]?.columnsLost(before: selected) ?? [])
+          guard let last = latest[other], last.hasUnseenSteps(before: selected) else { continue }
+          shown[other].show(last.after.afterUnseenSteps, log: last.logAfter, labels: labels)
         }
         steps.append(
           Step(
@@ -177,35 +185,16 @@ extension EventRanking {
 }
 
 extension SelectedEvent {
-  /// Notes the columns that may have changed unseen, in a trace that lacks events.
-  ///
-  /// Those are the log and the commit index if the event shows the server's state without them, and the term after a new role.
-  func update(_ outdated: inout Set<StateColumn>) {
-    let shown = event.observation
-    guard !shown.isEmpty || before != after else { return }
-    func set(_ column: StateColumn, isShown: Bool) {
-      if isShown { outdated.remove(column) } else { outdated.insert(column) }
-    }
-    set(.log, isShown: shown.lastLogIndex.isKnown || logBefore != logAfter)
-    set(.commit, isShown: shown.commitIndex.isKnown || before.commitIndex != after.commitIndex)
-    let showsTerm = shown.currentTerm.isKnown || before.term != after.term
-    if showsTerm || (before.role != after.role && after.role.isKnown && before.role.isKnown) {
-      set(.term, isShown: showsTerm)
-    }
-  }
-
-  /// The columns that may have changed, by the time of another server's event, in events that the pool did not keep.
-  fileprivate func columnsLost(before other: SelectedEvent) -> Set<StateColumn> {
-    guard let knownUntil, after.isUp != .known(false),
-      other.event.position.file != event.position.file || other.ordinal > knownUntil
-    else { return [] }
-    return after.role == .known(.leader) ? [.log, .commit] : [.term, .log, .commit]
+  /// Whether the server may have taken steps, by the time of another server's event, in events that the pool did not keep.
+  fileprivate func hasUnseenSteps(before other: SelectedEvent) -> Bool {
+    guard let knownUntil else { return false }
+    return other.event.position.file != event.position.file || other.ordinal > knownUntil
   }
 
   /// Whether the event shows something about a server that need not have happened just then.
   fileprivate var onlyReveals: Bool {
     switch event.kind {
-    case .start: before == ServerView() || isContinuation
+    case .start: before.isBlank || isContinuation
     case .serverNamed, .roleChanged(.follower), .roleChanged(.learner), .configurationInUse, .observed:
       after.agrees(with: before)
     default: false
@@ -216,14 +205,17 @@ extension SelectedEvent {
     if becomes(.leader) { return .election }
     switch event.kind {
     case .start, .stop, .crash: return isContinuation ? .minor : .fault
+    case _ where isRemoval: return .fault
     case _ where mark != nil: return .cited
     case .logTruncated, .snapshotInstalled: return .loss
-    case _ where before.role == .known(.leader) && after.role != before.role: return .loss
+    case _ where stepsDown || before.role == .known(.leader) && after.role != before.role: return .loss
     case _ where becomes(.candidate): return .campaign
     case .entriesAppended, .committed: return .progress
     case .voteDecided(let vote) where vote.isGranted && !vote.isPreVote && vote.candidate != event.server:
       return .progress
-    case _ where before.commitIndex != after.commitIndex || before.lastLogIndex != after.lastLogIndex:
+    case _
+    where after.commitIndex.showsNews(since: before.commitIndex)
+      || logBefore.lastKnownIndex != logAfter.lastKnownIndex:
       return .progress
     default: return .minor
     }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The columns of a server's row, in the order of Raft's Figure 2.
@@ -62,28 +63,30 @@ public struct StateRow: Hashable, Sendable {
     self.before = before
     standing =
       switch server.role {
-      case _ where server.isDown: .down
-      case .known(.leader): .leader
-      case .known(.candidate), .known(.preCandidate): .candidate
-      case .known(.follower), .known(.learner), .unknown: .other
+      case .down: .down
+      case .role(.leader): .leader
+      case .role(.candidate), .role(.preCandidate), .campaigning: .candidate
+      case .role(.follower), .role(.learner), .removed, .unknown: .other
       }
   }
 }
 
-extension ServerView {
-  /// What a cell says; nil where the trace has not shown it.
-  func text(_ column: StateColumn, _ labels: EventLabels) -> String? {
+extension ShownState {
+  /// The text of a column if it has a new, exact value; otherwise nil.
+  func news(in column: StateColumn, since before: ShownState, _ labels: EventLabels) -> String? {
     switch column {
-    case .role: isUp == .known(false) ? "down" : role.value?.word
-    case .term: term.value.map { "\($0)" }
-    case .vote: votedFor.value.map { vote in vote.map { labels.name($0, limit: 12) } ?? "none" }
-    case .log: logText(labels)
-    case .commit: commitIndex.value.map { "\($0)" }
+    case .role: DrawnRole(self) == DrawnRole(before) ? nil : DrawnRole(self).word
+    case .term: term.showsNews(since: before.term) ? term.value?.description : nil
+    case .vote:
+      votedFor == before.votedFor
+        ? nil : votedFor.value.map { vote in vote.map { labels.name($0, limit: 12) } ?? "none" }
+    case .log: logText(labels) == before.logText(labels) ? nil : logText(labels)
+    case .commit: commitIndex.showsNews(since: before.commitIndex) ? commitIndex.value?.description : nil
     }
   }
 
   private func logText(_ labels: EventLabels) -> String? {
-    switch (lastLogIndex, lastLogTerm) {
+    switch (lastLogIndex.exact, lastLogTerm) {
     case (.known(.zero), _): "empty"
     case (.known(let index), let term): labels.entry(index, term)
     case (.unknown, .known(let term)): "?@\(term)"

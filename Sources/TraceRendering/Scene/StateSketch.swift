@@ -1,19 +1,20 @@
 package import RaftModel
+import RaftTraceChecker
 import TraceFormat
 
 /// A state of a cluster as a diagram shows it, whether it comes from a trace or from a model.
 package struct StateSketch: Hashable, Sendable {
   struct Server: Hashable, Sendable {
     var name: String
-    var isDown = false
-    var role: Observed<Role> = .unknown
-    var term: Observed<Term> = .unknown
+    var role = DrawnRole.unknown
+    var term: ShownNumber<Term> = .unknown
     /// The candidate's name; `.known(nil)` if the server has not voted.
     var vote: Observed<String?> = .unknown
-    var commitIndex: Observed<LogIndex> = .unknown
-    var log = KnownLog()
-    /// The columns whose values are only lower bounds, because the trace has not shown them lately.
-    var outdated: Set<StateColumn> = []
+    var commitIndex: ShownNumber<LogIndex> = .unknown
+    /// The entries as the trace last showed them.
+    var log = ShownLog()
+    /// Whether the log may have changed since.
+    var isLogOutdated = false
   }
 
   var servers: [Server]
@@ -28,9 +29,9 @@ extension StateSketch {
     let servers = state.allServers.map { id in
       let server = state[id]
       return Server(
-        name: id.modelName, role: .known(server.role), term: .known(server.currentTerm),
-        vote: .known(server.votedFor?.modelName), commitIndex: .known(server.commitIndex),
-        log: KnownLog(server.log))
+        name: id.modelName, role: .role(server.role), term: .exactly(server.currentTerm),
+        vote: .known(server.votedFor?.modelName), commitIndex: .exactly(server.commitIndex),
+        log: ShownLog(server.log))
     }
     let messages = (0..<state.network.count).map { i in
       let packet = state.network[i]
@@ -43,9 +44,9 @@ extension StateSketch {
     let servers = (0..<TutorialState.serverCount).map { i in
       let server = state.servers[i]
       return Server(
-        name: "Node\(i)", role: .known(server.mode.role), term: .known(Term(UInt64(server.currentTerm))),
+        name: "Node\(i)", role: .role(server.mode.role), term: .exactly(Term(UInt64(server.currentTerm))),
         vote: .known(server.votedFor.map { "Node\($0)" }),
-        commitIndex: .known(LogIndex(UInt64(server.commitIndex))), log: KnownLog(server.log))
+        commitIndex: .exactly(LogIndex(UInt64(server.commitIndex))), log: ShownLog(server.log))
     }
     let running = state.runningCount
     self.init(servers: servers, notes: running == 0 ? [] : ["\(Numerals.count(running, "action")) running"])
@@ -53,30 +54,31 @@ extension StateSketch {
 }
 
 extension StateSketch.Server {
-  mutating func show(_ view: ServerView, log: KnownLog, labels: EventLabels) {
-    isDown = view.isUp == .known(false)
-    (role, term, commitIndex) = (view.role, view.term, view.commitIndex)
-    vote = view.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } }
+  mutating func show(_ state: ShownState, log: ShownLog, labels: EventLabels) {
+    (role, term, commitIndex) = (DrawnRole(state), state.term, state.commitIndex)
+    vote = state.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } }
     self.log = log
+    isLogOutdated = log.end.isKnown && !state.lastLogIndex.isExact
   }
 
-  /// Whether the log may have entries beyond those that are known.
-  var mayHaveMoreEntries: Bool { !log.end.isKnown || outdated.contains(.log) }
+  /// Whether the log may differ from the entries that are known.
+  var mayHaveMoreEntries: Bool { !log.end.isKnown || isLogOutdated }
 
   /// Whether the trace last showed the same values, however long ago.
   func hasSameValues(as other: Self) -> Bool {
-    var server = self
-    server.outdated = other.outdated
-    return server == other
+    let hasSameVote =
+      vote == other.vote || (term.isExact != other.term.isExact && vote.agrees(with: other.vote))
+    return name == other.name && role == other.role && term.lowerBound == other.term.lowerBound && hasSameVote
+      && commitIndex.lowerBound == other.commitIndex.lowerBound && log == other.log
   }
 
   /// The value of a column as text; nil if it is unknown.
   func text(_ column: StateColumn) -> String? {
     switch column {
-    case .role: isDown ? "down" : role.value?.word
-    case .term: number(term.value?.rawValue, in: .term)
-    case .vote: outdated.contains(.term) ? nil : vote.value.map { $0 ?? "none" }
-    case .commit: number(commitIndex.value?.rawValue, in: .commit)
+    case .role: role.word
+    case .term: term.text
+    case .vote: vote.value.map { $0 ?? "none" }
+    case .commit: commitIndex.text
     case .log: logText
     }
   }
@@ -84,19 +86,20 @@ extension StateSketch.Server {
   /// Whether a column shows a value that it did not show before.
   func hasChanged(_ column: StateColumn, since before: Self?) -> Bool {
     guard var before, let text = text(column) else { return false }
-    before.outdated = outdated
-    return text != before.text(column)
-  }
-
-  private func number(_ value: UInt64?, in column: StateColumn) -> String? {
-    guard let value, outdated.contains(column) else { return value.map { "\($0)" } }
-    return value == 0 ? nil : "≥\(value)"
+    switch column {
+    case .term: return term.showsNews(since: before.term)
+    case .commit: return commitIndex.showsNews(since: before.commitIndex)
+    case .role, .vote, .log:
+      before.isLogOutdated = isLogOutdated
+      return text != before.text(column)
+    }
   }
 
   private var logText: String? {
     let last = log.lastKnownIndex
     guard last > .zero else { return mayHaveMoreEntries ? nil : "empty" }
-    return "\(last)" + (log[last].term.value.map { "@\($0)" } ?? "") + (mayHaveMoreEntries ? " or more" : "")
+    let entry = "\(last)" + (log[last].term.value.map { "@\($0)" } ?? "")
+    return isLogOutdated ? "was \(entry)" : mayHaveMoreEntries ? "\(entry) or more" : entry
   }
 }
 
@@ -119,7 +122,7 @@ extension TutorialServer.Mode {
   }
 }
 
-extension KnownLog {
+extension ShownLog {
   fileprivate init(_ log: ServerLog) {
     var entries: [LogEntry] = []
     var index = log.firstIndex

@@ -168,7 +168,10 @@ extension StateSketch {
   /// The same for all projections that differ only in which server has which role, term and commit index.
   fileprivate var withoutNames: StateSketch {
     func order(_ server: Server) -> (UInt8, Term, LogIndex) {
-      (server.role.value?.rawValue ?? 0, server.term.value ?? .zero, server.commitIndex.value ?? .zero)
+      (
+        Role.allCases.first { server.role == .role($0) }?.rawValue ?? 0, server.term.value ?? .zero,
+        server.commitIndex.value ?? .zero
+      )
     }
     var sketch = self
     for i in servers.indices { sketch.servers[i].name = "" }

@@ -22,6 +22,8 @@ struct StoryMarks: Sendable {
   private(set) var otherProperties: [String] = []
   /// The titles of the marked warnings.
   private(set) var warnings: [String] = []
+  /// The number of warnings that are left out of that list.
+  private var furtherWarnings = 0
   /// The group of the violation, or else of the first warning.
   private(set) var group: GroupID?
   /// In the order of the report, one per line.
@@ -69,7 +71,8 @@ struct StoryMarks: Sendable {
   /// The sentences that follow the title.
   var explanation: [String] {
     let others = otherProperties.isEmpty ? nil : "Also violated: \(otherProperties.joined(separator: ", "))."
-    return [cause, rule, others].compactMap { $0 } + warnings.map { "Warning: \($0)." }
+    let further = furtherWarnings > 0 ? ["\(Numerals.count(furtherWarnings, "more warning")) not shown."] : []
+    return [cause, rule, others].compactMap { $0 } + warnings.map { "Warning: \($0)." } + further
   }
 
   /// The log indices that the marked lines are about.
@@ -147,6 +150,7 @@ struct StoryMarks: Sendable {
   private mutating func mark(_ found: [ClusterWarning], _ words: StatisticsSentences, _ lines: LinePlaces) {
     let group = group ?? found.first?.group
     self.group = group
+    defer { furtherWarnings = found.count - warnings.count }
     for warning in found.filter({ $0.group == group }).prefix(Self.listMaximum) {
       warnings.append("\(words.title(warning)) [\(warning.name.rawValue)]")
       for finding in warning.findings.prefix(Self.listMaximum) {

@@ -41,24 +41,24 @@ package struct StorySelector {
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
-    pool = EventPool(marks: marks, capacity: capacity)
+    pool = EventPool(marks: marks, reading: StateReading(result), capacity: capacity)
   }
 
   /// The number of events in memory.
   var held: Int { pool.held }
 
   /// Takes the next event in the order of reading.
-  package mutating func add(_ event: TraceEvent) {
+  package mutating func add(_ event: TraceEvent, dialect: SourceDialect) {
     ordinal += 1
     if group == nil { group = event.group }
     guard event.group == group else {
       tally.ofOtherGroups += 1
       return
     }
-    var selected = pool.advance(event.withCanonicalServers(symbols), ordinal: ordinal)
+    var selected = pool.advance(event.withCanonicalServers(symbols), ordinal: ordinal, dialect: dialect)
     var located = selected.event
     located.position = symbols.located(event.position)
-    selected.isAdmitted = filter.admits(located, term: selected.term)
+    selected.isAdmitted = filter.admits(located, term: event.latestTerm(leaving: selected.after))
     tally.count(event, isAdmitted: selected.isAdmitted)
     pool.add(selected)
   }
@@ -110,11 +110,12 @@ package struct StorySelector {
 extension EventSelection {
   /// Chooses from events that are all in memory, and marks the story of their check.
   package init(
-    of events: [TraceEvent], checkedAs result: CheckResult, for picture: PictureKind = .sequenceDiagram,
+    of events: [TraceEvent], dialect: SourceDialect, checkedAs result: CheckResult,
+    for picture: PictureKind = .sequenceDiagram,
     filter: EventFilter = EventFilter(), extent: StorySelector.Extent = .all
   ) {
     var selector = StorySelector(for: picture, of: result, filter: filter, extent: extent)
-    for event in events { selector.add(event) }
+    for event in events { selector.add(event, dialect: dialect) }
     self = selector.finish()
   }
 }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// A few consecutive entries of a log, drawn as in Figure 6 of the Raft paper.
@@ -19,7 +20,7 @@ struct LogStrip {
   private(set) var cells: [Cell]
 
   /// The end of a log, or the entries up to the one that the story is about; nil if no term is known there.
-  init?(_ log: KnownLog, commitIndex: LogIndex?, focus: LogIndex?, sentences: Sentences) {
+  init?(_ log: ShownLog, commitIndex: LogIndex?, focus: LogIndex?, sentences: Sentences) {
     guard var last = log.end.value, last > .zero else { return nil }
     if let focus, last.rawValue - min(focus, last).rawValue >= Self.cellMaximum { last = focus.next }
     let first = last.rawValue - min(last.rawValue, Self.cellMaximum) + 1

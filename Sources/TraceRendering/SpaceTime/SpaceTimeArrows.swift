@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Finds the arrows of a space-time diagram and the events at which they begin and end.
@@ -45,7 +46,7 @@ struct SpaceTimeArrows {
   private mutating func follow(_ place: Int) {
     let selected = events[place]
     if selected.becomes(.candidate) {
-      candidacies[Candidacy(server: selected.event.server, term: selected.after.term)] = place
+      candidacies[Candidacy(server: selected.event.server, term: selected.after.term.exact)] = place
     }
     switch selected.event.kind {
     case .messageSent(let message), .messageDuplicated(let message):

@@ -5,7 +5,9 @@ struct SpaceTimeScene {
   /// What a lane shows for a while.
   enum Band: Hashable {
     case role(Role)
+    case campaigning
     case unknown
+    case removed
     case down
     /// The server has no further event before it restarts, or none at all.
     case silent
@@ -14,6 +16,17 @@ struct SpaceTimeScene {
     /// A client waits for the result of an operation.
     case waiting
     case idle
+
+    init(_ role: DrawnRole) {
+      self =
+        switch role {
+        case .role(let role): .role(role)
+        case .campaigning: .campaigning
+        case .removed: .removed
+        case .down: .down
+        case .unknown: .unknown
+        }
+    }
   }
 
   struct Lane {

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Turns chosen events into the lanes, notes, arrows and bands of a space-time diagram.
@@ -26,8 +27,7 @@ struct SpaceTimeSceneBuilder {
   private var bands: [Band]
   /// The places of the events after which the server has turns that the selection lacks.
   private var beforeGaps: Set<Int> = []
-  /// The terms of the leaders and candidates whose logs have ended, by lane.
-  private var lastTerms: [Term?]
+  private var overtaken = OvertakenServers()
   private var strips: [[LogStrip.Cell]]
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
@@ -46,7 +46,6 @@ struct SpaceTimeSceneBuilder {
     isOneFile = Set(events.map(\.event.position.file)).count == 1
     hasTimes = selection.events.contains { $0.event.time.isKnown }
     bands = Array(repeating: .unknown, count: participants.names.count)
-    lastTerms = Array(repeating: nil, count: participants.names.count)
     strips = Array(repeating: [], count: participants.names.count)
     build()
   }
@@ -150,7 +149,7 @@ struct SpaceTimeSceneBuilder {
   /// The log at an event that changes it; in a story about logs, also at elections and marked events.
   private mutating func strip(of selected: SelectedEvent, lane: Int) -> LogStrip? {
     let strip = LogStrip(
-      selected.logAfter, commitIndex: selected.after.commitIndex.value, focus: focus,
+      selected.logAfter, commitIndex: selected.after.commitIndex.lowerBound, focus: focus,
       sentences: words.labels.sentences)
     guard let strip else { return nil }
     // A trace that shows no appends reveals only the end of a log, which is out of date at later events.
@@ -179,8 +178,7 @@ struct SpaceTimeSceneBuilder {
       let isOpen = isCall || selected.event.kind.operation?.outcome == .known(.indefinite)
       return set(isOpen ? .waiting : .idle, of: lane, isAtNote: isAtNote)
     }
-    let role = selected.after.role.value.map { Band.role($0) }
-    set(selected.after.isUp == .known(false) ? .down : role ?? .unknown, of: lane, isAtNote: isAtNote)
+    set(Band(DrawnRole(selected.after)), of: lane, isAtNote: isAtNote)
   }
 
   /// Ends the bands that the trace or the selection no longer supports.
@@ -189,16 +187,12 @@ struct SpaceTimeSceneBuilder {
     guard let lane = participants.lane(of: selected.event), lane < participants.serverCount else { return }
     if beforeGaps.contains(place) { return set(.omitted, of: lane, isAtNote: false) }
     // A model's server is silent whenever it takes no step, and restarts in one step.
-    guard hasTimes || !isOneFile, bands[lane] != .down else { return }
-    if selected.sequel == .restart { set(.silent, of: lane, isAtNote: false) }
-    if selected.sequel == .nothing, bands[lane] == .role(.leader) || bands[lane] == .role(.candidate) {
-      lastTerms[lane] = selected.after.term.value
+    guard hasTimes || !isOneFile else { return }
+    if selected.sequel == .restart, bands[lane] != .down, bands[lane] != .removed {
+      set(.silent, of: lane, isAtNote: false)
     }
-    guard selected.after.role == .known(.candidate) || selected.after.role == .known(.leader),
-      let term = selected.after.term.value
-    else { return }
-    for other in bands.indices where lastTerms[other].map({ $0 < term }) ?? false {
-      set(.silent, of: other, isAtNote: false)
+    for server in overtaken.follow(selected.event.server, selected.after, isLast: selected.sequel != .more) {
+      if let other = participants.lane(of: server) { set(.silent, of: other, isAtNote: false) }
     }
   }
 

@@ -3,14 +3,17 @@ import TraceFormat
 extension SpaceTimeScene.Band {
   /// The bands that a legend explains, in its order.
   static let explained: [Self] = [
-    .role(.leader), .role(.candidate), .role(.preCandidate), .role(.follower), .role(.learner), .unknown,
-    .down, .silent, .omitted,
+    .role(.leader), .role(.candidate), .campaigning, .role(.preCandidate), .role(.follower), .role(.learner),
+    .unknown,
+    .removed, .down, .silent, .omitted,
     .waiting,
   ]
 
   var meaning: String {
     switch self {
     case .role(let role): role.word
+    case .campaigning: "campaigning"
+    case .removed: "removed"
     case .unknown: "role unknown"
     case .down: "down"
     case .silent: "no events (possibly down)"
@@ -29,6 +32,8 @@ extension SpaceTimeScene.Band {
       case .role(.preCandidate): (Palette.colour(of: Role.preCandidate), 7, nil)
       case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
       case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
+      case .campaigning: (Palette.colour(of: Role.candidate), 7, nil)
+      case .removed: (Palette.grey, 1.5, "8 6")
       case .unknown, .idle: (Palette.grey, 1.5, nil)
       case .down: (Palette.text, 2, "5 4")
       case .silent: (Palette.grey, 2, "2 4")

@@ -22,6 +22,7 @@ package struct ViewerTrace {
     let runs = (groups.isEmpty ? [TraceSymbols.defaultGroup] : groups).map { group in
       ViewerRun(
         group: group, records: records[group] ?? [], total: recording.groupCounts[group] ?? 0,
+        clusters: recording.result.diagnosis.statistics?.groups.filter { $0.group == group } ?? [],
         symbols: symbols)
     }
     let (findings, chosen) = (recording.findings, recording.storyOrdinals)

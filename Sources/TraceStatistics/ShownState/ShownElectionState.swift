@@ -112,11 +112,12 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     return true
   }
 
-  /// Notes that the server has been in a term, which it may have left.
+  /// Notes that the server has campaigned for a term without a line, and may have left it or be about to lead it.
   mutating func reach(_ shown: Term) {
     guard term.lowerBound.map({ $0 < shown }) ?? true else { return }
     change(to: shown, .otherServer)
     term = .atLeast(shown)
+    isTermUnexplained = true
   }
 
   /// Notes that the line reports nothing but the term.

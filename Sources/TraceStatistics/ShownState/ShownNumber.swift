@@ -43,6 +43,13 @@ package enum ShownNumber<Value: Hashable & Comparable & Sendable & BitwiseCopyab
     return own == others || (own < others ? !isExact : !other.isExact)
   }
 
+  /// Whether the number is known to differ from an earlier value or bound.
+  package func showsNews(since earlier: Self) -> Bool {
+    guard let now = lowerBound else { return false }
+    guard let then = earlier.lowerBound else { return true }
+    return isExact ? now != then : now > then
+  }
+
   /// Notes that the number has reached a value.
   mutating func reach(_ value: Value) {
     if lowerBound.map({ $0 < value }) ?? true { self = .atLeast(value) }

@@ -19,7 +19,9 @@ package struct ShownState: Sendable, BitwiseCopyable {
   private var election = ShownElectionState()
   private var log = ShownLogEnd()
   private var membership = ShownMembership()
-  /// The line of the latest event. One line can yield several events, and nothing happens between those.
+  /// The line of the latest event.
+  ///
+  /// One line can yield several events, and nothing happens between those.
   private var line: SourcePosition?
 
   package init() {}
@@ -48,7 +50,9 @@ package struct ShownState: Sendable, BitwiseCopyable {
   package var isStopped: Bool { isRunning == .known(false) }
 
   /// Takes the server's next event.
-  package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols) {
+  ///
+  /// - Parameter symbols: the tables of the event; without them, aliases and removals are not recognized.
+  package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols?) {
     beginLine(of: event, dialect)
     let (wasRemoved, earlierTerm) = (isRemoved, term.lowerBound)
     switch event.observation.moment {
@@ -80,7 +84,33 @@ package struct ShownState: Sendable, BitwiseCopyable {
     var state = self
     state.election.logged = []
     state.age()
+    if role != .known(.leader) { state.election.doubtTerm() }
     return state
+  }
+
+  /// What is still known long after the last line of a process, which may have ended or changed its role since.
+  package var afterSilence: ShownState {
+    guard !isStopped else { return self }
+    var state = self
+    state.isRunning = .unknown
+    state.election.forgetRole()
+    return state.afterUnseenSteps
+  }
+
+  /// Whether nothing is known about the process, its role, its term, its vote or its log.
+  package var isBlank: Bool {
+    !isRunning.isKnown && !role.isKnown && term == .unknown && !votedFor.isKnown && log == ShownLogEnd()
+  }
+
+  /// Whether a value is known that differs from that of an earlier state; a value that only became uncertain is no news.
+  package func showsNews(since earlier: ShownState) -> Bool {
+    func isNew<Value: Equatable>(_ now: Observed<Value>, _ then: Observed<Value>) -> Bool {
+      now.isKnown && now != then
+    }
+    return isNew(isRunning, earlier.isRunning) || isRemoved != earlier.isRemoved || isNew(role, earlier.role)
+      || isNew(votedFor, earlier.votedFor) || isNew(lastLogTerm, earlier.lastLogTerm)
+      || term.showsNews(since: earlier.term) || lastLogIndex.showsNews(since: earlier.lastLogIndex)
+      || commitIndex.showsNews(since: earlier.commitIndex)
   }
 
   /// Whether both can describe the same state.
@@ -93,7 +123,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
 
   @inline(__always)
   private mutating func beginLine(of event: TraceEvent, _ dialect: SourceDialect) {
-    if line != event.position {
+    if line != event.position || event.isUnseen {
       if dialect.isComplete {
         election.beginLine(showsMessages: dialect.showsMessages)
       } else if !isStopped {
@@ -141,7 +171,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
   }
 
   @inline(__always)
-  private mutating func takeValues(of event: TraceEvent, showsRole: Bool, _ symbols: TraceSymbols) {
+  private mutating func takeValues(of event: TraceEvent, showsRole: Bool, _ symbols: TraceSymbols?) {
     let observation = event.observation
     if let role = observation.role.value { election.assume(role, as: event.server, isChange: false) }
     if case .known(let candidate) = observation.votedFor { election.setVote(candidate) }
@@ -157,16 +187,16 @@ package struct ShownState: Sendable, BitwiseCopyable {
   }
 
   private mutating func learn(
-    _ leader: ServerID, as server: ServerID, keepsRole: Bool, _ symbols: TraceSymbols
+    _ leader: ServerID, as server: ServerID, keepsRole: Bool, _ symbols: TraceSymbols?
   ) {
-    if leader != server, symbols.canonical(leader) != symbols.canonical(server) {
+    if leader != server, symbols.map({ $0.canonical(leader) != $0.canonical(server) }) ?? true {
       election.follow(leader, keepsRole: keepsRole)
     } else if !keepsRole {
       election.assume(.leader, as: server, isChange: false)
     }
   }
 
-  private mutating func apply(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols) {
+  private mutating func apply(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols?) {
     let isBefore = event.observation.moment == .before
     switch event.kind {
     case .start: if isBefore { restart(event, dialect) }
@@ -219,7 +249,9 @@ package struct ShownState: Sendable, BitwiseCopyable {
     election.setVote(vote.candidate)
   }
 
-  /// A message carries its sender's term, unless it is about a pre-vote. Its type can show the sender's role.
+  /// A message carries its sender's term, unless it is about a pre-vote.
+  ///
+  /// Its type can show the sender's role.
   private mutating func send(_ message: Message, _ event: TraceEvent) {
     /// Whether the server is in the message's term, and did not only send it late.
     func isCurrent(_ state: inout ShownElectionState, _ source: ShownElectionState.TermSource) -> Bool {
@@ -250,7 +282,9 @@ package struct ShownState: Sendable, BitwiseCopyable {
     }
   }
 
-  /// A server adopts a later term from a leader or from an answer (Raft §5.1). It may ignore a vote request.
+  /// A server adopts a later term from a leader or from an answer (Raft §5.1).
+  ///
+  /// It may ignore a vote request.
   private mutating func receive(_ message: Message, _ event: TraceEvent, _ dialect: SourceDialect) {
     guard let shown = message.term.value else { return }
     // A source that shows the effect of the message is believed, even if the server ignored it.

@@ -66,6 +66,7 @@
  * @property {OperationData[]} operations
  * @property {[step: number, earlier: number][]} dependencies What a step needs besides the earlier steps of its own lane.
  * @property {number[]} elections The steps at which a server became leader.
+ * @property {[from: number, to: number][]} outages The first and last step of each period without a known leader.
  * @property {number[]} outline The elections and faults, which summarize a run without a finding.
  * @property {{property: string, step: number, finding: number}[]} violations The first step at which each property is violated.
  * @property {{step: number, count: number}[]} cuts Events were omitted before these steps.
@@ -98,12 +99,13 @@
 /** @typedef {number|string} Numeral */
 /**
  * A server is `silent` from its last event to a restart, if the trace does not show when it stopped.
- * @typedef {'follower'|'pre-candidate'|'candidate'|'leader'|'learner'|'down'|'silent'} Role
+ * It is `campaigning` if the trace does not show whether it is a candidate or a pre-candidate.
+ * @typedef {'follower'|'pre-candidate'|'candidate'|'campaigning'|'leader'|'learner'|'removed'|'down'|'silent'} Role
  */
 
 /**
- * Bit i of `outdated` is set if field i may have changed since the trace showed it.
- * @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null, outdated: number]} StateData
+ * Bit i of `bounds` is set if field i is only a lower bound.
+ * @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null, bounds: number]} StateData
  */
 
 /**
@@ -148,7 +150,7 @@
  * @property {ComparisonData|null} comparison
  */
 
-/** The bits of `changed` and `outdated` that belong to each value of a state. */
+/** The bits of `changed` and `bounds` that belong to each value of a state. */
 export const BITS = { role: 1, term: 2, vote: 4, log: 24, commit: 32 };
 
 /** How the diagram draws an event. */

@@ -22,11 +22,13 @@ export function legend(run) {
   const message = (text, name) => entry(text, svg('g', { class: `message ${name}` }, svg('line', line), svg('path', { class: 'head', d: 'M9 0 3-3v6z' })));
   /** @type {(text: string, name: string) => HTMLElement} */
   const bar = (text, name) => entry(text, svg('g', { class: `operation ${name}` }, svg('rect', { x: -5, y: -6, width: 10, height: 12, rx: 2 })));
+  /** @param {import('./data.js').Role|null} role */
+  const has = (role) => run.servers.some((lane) => run.tracks[lane].bands.some((one) => one.role === role));
   const entries = [];
   if (run.servers.length > 0) {
-    entries.push(band('leader', 'leader'), band('candidate', 'candidate'), band('follower', 'follower'), band('down', 'down'), entry('start', symbol('start')));
+    entries.push(band('leader', 'leader'), band('candidate', 'candidate'), band('follower', 'follower'), band(has('removed') ? 'down or removed' : 'down', 'down'), entry('start', symbol('start')));
   }
-  if (run.servers.some((lane) => run.tracks[lane].bands.some((one) => one.role === null))) entries.push(band('unknown', 'unknown'));
+  if (has(null)) entries.push(band('unknown', 'unknown'));
   if (run.data.messages.length > 0) entries.push(message('request', ''), message('reply', 'reply'));
   if (run.data.operations.length > 0) entries.push(bar('read', 'read'), bar('write', 'write'));
   if (run.data.operations.some((one) => one[4] !== 'ok' && !staysOpen(one))) entries.push(bar('no effect', 'failed'));

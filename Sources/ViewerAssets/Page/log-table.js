@@ -159,6 +159,6 @@ export class LogTable {
       html('table', { class: `logs${showsPayloads ? ' with-payloads' : ''}` },
         html('thead', {}, html('tr', {}, html('th', { scope: 'col' }, 'index'), ...headings)), html('tbody', {}, ...rows)),
       html('p', { class: 'caption' }, 'A cell shows the entry’s term. A green bar means committed.',
-        servers.some((lane) => !run.lanes[lane].isComplete) && ' A log may have grown since the trace showed it.'));
+        servers.some((lane) => !run.lanes[lane].isComplete) && ' A log may have changed since the trace showed it.'));
   }
 }

@@ -57,7 +57,10 @@ export class PropertyList {
     const summarize = (group, status, one, many) => {
       const members = properties.filter((property) => property.status === status);
       group.hidden = members.length === 0;
-      fill(group, html('summary', {}, `${members.length} ${members.length === 1 ? one : many}`),
+      // The report counts the replay apart from the properties.
+      const count = members.filter((property) => property.name !== 'Conformance').length;
+      const replay = count < members.length ? '; the replay conforms' : '';
+      fill(group, html('summary', {}, `${count} ${count === 1 ? one : many}${replay}`),
         html('ul', {}, ...members.map((property) => html('li', { title: property.rule }, property.name))));
     };
     summarize(this.held, 'held', 'holds throughout', 'hold throughout');

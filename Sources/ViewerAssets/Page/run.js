@@ -1,13 +1,14 @@
+import { BITS } from './data.js';
 import { DAY, clock } from './format.js';
 import { partition } from './sorted.js';
 
 /**
- * A stretch of a lane with one role and term, up to the next band.
+ * A stretch of a lane with one role, and for a leader one term, up to the next band.
  * @typedef {object} Band
  * @property {number} start A step, or halfway between two steps if the band does not begin with an event.
  * @property {number} after The lane's latest step when the band begins.
  * @property {import('./data.js').Role|null} role
- * @property {import('./data.js').Numeral|null} term
+ * @property {string|null} term The term of a leader, with ≥ if it is a lower bound.
  */
 
 /**
@@ -70,7 +71,8 @@ export class Run {
     track.from.push(start);
     track.states.push(state);
     track.logs.push(log);
-    const [role, term] = this.data.states[state];
+    const [role, number, , , , , bounds] = this.data.states[state];
+    const term = role === 'leader' && number !== null ? `${bounds & BITS.term ? '≥' : ''}${number}` : null;
     const last = track.bands[track.bands.length - 1];
     if (!last || last.role !== role || last.term !== term) track.bands.push({ start, after: track.lastStep, role, term });
   }

@@ -14,15 +14,14 @@ const COLUMNS = /** @type {[string, number, (state: State) => string|number|null
 ]);
 
 /**
- * A column's text. An outdated number is a lower bound, and an outdated vote or zero says nothing.
+ * A column's text. A lower bound is marked with ≥.
  * @param {State} state
  * @param {number} bits
  * @param {(state: State) => string|number|null} text
  */
 function shown(state, bits, text) {
   const value = text(state);
-  if (value === null || (state[6] & bits) === 0) return value;
-  return bits === BITS.vote || value === 0 || value === 'none' ? null : `≥${value}`;
+  return value === null || (state[6] & bits) === 0 ? value : `≥${value}`;
 }
 
 /** Each server's role, term, vote, last entry and commit index, with the step's changes marked. */
@@ -62,6 +61,6 @@ export class ServerTable {
       ? html('p', { class: 'nothing' }, 'The trace shows no server.')
       : html('table', { class: 'servers' }, html('thead', {}, html('tr', {}, ...headings)), html('tbody', {}, ...rows)),
     run.servers.some((lane) => !run.lanes[lane].isComplete)
-      && html('p', { class: 'caption' }, 'The trace omits some changes. Values are as last logged; ≥ marks those that later lines do not repeat.'));
+      && html('p', { class: 'caption' }, 'The trace omits some changes. Each row shows a server at its latest line; ≥ marks a lower bound.'));
   }
 }

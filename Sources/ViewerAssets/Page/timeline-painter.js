@@ -50,6 +50,7 @@ export class TimelinePainter {
     context.rect(LEFT, 0, this.width - LEFT, this.bottom + AXIS);
     context.clip();
     context.textAlign = 'left';
+    this.outages();
     this.axis();
     lanes.forEach((lane, i) => (lane.isServer ? this.bands(i) : this.activity(i)));
     this.faults();
@@ -109,13 +110,17 @@ export class TimelinePainter {
     const last = this.place(this.scale.maximum);
     const end = this.run.lanes[lane].isComplete ? last : this.x(lastStep) + 2;
     bands.forEach((band, i) => {
-      const [x, width] = [starts[i], Math.max((i + 1 < bands.length ? starts[i + 1] : end) - starts[i], 1)];
-      if (band.role === 'silent' && i > 0) this.band(bands[i - 1], x, y, width, true);
-      else if (band.role !== 'down') this.band(band, x, y, width, false);
-      if (band.role === 'down' || (band.role === 'silent' && (i === 0 || bands[i - 1].role !== 'leader'))) {
-        for (let dot = Math.max(x, LEFT); dot < Math.min(x + width, this.width); dot += 5) this.box(dot, y - 0.5, 2, 1, 'ink-muted');
+      const [x, next] = [starts[i], i + 1 < bands.length ? starts[i + 1] : last];
+      const isAbsent = band.role === 'down' || band.role === 'removed';
+      if (band.role === 'silent' && i > 0) this.band(bands[i - 1], x, y, next - x, true);
+      else if (!isAbsent) {
+        const shown = clamp(end, x, next);
+        if (x <= end) this.band(band, x, y, Math.max(shown - x, 1), false);
+        if (shown < next) this.band(band, shown, y, next - shown, true);
       }
-      if (i + 1 === bands.length && band.role !== 'down' && end < last) this.band(band, end, y, last - end, true);
+      if (isAbsent || (band.role === 'silent' && (i === 0 || bands[i - 1].role !== 'leader'))) {
+        for (let dot = Math.max(x, LEFT); dot < Math.min(next, this.width); dot += 5) this.box(dot, y - 0.5, 2, 1, 'ink-muted');
+      }
     });
   }
 
@@ -127,7 +132,7 @@ export class TimelinePainter {
    * @param {boolean} isFaded Whether the server's log has stopped, so that this is only its last known role.
    */
   band({ role, term }, x, y, width, isFaded) {
-    const colour = role === 'pre-candidate' ? 'candidate' : role || 'unknown';
+    const colour = role === 'pre-candidate' || role === 'campaigning' ? 'candidate' : role || 'unknown';
     const height = Math.min(colour === 'leader' ? 12 : colour === 'candidate' ? 9 : colour === 'unknown' ? 2 : 4, this.laneHeight - 1);
     this.context.globalAlpha = isFaded ? 0.28 : 1;
     this.box(x, y - height / 2, width, height, colour);
@@ -149,6 +154,17 @@ export class TimelinePainter {
       const x = Math.round(this.x(step));
       if (x !== last) this.box(x, this.centre(lane) - 4, 1, 8, 'ink-muted');
       last = x;
+    }
+  }
+
+  /** Shades the periods without a known leader. */
+  outages() {
+    for (const [from, to] of this.run.data.outages) {
+      const [x, width] = [this.x(from), Math.max(this.x(to) - this.x(from), 1)];
+      this.context.globalAlpha = 0.16;
+      this.box(x, TOP - 2, width, this.bottom - TOP + 2, 'bad');
+      this.context.globalAlpha = 1;
+      if (width > 90) this.text('no known leader', Math.max(x, LEFT) + 2, TOP - 9, 'ink-muted');
     }
   }
 

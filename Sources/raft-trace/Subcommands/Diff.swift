@@ -221,8 +221,8 @@ private struct ComparedInput {
     let rereadable = isShown ? try RereadableFiles(files.files.paths) : nil
     let symbols = TraceSymbols()
     var trace = ComparedTrace(symbols: symbols)
-    let input = try files.read(rereadable, symbols: symbols) { events, _ in
-      for event in events { trace.append(event) }
+    let input = try files.read(rereadable, symbols: symbols) { events, batch in
+      for event in events { trace.append(event, dialect: batch.dialect) }
     }
     self.trace = trace
     if symbols.hasGuesses { Console.say("raft-trace: \(TraceSymbols.guessNotice)") }

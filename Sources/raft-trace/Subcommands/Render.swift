@@ -145,8 +145,8 @@ extension CommandInput {
     _ selector: StorySelector, _ files: RereadableFiles, _ symbols: TraceSymbols
   ) throws -> EventSelection {
     var selector = selector
-    _ = try read(files, symbols: symbols, reportsErrors: false) { events, _ in
-      for event in events { selector.add(event) }
+    _ = try read(files, symbols: symbols, reportsErrors: false) { events, batch in
+      for event in events { selector.add(event, dialect: batch.dialect) }
     }
     return selector.finish()
   }

@@ -8,6 +8,7 @@ import TraceFormat
 struct CheckedRun {
   let result: CheckResult
   private(set) var events: [TraceEvent] = []
+  private(set) var dialect = SourceDialect()
 
   init(paths: [String]) throws {
     let options = CheckOptions()
@@ -15,7 +16,12 @@ struct CheckedRun {
     let files = try InputFiles(paths, options: options.reading)
     var input = try TraceInput(sources: files.open(), options: options.reading, symbols: result.symbols)
     var read: [TraceEvent] = []
-    input.forEachBatch { batch, _ in read += batch }
+    var dialects: [SourceDialect] = []
+    input.forEachBatch { events, batch in
+      read += events
+      if !dialects.contains(batch.dialect) { dialects.append(batch.dialect) }
+    }
+    dialect = SourceDialect(common: dialects)
     events = read
   }
 
@@ -48,7 +54,7 @@ struct CheckedRun {
   func selection(_ extent: StorySelector.Extent = .story, filter: EventFilter = EventFilter())
     -> EventSelection
   {
-    EventSelection(of: events, checkedAs: result, filter: filter, extent: extent)
+    EventSelection(of: events, dialect: dialect, checkedAs: result, filter: filter, extent: extent)
   }
 
   func diagram(_ extent: StorySelector.Extent = .story, filter: EventFilter = EventFilter())

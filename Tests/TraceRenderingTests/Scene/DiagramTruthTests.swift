@@ -6,9 +6,13 @@ import TraceFormat
 
 @Suite("A diagram states only what its trace shows")
 struct DiagramTruthTests {
-  private func pooled(_ trace: SampleTrace) -> [SelectedEvent] {
-    var pool = EventPool(marks: marks, capacity: 0)
-    for (i, event) in trace.events.enumerated() { pool.add(pool.advance(event, ordinal: i + 1)) }
+  private func pooled(_ trace: SampleTrace, isComplete: Bool = false) -> [SelectedEvent] {
+    var pool = EventPool(marks: marks, reading: StateReading(symbols: trace.symbols), capacity: 0)
+    var dialect = SourceDialect()
+    dialect.isComplete = isComplete
+    for (i, event) in trace.events.enumerated() {
+      pool.add(pool.advance(event, ordinal: i + 1, dialect: dialect))
+    }
     return pool.events
   }
 
@@ -20,7 +24,7 @@ struct DiagramTruthTests {
   private func states(_ trace: SampleTrace, drawing isDrawn: (SelectedEvent) -> Bool) -> [[StateSketch
     .Server]]
   {
-    let ranking = EventRanking(pooled(trace), marks: marks)
+    let ranking = EventRanking(pooled(trace, isComplete: true), marks: marks)
     let kept = ranking.events.filter(isDrawn)
     var selection = EventSelection(
       events: kept, omission: EventTally().omission(keeping: []), context: WitnessContext([]))
@@ -78,7 +82,7 @@ struct DiagramTruthTests {
     trace.add("n2", .roleChanged(.follower), term: 1)
     trace.add("n2", .messageReceived(trace.voteResponse("n3", "n2", 3)))
     trace.add("n2", .roleChanged(.leader))
-    #expect(pooled(trace).map(\.after.term.value?.rawValue) == [1, nil, 2, 1, 3, 3])
+    #expect(pooled(trace).map(\.after.term.value?.rawValue) == [1, nil, 2, 1, nil, 3])
   }
 
   @Test("A first start is no restart, and several lines about one start or shutdown are one event")

@@ -102,26 +102,8 @@ struct EventSelectionTests {
     trace.add("n1", .crash)
     let selection = EventSelection(of: trace.events, for: .stateGraph, maximum: 2)
     #expect(selection.events.map(\.ordinal) == [1, 3])
-    #expect(selection.events[1].before.term == .known(Term(5)))
-    #expect(selection.events[1].before.commitIndex == .known(LogIndex(9)))
-  }
-
-  @Test("A start forgets what the trace does not show again; a new term forgets the vote")
-  func knowledge() {
-    var trace = SampleTrace()
-    trace.add("n1", .observed, term: 5, votedFor: "n2", commit: 9)
-    trace.add("n1", .start, term: 5)
-    trace.vote("n1", for: "n3", term: 6)
-    trace.add("n1", .observed, term: 7)
-    var view = ServerView()
-    var views: [ServerView] = []
-    for event in trace.events {
-      view = view.after(event)
-      views.append(view)
-    }
-    #expect(views[1].commitIndex == .unknown && views[1].votedFor == .unknown)
-    #expect(views[2].votedFor == .known(trace.id("n3")) && views[2].term == .known(Term(6)))
-    #expect(views[3].votedFor == .unknown)
+    #expect(selection.events[1].before.term == .exactly(Term(5)))
+    #expect(selection.events[1].before.commitIndex == .exactly(LogIndex(9)))
   }
 
   @Test("Of 100,000 events the selector keeps no more than its buffers hold")

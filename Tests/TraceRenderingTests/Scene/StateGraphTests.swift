@@ -108,7 +108,7 @@ struct StateGraphTests {
       let entries = zip(first..., entries).map {
         LogEntry(index: LogIndex($0), term: .known(Term($1.term)), payload: .known(PayloadHash($1.payload)))
       }
-      return StateSketch.Server(name: "n", log: KnownLog(entries: entries))
+      return StateSketch.Server(name: "n", log: ShownLog(entries: entries))
     }
     let rows = [
       StateRow(server([(2, 0), (2, 0), (3, 1)])),

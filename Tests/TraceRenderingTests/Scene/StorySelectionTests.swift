@@ -56,8 +56,8 @@ struct StorySelectionTests {
     ])
     var selector = StorySelector(for: .sequenceDiagram, of: run.result)
     for event in run.events.prefix(4) {
-      for _ in 0..<5_000 { selector.add(run.events[4]) }
-      selector.add(event)
+      for _ in 0..<5_000 { selector.add(run.events[4], dialect: run.dialect) }
+      selector.add(event, dialect: run.dialect)
     }
     #expect(selector.held < 5_000)
     #expect(selector.finish().traceEvents == Array(run.events.prefix(4)))

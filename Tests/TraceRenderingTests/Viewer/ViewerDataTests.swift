@@ -86,21 +86,20 @@ struct ViewerDataTests {
     #expect(states.resumptions.map(\.step) == run.cuts.map(\.step) && run.cuts.count == 3)
     for resumption in states.resumptions {
       let commit = states.states.values[resumption.state].view.commitIndex
-      #expect(commit.map(\.next) == run.steps[resumption.step].after.commitIndex)
+      #expect(commit.isExact && commit.value?.next == run.steps[resumption.step].after.commitIndex.value)
     }
   }
 
-  @Test("A value that a later line of an incomplete trace does not repeat is outdated")
-  func outdated() throws {
+  @Test("A value that a later line of an incomplete trace does not repeat is a lower bound")
+  func bounds() throws {
     let trace = try ViewedTrace([
       #"{"event":"start","server":"n1","after":{"currentTerm":1,"lastLogIndex":3,"commitIndex":2}}"#,
       #"{"event":"roleChanged","server":"n1","role":"candidate","after":{"currentTerm":2}}"#,
       #"{"event":"committed","server":"n1","index":3}"#,
     ])
     let states = RunStates(ViewerTrace(trace.recording(), title: "").runs[0], finalStates: [])
-    let outdated: [Set<StateColumn>] = states.stateOfStep.map { states.states.values[$0].outdated }
-    #expect(Array(outdated.prefix(2)) == [[], [.log, .commit]])
-    #expect(!outdated[2].contains(.commit))
+    let commits = states.stateOfStep.map { states.states.values[$0].view.commitIndex }
+    #expect(commits == [.exactly(LogIndex(2)), .atLeast(LogIndex(2)), .exactly(LogIndex(3))])
   }
 
   @Test("The states of a one-line counterexample are found, and not values that resemble them")

@@ -74,12 +74,14 @@ struct ComparisonWords {
   /// A column of a server's state; nil where it is not known.
   func text(_ column: ComparedColumn, _ state: ComparedState, _ side: ComparedSide) -> String? {
     switch column {
-    case .role: state.role.value?.word
-    case .term: state.term.value.map { "\($0)" }
+    case .role: DrawnRole(state.shown).word
+    case .term: state.shown.term.text
     case .votedFor: state.votedFor.value.map { $0.map { sentences[side].name($0) } ?? "none" }
     case .leader: state.leader.value.map { $0.map { sentences[side].name($0) } ?? "none" }
-    case .log: state.lastLogIndex.value.map { labels[side].entry($0, state.lastLogTerm) }
-    case .commitIndex: state.commitIndex.value.map { "\($0)" }
+    case .log:
+      state.lastLogIndex.value.map { labels[side].entry($0, state.lastLogTerm) }
+        ?? state.shown.lastLogIndex.text
+    case .commitIndex: state.shown.commitIndex.text
     }
   }
 

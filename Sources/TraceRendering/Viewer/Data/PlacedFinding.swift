@@ -69,7 +69,7 @@ struct PlacedFinding {
 
   /// The leader's candidacy, and the votes that others granted it.
   private static func election(endingAt end: Int, in run: ViewerRun) -> [Int] {
-    let (leader, term) = (run.steps[end].event.server, run.steps[end].after.term)
+    let (leader, term) = (run.steps[end].event.server, run.steps[end].after.term.exact)
     guard term.isKnown else { return [] }
     let steps = (0..<end).filter { step in
       guard run.steps[step].term == term else { return false }

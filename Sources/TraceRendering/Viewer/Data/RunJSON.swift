@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Writes one run as `RunData` of Sources/ViewerAssets/Page/data.js.
@@ -54,6 +55,7 @@ struct RunJSON {
       }
     }
     json.member("elections", run.elections)
+    json.array("outages") { json in for outage in run.outages { json.row([outage.from, outage.to]) } }
     json.member("outline", run.outline)
     json.objects("cuts", run.cuts) { json, cut in
       json.member("step", cut.step)
@@ -114,12 +116,12 @@ struct RunJSON {
   private func changes(_ record: ViewerRun.Record) -> Int {
     let (before, after) = (record.before, record.after)
     let fields = [
-      after.roleWord != nil && after.roleWord != before.roleWord,
-      after.term.isKnown && after.term != before.term,
+      DrawnRole(after) != .unknown && DrawnRole(after) != DrawnRole(before),
+      after.term.showsNews(since: before.term),
       after.votedFor.isKnown && after.votedFor != before.votedFor,
-      after.lastLogIndex.isKnown && after.lastLogIndex != before.lastLogIndex,
+      after.lastLogIndex.showsNews(since: before.lastLogIndex),
       after.lastLogTerm.isKnown && after.lastLogTerm != before.lastLogTerm,
-      after.commitIndex.isKnown && after.commitIndex != before.commitIndex,
+      after.commitIndex.showsNews(since: before.commitIndex),
     ]
     return Self.bits(fields)
   }
@@ -129,14 +131,16 @@ struct RunJSON {
   private func writeStates(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     json.rows("states", states.states.values) { json, state in
       let view = state.view
-      json.optional(state.isSilent ? "silent" : view.roleWord)
-      json.numeral(view.term.value?.rawValue)
+      json.optional(state.isSilent ? "silent" : DrawnRole(view).word)
+      json.numeral(view.term.informative?.rawValue)
       json.optional(view.votedFor.value.map { vote in vote.map { words.sentences.name($0) } ?? "none" })
-      json.numeral(view.lastLogIndex.value?.rawValue)
+      json.numeral(view.lastLogIndex.informative?.rawValue)
       json.numeral(view.lastLogTerm.value?.rawValue)
-      json.numeral(view.commitIndex.value?.rawValue)
-      let columns: [StateColumn] = [.role, .term, .term, .log, .log, .commit]
-      json.value(Self.bits(columns.map { state.outdated.contains($0) }))
+      json.numeral(view.commitIndex.informative?.rawValue)
+      json.value(
+        Self.bits([
+          false, !view.term.isExact, false, !view.lastLogIndex.isExact, false, !view.commitIndex.isExact,
+        ]))
     }
     json.rows("logs", states.logs.values) { json, log in
       for number in [log.segment, log.segmentCount, log.payload, log.payloadCount] { json.value(number) }
@@ -210,9 +214,4 @@ struct RunJSON {
       json.value(texts.number(words.label(details)))
     }
   }
-}
-
-extension ServerView {
-  /// The role as `Role` of data.js.
-  fileprivate var roleWord: String? { isUp == .known(false) ? "down" : role.value?.word }
 }

@@ -1,11 +1,10 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The state and the log of a step's server after each step of a run.
 struct RunStates {
   struct State: Hashable {
-    var view = ServerView()
-    /// The values that may have changed since the trace showed them.
-    var outdated: Set<StateColumn> = []
+    var view = ShownState()
     /// Whether the server's next event is a restart, and the trace does not show when it stopped.
     var isSilent = false
   }
@@ -31,15 +30,15 @@ struct RunStates {
   private struct Track {
     var lastStep: Int?
     var eventCount = 0
-    var log = KnownLog()
-    var segments = SharedLists<KnownLog.Run>.Version()
+    var log = ShownLog()
+    var segments = SharedLists<ShownLog.Run>.Version()
     var payloads = SharedLists<LogEntry>.Version()
   }
 
   /// The first state and the first log are unknown in every field.
   private(set) var states = NumberedValues<State>()
   private(set) var logs = NumberedValues<Log>()
-  private(set) var segments = SharedLists<KnownLog.Run>()
+  private(set) var segments = SharedLists<ShownLog.Run>()
   private(set) var payloads = SharedLists<LogEntry>()
   private(set) var stateOfStep: [Int] = []
   private(set) var logOfStep: [Int] = []
@@ -54,18 +53,16 @@ struct RunStates {
       let server = record.event.server
       var track = tracks.removeValue(forKey: server) ?? Track()
       if let log = record.logBefore { track.log = log }
-      var before = State(view: record.before, outdated: record.outdated.before)
       if record.laneOrdinal != track.eventCount {
-        resume(server, &track, as: before, by: step, run)
-      } else if record.isRestart, !record.isComplete, record.before.isUp != .known(false),
+        resume(server, &track, as: State(view: record.before), by: step, run)
+      } else if record.isRestart, !record.isComplete, !record.before.isStopped, !record.before.isRemoved,
         let last = track.lastStep
       {
-        before.isSilent = true
-        let state = states.number(before)
+        let state = states.number(State(view: record.before.afterUnseenSteps, isSilent: true))
         resumptions.append(Resumption(server: server, step: last + 1, state: state, log: logOfStep[last]))
       }
       track.log.follow(record.event)
-      stateOfStep.append(states.number(State(view: record.after, outdated: record.outdated.after)))
+      stateOfStep.append(states.number(State(view: record.after)))
       logOfStep.append(numberLog(&track))
       (track.lastStep, track.eventCount) = (step, record.laneOrdinal + 1)
       tracks[server] = track
@@ -73,7 +70,35 @@ struct RunStates {
     for (server, state) in finalStates where state.eventCount != tracks[server]?.eventCount {
       var track = tracks[server] ?? Track()
       track.log = state.log
-      resume(server, &track, as: State(view: state.view, outdated: state.outdated), by: run.steps.count, run)
+      resume(server, &track, as: State(view: state.view), by: run.steps.count, run)
+    }
+    let ended = finalStates.filter { $0.state.eventCount == tracks[$0.server]?.eventCount }.map(\.server)
+    endOvertakenRoles(run, ended: Set(ended))
+  }
+
+  /// Records that a leader or a candidate whose lines have ended no longer has a known role, once the others have moved on.
+  ///
+  /// - Parameter ended: the servers whose last event is kept.
+  private mutating func endOvertakenRoles(_ run: ViewerRun, ended: Set<ServerID>) {
+    var isLast = [Bool](repeating: false, count: run.steps.count)
+    var following: [ServerID: Int] = [:]
+    for (step, record) in run.steps.enumerated().reversed() {
+      let next = following.updateValue(step, forKey: record.event.server).map { run.steps[$0] }
+      isLast[step] =
+        next.map { $0.isRestart && $0.laneOrdinal == record.laneOrdinal + 1 }
+        ?? ended.contains(record.event.server)
+    }
+    var overtaken = OvertakenServers()
+    var latest: [ServerID: Int] = [:]
+    for (step, record) in run.steps.enumerated() {
+      latest[record.event.server] = step
+      for server in overtaken.follow(
+        record.event.server, record.after, isLast: isLast[step] && !record.isComplete)
+      {
+        guard let last = latest[server] else { continue }
+        let state = states.number(State(view: run.steps[last].after.afterSilence))
+        resumptions.append(Resumption(server: server, step: step, state: state, log: logOfStep[last]))
+      }
     }
   }
 

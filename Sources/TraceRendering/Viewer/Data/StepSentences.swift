@@ -16,6 +16,7 @@ struct StepSentences {
     let name = sentences.name(server)
     var inTerm: String { sentences.phrase(record.term, after: "in") }
     switch record.event.kind {
+    case _ where record.selected.isRemoval: return "\(name) \(labels.label(record.selected))"
     case .start:
       let verb = record.isContinuation ? "is still starting" : record.isRestart ? "restarts" : "starts"
       return "\(name) \(verb)" + sentences.phrase(Recovered(record.event.observation), of: server)

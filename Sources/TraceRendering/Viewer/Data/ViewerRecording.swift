@@ -15,11 +15,9 @@ package struct ViewerRecording {
   /// What the trace has shown of a lane after a number of its events.
   struct LaneState {
     var eventCount = 0
-    var view = ServerView()
-    var log = KnownLog()
+    var view = ShownState()
+    var log = ShownLog()
     var latest: TraceEvent?
-    /// The values that may have changed since the trace showed them.
-    var outdated: Set<StateColumn> = []
   }
 
   /// An event that is kept.
@@ -29,12 +27,10 @@ package struct ViewerRecording {
     var groupOrdinal: Int
     /// The number of earlier events of the lane.
     var laneOrdinal: Int
-    var before: ServerView
-    var after: ServerView
-    /// The values that may have changed since the trace showed them, before and after the event.
-    var outdated: (before: Set<StateColumn>, after: Set<StateColumn>)
+    var before: ShownState
+    var after: ShownState
     /// The log before the event, if the lane's previous event may not be kept.
-    var logBefore: KnownLog?
+    var logBefore: ShownLog?
     /// Counted from 1 in the order of reading.
     var ordinal: Int
     /// Whether the source shows every event, and every arrival of a message.
@@ -60,6 +56,7 @@ package struct ViewerRecording {
   let findings: [ViewerFinding]
   let limit: Int
   private let filter: EventFilter
+  private let reading: StateReading
   private var story: StorySelector?
   private var ordinal = 0
   private let anchors: [SourcePosition: Int]
@@ -84,6 +81,7 @@ package struct ViewerRecording {
   ) {
     self.result = result
     self.filter = filter
+    reading = StateReading(result)
     self.limit = max(limit, 1)
     let findings = ViewerFinding.all(in: result)
     self.findings = findings
@@ -107,7 +105,7 @@ package struct ViewerRecording {
   /// Takes the next events of the trace.
   package mutating func add(_ events: [TraceEvent], dialect: SourceDialect) {
     for event in events {
-      story?.add(event)
+      story?.add(event, dialect: dialect)
       add(event.withCanonicalServers(result.symbols), dialect)
     }
   }
@@ -119,15 +117,10 @@ package struct ViewerRecording {
     var after = before
     after.eventCount += 1
     after.latest = event
-    after.view = before.view.after(event)
+    after.view = reading.state(after: event, from: before.view, dialect: dialect)
     after.log.follow(event)
-    if !dialect.isComplete {
-      var selected = SelectedEvent(event: event, ordinal: ordinal, before: before.view, after: after.view)
-      (selected.logBefore, selected.logAfter) = (before.log, after.log)
-      selected.update(&after.outdated)
-    }
     states[lane] = after
-    guard isWanted(event, term: event.ownTerm.or(after.view.term)) else {
+    guard isWanted(event, term: event.latestTerm(leaving: after.view)) else {
       filteredCount += 1
       continuedLanes.remove(lane)
       return
@@ -141,7 +134,7 @@ package struct ViewerRecording {
     blocks[last].records.append(
       Record(
         event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
-        before: before.view, after: after.view, outdated: (before.outdated, after.outdated),
+        before: before.view, after: after.view,
         logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, ordinal: ordinal,
         isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages,
         isOrdered: dialect.isOrdered,

@@ -28,14 +28,20 @@ struct ViewerRun {
   /// The steps before which events were omitted, and how many.
   private(set) var cuts: [(step: Int, count: Int)] = []
   private(set) var operations: [Operation] = []
-  /// The steps at which a server became leader.
+  /// The steps at which a server became leader, or at which the history first sees a leader.
   private(set) var elections: [Int] = []
   /// The elections and faults.
   private(set) var outline: [Int] = []
+  /// The first and the last step of each period in which the history knows no leader.
+  private(set) var outages: [(from: Int, to: Int)] = []
   private var stepsOfLines: [SourcePosition: [Int]] = [:]
 
-  /// - Parameter total: the number of the group's events, including those that were not kept.
-  init(group: GroupID, records: [Record], total: Int, symbols: TraceSymbols) {
+  /// - Parameters:
+  ///   - total: the number of the group's events, including those that were not kept.
+  ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
+  init(
+    group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], symbols: TraceSymbols
+  ) {
     self.group = group
     var (start, expected) = (0, 0)
     for end in records.indices
@@ -48,7 +54,15 @@ struct ViewerRun {
     }
     if total > expected { cuts.append((steps.count, total - expected)) }
     for step in steps.indices { stepsOfLines[steps[step].event.position, default: []].append(step) }
-    elections = steps.indices.filter { steps[$0].isElection }
+    let firstSeen = clusters.flatMap(\.leaders).map { steps(at: $0.elected) }
+      .compactMap { line in line.contains { steps[$0].isElection } ? nil : line.last }
+    elections = (steps.indices.filter { steps[$0].isElection } + firstSeen).uniqued.sorted()
+    outages = clusters.flatMap(\.timeline.gaps).compactMap { gap in
+      guard let from = steps(at: gap.from.position).first, let to = steps(at: gap.to.position).last else {
+        return nil
+      }
+      return (min(from, to), max(from, to))
+    }
     outline = (elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)
   }
@@ -138,7 +152,7 @@ extension ViewerRecording.Record {
   }
 
   /// The term that the event is about.
-  var term: Observed<Term> { event.ownTerm.or(after.term) }
+  var term: Observed<Term> { event.term(leaving: after) }
 
   /// Whether the server is first shown as leader of its term.
   var isElection: Bool {
@@ -146,11 +160,12 @@ extension ViewerRecording.Record {
   }
 
   var isRestart: Bool {
-    event.kind == .start && !isContinuation && (before.isUp.isKnown || before.term.isKnown)
+    event.kind == .start && !isContinuation && (before.isRunning.isKnown || before.term != .unknown)
   }
 
   var isFault: Bool {
     switch event.kind {
+    case _ where selected.isRemoval: true
     case .stop, .crash, .logTruncated: !isContinuation
     case .troubleReported(let report): report.trouble == .panic
     default: isRestart

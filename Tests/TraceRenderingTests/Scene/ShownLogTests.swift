@@ -6,11 +6,11 @@ import TraceFormat
 @testable import TraceRendering
 
 @Suite("What a trace shows of a log")
-struct KnownLogTests {
+struct ShownLogTests {
   /// A server's events, and its log after them as text: the term of each entry, then "…" if the end is unknown.
   private struct Server {
     private var trace = SampleTrace()
-    private(set) var log = KnownLog()
+    private(set) var log = ShownLog()
 
     init(_ terms: UInt64...) {
       add(.start, log: (0, 0))
@@ -98,7 +98,7 @@ struct KnownLogTests {
   func bounds() {
     var server = Server()
     for i in 1...UInt64(200) { server.append(i, i) }
-    #expect(server.log.runs.count == KnownLog.runMaximum)
+    #expect(server.log.runs.count == ShownLog.runMaximum)
     server.append(.max, 200)
     server.add(.observed, log: (.max, 200))
     #expect(server.log[LogIndex(.max)].term == .known(Term(200)))
@@ -117,7 +117,7 @@ struct KnownLogTests {
     var simulator = Simulator(model, options)
     var trace = BehaviorTrace(of: model, symbols: TraceSymbols())
     trace.begin(model.initialState)
-    var logs = Array(repeating: KnownLog(), count: 3)
+    var logs = Array(repeating: ShownLog(), count: 3)
     var compared = 0
     while let step = simulator.next() {
       trace.record(step)

@@ -1,0 +1,25 @@
+import TraceStatistics
+
+/// The values of a server's variables in raft.tla, taken from its `ShownState`; a bound counts as unknown.
+struct ExportedServer {
+  private var state = ShownState()
+  private var entries = ShownLog(keepsAll: true)
+
+  var currentTerm: Observed<Term> { state.term.exact }
+  /// raft.tla has no stopped servers, so one keeps the role in which it stopped.
+  var role: Observed<Role> { state.lastRole }
+  var votedFor: Observed<ServerID?> { state.votedFor }
+  var commitIndex: Observed<LogIndex> { state.commitIndex.exact }
+  /// Known only if it has the term of every entry.
+  var log: Observed<ShownLog> { state.lastLogIndex.isExact && entries.isWhole ? .known(entries) : .unknown }
+
+  mutating func follow(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols) {
+    state.follow(event, dialect: dialect, symbols: symbols)
+    entries.follow(event)
+  }
+
+  /// Whether a value is known that differs from an earlier one.
+  func showsNews(since earlier: ExportedServer) -> Bool {
+    state.showsNews(since: earlier.state) || entries != earlier.entries
+  }
+}
