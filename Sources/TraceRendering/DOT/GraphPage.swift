@@ -42,7 +42,7 @@ struct GraphPage {
     let gaps = "nodesep=\(Self.inches(spacing.nodes)), ranksep=\(Self.inches(spacing.ranks))"
     let opening = [
       "digraph \(name) {",
-      "  graph [\(gaps), pad=0.15, bgcolor=\"\(Palette.background)\", labelloc=t, labeljust=l, \(LabelStyle.attributes)];",
+      "  graph [\(gaps), pad=0.12, bgcolor=\"\(Palette.background)\", labelloc=t, labeljust=l, \(LabelStyle.attributes)];",
       "  node [shape=plain, \(LabelStyle.attributes)];",
       "  edge [arrowsize=0.7, color=\"\(Palette.darkGrey)\", \(LabelStyle.attributes)];",
       "  graph\(top.list);",
