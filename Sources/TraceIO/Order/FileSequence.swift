@@ -30,11 +30,14 @@ package struct FileSequence {
   }
 
   /// Reads all files but the last, and returns the names of each pair in which the newer file begins where the older ends.
+  ///
+  /// Their names must agree, because a reader of growing files cannot mark a seam that only timestamps vouch for.
   package func adjoiningFiles() -> [(older: String, newer: String)] {
     files.indices.dropLast().compactMap { position in
       var seams = FileSeams(self, from: position)
       files[position].lines.forEachLine { text, origin in seams.consider(text, origin) == .new }
-      guard case .rotation = links[position], seams.seam != nil, !seams.isOverlapped(by: files[position + 1])
+      guard case .rotation(isUsual: true) = links[position], seams.seam != nil,
+        !seams.isOverlapped(by: files[position + 1])
       else {
         return nil
       }
@@ -88,10 +91,12 @@ package struct FileSequence {
     }
   }
 
-  /// Whether two files begin together and differ only in a number, as the logs of two followers with the same lines do.
+  /// Whether two files begin together and their names differ only in a number or a letter, as those of two servers do.
   private static func areSiblings(_ a: LogFile, _ b: LogFile) -> Bool {
-    a.firstLines.first?.fingerprint == b.firstLines.first?.fingerprint
-      && a.lines.name.filter { !$0.isNumber } == b.lines.name.filter { !$0.isNumber }
+    guard a.firstLines.first?.fingerprint == b.firstLines.first?.fingerprint else { return false }
+    let (first, second) = (a.lines.name, b.lines.name)
+    return first.filter { !$0.isNumber } == second.filter { !$0.isNumber }
+      || first.count == second.count && zip(first, second).count { $0 != $1 } == 1
   }
 
   /// Orders files by their first lines; a file without a time stays after the one that its name suggests.

@@ -36,6 +36,11 @@ struct PieceFinder {
         case let after = stamped[k + 1].time, before <= after, line.time < before || line.time > after
       {
         strays.insert(indices[line.position])
+      } else if k + 1 == stamped.count, k >= 2, stamped[k - 2].time < stamped[k - 1].time,
+        line.time < stamped[k - 1].time
+      {
+        // One last line is too little to tell an older piece from a clock that was set back.
+        strays.insert(indices[line.position])
       } else {
         anchors.append(Anchor(position: line.position, time: line.time, beginsCopy: copies.contains(k)))
       }
