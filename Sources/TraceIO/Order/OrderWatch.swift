@@ -42,7 +42,7 @@ package struct OrderWatch {
 
     func hasHigherTerm(than progress: Progress) -> Bool { progress.term ?? .max < term }
 
-    /// A new process learns its commit index anew.
+    /// The commit index is volatile, so it may be lower after a restart.
     func hasHigherIndex(than progress: Progress) -> Bool {
       !progress.isStart
         && (progress.commitIndex ?? .max < commitIndex || progress.appliedIndex ?? .max < appliedIndex
