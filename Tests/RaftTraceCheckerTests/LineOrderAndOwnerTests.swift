@@ -123,6 +123,16 @@ struct LineOrderAndOwnerTests {
     #expect(result.verdict != .violates && !result.report.orderDoubts.isEmpty)
   }
 
+  @Test func `Lines of one instant prove no order in a log that is out of order`() throws {
+    func line(_ second: Int, _ message: String) -> String {
+      "raft2031/03/07 10:00:\(second) INFO: a1 \(message)"
+    }
+    let tied = [line(20, "became leader at term 2"), line(20, "became candidate at term 2")]
+    #expect(try check(["n1.log": tied]).verdict == .violates)
+    let swapped = [line(30, "became candidate at term 4"), line(30, "is starting a new election at term 3")]
+    #expect(try check(["n1.log": tied + swapped]).verdict == .inconclusive)
+  }
+
   private func leader(_ server: String, in namespace: String, at second: Int) -> String {
     let line = "2031-03-07 10:00:\(second).250000 I | raft: \(server) became leader at term 2"
     let vote = "2031-03-07 10:00:\(second).240000 I | raft: \(server) received MsgVoteResp from c3 at term 2"

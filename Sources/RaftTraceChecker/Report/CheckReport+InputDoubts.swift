@@ -57,9 +57,21 @@ extension CheckReport {
         return later > 0 && (later < lines.count || later > 1 && step == lastKnown)
       }?.position
     }
+    // In a log that is known to be out of order, two lines of one instant may have been written in either order.
+    let disordered = Set(
+      orderDoubts.filter { $0.cause != .filesNotAdjacent }.map { symbols.path(of: $0.position.file) })
+    func tie(within witnesses: [Witness]) -> SourcePosition? {
+      witnesses.first { a in
+        a.position.time != nil && disordered.contains(symbols.path(of: a.position.file))
+          && witnesses.contains {
+            $0.server == a.server && $0.position != a.position && $0.position.time == a.position.time
+          }
+      }?.position
+    }
     var first: SourcePosition?
     withdraw { violation in
-      guard !Self.orderIndependent.contains(violation.property), let step = step(within: violation.witnesses)
+      guard !Self.orderIndependent.contains(violation.property),
+        let step = step(within: violation.witnesses) ?? tie(within: violation.witnesses)
       else {
         return false
       }
