@@ -26,7 +26,8 @@ struct PathologicalInputTests {
     lines.insert(#"{"event":"entriesAppended","server":"n1","entries":[\#(entries)]}"#, at: 13)
     try sandbox.write(lines.joined(separator: "\n") + "\n", to: "batch.ndjson")
     let outcome = try sandbox.run("raft-trace minimize --approach rerun -o small.ndjson batch.ndjson")
-    #expect([0, 2].contains(outcome.status), "\(outcome)")
+    #expect(outcome.status == 0, "\(outcome)")
+    #expect(outcome.output.contains("steps 77 → 3"), "\(outcome)")
   }
 
   @Test func `Both sides of a comparison cannot be standard input`() throws {
