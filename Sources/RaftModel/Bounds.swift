@@ -26,16 +26,23 @@ public struct Bounds: Hashable, Sendable {
 
   public init() {}
 
+  package init(
+    termMaximum: Int, logLengthMaximum: Int, messageMaximum: Int, restartMaximum: Int, readMaximum: Int = 1,
+    duplicatesMessages: Bool = false, sendsHeartbeats: Bool = false
+  ) {
+    self.termMaximum = termMaximum
+    self.logLengthMaximum = logLengthMaximum
+    self.messageMaximum = messageMaximum
+    self.restartMaximum = restartMaximum
+    self.readMaximum = readMaximum
+    self.duplicatesMessages = duplicatesMessages
+    self.sendsHeartbeats = sendsHeartbeats
+  }
+
   /// Bounds within which three servers have half a million distinct states, so that every state is found in seconds.
   ///
   /// The bounds of `init()` are wider. A search within them takes hours unless it finds a violation.
-  public static let small: Bounds = {
-    var bounds = Bounds()
-    bounds.termMaximum = 2
-    bounds.logLengthMaximum = 1
-    bounds.messageMaximum = 3
-    return bounds
-  }()
+  public static let small = Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 1)
 
   /// Whether an action of unmutated Raft is certain to exceed the bounds, so that it need not be taken.
   ///

@@ -108,8 +108,7 @@ public struct Hunt: Sendable {
 extension Bounds {
   /// The narrowest bounds that a run stays within.
   package init(around behavior: Behavior) {
-    self.init()
-    (termMaximum, logLengthMaximum, messageMaximum, restartMaximum, readMaximum) = (0, 0, 0, 0, 0)
+    self.init(termMaximum: 0, logLengthMaximum: 0, messageMaximum: 0, restartMaximum: 0, readMaximum: 0)
     for step in behavior.steps {
       let state = step.after
       messageMaximum = max(messageMaximum, state.network.count)

@@ -50,17 +50,9 @@ struct HuntWalk {
   }
 
   /// Bounds so wide that only the model's capacities limit a walk.
-  private static let room: Bounds = {
-    var bounds = Bounds()
-    bounds.termMaximum = 1000
-    bounds.logLengthMaximum = ServerLog.capacity
-    bounds.messageMaximum = Network.capacity
-    bounds.restartMaximum = 100
-    bounds.readMaximum = 100
-    bounds.duplicatesMessages = true
-    bounds.sendsHeartbeats = true
-    return bounds
-  }()
+  private static let room = Bounds(
+    termMaximum: 1000, logLengthMaximum: ServerLog.capacity, messageMaximum: Network.capacity,
+    restartMaximum: 100, readMaximum: 100, duplicatesMessages: true, sendsHeartbeats: true)
 
   mutating func run(_ stepMaximum: Int) -> Outcome {
     var outcome = Outcome(brokenActions: nil, stepCount: 0)

@@ -30,28 +30,23 @@ public struct MutationDescription: Sendable {
     rule: String, reference: String, seenIn: [String] = [], serverCount: Int = 3, memberCount: Int? = nil,
     bounds: (inout Bounds) -> Void = { _ in }, expected: [Expectation]
   ) {
+    var changed = Bounds()
+    bounds(&changed)
+    self.init(
+      rule: rule, reference: reference, seenIn: seenIn, serverCount: serverCount, memberCount: memberCount,
+      bounds: changed, expected: expected)
+  }
+
+  init(
+    rule: String, reference: String, seenIn: [String] = [], serverCount: Int = 3, memberCount: Int? = nil,
+    bounds: Bounds, expected: [Expectation]
+  ) {
     self.rule = rule
     self.reference = reference
     self.seenIn = seenIn
     self.serverCount = serverCount
     self.memberCount = memberCount ?? serverCount
-    self.bounds = Bounds(bounds)
+    self.bounds = bounds
     self.expected = expected
-  }
-}
-
-extension Bounds {
-  /// The default bounds with some changed.
-  init(_ change: (inout Bounds) -> Void) {
-    self.init()
-    change(&self)
-  }
-}
-
-extension ModelOptions {
-  /// The default options with some changed.
-  init(_ change: (inout ModelOptions) -> Void) {
-    self.init()
-    change(&self)
   }
 }

@@ -7,11 +7,7 @@ public struct CommitNoQuorum: Mutation {
   public static let description = MutationDescription(
     rule: "a leader commits only entries that a majority stores",
     reference: "Raft §5.3 · Figure 2 (Leaders)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("CommitQuorum", at: 4), .init("LeaderCompleteness", at: 7), .init("StateMachineSafety", at: 8),
       .init("CommittedNeverOverwritten", at: 10),

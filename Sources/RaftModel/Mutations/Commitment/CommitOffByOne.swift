@@ -7,11 +7,7 @@ public struct CommitOffByOne: Mutation {
   public static let description = MutationDescription(
     rule: "a leader commits N when matchIndex is at least N on a majority",
     reference: "Raft Figure 2 (Leaders)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("CommitQuorum"), .init("LeaderCompleteness")])
 
   public var options = ModelOptions()

@@ -7,10 +7,7 @@ public struct CommitOldTerm: Mutation {
   public static let description = MutationDescription(
     rule: "a leader commits by counting replicas only for entries of its own term",
     reference: "Raft §5.4.2, Figure 8 · Figure 2 (Leaders)",
-    bounds: {
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 3, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("CommitCurrentTerm", at: 12), .init("LeaderCompleteness", at: 22),
       .init("CommittedNeverOverwritten", at: 27), .init("StateMachineSafety", at: 28),

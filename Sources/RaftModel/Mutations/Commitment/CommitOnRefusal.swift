@@ -5,15 +5,10 @@ public struct CommitOnRefusal: Mutation {
   public static let description = MutationDescription(
     rule: "a rejected request changes nothing but the term",
     reference: "Raft Figure 2 (AppendEntries RPC, 2 and 5)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("CommitLeLast"), .init("FollowerCommitBound"), .init("StateMachineSafety")])
 
-  public var options = ModelOptions { $0.pipelinesEntries = true }
+  public var options = ModelOptions([.pipelining])
 
   public init() {}
 

@@ -8,12 +8,7 @@ public struct CommitPastLeader: Mutation {
     rule: "a follower commits no further than its leader",
     reference: "Raft Figure 2 (AppendEntries RPC, 5)",
     serverCount: 5,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 8
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 8, restartMaximum: 0),
     expected: [.init("FollowerCommitBound"), .init("LeaderCompleteness")])
 
   public var options = ModelOptions()

@@ -8,12 +8,7 @@ public struct CommitRegress: Mutation {
     rule: "commitIndex increases monotonically",
     reference: "Raft Figure 2 (Volatile state on all servers)",
     seenIn: ["PySyncObj#166"],
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("CommitMonotonic", at: 11)])
 
   public var options = ModelOptions()

@@ -9,12 +9,8 @@ public struct CommitWithoutMin: Mutation {
   public static let description = MutationDescription(
     rule: "a follower commits min(leaderCommit, index of last new entry)",
     reference: "Raft Figure 2 (AppendEntries RPC, 5)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-      $0.sendsHeartbeats = true
-    },
+    bounds: Bounds(
+      termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0, sendsHeartbeats: true),
     expected: [
       .init("CommitLeLast", at: 9), .init("FollowerCommitBound", at: 9), .init("StateMachineSafety", at: 13),
       .init("CommittedNeverOverwritten", at: 15),

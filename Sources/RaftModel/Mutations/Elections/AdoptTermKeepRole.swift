@@ -7,11 +7,7 @@ public struct AdoptTermKeepRole: Mutation {
   public static let description = MutationDescription(
     rule: "a server that sees a higher term becomes follower",
     reference: "Raft §5.1 · Figure 2 (All Servers)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("HigherTermObeyed"), .init("LeaderHasQuorum"), .init("ElectionSafety")])
 
   public var options = ModelOptions()

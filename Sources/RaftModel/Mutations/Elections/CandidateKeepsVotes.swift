@@ -10,12 +10,7 @@ public struct CandidateKeepsVotes: Mutation {
     rule: "a campaign begins with the candidate's own vote alone",
     reference: "Raft §5.2 · Figure 2 (Candidates)",
     serverCount: 5,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 8
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 8, restartMaximum: 0),
     expected: [.init("CountedVotesReal"), .init("LeaderHasQuorum"), .init("ElectionSafety")])
 
   public var options = ModelOptions()

@@ -12,13 +12,8 @@ public struct CountDuplicateVotes: Mutation {
     reference: "Raft §5.2",
     seenIn: ["akka-raft#45"],
     serverCount: 5,
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 8
-      $0.restartMaximum = 0
-      $0.duplicatesMessages = true
-    },
+    bounds: Bounds(
+      termMaximum: 1, logLengthMaximum: 1, messageMaximum: 8, restartMaximum: 0, duplicatesMessages: true),
     expected: [
       .init("CountedVotesReal", at: 4), .init("LeaderHasQuorum", at: 4), .init("ElectionSafety", at: 8),
     ])

@@ -7,11 +7,7 @@ public struct CountRefusals: Mutation {
   public static let description = MutationDescription(
     rule: "only a granted vote counts",
     reference: "Raft §5.2 · Figure 2 (Candidates)",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("LeaderHasQuorum"), .init("ElectionSafety")])
 
   public var options = ModelOptions()

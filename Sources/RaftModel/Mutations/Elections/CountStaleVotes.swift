@@ -8,12 +8,7 @@ public struct CountStaleVotes: Mutation {
     rule: "a candidate counts the votes of its current term only",
     reference: "Raft §5.1 · Figure 2 (All Servers)",
     seenIn: ["Xraft#33"],
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 6
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 6, restartMaximum: 0),
     expected: [
       .init("CountedVotesReal", at: 4), .init("LeaderHasQuorum", at: 4), .init("ElectionSafety", at: 7),
       .init("LeaderCompleteness", at: 11),

@@ -8,12 +8,7 @@ public struct HalfIsEnough: Mutation {
     rule: "a majority is more than one half",
     reference: "Raft §5.2",
     serverCount: 4,
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 6
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 6, restartMaximum: 0),
     expected: [.init("LeaderHasQuorum"), .init("ElectionSafety")])
 
   public var options = ModelOptions()

@@ -7,11 +7,7 @@ public struct LeaderVotes: Mutation {
   public static let description = MutationDescription(
     rule: "a candidate's vote for itself is its vote of that term",
     reference: "Raft §5.2 · Figure 2 (Candidates)",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("OneVotePerTerm", at: 3), .init("ElectionSafety", at: 6)])
 
   public var options = ModelOptions()

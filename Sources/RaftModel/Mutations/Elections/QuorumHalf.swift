@@ -7,11 +7,7 @@ public struct QuorumHalf: Mutation {
   public static let description = MutationDescription(
     rule: "a candidate wins with the votes of a majority",
     reference: "Raft §5.2 · Figure 2 (Candidates)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("LeaderHasQuorum", at: 1), .init("ElectionSafety", at: 2), .init("LeaderCompleteness", at: 6),
       .init("StateMachineSafety", at: 10),

@@ -11,12 +11,7 @@ public struct StepdownClearsVote: Mutation {
     rule: "votedFor holds for the whole term",
     reference: "Raft Figure 2 (Persistent state)",
     seenIn: ["akka-raft#56", "CCF#5891"],
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 5
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 5, restartMaximum: 0),
     expected: [.init("OneVotePerTerm", at: 7)])
 
   public var options = ModelOptions()

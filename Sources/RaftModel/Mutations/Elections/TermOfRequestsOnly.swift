@@ -7,11 +7,7 @@ public struct TermOfRequestsOnly: Mutation {
   public static let description = MutationDescription(
     rule: "a higher term in a request or a response is adopted",
     reference: "Raft §5.1 · Figure 2 (All Servers)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("HigherTermObeyed")])
 
   public var options = ModelOptions()

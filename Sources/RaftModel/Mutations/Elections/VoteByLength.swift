@@ -7,11 +7,7 @@ public struct VoteByLength: Mutation {
   public static let description = MutationDescription(
     rule: "the log whose last entry has the later term is the more up-to-date",
     reference: "Raft §5.4.1",
-    bounds: {
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 3, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("VoteUpToDate"), .init("LeaderCompleteness")])
 
   public var options = ModelOptions()

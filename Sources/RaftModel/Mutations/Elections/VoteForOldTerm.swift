@@ -7,11 +7,7 @@ public struct VoteForOldTerm: Mutation {
   public static let description = MutationDescription(
     rule: "a vote request from an earlier term is rejected",
     reference: "Raft Figure 2 (RequestVote RPC, 1)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("StaleIgnored")])
 
   public var options = ModelOptions()

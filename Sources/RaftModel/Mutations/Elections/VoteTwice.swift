@@ -7,11 +7,7 @@ public struct VoteTwice: Mutation {
   public static let description = MutationDescription(
     rule: "a server votes for at most one candidate in a term",
     reference: "Raft Figure 2 (RequestVote RPC, 2)",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("OneVotePerTerm", at: 4), .init("ElectionSafety", at: 6), .init("LogMatching", at: 8),
       .init("CommitQuorum", at: 13),

@@ -7,11 +7,7 @@ public struct VoteUnrecorded: Mutation {
   public static let description = MutationDescription(
     rule: "a server that grants its vote records the candidate in votedFor first",
     reference: "Raft Figure 2 (Persistent state; RequestVote RPC, 2)",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("VoteAnswerTruthful"), .init("ElectionSafety")])
 
   public var options = ModelOptions()

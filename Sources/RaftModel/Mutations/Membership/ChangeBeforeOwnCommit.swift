@@ -9,13 +9,10 @@ public struct ChangeBeforeOwnCommit: Mutation {
     reference: "dissertation §4.1, corrected on raft-dev in 2015",
     seenIn: ["raft-dev 2015"],
     serverCount: 4,
-    bounds: {
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 3, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("OwnCommitBeforeConfig"), .init("QuorumsOverlap"), .init("LeaderCompleteness")])
 
-  public var options = ModelOptions { $0.membershipChange = .oneServer }
+  public var options = ModelOptions([.oneServer])
 
   public init() {}
 

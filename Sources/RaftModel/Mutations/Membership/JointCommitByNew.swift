@@ -9,15 +9,10 @@ public struct JointCommitByNew: Mutation {
     reference: "Raft §6 · dissertation §4.3",
     seenIn: ["camunda#60086"],
     serverCount: 4, memberCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("CommitQuorum"), .init("JointRules"), .init("LeaderCompleteness")])
 
-  public var options = ModelOptions { $0.membershipChange = .joint }
+  public var options = ModelOptions([.joint])
 
   public init() {}
 

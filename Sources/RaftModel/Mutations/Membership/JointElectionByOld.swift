@@ -8,15 +8,10 @@ public struct JointElectionByOld: Mutation {
     rule: "in a joint configuration an election needs majorities of the old and of the new voters",
     reference: "Raft §6 · dissertation §4.3",
     serverCount: 4, memberCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("LeaderHasQuorum"), .init("JointRules")])
 
-  public var options = ModelOptions { $0.membershipChange = .joint }
+  public var options = ModelOptions([.joint])
 
   public init() {}
 

@@ -8,18 +8,10 @@ public struct LearnerCampaigns: Mutation {
     rule: "a learner does not campaign",
     reference: "dissertation §4.2.1",
     serverCount: 2, memberCount: 1,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("LearnerPassive")])
 
-  public var options = ModelOptions {
-    $0.membershipChange = .oneServer
-    $0.hasLearners = true
-  }
+  public var options = ModelOptions([.oneServer, .learners])
 
   public init() {}
 

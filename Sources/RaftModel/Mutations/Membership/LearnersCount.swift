@@ -9,17 +9,10 @@ public struct LearnersCount: Mutation {
     reference: "dissertation §4.2.1",
     seenIn: ["raft-rs#58"],
     serverCount: 4, memberCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 3, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("LearnerPassive"), .init("CommitQuorum"), .init("LeaderCompleteness")])
 
-  public var options = ModelOptions {
-    $0.membershipChange = .oneServer
-    $0.hasLearners = true
-  }
+  public var options = ModelOptions([.oneServer, .learners])
 
   public init() {}
 

@@ -8,15 +8,10 @@ public struct LeaveJointEarly: Mutation {
     rule: "C_new is appended once C_old,new is committed",
     reference: "Raft §6 · dissertation §4.3",
     serverCount: 4, memberCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("JointRules"), .init("QuorumsOverlap")])
 
-  public var options = ModelOptions { $0.membershipChange = .joint }
+  public var options = ModelOptions([.joint])
 
   public init() {}
 

@@ -8,14 +8,10 @@ public struct MembershipOnCommit: Mutation {
     rule: "a server uses the latest configuration in its log, committed or not",
     reference: "Raft §6 · dissertation §4.1",
     serverCount: 4, memberCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 3, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("ConfigInUse"), .init("CommitQuorum")])
 
-  public var options = ModelOptions { $0.membershipChange = .oneServer }
+  public var options = ModelOptions([.oneServer])
 
   public init() {}
 

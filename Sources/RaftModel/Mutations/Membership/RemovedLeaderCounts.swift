@@ -9,15 +9,10 @@ public struct RemovedLeaderCounts: Mutation {
     reference: "Raft §6 · dissertation §4.2.2",
     seenIn: ["canonical/raft#235"],
     serverCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("RemovedBehaves"), .init("CommitQuorum")])
 
-  public var options = ModelOptions { $0.membershipChange = .oneServer }
+  public var options = ModelOptions([.oneServer])
 
   public init() {}
 

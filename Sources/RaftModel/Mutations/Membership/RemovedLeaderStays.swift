@@ -8,15 +8,10 @@ public struct RemovedLeaderStays: Mutation {
     rule: "a leader steps down once a configuration without it is committed",
     reference: "Raft §6 · dissertation §4.2.2",
     serverCount: 2,
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("RemovedBehaves")])
 
-  public var options = ModelOptions { $0.membershipChange = .oneServer }
+  public var options = ModelOptions([.oneServer])
 
   public init() {}
 

@@ -8,14 +8,10 @@ public struct SecondChangeInFlight: Mutation {
     rule: "a membership change waits until the previous one is committed",
     reference: "dissertation §4.1",
     serverCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 3, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("OneConfigInFlight"), .init("QuorumsOverlap")])
 
-  public var options = ModelOptions { $0.membershipChange = .oneServer }
+  public var options = ModelOptions([.oneServer])
 
   public init() {}
 

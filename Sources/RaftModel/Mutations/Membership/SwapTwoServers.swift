@@ -6,16 +6,12 @@ public struct SwapTwoServers: Mutation {
     rule: "a change adds or removes one server",
     reference: "dissertation §4.1",
     serverCount: 4, memberCount: 3,
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("SingleStep", at: 4), .init("QuorumsOverlap", at: 4), .init("LeaderCompleteness", at: 10),
     ])
 
-  public var options = ModelOptions { $0.membershipChange = .oneServer }
+  public var options = ModelOptions([.oneServer])
 
   public init() {}
 

@@ -7,14 +7,10 @@ public struct PreVoteRaisesTerm: Mutation {
   public static let description = MutationDescription(
     rule: "a pre-vote changes no term",
     reference: "dissertation §9.6",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("PreVotePure")])
 
-  public var options = ModelOptions { $0.hasPreVote = true }
+  public var options = ModelOptions([.preVote])
 
   public init() {}
 

@@ -7,14 +7,10 @@ public struct PreVotesAreVotes: Mutation {
   public static let description = MutationDescription(
     rule: "only votes of the campaign's term count",
     reference: "dissertation §9.6 · Raft §5.2",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("CountedVotesReal"), .init("LeaderHasQuorum"), .init("ElectionSafety")])
 
-  public var options = ModelOptions { $0.hasPreVote = true }
+  public var options = ModelOptions([.preVote])
 
   public init() {}
 

@@ -7,18 +7,10 @@ public struct ReadBeforeApplied: Mutation {
   public static let description = MutationDescription(
     rule: "a read waits until readIndex is applied",
     reference: "dissertation §6.4 step 4",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("ReadIndexRule")])
 
-  public var options = ModelOptions {
-    $0.hasReads = true
-    $0.appliesSeparately = true
-  }
+  public var options = ModelOptions([.reads, .separateApply])
 
   public init() {}
 

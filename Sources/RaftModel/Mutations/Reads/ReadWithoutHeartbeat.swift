@@ -7,15 +7,10 @@ public struct ReadWithoutHeartbeat: Mutation {
   public static let description = MutationDescription(
     rule: "a read waits until a majority has answered a heartbeat sent after it arrived",
     reference: "dissertation §6.4 step 2",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("ReadIndexRule", at: 11)])
 
-  public var options = ModelOptions { $0.hasReads = true }
+  public var options = ModelOptions([.reads])
 
   public init() {}
 

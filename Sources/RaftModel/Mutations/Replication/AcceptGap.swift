@@ -10,17 +10,13 @@ public struct AcceptGap: Mutation {
   public static let description = MutationDescription(
     rule: "entries are rejected if the log has no entry at prevLogIndex",
     reference: "Raft Figure 2 (AppendEntries RPC, 2)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("PrevLogConform", at: 7), .init("MatchSound", at: 12), .init("CommitQuorum", at: 12),
       .init("StateMachineSafety", at: 14), .init("CommittedNeverOverwritten", at: 15),
     ])
 
-  public var options = ModelOptions { $0.pipelinesEntries = true }
+  public var options = ModelOptions([.pipelining])
 
   public init() {}
 

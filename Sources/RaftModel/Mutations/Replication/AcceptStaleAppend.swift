@@ -7,11 +7,7 @@ public struct AcceptStaleAppend: Mutation {
   public static let description = MutationDescription(
     rule: "an AppendEntries request from an earlier term is rejected",
     reference: "Raft Figure 2 (AppendEntries RPC, 1)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("StaleIgnored", at: 12), .init("MatchSound", at: 13), .init("CommitQuorum", at: 13),
       .init("CommittedNeverOverwritten", at: 15),

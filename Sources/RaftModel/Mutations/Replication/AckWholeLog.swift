@@ -7,11 +7,7 @@ public struct AckWholeLog: Mutation {
   public static let description = MutationDescription(
     rule: "an acknowledgement reports the index of the last new entry",
     reference: "Raft §5.3 · Figure 2 (AppendEntries RPC)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("AckTruthful"), .init("MatchSound"), .init("CommitQuorum"), .init("StateMachineSafety")])
 
   public var options = ModelOptions()

@@ -7,10 +7,7 @@ public struct AnswerOfOtherTerm: Mutation {
   public static let description = MutationDescription(
     rule: "a response whose term is not the leader's is ignored",
     reference: "Raft §5.1",
-    bounds: {
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 3, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("MatchSound"), .init("CommitQuorum"), .init("LeaderCompleteness")])
 
   public var options = ModelOptions()

@@ -7,12 +7,7 @@ public struct AppendOldTerm: Mutation {
   public static let description = MutationDescription(
     rule: "a leader creates entries of its own term",
     reference: "Raft §5.3 · Figure 2 (log[])",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("LeaderSublog"), .init("LogMatching")])
 
   public var options = ModelOptions()

@@ -7,11 +7,7 @@ public struct KeepConflict: Mutation {
   public static let description = MutationDescription(
     rule: "an entry that conflicts with a new one is deleted, with those that follow it",
     reference: "Raft Figure 2 (AppendEntries RPC, 3)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("AppendExact", at: 10), .init("MatchSound", at: 11), .init("CommitQuorum", at: 11),
       .init("StateMachineSafety", at: 13),

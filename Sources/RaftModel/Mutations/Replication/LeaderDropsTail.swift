@@ -7,11 +7,7 @@ public struct LeaderDropsTail: Mutation {
   public static let description = MutationDescription(
     rule: "a leader never deletes entries of its log",
     reference: "Raft §5.3 · Figure 3 (Leader Append-Only)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("LeaderAppendOnly", at: 9), .init("LeaderCompleteness", at: 10),
       .init("CommittedNeverOverwritten", at: 13), .init("StateMachineSafety", at: 14),

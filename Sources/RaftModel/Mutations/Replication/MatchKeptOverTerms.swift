@@ -7,10 +7,7 @@ public struct MatchKeptOverTerms: Mutation {
   public static let description = MutationDescription(
     rule: "matchIndex is reinitialized to 0 after election",
     reference: "Raft Figure 2 (Volatile state on leaders)",
-    bounds: {
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 3, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("MatchSound"), .init("CommitQuorum")])
 
   public var options = ModelOptions()

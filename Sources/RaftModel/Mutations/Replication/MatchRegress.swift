@@ -8,12 +8,7 @@ public struct MatchRegress: Mutation {
     rule: "matchIndex increases monotonically",
     reference: "Raft Figure 2 (Volatile state on leaders)",
     seenIn: ["RaftOS#25"],
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("MatchMonotonic", at: 10)])
 
   public var options = ModelOptions()

@@ -7,14 +7,10 @@ public struct MatchStartsAtLast: Mutation {
   public static let description = MutationDescription(
     rule: "matchIndex is initialized to 0",
     reference: "Raft Figure 2 (Volatile state on leaders)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("MatchSound"), .init("CommitQuorum"), .init("LeaderCompleteness")])
 
-  public var options = ModelOptions { $0.appendsNoOperation = true }
+  public var options = ModelOptions([.noOperation])
 
   public init() {}
 

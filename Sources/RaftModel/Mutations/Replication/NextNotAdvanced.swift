@@ -8,11 +8,7 @@ public struct NextNotAdvanced: Mutation {
     rule: "a successful response advances nextIndex and matchIndex",
     reference: "Raft Figure 2 (Leaders)",
     seenIn: ["PySyncObj#167"],
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 2
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 2, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("NextGtMatch", at: 7)])
 
   public var options = ModelOptions()

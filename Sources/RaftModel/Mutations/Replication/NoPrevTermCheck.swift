@@ -7,12 +7,7 @@ public struct NoPrevTermCheck: Mutation {
   public static let description = MutationDescription(
     rule: "entries are rejected if the term of the entry at prevLogIndex is not prevLogTerm",
     reference: "Raft Figure 2 (AppendEntries RPC, 2)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [
       .init("PrevLogConform", at: 15), .init("LogMatching", at: 15), .init("MatchSound", at: 15),
       .init("StateMachineSafety", at: 17),

@@ -5,14 +5,10 @@ public struct RefusalAsAck: Mutation {
   public static let description = MutationDescription(
     rule: "a rejection decreases nextIndex and does not acknowledge any entry",
     reference: "Raft §5.3 · Figure 2 (Leaders)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("MatchSound"), .init("CommitQuorum"), .init("LeaderCompleteness")])
 
-  public var options = ModelOptions { $0.pipelinesEntries = true }
+  public var options = ModelOptions([.pipelining])
 
   public init() {}
 

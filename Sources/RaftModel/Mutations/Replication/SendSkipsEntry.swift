@@ -7,12 +7,7 @@ public struct SendSkipsEntry: Mutation {
   public static let description = MutationDescription(
     rule: "the new entries follow the one at prevLogIndex immediately",
     reference: "Raft §5.3 · Figure 2 (AppendEntries RPC, arguments)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("LogMatching"), .init("LeaderSublog")])
 
   public var options = ModelOptions()

@@ -8,11 +8,7 @@ public struct TruncateAlways: Mutation {
     rule: "only an entry that conflicts with a new one is deleted, with those that follow it",
     reference: "Raft Figure 2 (AppendEntries RPC, 3)",
     seenIn: ["RaftOS#26"],
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [
       .init("NoNeedlessTruncate", at: 8), .init("MatchSound", at: 9), .init("CommitQuorum", at: 9),
       .init("CommittedNeverOverwritten", at: 11), .init("LeaderCompleteness", at: 12),

@@ -10,11 +10,7 @@ public struct TruncateOnRefusal: Mutation {
   public static let description = MutationDescription(
     rule: "a follower deletes entries only if new ones conflict with them",
     reference: "Raft Figure 2 (AppendEntries RPC, 3)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("NoNeedlessTruncate")])
 
   public var options = ModelOptions()

@@ -7,10 +7,7 @@ public struct ForgetVoteOnRestart: Mutation {
   public static let description = MutationDescription(
     rule: "votedFor is on stable storage before the server responds",
     reference: "Raft Figure 2 (Persistent state)",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 1),
     expected: [.init("VoteDurable", at: 4), .init("OneVotePerTerm", at: 4), .init("ElectionSafety", at: 7)])
 
   public var options = ModelOptions()

@@ -7,10 +7,7 @@ public struct LoseLogOnRestart: Mutation {
   public static let description = MutationDescription(
     rule: "the log is on stable storage before the server responds",
     reference: "Raft Figure 2 (Persistent state)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 1),
     expected: [
       .init("RestartRestores", at: 8), .init("CommitQuorum", at: 8), .init("LeaderCompleteness", at: 11),
     ])

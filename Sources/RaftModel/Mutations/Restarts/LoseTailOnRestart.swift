@@ -7,10 +7,7 @@ public struct LoseTailOnRestart: Mutation {
   public static let description = MutationDescription(
     rule: "the log is on stable storage before the server responds",
     reference: "Raft Figure 2 (Persistent state) · dissertation §10.2.1",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 4, restartMaximum: 1),
     expected: [.init("RestartRestores"), .init("LeaderCompleteness")])
 
   public var options = ModelOptions()

@@ -7,15 +7,10 @@ public struct AckBeyondSnapshot: Mutation {
   public static let description = MutationDescription(
     rule: "the response to a snapshot acknowledges only up to the snapshot's last entry",
     reference: "Raft Figure 13",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("AckTruthful"), .init("MatchSound")])
 
-  public var options = ModelOptions { $0.hasSnapshots = true }
+  public var options = ModelOptions([.snapshots])
 
   public init() {}
 

@@ -8,15 +8,10 @@ public struct InstallDropsSuffix: Mutation {
     rule: "entries that follow the snapshot's last entry are retained",
     reference: "Raft Figure 13 (6)",
     seenIn: ["openraft#559"],
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("InstallNoRegress"), .init("MatchSound"), .init("CommitQuorum")])
 
-  public var options = ModelOptions { $0.hasSnapshots = true }
+  public var options = ModelOptions([.snapshots])
 
   public init() {}
 

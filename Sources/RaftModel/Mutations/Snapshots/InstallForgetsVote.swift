@@ -8,14 +8,10 @@ public struct InstallForgetsVote: Mutation {
     rule: "installing a snapshot changes neither currentTerm nor votedFor",
     reference: "Raft Figure 13 · Figure 2 (Persistent state)",
     seenIn: ["WRaft#118.4"],
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 1
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("SnapshotKeepsTermVote"), .init("OneVotePerTerm")])
 
-  public var options = ModelOptions { $0.hasSnapshots = true }
+  public var options = ModelOptions([.snapshots])
 
   public init() {}
 

@@ -7,15 +7,10 @@ public struct InstallKeepsSuffix: Mutation {
   public static let description = MutationDescription(
     rule: "a log without the snapshot's last entry is discarded",
     reference: "Raft Figure 13 (6 and 7)",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("InstallNoRegress"), .init("LogMatching")])
 
-  public var options = ModelOptions { $0.hasSnapshots = true }
+  public var options = ModelOptions([.snapshots])
 
   public init() {}
 

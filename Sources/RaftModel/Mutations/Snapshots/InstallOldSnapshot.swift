@@ -7,15 +7,10 @@ public struct InstallOldSnapshot: Mutation {
   public static let description = MutationDescription(
     rule: "installing a snapshot does not roll back committed entries",
     reference: "Raft §7",
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("InstallNoRegress"), .init("CommitMonotonic")])
 
-  public var options = ModelOptions { $0.hasSnapshots = true }
+  public var options = ModelOptions([.snapshots])
 
   public init() {}
 

@@ -7,15 +7,10 @@ public struct SnapshotOfCurrentTerm: Mutation {
   public static let description = MutationDescription(
     rule: "lastIncludedTerm is the term of the entry at lastIncludedIndex",
     reference: "Raft §7, Figure 13",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("SnapshotCommitted")])
 
-  public var options = ModelOptions { $0.hasSnapshots = true }
+  public var options = ModelOptions([.snapshots])
 
   public init() {}
 

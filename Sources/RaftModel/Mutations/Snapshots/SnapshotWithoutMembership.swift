@@ -9,18 +9,10 @@ public struct SnapshotWithoutMembership: Mutation {
     reference: "Raft §7 · dissertation §5.1",
     seenIn: ["canonical/raft#250"],
     serverCount: 2, memberCount: 1,
-    bounds: {
-      $0.termMaximum = 1
-      $0.logLengthMaximum = 2
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 1, logLengthMaximum: 2, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("SnapshotConfig")])
 
-  public var options = ModelOptions {
-    $0.hasSnapshots = true
-    $0.membershipChange = .oneServer
-  }
+  public var options = ModelOptions([.snapshots, .oneServer])
 
   public init() {}
 

@@ -9,14 +9,10 @@ public struct TimeoutNowOfOldTerm: Mutation {
   public static let description = MutationDescription(
     rule: "a message from an earlier term has no effect",
     reference: "Raft §5.1 · dissertation §3.10",
-    bounds: {
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 3, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("StaleIgnored")])
 
-  public var options = ModelOptions { $0.hasLeadershipTransfer = true }
+  public var options = ModelOptions([.transfer])
 
   public init() {}
 

@@ -9,15 +9,10 @@ public struct TransferToLaggard: Mutation {
   public static let description = MutationDescription(
     rule: "leadership goes to a server whose log matches the leader's",
     reference: "dissertation §3.10",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("TransferSafe")])
 
-  public var options = ModelOptions { $0.hasLeadershipTransfer = true }
+  public var options = ModelOptions([.transfer])
 
   public init() {}
 

@@ -7,15 +7,10 @@ public struct TransferVoteUnchecked: Mutation {
   public static let description = MutationDescription(
     rule: "a server votes only for a candidate whose log is at least as up-to-date as its own",
     reference: "Raft §5.4.1 · dissertation §3.10",
-    bounds: {
-      $0.termMaximum = 2
-      $0.logLengthMaximum = 1
-      $0.messageMaximum = 3
-      $0.restartMaximum = 0
-    },
+    bounds: Bounds(termMaximum: 2, logLengthMaximum: 1, messageMaximum: 3, restartMaximum: 0),
     expected: [.init("VoteUpToDate"), .init("LeaderCompleteness")])
 
-  public var options = ModelOptions { $0.hasLeadershipTransfer = true }
+  public var options = ModelOptions([.transfer])
 
   public init() {}
 
