@@ -72,48 +72,13 @@ extension TutorialProgram.Place {
   /// The statement's text; nil for a place that only directs the flow of control.
   fileprivate func source(in action: TutorialAction) -> String? {
     switch self {
-    case .run(let operation, _): operation.source(in: action)
+    case .run(.countAnswer, _) where action != .electionTimeout: "success_count += 1"
+    case .run(let operation, _): operation.rawValue
     case .call(let function, _, _): function == .requestVote ? "node.RequestVote(…)" : "node.AppendEntries(…)"
     case .answer(let value): value ? "return True" : "return False"
     case .leaveLoop: "break"
     case .continueLoop: "continue"
     case .none, .require, .when, .atomic, .loop, .loopHeader, .loopEntry, .endOfBlock, .endOfAction: nil
-    }
-  }
-}
-
-extension TutorialOperation {
-  fileprivate func source(in action: TutorialAction) -> String {
-    switch self {
-    case .becomeCandidate:
-      "self.mode, self.currentTerm, self.votedFor = Mode.Candidate, self.currentTerm + 1, self.__id__"
-    case .rememberTerm: "candidate_term, votes = self.currentTerm, 1"
-    case .countAnswer: action == .electionTimeout ? "votes += 1" : "success_count += 1"
-    case .becomeLeader: "self.mode = Mode.Leader"
-    case .resetNextIndex: "self.nextIndex[node.__id__] = len(self.log)"
-    case .resetMatchIndex: "self.matchIndex[node.__id__] = 0"
-    case .adoptTermAndVote: "self.currentTerm, self.mode, self.votedFor = term, Mode.Follower, candidateId"
-    case .voteAsFollower: "self.mode, self.votedFor = Mode.Follower, candidateId"
-    case .vote: "self.votedFor = candidateId"
-    case .clearVote: "self.votedFor = None"
-    case .adoptTerm: "self.currentTerm = term"
-    case .becomeFollower: "self.mode = Mode.Follower"
-    case .adoptLeader: "self.leaderId = leaderId"
-    case .readTerm: "term = self.currentTerm"
-    case .readPrevLogIndex: "prevLogIndex = self.nextIndex[node.__id__] - 1"
-    case .readPrevLogTerm: "prevLogTerm = self.log[prevLogIndex][0]"
-    case .readEntries: "entries = self.log[self.nextIndex[node.__id__]:]"
-    case .advanceLogIndex: "logIndex = prevLogIndex + i + 1"
-    case .truncateLog: "self.log = self.log[:logIndex]"
-    case .appendReceivedEntry: "self.log.append(entries[i])"
-    case .followCommitIndex: "self.commitIndex = min(leaderCommit, len(self.log) - 1)"
-    case .makeEntry: "entry, newLogIndex = (self.currentTerm, command), len(self.log)"
-    case .appendOwnEntry: "self.log.append(entry)"
-    case .readPrevLogTermAndEntries:
-      "prevLogTerm, entries = self.log[prevLogIndex][0], self.log[prevLogIndex+1:]"
-    case .advanceNextIndex: "self.nextIndex[node.__id__] = newLogIndex + 1"
-    case .advanceMatchIndex: "self.matchIndex[node.__id__] = newLogIndex"
-    case .commitOwnEntry: "self.commitIndex = newLogIndex"
     }
   }
 }

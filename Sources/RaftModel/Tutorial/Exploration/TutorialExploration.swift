@@ -71,6 +71,17 @@ public struct TutorialExploration {
   /// The number of distinct states visited, including those that `graph` omits.
   public var visitedCount: Int { visited.count }
 
+  /// The states from the initial one to the one at which `stops` ended the exploration; empty if it did not.
+  public var pathToStop: [TutorialState] {
+    var path: [TutorialState] = []
+    var next = stoppedAt
+    while let index = next {
+      path.append(nodes[index].state)
+      next = nodes[index].parent
+    }
+    return path.reversed()
+  }
+
   private mutating func explore() {
     var first = Node(state: TutorialState(), parent: nil)
     first.isEnabled = true

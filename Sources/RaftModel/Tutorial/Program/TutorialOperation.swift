@@ -1,68 +1,47 @@
 /// A simple statement of the tutorial: what is assigned in one step.
-enum TutorialOperation: Sendable {
+///
+/// The raw value is the statement as the tutorial prints it.
+enum TutorialOperation: String, Sendable {
   // ElectionTimeout
-  /// `self.mode, self.currentTerm, self.votedFor = Mode.Candidate, self.currentTerm + 1, self.__id__`
-  case becomeCandidate
-  /// `candidate_term, votes = self.currentTerm, 1`
-  case rememberTerm
-  /// `votes += 1` and `success_count += 1`
-  case countAnswer
-  /// `self.mode = Mode.Leader`
-  case becomeLeader
-  /// `self.nextIndex[node.__id__] = len(self.log)`
-  case resetNextIndex
-  /// `self.matchIndex[node.__id__] = 0`
-  case resetMatchIndex
+  case becomeCandidate =
+    "self.mode, self.currentTerm, self.votedFor = Mode.Candidate, self.currentTerm + 1, self.__id__"
+  case rememberTerm = "candidate_term, votes = self.currentTerm, 1"
+  /// In SubmitCommand, the counter is `success_count`.
+  case countAnswer = "votes += 1"
+  case becomeLeader = "self.mode = Mode.Leader"
+  case resetNextIndex = "self.nextIndex[node.__id__] = len(self.log)"
+  case resetMatchIndex = "self.matchIndex[node.__id__] = 0"
 
   // RequestVote
-  /// `self.currentTerm, self.mode, self.votedFor = term, Mode.Follower, candidateId`
-  case adoptTermAndVote
-  /// `self.mode, self.votedFor = Mode.Follower, candidateId`
-  case voteAsFollower
-  /// `self.votedFor = candidateId`
-  case vote
-  /// `self.votedFor = None`
-  case clearVote
+  case adoptTermAndVote = "self.currentTerm, self.mode, self.votedFor = term, Mode.Follower, candidateId"
+  case voteAsFollower = "self.mode, self.votedFor = Mode.Follower, candidateId"
+  case vote = "self.votedFor = candidateId"
+  case clearVote = "self.votedFor = None"
 
   // RequestVote and AppendEntries
-  /// `self.currentTerm = term`
-  case adoptTerm
-  /// `self.mode = Mode.Follower`
-  case becomeFollower
-  /// `self.leaderId = leaderId`
-  case adoptLeader
+  case adoptTerm = "self.currentTerm = term"
+  case becomeFollower = "self.mode = Mode.Follower"
+  case adoptLeader = "self.leaderId = leaderId"
 
   // SendHeartbeat
-  /// `term = self.currentTerm`
-  case readTerm
-  /// `prevLogIndex = self.nextIndex[node.__id__] - 1`
-  case readPrevLogIndex
-  /// `prevLogTerm = self.log[prevLogIndex][0]`
-  case readPrevLogTerm
-  /// `entries = self.log[self.nextIndex[node.__id__]:]`
-  case readEntries
+  case readTerm = "term = self.currentTerm"
+  case readPrevLogIndex = "prevLogIndex = self.nextIndex[node.__id__] - 1"
+  case readPrevLogTerm = "prevLogTerm = self.log[prevLogIndex][0]"
+  case readEntries = "entries = self.log[self.nextIndex[node.__id__]:]"
 
   // AppendEntries
-  /// `logIndex = prevLogIndex + i + 1`
-  case advanceLogIndex
-  /// `self.log = self.log[:logIndex]`
-  case truncateLog
-  /// `self.log.append(entries[i])`
-  case appendReceivedEntry
-  /// `self.commitIndex = min(leaderCommit, len(self.log) - 1)`
-  case followCommitIndex
+  case advanceLogIndex = "logIndex = prevLogIndex + i + 1"
+  case truncateLog = "self.log = self.log[:logIndex]"
+  case appendReceivedEntry = "self.log.append(entries[i])"
+  case followCommitIndex = "self.commitIndex = min(leaderCommit, len(self.log) - 1)"
 
   // SubmitCommand
-  /// `nextCmd, entry, success_count, success, newLogIndex = nextCmd + 1, (self.currentTerm, …), 1, False, len(self.log)`
-  case makeEntry
-  /// `self.log.append(entry)`
-  case appendOwnEntry
-  /// `prevLogTerm, entries = self.log[prevLogIndex][0], self.log[prevLogIndex+1:]`
-  case readPrevLogTermAndEntries
-  /// `self.nextIndex[node.__id__] = newLogIndex + 1`
-  case advanceNextIndex
-  /// `self.matchIndex[node.__id__] = newLogIndex`
-  case advanceMatchIndex
-  /// `self.commitIndex = newLogIndex`
-  case commitOwnEntry
+  /// The same statement increments `nextCmd`, and sets `success_count` to 1 and `success` to False.
+  case makeEntry = "entry, newLogIndex = (self.currentTerm, command), len(self.log)"
+  case appendOwnEntry = "self.log.append(entry)"
+  case readPrevLogTermAndEntries =
+    "prevLogTerm, entries = self.log[prevLogIndex][0], self.log[prevLogIndex+1:]"
+  case advanceNextIndex = "self.nextIndex[node.__id__] = newLogIndex + 1"
+  case advanceMatchIndex = "self.matchIndex[node.__id__] = newLogIndex"
+  case commitOwnEntry = "self.commitIndex = newLogIndex"
 }

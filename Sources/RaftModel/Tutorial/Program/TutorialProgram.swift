@@ -75,7 +75,7 @@ extension TutorialProgram {
   private struct Context {
     var flow: Flow
     /// The target of `break`; nil outside a loop.
-    var behindLoop: Exit?
+    var afterLoop: Exit?
     /// The target of `continue`.
     var endOfLoopBlock: UInt8 = 0
   }
@@ -110,8 +110,8 @@ extension TutorialProgram {
     case .call(let function, let keepsAnswer): return add(.call(function, keepsAnswer: keepsAnswer, exit))
     case .answer(let value): return add(.answer(value))
     case .leaveLoop:
-      guard let behindLoop = context.behindLoop else { preconditionFailure("no loop to leave") }
-      return add(.leaveLoop(behindLoop))
+      guard let afterLoop = context.afterLoop else { preconditionFailure("no loop to leave") }
+      return add(.leaveLoop(afterLoop))
     case .continueLoop: return add(.continueLoop(to: context.endOfLoopBlock))
     }
   }
@@ -123,7 +123,7 @@ extension TutorialProgram {
     let header = add(.none)
     let end = add(.endOfBlock(Exit(place: header, flow: flow)))
     let inner = Context(
-      flow: loop.isAtomic ? .atomic : context.flow, behindLoop: exit, endOfLoopBlock: end)
+      flow: loop.isAtomic ? .atomic : context.flow, afterLoop: exit, endOfLoopBlock: end)
     let entry = add(.loopEntry(first: add(statements, inner, end: end)))
     places[Int(header)] = .loopHeader(flow, loop.range, entry: entry, exit)
     return add(.loop(loop.range, header: header))

@@ -61,18 +61,10 @@ public enum TutorialProperty: String, CaseIterable, Sendable {
     case .leaderCompleteness: after.judgeLeaderCompleteness(since: before)
     case .stateMachineSafety: after.judgeStateMachineSafety(since: before)
     case .committedNeverOverwritten: after.judgeCommittedNeverOverwritten(since: before)
-    case .commitMonotonic: step.isServerCrash ? .notConcerned : after.judgeCommitMonotonic(since: before)
+    case .commitMonotonic:
+      // A crash legally resets the commit index.
+      if case .crash = step { .notConcerned } else { after.judgeCommitMonotonic(since: before) }
     case .logWellFormed: after.judgeLogWellFormed(since: before)
-    }
-  }
-}
-
-extension TutorialStep {
-  /// Whether a server crashes, which legally resets its commit index.
-  fileprivate var isServerCrash: Bool {
-    switch self {
-    case .crash: true
-    case .begin, .resume, .end: false
     }
   }
 }

@@ -10,11 +10,6 @@ public struct TutorialHistory: Hashable, Sendable, BitwiseCopyable {
   /// The term in which each entry was committed, stored as a log to reuse its packing.
   private(set) var terms = TutorialLog()
 
-  init(entries: TutorialLog = TutorialLog(), terms: TutorialLog = TutorialLog()) {
-    self.entries = entries
-    self.terms = terms
-  }
-
   /// The term in which the entry at an index was committed; 0 for none.
   public func term(at index: Int) -> UInt8 { terms[index].term }
 

@@ -4,7 +4,7 @@ extension TutorialThread {
 
   /// Everything that decides what the thread can still do.
   var words: Words {
-    let (position, locals, entries) = ownWords
+    let (position, locals, entries) = wordsWithoutArguments
     let call = UInt64(callee.range) | UInt64(callee.item) << 8
     let arguments =
       UInt64(argumentTerm) << 16 | UInt64(argumentIndex) << 24 | UInt64(argumentLogTerm) << 32
@@ -13,12 +13,7 @@ extension TutorialThread {
   }
 
   /// What FizzBee's hash of a thread covers: places and local variables, but not the arguments of a call.
-  var wordsWithoutArguments: Words {
-    let (position, locals, entries) = ownWords
-    return (position, locals, entries, 0)
-  }
-
-  private var ownWords: (UInt64, UInt64, UInt64) {
+  var wordsWithoutArguments: (UInt64, UInt64, UInt64) {
     let position =
       UInt64(caller.place) | UInt64(caller.server) << 8 | UInt64(caller.range) << 16
       | UInt64(caller.item) << 24 | UInt64(callee.place) << 32 | UInt64(callee.server) << 40

@@ -130,7 +130,7 @@ extension TutorialTrace {
       .appendEntriesRequest(
         AppendEntriesRequest(
           prevLogIndex: .known(LogIndex(UInt64(index))), prevLogTerm: .known(Term(UInt64(term))),
-          entries: EntryBatch(batch(entries, behind: index)), leaderCommit: .known(LogIndex(UInt64(commit)))))
+          entries: EntryBatch(batch(entries, after: index)), leaderCommit: .known(LogIndex(UInt64(commit)))))
     case .bareAppendEntries: .appendEntriesRequest(AppendEntriesRequest(entries: EntryBatch([])))
     case .requestVoteAnswer(let isGranted):
       .requestVoteResponse(RequestVoteResponse(voteGranted: .known(isGranted)))
@@ -141,7 +141,7 @@ extension TutorialTrace {
     }
   }
 
-  private func batch(_ entries: TutorialLog, behind index: Int) -> [LogEntry] {
+  private func batch(_ entries: TutorialLog, after index: Int) -> [LogEntry] {
     stride(from: 1, through: entries.lastIndex, by: 1).map { entry(entries[$0], at: index + $0) }
   }
 }
