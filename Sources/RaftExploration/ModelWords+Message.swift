@@ -33,10 +33,7 @@ extension ModelWords {
   }
 
   private func request(_ packet: Packet) -> AppendEntriesRequest {
-    let first = packet.prevLog.index.rawValue + 1
-    let entries = (0..<packet.entries.count).map {
-      entry(packet.entries[$0], at: LogIndex(first + UInt64($0)))
-    }
+    let entries = (0..<packet.entries.count).map { entry(packet.entries[$0], at: packet.index(ofEntry: $0)) }
     return AppendEntriesRequest(
       prevLogIndex: .known(packet.prevLog.index), prevLogTerm: .known(packet.prevLog.term),
       entries: EntryBatch(entries), leaderCommit: .known(packet.leaderCommit))

@@ -42,7 +42,7 @@ extension RaftRules {
   /// Raft Figure 2 (AppendEntries RPC, receiver implementation 3 and 4).
   public func storeEntries(_ i: ServerID, of request: Packet, in state: inout ClusterState) {
     for k in 0..<request.entries.count {
-      let index = LogIndex(request.prevLog.index.rawValue + UInt64(k) + 1)
+      let index = request.index(ofEntry: k)
       if let term = state[i].log[index]?.term, term != request.entries[k].term {
         state[i].log.truncate(from: index)
       }

@@ -23,7 +23,7 @@ public enum AppendExact: Invariant {
         : .notConcerned
     }
     for k in 0..<request.entries.count {
-      let index = LogIndex(request.prevLog.index.rawValue + UInt64(k) + 1)
+      let index = request.index(ofEntry: k)
       guard index > after[i].log.snapshot.position.index else { continue }
       if after[i].log[index] != request.entries[k] {
         return .violated("\(i.modelName) does not have the entry that its leader sent for index \(index)")

@@ -34,14 +34,9 @@ public enum MessageFitsStep: Invariant {
   }
 
   private static func answers(_ packet: Packet, _ received: Packet) -> Bool {
-    let isBack = packet.destination == received.source
-    switch received.kind {
-    case .requestVoteRequest: return isBack && packet.kind == .requestVoteResponse
-    case .preVoteRequest: return isBack && packet.kind == .preVoteResponse
-    case .appendEntriesRequest: return isBack && packet.kind == .appendEntriesResponse
-    case .installSnapshotRequest: return isBack && packet.kind == .installSnapshotResponse
-    case .preVoteResponse, .timeoutNow: return packet.kind == .requestVoteRequest
-    case .requestVoteResponse, .appendEntriesResponse, .installSnapshotResponse: return false
+    if received.kind == .preVoteResponse || received.kind == .timeoutNow {
+      return packet.kind == .requestVoteRequest
     }
+    return packet.kind == received.kind.response && packet.destination == received.source
   }
 }

@@ -31,22 +31,10 @@ public enum MessageSent: Invariant {
     case .sendAppendEntries(from: _, let j), .sendHeartbeat(from: _, let j): (.appendEntriesRequest, j)
     case .sendInstallSnapshot(from: _, let j): (.installSnapshotRequest, j)
     case .transferLeadership(from: _, let j): (.timeoutNow, j)
-    case .receive(let packet, again: _): answer(to: packet.kind).map { ($0, packet.source) }
+    case .receive(let packet, again: _): packet.kind.response.map { ($0, packet.source) }
     case .electionTimeout, .clientAppend, .lose, .restart, .stepDown, .apply, .takeSnapshot,
       .changeMembership,
       .leaveJointMembership, .abortTransfer, .requestRead:
-      nil
-    }
-  }
-
-  private static func answer(to kind: Packet.Kind) -> Packet.Kind? {
-    switch kind {
-    case .requestVoteRequest: .requestVoteResponse
-    case .preVoteRequest: .preVoteResponse
-    case .appendEntriesRequest: .appendEntriesResponse
-    case .installSnapshotRequest: .installSnapshotResponse
-    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
-      .timeoutNow:
       nil
     }
   }

@@ -35,8 +35,7 @@ public enum ReplicationTruthful: Invariant {
       leader.log.term(at: previous) == request.prevLog.term, request.leaderCommit == leader.commitIndex,
       request.round == leader.heartbeatRound
     else { return false }
-    for k in 0..<request.entries.count
-    where leader.log[LogIndex(previous.rawValue + UInt64(k) + 1)] != request.entries[k] {
+    for k in 0..<request.entries.count where leader.log[request.index(ofEntry: k)] != request.entries[k] {
       return false
     }
     return true

@@ -15,6 +15,19 @@ public struct Packet: Sendable, BitwiseCopyable {
     case installSnapshotRequest
     case installSnapshotResponse
     case timeoutNow
+
+    /// The kind of the response to a request; nil for a message that gets none.
+    var response: Kind? {
+      switch self {
+      case .requestVoteRequest: .requestVoteResponse
+      case .preVoteRequest: .preVoteResponse
+      case .appendEntriesRequest: .appendEntriesResponse
+      case .installSnapshotRequest: .installSnapshotResponse
+      case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
+        .timeoutNow:
+        nil
+      }
+    }
   }
 
   // Packets are compared as bytes, so the stored fields must leave no padding or spare bits.
@@ -146,6 +159,9 @@ public struct Packet: Sendable, BitwiseCopyable {
 
   /// The index of the request's last entry, or `prevLogIndex` if it has no entries.
   public var lastNewIndex: LogIndex { LogIndex(position.index.rawValue + UInt64(entries.count)) }
+
+  /// The log index of `entries[k]`.
+  package func index(ofEntry k: Int) -> LogIndex { LogIndex(position.index.rawValue + UInt64(k) + 1) }
 
   public var leaderCommit: LogIndex { LogIndex(UInt64(commit)) }
   public var success: Bool { flag }

@@ -53,7 +53,7 @@ struct DeviationContext: Hashable, Sendable {
       let previous = packet.prevLog.index
       atoms.append(
         server.log.contains(packet.prevLog) ? 0 : previous > server.log.lastIndex ? 1 : 2)
-      atoms.append(packet.entries.isEmpty ? 0 : packet.conflicts(with: server.log) ? 2 : 1)
+      atoms.append(packet.entries.isEmpty ? 0 : packet.firstConflict(with: server.log) == nil ? 1 : 2)
       atoms.append(Self.order(packet.lastNewIndex, server.log.lastIndex))
     case .appendEntriesResponse: atoms.append(packet.success ? 1 : 0)
     case .installSnapshotRequest:

@@ -89,7 +89,7 @@ enum LogRelation: Hashable, Sendable {
 
   private static func overwrite(_ request: Packet, in log: inout ServerLog) -> Bool {
     for k in 0..<request.entries.count {
-      let index = LogIndex(request.prevLog.index.rawValue + UInt64(k) + 1)
+      let index = request.index(ofEntry: k)
       if log[index] != nil {
         log.replace(at: index, with: request.entries[k])
       } else if index == log.lastIndex.next, !log.isFull {

@@ -59,17 +59,17 @@ struct PacketRelation: Hashable, Sendable {
         log: after.log,
         commit: after.commitIndex)
     }
-    func toldTerm(_ told: LogPosition) -> EntryTerm {
-      told.index == .zero
-        ? .ofLog : EntryTerm(told.term, entry: after.log.term(at: told.index), sender: after.currentTerm)
+    func statedTerm(_ stated: LogPosition) -> EntryTerm {
+      stated.index == .zero
+        ? .ofLog : EntryTerm(stated.term, entry: after.log.term(at: stated.index), sender: after.currentTerm)
     }
     switch kind {
     case .requestVoteRequest, .preVoteRequest:
       position = indices(packet.lastLog.index, twin?.lastLog.index)
-      positionTerm = toldTerm(packet.lastLog)
+      positionTerm = statedTerm(packet.lastLog)
     case .appendEntriesRequest:
       position = indices(packet.prevLog.index, twin?.prevLog.index)
-      positionTerm = toldTerm(packet.prevLog)
+      positionTerm = statedTerm(packet.prevLog)
       entryTerm = Self.entryTerm(packet, after)
       leaderCommit = indices(packet.leaderCommit, twin?.leaderCommit)
       entryCount = packet.entries.count
@@ -84,9 +84,7 @@ struct PacketRelation: Hashable, Sendable {
   private static func entryTerm(_ packet: Packet, _ after: ServerState) -> EntryTerm {
     let terms = (0..<packet.entries.count).map { k in
       EntryTerm(
-        packet.entries[k].term,
-        entry: after.log[LogIndex(packet.prevLog.index.rawValue + UInt64(k) + 1)]?.term,
-        sender: after.currentTerm)
+        packet.entries[k].term, entry: after.log[packet.index(ofEntry: k)]?.term, sender: after.currentTerm)
     }
     return terms.first { $0 != .ofLog } ?? .ofLog
   }
@@ -96,7 +94,7 @@ struct PacketRelation: Hashable, Sendable {
     let missing = max(0, (twin?.entries.count ?? 0) - packet.entries.count)
     let fitting = [missing, 0, 1, 2, 3].filter { skipped in
       (0..<packet.entries.count).allSatisfy { k in
-        log[LogIndex(packet.prevLog.index.rawValue + UInt64(skipped + k) + 1)]?.term == packet.entries[k].term
+        log[packet.index(ofEntry: skipped + k)]?.term == packet.entries[k].term
       }
     }
     return fitting.isEmpty ? [missing] : fitting
@@ -149,7 +147,7 @@ struct PacketRelation: Hashable, Sendable {
     case .appendEntriesRequest:
       let previous = place(index(position, twin?.prevLog.index))
       return .appendEntriesRequest(
-        from: i, to: j, term: term, prevLog: previous, entries: entries(behind: previous.index, after),
+        from: i, to: j, term: term, prevLog: previous, entries: entries(after: previous.index, of: after),
         leaderCommit: index(leaderCommit, twin?.leaderCommit))
     case .appendEntriesResponse:
       return .appendEntriesResponse(
@@ -163,11 +161,11 @@ struct PacketRelation: Hashable, Sendable {
     }
   }
 
-  private func entries(behind index: LogIndex, _ after: ServerState) -> EntryList {
+  private func entries(after index: LogIndex, of sender: ServerState) -> EntryList {
     var list = EntryList()
     var next = LogIndex(index.rawValue + UInt64(entriesSkipped.first ?? 0) + 1)
-    while list.count < min(entryCount, EntryList.capacity), var entry = after.log[next] {
-      entry.term = entryTerm.value(entry: entry.term, sender: after.currentTerm)
+    while list.count < min(entryCount, EntryList.capacity), var entry = sender.log[next] {
+      entry.term = entryTerm.value(entry: entry.term, sender: sender.currentTerm)
       list.append(entry)
       next = next.next
     }

@@ -96,7 +96,7 @@ enum FaultCondition: Hashable, Sendable {
       all.append(.match(Match(packet.prevLog, in: server.log)))
       all.append(
         .entries(
-          isEmpty: packet.entries.isEmpty, conflict: packet.conflicts(with: server.log),
+          isEmpty: packet.entries.isEmpty, conflict: packet.firstConflict(with: server.log) != nil,
           end: Ordering(packet.lastNewIndex, server.log.lastIndex)))
       guard aspects.contains(.commitIndex) else { break }
       all.append(

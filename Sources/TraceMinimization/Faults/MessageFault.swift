@@ -58,7 +58,9 @@ struct MessageFault: Hashable, Sendable {
         term: Ordering(packet.lastLog.term, log.lastTerm),
         index: Ordering(packet.lastLog.index, log.lastIndex))
     case .appendEntriesRequest:
-      let terms = packet.entryPositions.map(termOrdering)
+      let terms = (0..<packet.entries.count).map {
+        termOrdering(LogPosition(term: packet.entries[$0].term, index: packet.index(ofEntry: $0)))
+      }
       return .entries(
         previousTerm: termOrdering(packet.prevLog), firstWrongTerm: terms.first { $0 != .equal } ?? .equal,
         exceedsCommitIndex: packet.leaderCommit > sender.commitIndex)
@@ -74,19 +76,5 @@ struct MessageFault: Hashable, Sendable {
         hasOwnMembership: packet.snapshot.membership == log.membership(at: end.index))
     case .requestVoteResponse, .preVoteResponse, .timeoutNow: return .none
     }
-  }
-}
-
-extension Packet {
-  /// The index and term of each entry of an AppendEntries request.
-  var entryPositions: [LogPosition] {
-    (0..<entries.count).map {
-      LogPosition(term: entries[$0].term, index: LogIndex(prevLog.index.rawValue + UInt64($0) + 1))
-    }
-  }
-
-  /// Whether an AppendEntries request has an entry whose index has another term in the log (Raft §5.3).
-  func conflicts(with log: ServerLog) -> Bool {
-    entryPositions.contains { position in log[position.index].map { $0.term != position.term } ?? false }
   }
 }

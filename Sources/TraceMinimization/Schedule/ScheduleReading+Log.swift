@@ -85,7 +85,7 @@ extension ScheduleReading {
     defer { self[i].log.isKnown = false }
     guard let request, request.kind == .appendEntriesRequest else { return }
     for k in 0..<request.entries.count {
-      let index = LogIndex(request.prevLog.index.rawValue + UInt64(k) + 1)
+      let index = request.index(ofEntry: k)
       if self[i].log.term(at: index) == request.entries[k].term { continue }
       self[i].log.append(request.entries[k], at: index)
     }

@@ -1,4 +1,4 @@
-import TraceCore
+package import TraceCore
 
 extension ServerLog {
   /// Whether the log holds this entry at an index.
@@ -42,9 +42,9 @@ extension Packet {
   }
 
   /// The first index at which a log holds an entry of another term than the request's; nil for none.
-  func firstConflict(with log: ServerLog) -> LogIndex? {
+  package func firstConflict(with log: ServerLog) -> LogIndex? {
     for k in 0..<entries.count {
-      let index = LogIndex(prevLog.index.rawValue + UInt64(k) + 1)
+      let index = self.index(ofEntry: k)
       if let term = log[index]?.term, term != entries[k].term { return index }
     }
     return nil

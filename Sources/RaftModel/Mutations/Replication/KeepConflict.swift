@@ -19,7 +19,7 @@ public struct KeepConflict: Mutation {
 
   public func storeEntries(_ i: ServerID, of request: Packet, in state: inout ClusterState) {
     for k in 0..<request.entries.count {
-      let index = LogIndex(request.prevLog.index.rawValue + UInt64(k) + 1)
+      let index = request.index(ofEntry: k)
       if index == state[i].log.lastIndex.next { state[i].log.append(request.entries[k]) }
     }
   }
