@@ -39,6 +39,9 @@ public enum Action: Equatable, Sendable, BitwiseCopyable {
     }
   }
 
+  /// A number below 64 for each kind of action, and for each kind of message that is received.
+  package var kindNumber: Int { StepAspects(self).rawValue.trailingZeroBitCount }
+
   /// The message that is handled; nil for other actions.
   public var received: Packet? {
     if case .receive(let packet, again: _) = self { packet } else { nil }

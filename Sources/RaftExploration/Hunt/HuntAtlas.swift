@@ -43,10 +43,10 @@ struct HuntAtlas: Sendable {
     var key = SituationKey()
     guard let i = action.server else { return 0 }
     let (old, new) = (before[i], after[i])
-    key.add(number(of: action), below: 32)
-    if let packet = action.received {
+    key.add(action.kindNumber, below: 64)
+    if case .receive(let packet, let again) = action {
       let index = packet.prevLog.index
-      key.add(Int(packet.kind.rawValue), below: 9)
+      key.add(again)
       key.add(packet.voteGranted)
       key.add(packet.term, comparedWith: old.currentTerm)
       key.add(index, comparedWith: old.log.snapshot.position.index)
@@ -81,27 +81,6 @@ struct HuntAtlas: Sendable {
     key.add(old.transferTarget != nil)
     key.add(old.extra != 0)
     return key.value
-  }
-
-  private static func number(of action: Action) -> Int {
-    switch action {
-    case .electionTimeout: 0
-    case .clientAppend: 1
-    case .sendAppendEntries: 2
-    case .sendHeartbeat: 3
-    case .receive(_, let again): again ? 4 : 5
-    case .lose: 6
-    case .restart: 7
-    case .stepDown: 8
-    case .apply: 9
-    case .takeSnapshot: 10
-    case .sendInstallSnapshot: 11
-    case .changeMembership: 12
-    case .leaveJointMembership: 13
-    case .transferLeadership: 14
-    case .abortTransfer: 15
-    case .requestRead: 16
-    }
   }
 }
 

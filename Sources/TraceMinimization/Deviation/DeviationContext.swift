@@ -5,8 +5,8 @@ import TraceFormat
 ///
 /// A deviation applies only in the situation in which the trace showed it: a vote for a shorter log does not imply a second vote.
 struct DeviationContext: Hashable, Sendable {
-  private var action: UInt8
-  private var role: Role
+  private var action: Int
+  private var role = Role.follower
   /// Whether the rules enable the step.
   private var isEnabled: Bool
   /// The results of the comparisons that the step's rule makes, in a fixed order; only tested for equality.
@@ -14,16 +14,10 @@ struct DeviationContext: Hashable, Sendable {
 
   init(_ action: Action, in state: ClusterState, isEnabled: Bool, expected: ClusterState) {
     self.isEnabled = isEnabled
-    self.action = Self.number(action)
-    guard let i = action.server else {
-      role = .follower
-      return
-    }
+    self.action = action.kindNumber
+    guard let i = action.server else { return }
     // What a restart recovers does not depend on the server's earlier state.
-    if case .restart = action {
-      role = .follower
-      return
-    }
+    if case .restart = action { return }
     role = state[i].role
     let server = state[i]
     if let packet = action.received {
@@ -71,26 +65,4 @@ struct DeviationContext: Hashable, Sendable {
   }
 
   private static func order<Value: Comparable>(_ a: Value, _ b: Value) -> Int8 { a < b ? -1 : a == b ? 0 : 1 }
-
-  /// A number for each kind of action, and for each kind of message that is received.
-  static func number(_ action: Action) -> UInt8 {
-    switch action {
-    case .electionTimeout: 0
-    case .clientAppend: 1
-    case .sendAppendEntries: 2
-    case .sendHeartbeat: 3
-    case .lose: 4
-    case .restart: 5
-    case .stepDown: 6
-    case .apply: 7
-    case .takeSnapshot: 8
-    case .sendInstallSnapshot: 9
-    case .changeMembership: 10
-    case .leaveJointMembership: 11
-    case .transferLeadership: 12
-    case .abortTransfer: 13
-    case .requestRead: 14
-    case .receive(let packet, again: _): 16 + packet.kind.rawValue
-    }
-  }
 }

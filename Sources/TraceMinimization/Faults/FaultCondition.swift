@@ -32,8 +32,8 @@ enum FaultCondition: Hashable, Sendable {
     }
   }
 
-  /// The kind of action or message, as `DeviationContext` numbers it.
-  case action(UInt8)
+  /// The kind of action or message, by its `Action.kindNumber`.
+  case action(Int)
   case role(Role)
   case standing(Standing)
   case senderStanding(Standing)
@@ -57,7 +57,7 @@ enum FaultCondition: Hashable, Sendable {
 
   /// The conditions of a step whose outcome is wrong in the given aspects.
   static func all(of step: ExaminedStep, affecting aspects: Set<FaultEffect.Aspect>) -> Set<FaultCondition> {
-    var all: Set<FaultCondition> = [.action(DeviationContext.number(step.action))]
+    var all: Set<FaultCondition> = [.action(step.action.kindNumber)]
     if case .restart = step.action {
       // A server's own vote and a vote for another server are saved by different code.
       if aspects.contains(.vote) { all.insert(.ballot(Ballot(step.before.votedFor, of: step))) }
