@@ -57,11 +57,9 @@ public struct ExplorationReport: Sendable {
 
   /// The violated properties, ordered by the length of their counterexamples.
   public var broken: [Property] {
-    properties.filter { $0.counterexample != nil }.enumerated().sorted {
-      ($0.element.counterexample?.steps.count ?? 0, $0.offset) < (
-        $1.element.counterexample?.steps.count ?? 0, $1.offset
-      )
-    }.map(\.element)
+    properties.filter { $0.counterexample != nil }.sorted {
+      $0.counterexample?.steps.count ?? 0 < $1.counterexample?.steps.count ?? 0
+    }
   }
 }
 
@@ -70,10 +68,6 @@ extension Path {
   fileprivate func reason(of property: Int, in system: System) -> String {
     guard let last = steps.last else { return "" }
     let before = steps.count > 1 ? steps[steps.count - 2].after : initialState
-    var reason = ""
-    system.judge([property], before: before, last.action, after: last.after) { _, judgement in
-      if case .violated(let why) = judgement { reason = why }
-    }
-    return reason
+    return system.violation(of: property, before: before, last.action, after: last.after) ?? ""
   }
 }

@@ -1,4 +1,3 @@
-import Dispatch
 public import RaftModel
 
 /// Visits every state of a model within its bounds, nearest first, and judges every step.
@@ -134,24 +133,12 @@ private struct ExplorationRun<System: TransitionSystem> {
   /// Expands chunks, in parallel if there are several workers.
   private func expand(_ chunks: [Range<Int>], of frontier: Frontier) -> [ChunkExpansion] {
     let (system, unbroken, conditions) = (system, unbroken, conditionsToMeet)
-    guard explorer.workerCount > 1, chunks.count > 1 else {
-      return chunks.map {
-        ChunkExpansion(
-          of: $0, frontier, in: system, unbroken: unbroken, conditionsToMeet: conditions)
-      }
+    let expansion: @Sendable (Int) -> ChunkExpansion = {
+      ChunkExpansion(of: chunks[$0], frontier, in: system, unbroken: unbroken, conditionsToMeet: conditions)
     }
-    return [ChunkExpansion](unsafeUninitializedCapacity: chunks.count) { buffer, count in
-      nonisolated(unsafe) let results = buffer.baseAddress!
-      let workers = min(explorer.workerCount, chunks.count)
-      DispatchQueue.concurrentPerform(iterations: workers) { worker in
-        for i in stride(from: worker, to: chunks.count, by: workers) {
-          (results + i).initialize(
-            to: ChunkExpansion(
-              of: chunks[i], frontier, in: system, unbroken: unbroken, conditionsToMeet: conditions))
-        }
-      }
-      count = chunks.count
-    }
+    let workerCount = min(explorer.workerCount, chunks.count)
+    guard workerCount > 1 else { return chunks.indices.map(expansion) }
+    return Array(count: chunks.count, workerCount: workerCount, element: expansion)
   }
 
   private mutating func merge(_ expansion: ChunkExpansion, into next: inout Frontier) {
@@ -190,12 +177,8 @@ private struct ExplorationRun<System: TransitionSystem> {
       guard append(to: &path, where: { system.fingerprint(of: $1) == fingerprint }) else { return nil }
     }
     let before = path.lastState
-    let isFound = append(to: &path) { action, next in
-      var isBroken = false
-      system.judge([found.property], before: before, action, after: next) { _, judgement in
-        if case .violated = judgement { isBroken = true }
-      }
-      return isBroken
+    let isFound = append(to: &path) {
+      system.violation(of: found.property, before: before, $0, after: $1) != nil
     }
     return isFound ? path : nil
   }
@@ -233,21 +216,10 @@ private struct ExplorationRun<System: TransitionSystem> {
   }
 
   private func canonical(_ state: System.State) -> System.State {
-    var room = StateBytes()
     var scratch = EncodingScratch()
-    system.encode(state, into: &room, &scratch)
-    return room.withBytes {
+    return system.encoding(of: state, &scratch).withUnsafeBufferPointer {
       var reader = StateReader($0)
       return system.decode(&reader)
     }
-  }
-}
-
-extension TransitionSystem {
-  fileprivate func fingerprint(of state: State) -> UInt64 {
-    var room = StateBytes()
-    var scratch = EncodingScratch()
-    encode(state, into: &room, &scratch)
-    return room.fingerprint
   }
 }

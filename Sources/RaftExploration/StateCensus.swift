@@ -41,11 +41,7 @@ package struct StateCensus<System: TransitionSystem> {
   ///   - group: called once per distinct state; returns a group that it has returned before, or the next number from 0 on.
   package init(of system: System, path: [System.State], extent: Extent, group: (System.State) -> Int) {
     var scratch = EncodingScratch()
-    func bytes(_ state: System.State) -> [UInt8] {
-      var bytes = StateBytes()
-      system.encode(state, into: &bytes, &scratch)
-      return bytes.withBytes { Array($0) }
-    }
+    func bytes(_ state: System.State) -> [UInt8] { system.encoding(of: state, &scratch) }
     var groups: [[UInt8]: Int] = [:]
     var counts: [Int] = []
     func register(_ state: System.State, as key: [UInt8]) -> Int {

@@ -18,11 +18,7 @@ public struct StateSpace<System: TransitionSystem>: Sendable {
   /// - Parameter stateMaximum: the maximum number of states to include.
   public init(of system: System, stateMaximum: Int) {
     var scratch = EncodingScratch()
-    func bytes(_ state: System.State) -> [UInt8] {
-      var bytes = StateBytes()
-      system.encode(state, into: &bytes, &scratch)
-      return bytes.withBytes { Array($0) }
-    }
+    func bytes(_ state: System.State) -> [UInt8] { system.encoding(of: state, &scratch) }
     var places = [bytes(system.initialState): 0]
     states = [system.initialState]
     while hiddenStepCounts.count < states.count {

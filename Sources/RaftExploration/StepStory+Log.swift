@@ -58,7 +58,7 @@ extension StepStory {
     tell(.committed(CommitAdvance(index: after.commitIndex, entryTerm: Observed(term))))
   }
 
-  mutating func tellApplied(_ after: ServerState, _ step: Step) {
+  mutating func tellApplied(_ after: ServerState) {
     while view.lastApplied < after.lastApplied {
       view.lastApplied = view.lastApplied.next
       showsMachine = view.lastApplied == after.lastApplied

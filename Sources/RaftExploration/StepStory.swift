@@ -50,7 +50,7 @@ struct StepStory {
     tellLog(after, step.action)
     tellCommit(after)
     if view.role != after.role { change(to: after.role) }
-    tellApplied(after, step)
+    tellApplied(after)
     tellSnapshotTaken(after, step.action)
     tellRest(after)
     tellSent(sent.filter { !asks.contains($0) }, step)

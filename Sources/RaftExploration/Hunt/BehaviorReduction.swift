@@ -11,7 +11,8 @@ struct BehaviorReduction: ReductionProblem {
     var invariant: PropertySummary
     var reason: String
     var behavior: Behavior
-    var actions: [Action]
+
+    var actions: [Action] { behavior.steps.map(\.action) }
   }
 
   private let model: RaftModel
@@ -46,16 +47,14 @@ struct BehaviorReduction: ReductionProblem {
   /// Takes the actions that can be taken, up to the first step that breaks an invariant; nil where none does.
   func replay(_ actions: [Action]) -> Broken? {
     var behavior = Behavior(initialState: model.initialState)
-    var taken: [Action] = []
     for wanted in actions {
       let before = behavior.lastState
       guard let action = counterpart(of: wanted, in: before) else { continue }
       var after = before
       do { try model.take(action, in: &after) } catch { continue }
       behavior.append(action, after)
-      taken.append(action)
       if let (invariant, reason) = model.firstViolation(before: before, action, after: after) {
-        return Broken(invariant: invariant, reason: reason, behavior: behavior, actions: taken)
+        return Broken(invariant: invariant, reason: reason, behavior: behavior)
       }
     }
     return nil
@@ -67,8 +66,7 @@ struct BehaviorReduction: ReductionProblem {
       return action
     }
     var best: (packet: Packet, distance: UInt64)?
-    for k in 0..<state.network.count {
-      let packet = state.network[k]
+    for packet in state.network.packets {
       guard packet.kind == wanted.kind, packet.source == wanted.source,
         packet.destination == wanted.destination
       else { continue }

@@ -1,4 +1,3 @@
-import Dispatch
 public import RaftModel
 import TraceCore
 
@@ -67,17 +66,10 @@ public struct Hunt: Sendable {
   private static let batchMaximum = 256
 
   private func walk(from first: Int, count: Int, _ atlas: HuntAtlas) -> [HuntWalk.Outcome] {
-    [HuntWalk.Outcome](unsafeUninitializedCapacity: count) { buffer, initializedCount in
-      nonisolated(unsafe) let outcomes = buffer.baseAddress!
-      DispatchQueue.concurrentPerform(iterations: workerCount) { worker in
-        for k in stride(from: worker, to: count, by: workerCount) {
-          var walk = HuntWalk(
-            model, seed: seed &+ UInt64(first + k) &* 0x9e37_79b9_7f4a_7c15, atlas: atlas,
-            continues: k % 4 > 0)
-          (outcomes + k).initialize(to: walk.run(stepMaximum))
-        }
-      }
-      initializedCount = count
+    Array(count: count, workerCount: workerCount) { k in
+      let walkSeed = seed &+ UInt64(first + k) &* 0x9e37_79b9_7f4a_7c15
+      var walk = HuntWalk(model, seed: walkSeed, atlas: atlas, continues: k % 4 > 0)
+      return walk.run(stepMaximum)
     }
   }
 

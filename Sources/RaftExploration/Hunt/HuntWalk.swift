@@ -95,8 +95,7 @@ struct HuntWalk {
       }
     }
     guard random.chance(0.5) else { return [] }
-    let packets = (0..<state.network.count).map { state.network[$0] }
-    let lost = packets.filter { !isConnected($0) && random.chance(0.5) }
+    let lost = state.network.packets.filter { !isConnected($0) && random.chance(0.5) }
     for packet in lost { state.network.remove(packet) }
     return lost.map { .lose($0) }
   }
