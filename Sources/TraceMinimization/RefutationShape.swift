@@ -52,14 +52,8 @@ struct RefutationShape: Hashable {
 extension CheckReport {
   /// How the first line that shows a violation departs from Raft; nil if the replay does not reject that line.
   func shape(of target: ViolationTarget, comparesMessages: Bool) -> RefutationShape? {
-    let refutations = conformance?.refutations ?? []
-    let refutation =
-      switch target {
-      case .step(let requirement): refutations.first { $0.nearMisses.first?.requirement == requirement }
-      case .property(let name, let kind):
-        violations.first { $0.property == name && $0.clash.kind == kind }.flatMap(refutation)
-      }
-    return refutation.map { RefutationShape($0, comparesMessages: comparesMessages) }
+    let first = target.refutations(in: self).first ?? target.violations(in: self).first.flatMap(refutation)
+    return first.map { RefutationShape($0, comparesMessages: comparesMessages) }
   }
 }
 

@@ -44,32 +44,44 @@ public enum ViolationTarget: Hashable, Sendable {
     }
   }
 
+  /// The report's instances of a `property` target; empty for a `step` target.
+  func violations(in report: CheckReport) -> [Violation] {
+    guard case .property(let name, let kind) = self else { return [] }
+    return report.violations.filter { $0.property == name && $0.clash.kind == kind }
+  }
+
+  /// The report's instances of a `step` target; empty for a `property` target.
+  func refutations(in report: CheckReport) -> [Refutation] {
+    guard case .step(let requirement) = self else { return [] }
+    return (report.conformance?.refutations ?? []).filter { $0.nearMisses.first?.requirement == requirement }
+  }
+
+  /// For each instance of the target in a report, the lines that the report names for it.
+  func witnesses(in report: CheckReport) -> [[Witness]] {
+    violations(in: report).map(\.witnesses)
+      + refutations(in: report).map {
+        $0.causes + [Witness(position: $0.position, server: $0.server, statement: $0.shown)]
+      }
+  }
+
   /// The lines of each instance of the target in a report, restricted to those of `shape` if one is given.
   func positions(
     in report: CheckReport, like shape: RefutationShape? = nil, comparesMessages: Bool = true
   ) -> [[SourcePosition]] {
-    switch self {
-    case .property(let name, let kind):
-      report.violations.filter { violation in
-        guard violation.property == name, violation.clash.kind == kind else { return false }
-        guard let shape else { return true }
-        return report.refutation(of: violation)
-          .map { RefutationShape($0, comparesMessages: comparesMessages) == shape } ?? false
+    var (violations, refutations) = (violations(in: report), refutations(in: report))
+    if let shape {
+      func isAlike(_ refutation: Refutation) -> Bool {
+        RefutationShape(refutation, comparesMessages: comparesMessages) == shape
       }
-      .map { $0.witnesses.map(\.position) }
-    case .step(let requirement):
-      (report.conformance?.refutations ?? []).filter { refutation in
-        refutation.nearMisses.first?.requirement == requirement
-          && (shape == nil || RefutationShape(refutation, comparesMessages: comparesMessages) == shape)
-      }
-      .map { [$0.position] }
+      violations = violations.filter { report.refutation(of: $0).map(isAlike) ?? false }
+      refutations = refutations.filter(isAlike)
     }
+    return violations.map { $0.witnesses.map(\.position) } + refutations.map { [$0.position] }
   }
 
   /// The target for the requirement that the same line fails; nil if this is not a property or the replay accepts the line.
   func step(in report: CheckReport) -> ViolationTarget? {
-    guard case .property(let name, let kind) = self,
-      let violation = report.violations.first(where: { $0.property == name && $0.clash.kind == kind }),
+    guard let violation = violations(in: report).first,
       let nearest = report.refutation(of: violation)?.nearMisses.first
     else { return nil }
     return .step(nearest.requirement)
@@ -80,18 +92,12 @@ public enum ViolationTarget: Hashable, Sendable {
     switch self {
     case .property(let name, _): name.rawValue
     case .step(let requirement):
-      (report.conformance?.refutations ?? []).compactMap(\.nearMisses.first)
-        .first(where: { $0.requirement == requirement })?.rule.name ?? requirement.rawValue
+      refutations(in: report).first?.nearMisses.first?.rule.name ?? requirement.rawValue
     }
   }
 
   /// Whether a report shows it.
   public func isShown(by report: CheckReport) -> Bool {
-    switch self {
-    case .property(let name, let kind):
-      report.violations.contains { $0.property == name && $0.clash.kind == kind }
-    case .step(let requirement):
-      report.conformance?.refutations.contains { $0.nearMisses.first?.requirement == requirement } ?? false
-    }
+    !violations(in: report).isEmpty || !refutations(in: report).isEmpty
   }
 }

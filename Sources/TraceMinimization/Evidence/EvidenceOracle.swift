@@ -73,34 +73,11 @@ struct EvidenceOracle {
   }
 
   private static func anchors(of target: ViolationTarget, in report: CheckReport) -> Set<Anchor> {
-    switch target {
-    case .property(let name, let kind):
-      let violations = report.violations.filter { $0.property == name && $0.clash.kind == kind }
-      return Set(violations.map { .violation($0) })
-    case .step(let requirement):
-      let refutations = report.conformance?.refutations ?? []
-      let same = refutations.filter { $0.nearMisses.first?.requirement == requirement }
-      return Set(
-        same.map { refutation in
-          var refutation = refutation
-          refutation.causes = []
-          return .refutation(refutation)
-        })
+    var anchors = Set(target.violations(in: report).map(Anchor.violation))
+    for var refutation in target.refutations(in: report) {
+      refutation.causes = []
+      anchors.insert(.refutation(refutation))
     }
-  }
-}
-
-extension ViolationTarget {
-  /// For each instance of the target in a report, the lines that the report names for it.
-  func witnesses(in report: CheckReport) -> [[Witness]] {
-    switch self {
-    case .property(let name, let kind):
-      report.violations.filter { $0.property == name && $0.clash.kind == kind }.map(\.witnesses)
-    case .step(let requirement):
-      (report.conformance?.refutations ?? []).filter { $0.nearMisses.first?.requirement == requirement }
-        .map {
-          $0.causes + [Witness(position: $0.position, server: $0.server, statement: $0.shown)]
-        }
-    }
+    return anchors
   }
 }
