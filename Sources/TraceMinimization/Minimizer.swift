@@ -15,6 +15,14 @@ public struct Minimizer {
     case evidence
   }
 
+  /// The work done so far, over all approaches that were tried.
+  private struct Effort {
+    /// The number of candidates that were checked.
+    var calls = 0
+    /// Whether the caller has ended the search.
+    var isStopped = false
+  }
+
   let trace: RecordedTrace
   let symbols: TraceSymbols
   private(set) var target: ViolationTarget
@@ -239,8 +247,7 @@ public struct Minimizer {
   }
 
   private func schedule(_ condensation: LogScale?) -> Schedule? {
-    var lines = trace
-    if let condensation { lines = trace.condensed(by: condensation) }
+    let lines = condensation.map { trace.condensed(by: $0) } ?? trace
     return try? ScheduleReader(lines, symbols: symbols).read()
   }
 

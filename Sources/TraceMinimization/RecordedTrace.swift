@@ -35,17 +35,32 @@ public struct RecordedTrace {
   {
     var checker = EventChecker(symbols: symbols, layers: layers)
     checker.doubts = doubts
-    var nextGap = 0
-    for (place, line) in lines.enumerated() {
-      while nextGap < gaps.count, gaps[nextGap].before == place { noteGap(&nextGap, &checker) }
-      checker.consider(line.event, dialect: dialects[line.input], input: line.input)
+    for gap in feed(lines.indices, to: &checker) {
+      checker.noteGap(dialect: dialects[gap.input], input: gap.input)
     }
-    while nextGap < gaps.count { noteGap(&nextGap, &checker) }
     return checker.finish()
   }
 
-  private func noteGap(_ next: inout Int, _ checker: inout EventChecker) {
-    checker.noteGap(dialect: dialects[gaps[next].input], input: gaps[next].input)
-    next += 1
+  /// Checks a subset of the lines, given by ascending indices; an unreadable line keeps its place among them.
+  func checkPart(_ places: [Int], symbols: TraceSymbols, layers: Set<CheckLayer>) -> CheckReport {
+    var checker = EventChecker(symbols: symbols, layers: layers)
+    _ = feed(places, to: &checker)
+    return checker.finish()
+  }
+
+  /// Passes lines to a checker, each after the gaps that precede it, and returns the remaining gaps.
+  private func feed(
+    _ places: some Sequence<Int>, to checker: inout EventChecker
+  ) -> ArraySlice<(before: Int, input: Int)> {
+    var gaps = gaps[...]
+    for place in places {
+      while let gap = gaps.first, gap.before <= place {
+        checker.noteGap(dialect: dialects[gap.input], input: gap.input)
+        gaps.removeFirst()
+      }
+      let line = lines[place]
+      checker.consider(line.event, dialect: dialects[line.input], input: line.input)
+    }
+    return gaps
   }
 }

@@ -13,7 +13,7 @@ enum LogRelation: Hashable, Sendable {
   /// Like `throughMessage`, without the message's last entry.
   case throughMessageButLast
   /// The old log, truncated after the index of the message's last entry.
-  case cutBehindMessage
+  case cutAfterMessage
   /// The old log with the message's entries appended.
   case withMessageAtEnd
   /// The log up to the commit index from before the step.
@@ -29,7 +29,7 @@ enum LogRelation: Hashable, Sendable {
   case exact([ServerLog.Entry])
 
   static let all: [LogRelation] = [
-    .unchanged, .throughMessage, .throughPrevious, .cutBehindMessage, .withMessageAtEnd, .overwritten,
+    .unchanged, .throughMessage, .throughPrevious, .cutAfterMessage, .withMessageAtEnd, .overwritten,
     .throughMessageButLast, .withoutLast,
     .throughCommit, .empty, .snapshotOfMessage, .snapshotOfMessageAndRest,
   ]
@@ -37,7 +37,7 @@ enum LogRelation: Hashable, Sendable {
   /// The log after the step; nil if the relation does not apply or the model's log is full.
   func value(_ step: StepKnowledge) -> ServerLog? {
     var log = step.before.log
-    let request = step.received.flatMap { $0.kind == .appendEntriesRequest ? $0 : nil }
+    let request = step.received(.appendEntriesRequest)
     switch self {
     case .unchanged: return log
     case .empty: log.truncate(from: log.firstIndex)
@@ -47,7 +47,7 @@ enum LogRelation: Hashable, Sendable {
     case .throughPrevious:
       guard let request else { return nil }
       log.truncate(from: request.prevLog.index.next)
-    case .cutBehindMessage:
+    case .cutAfterMessage:
       guard let request else { return nil }
       log.truncate(from: request.lastNewIndex.next)
     case .throughMessage, .throughMessageButLast:
@@ -67,8 +67,7 @@ enum LogRelation: Hashable, Sendable {
       entry.term = step.expected.currentTerm
       log.append(entry)
     case .snapshotOfMessage, .snapshotOfMessageAndRest:
-      guard let received = step.received, received.kind == .installSnapshotRequest else { return nil }
-      let snapshot = received.snapshot
+      guard let snapshot = step.received(.installSnapshotRequest)?.snapshot else { return nil }
       guard self == .snapshotOfMessageAndRest else { return ServerLog(snapshot: snapshot) }
       guard snapshot.position.index >= log.snapshot.position.index else { return nil }
       if snapshot.position.index > log.lastIndex { return ServerLog(snapshot: snapshot) }

@@ -16,8 +16,7 @@ enum MembershipRelation: Hashable, Sendable {
     switch self {
     case .unchanged: step.before.membership
     case .ofSnapshotBefore: step.before.log.snapshot.membership
-    case .ofMessage:
-      step.received?.kind == .installSnapshotRequest ? step.received?.snapshot.membership : nil
+    case .ofMessage: step.received(.installSnapshotRequest)?.snapshot.membership
     case .exact(let membership): membership
     }
   }

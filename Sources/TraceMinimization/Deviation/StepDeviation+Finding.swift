@@ -116,9 +116,7 @@ extension Packet {
       && entries.count == other.entries.count
       && (0..<entries.count).allSatisfy { entries[$0].term == other.entries[$0].term }
   }
-}
 
-extension Packet {
   /// Whether another request carries a proper prefix of this one's entries.
   ///
   /// Raft §5.3: how many entries a leader sends at once is its own choice.

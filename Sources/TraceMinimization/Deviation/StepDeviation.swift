@@ -23,8 +23,6 @@ public struct StepDeviation: Hashable, Sendable {
   /// The messages that replace those of the rules; nil if they are the same.
   var sent: [PacketRelation]?
 
-  init(context: DeviationContext) { self.context = context }
-
   var isEmpty: Bool {
     term.isEmpty && vote.isEmpty && role == nil && log.isEmpty && compaction.isEmpty && commitIndex.isEmpty
       && lastApplied.isEmpty && membership.isEmpty && sent == nil
@@ -66,6 +64,9 @@ struct StepKnowledge {
   /// The server after the step according to the rules; unchanged if they do not enable it.
   let expected: ServerState
   let received: Packet?
+
+  /// The handled message, if it is of this kind.
+  func received(_ kind: Packet.Kind) -> Packet? { received?.kind == kind ? received : nil }
 }
 
 /// Where the term of a step comes from.
@@ -163,16 +164,14 @@ enum IndexRelation: Hashable, Sendable {
     case .unchanged: mine
     case .lastIndex: log.lastIndex
     case .lastIndexBefore: step.before.log.lastIndex
-    case .leaderCommit: step.received?.kind == .appendEntriesRequest ? step.received?.leaderCommit : nil
+    case .leaderCommit: step.received(.appendEntriesRequest)?.leaderCommit
     case .leaderCommitWithinLog:
-      step.received?.kind == .appendEntriesRequest
-        ? step.received.map { min($0.leaderCommit, log.lastIndex) } : nil
-    case .lastNew: step.received?.kind == .appendEntriesRequest ? step.received?.lastNewIndex : nil
-    case .previous: step.received?.kind == .appendEntriesRequest ? step.received?.prevLog.index : nil
-    case .matchIndex: step.received?.kind == .appendEntriesResponse ? step.received?.matchIndex : nil
+      step.received(.appendEntriesRequest).map { min($0.leaderCommit, log.lastIndex) }
+    case .lastNew: step.received(.appendEntriesRequest)?.lastNewIndex
+    case .previous: step.received(.appendEntriesRequest)?.prevLog.index
+    case .matchIndex: step.received(.appendEntriesResponse)?.matchIndex
     case .commitIndex: commit
-    case .snapshot:
-      step.received?.kind == .installSnapshotRequest ? step.received?.snapshot.position.index : nil
+    case .snapshot: step.received(.installSnapshotRequest)?.snapshot.position.index
     case .offset(let difference):
       LogIndex(UInt64(clamping: Int(clamping: expected.rawValue) + difference))
     case .exact(let index): index

@@ -44,10 +44,8 @@ struct EvidenceSearch {
   /// The smallest of the `seeds` that shows the violation by itself; nil if none does.
   private mutating func guess(from report: CheckReport, in kept: [Int]) -> [Int]? {
     oracle.pass = "witnesses"
-    let candidates = seeds(in: report, kept).enumerated().sorted {
-      ($0.element.count, $0.offset) < ($1.element.count, $1.offset)
-    }
-    for (_, candidate) in candidates where candidate.count < kept.count {
+    let candidates = seeds(in: report, kept).sorted { $0.count < $1.count }
+    for candidate in candidates where candidate.count < kept.count {
       if oracle.isEvidence(candidate) { return candidate }
     }
     return nil
@@ -72,7 +70,7 @@ struct EvidenceSearch {
     in report: CheckReport, _ kept: [Int], atMost maximum: Int = instanceMaximum
   ) -> [[Int]] {
     var seeds: [[Int]] = []
-    let present = kept.count == slotsOfAll.count ? nil : Set(kept)
+    let present = kept.count == oracle.trace.lines.count ? nil : Set(kept)
     for witnesses in target.witnesses(in: report).prefix(maximum) {
       let places = witnesses.flatMap { placesOfPosition[$0.position] ?? [] }
       let seed = needs.closure(of: places.filter { present?.contains($0) ?? true })
@@ -80,8 +78,6 @@ struct EvidenceSearch {
     }
     return seeds
   }
-
-  private var slotsOfAll: [Int] { needs.slots }
 
   /// Adds the missing lines to those that the report names, each found by bisection.
   ///

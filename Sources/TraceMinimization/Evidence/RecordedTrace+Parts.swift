@@ -1,23 +1,6 @@
 import TraceFormat
 
 extension RecordedTrace {
-  /// Checks a subset of the lines, given by ascending indices; an unreadable line keeps its place among them.
-  func checkPart(
-    _ places: [Int], symbols: TraceSymbols, layers: Set<CheckLayer>
-  ) -> CheckReport {
-    var checker = EventChecker(symbols: symbols, layers: layers)
-    var nextGap = 0
-    for place in places {
-      while nextGap < gaps.count, gaps[nextGap].before <= place {
-        checker.noteGap(dialect: dialects[gaps[nextGap].input], input: gaps[nextGap].input)
-        nextGap += 1
-      }
-      let line = lines[place]
-      checker.consider(line.event, dialect: dialects[line.input], input: line.input)
-    }
-    return checker.finish()
-  }
-
   /// The trace of a subset of the lines, each with its original position.
   ///
   /// An unreadable line is kept if it lies between two kept lines of its input.

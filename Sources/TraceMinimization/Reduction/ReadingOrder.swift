@@ -6,10 +6,10 @@ import RaftModel
 /// servers is the easiest to read. Each move is validated by executing it.
 struct ReadingOrder {
   /// The most candidates that one pass tests.
-  var callMaximum = 300
+  private static let callMaximum = 300
 
   func improve<Problem>(_ reduction: inout Reduction<Problem>) where Problem.Element == ScheduledStep {
-    let end = reduction.callCount + callMaximum
+    let end = reduction.callCount + Self.callMaximum
     var tried: Set<ReadingCost> = []
     while improveOnce(&reduction, end, &tried) {}
   }
@@ -25,10 +25,7 @@ struct ReadingOrder {
       let movedCost = ReadingCost(moved)
       if movedCost < cost, !tried.contains(movedCost) { moves.append((movedCost, moved)) }
     }
-    moves = moves.enumerated().sorted {
-      $0.element.cost == $1.element.cost ? $0.offset < $1.offset : $0.element.cost < $1.element.cost
-    }.map(\.element)
-    for move in moves {
+    for move in moves.sorted(by: { $0.cost < $1.cost }) {
       guard !reduction.isStopped, reduction.callCount < end else { return false }
       if tried.insert(move.cost).inserted, reduction.improve(with: move.steps) { return true }
     }

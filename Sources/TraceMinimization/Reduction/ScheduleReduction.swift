@@ -37,7 +37,6 @@ struct ScheduleReduction<Problem: ReductionProblem> where Problem.Element == Sch
   private let progress: (MinimizationProgress) -> Bool
   /// The search for a shorter run in the model; nil disables it.
   var shorterSearch: ShorterSearch?
-  var passes = Pass.allCases
 
   init(
     _ problem: Problem, start: [ScheduledStep],
@@ -58,7 +57,7 @@ struct ScheduleReduction<Problem: ReductionProblem> where Problem.Element == Sch
     var roundVersion: Int?
     while roundVersion != reduction.version, !reduction.isStopped {
       roundVersion = reduction.version
-      for pass in passes where settled[pass] != reduction.version && !reduction.isStopped {
+      for pass in Pass.allCases where settled[pass] != reduction.version && !reduction.isStopped {
         let version = reduction.version
         reduction.pass = pass.name
         run(pass, &reduction)

@@ -11,21 +11,12 @@ import TraceFormat
 /// A step departs from Raft only as the original trace does under the same conditions (`ObservedFaults`). Otherwise it is
 /// taken without its deviation, or skipped if the mutation itself causes the departure.
 struct Rerun {
-  let rules: RerunRules
+  var rules: RerunRules
   let initialState: ClusterState
   /// The servers that take part; no message reaches another.
   let servers: [ServerID]
   /// Whether a leader lowers nextIndex as far as in the trace, because rejections carried hints.
   let goesBack: Bool
-
-  init(
-    rules: RerunRules, initialState: ClusterState, servers: [ServerID]? = nil, goesBack: Bool = false
-  ) {
-    self.rules = rules
-    self.goesBack = goesBack
-    self.initialState = initialState
-    self.servers = servers ?? Array(initialState.allServers)
-  }
 
   /// An executed step: the scheduled one, the message that it actually handled, and the states around it.
   struct Executed {
@@ -38,11 +29,6 @@ struct Rerun {
     var deviates: Bool
     /// How it departs from Raft; nil if it does not, or if the rules allow any departure.
     var fault: StepFault?
-  }
-
-  /// The same initial state with other rules.
-  func following(_ rules: RerunRules) -> Rerun {
-    Rerun(rules: rules, initialState: initialState, servers: servers, goesBack: goesBack)
   }
 
   func run(_ steps: [ScheduledStep]) -> [Executed] {

@@ -101,7 +101,8 @@ struct RerunMinimization {
   private func problem(for hypothesis: RuleIdentification.Hypothesis) -> RerunProblem {
     RerunProblem(
       rerun: Rerun(
-        rules: hypothesis.rules, initialState: schedule.initialState, goesBack: schedule.refusalsHint),
+        rules: hypothesis.rules, initialState: schedule.initialState,
+        servers: Array(schedule.initialState.allServers), goesBack: schedule.refusalsHint),
       symbols: symbols, target: target, shape: shape, comparesMessages: comparesMessages,
       keptRules: keptRules)
   }
@@ -170,7 +171,7 @@ struct RerunMinimization {
       let raft = hypotheses.first(where: { $0.mutation == nil })
     else { return outcome }
     var plain = outcome.problem
-    plain.rerun = plain.rerun.following(raft.rules)
+    plain.rerun.rules = raft.rules
     guard let steps = attempt(plain, outcome.steps) else { return outcome }
     return minimize(steps, plain, raft) ?? outcome
   }
@@ -228,22 +229,21 @@ enum ScheduleThinning: CaseIterable {
   case noCommands
 
   func applied(to steps: [ScheduledStep]) -> [ScheduledStep] {
-    guard let divisor else { return steps }
     var count = 0
     return steps.filter { step in
       guard case .clientAppend = step.action else { return true }
       count += 1
-      return divisor > 0 && count % divisor == 1
+      return keepsCommand(count)
     }
   }
 
-  /// One command in this many is kept; 0 keeps none, and nil keeps all.
-  private var divisor: Int? {
+  /// Whether the command of this number is kept, counted from 1.
+  private func keepsCommand(_ number: Int) -> Bool {
     switch self {
-    case .none: nil
-    case .everySecondCommand: 2
-    case .oneCommandInEight: 8
-    case .noCommands: 0
+    case .none: true
+    case .everySecondCommand: number % 2 == 1
+    case .oneCommandInEight: number % 8 == 1
+    case .noCommands: false
     }
   }
 }

@@ -46,9 +46,9 @@ struct RerunProblem: ReductionProblem {
 
   /// Whether the steps show the violation in any form, even through a fault that the original trace does not have.
   func showsTargetUnrestricted(_ candidate: [ScheduledStep]) -> Bool {
-    var rules = rerun.rules
-    rules.observedFaults = nil
-    return target.isShown(by: check(rerun.following(rules).run(candidate)).report)
+    var unrestricted = rerun
+    unrestricted.rules.observedFaults = nil
+    return target.isShown(by: check(unrestricted.run(candidate)).report)
   }
 
   private func check(_ executed: [Rerun.Executed]) -> CheckedRun {

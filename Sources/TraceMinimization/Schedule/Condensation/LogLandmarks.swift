@@ -51,8 +51,8 @@ struct LogLandmarks {
     for index in focus.sorted().suffix(2).reversed() { keep(index) }
     for comparison in comparisons.sorted(by: { ($0.longer, $0.shorter) > ($1.longer, $1.shorter) }) {
       // Two indices stay different if a kept index lies above the lower one and not above the higher one.
-      let isTold = kept.contains { comparison.shorter < $0 && $0 <= comparison.longer }
-      if !isTold { keep(comparison.longer) }
+      let isDistinguished = kept.contains { comparison.shorter < $0 && $0 <= comparison.longer }
+      if !isDistinguished { keep(comparison.longer) }
     }
     for index in fillers { keep(index) }
     for batch in longBatches.sorted(by: { ($0.lowerBound, $0.upperBound) < ($1.lowerBound, $1.upperBound) }) {
@@ -78,7 +78,7 @@ struct LogLandmarks {
 
   private mutating func consider(_ event: TraceEvent) {
     switch event.kind {
-    case .entriesAppended(let batch): note(batch.entries, behind: last[event.server])
+    case .entriesAppended(let batch): note(batch.entries, after: last[event.server])
     case .messageSent(let message): note(message)
     case .messageReceived(let message):
       note(message)
@@ -101,7 +101,7 @@ struct LogLandmarks {
 
   private mutating func note(_ message: Message) {
     guard case .appendEntriesRequest(let request) = message.body else { return }
-    note(request.entries.entries, behind: request.prevLog.value)
+    note(request.entries.entries, after: request.prevLog.value)
     if let index = request.prevLogIndex.value { ends.insert(index) }
     noteLength(request.entries.entries)
   }
@@ -134,7 +134,7 @@ struct LogLandmarks {
     longestLog = max(longestLog, index.rawValue - base.rawValue)
   }
 
-  private mutating func note(_ entries: [LogEntry], behind previous: LogPosition?) {
+  private mutating func note(_ entries: [LogEntry], after previous: LogPosition?) {
     guard let end = entries.last?.index else { return }
     ends.insert(end)
     longestLog = max(longestLog, compacted.isEmpty ? end.rawValue : 0)
