@@ -2,8 +2,8 @@ import TraceFormat
 
 /// The terms and indices of a line, which must fit into a model.
 struct NumbersOfLine {
-  /// The largest of them; nil for a line without any.
-  private(set) var largest: UInt64?
+  /// The largest of them; 0 for a line without any.
+  private(set) var largest: UInt64 = 0
 
   /// The largest term or index that a schedule accepts, which leaves headroom for increments.
   static let maximum: UInt64 = 1 << 31
@@ -31,7 +31,7 @@ struct NumbersOfLine {
     }
   }
 
-  private mutating func add(_ number: UInt64) { largest = max(largest ?? 0, number) }
+  private mutating func add(_ number: UInt64) { largest = max(largest, number) }
   private mutating func add(_ terms: Observed<Term>...) {
     for term in terms { if let term = term.value { add(term.rawValue) } }
   }

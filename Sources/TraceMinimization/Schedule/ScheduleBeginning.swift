@@ -5,7 +5,7 @@ import TraceFormat
 struct ScheduleBeginning {
   private(set) var views: [ServerView]
 
-  init(_ trace: RecordedTrace, _ survey: TraceSurvey, _ numbers: ServerNumbers) throws(UnreadableSchedule) {
+  init(_ trace: RecordedTrace, _ numbers: ServerNumbers) throws(UnreadableSchedule) {
     views = Array(repeating: ServerView(membership: .none), count: numbers.count)
     let preludes = Self.preludes(trace, numbers)
     let common = Self.commonMembership(trace, preludes, numbers)

@@ -1,3 +1,4 @@
+import RaftModel
 public import TraceFormat
 
 /// Derives a schedule from a trace: the model's actions, and what the lines show of each outcome.
@@ -17,7 +18,7 @@ public struct ScheduleReader {
     let survey = TraceSurvey(trace, symbols: symbols)
     let numbers = ServerNumbers(survey.servers, symbols: symbols)
     try check(survey, numbers)
-    let beginning = try ScheduleBeginning(trace, survey, numbers)
+    let beginning = try ScheduleBeginning(trace, numbers)
     var reading = ScheduleReading(trace, survey, numbers, beginning)
     for place in order { reading.read(place) }
     return reading.finish()
@@ -26,15 +27,15 @@ public struct ScheduleReader {
   private func check(_ survey: TraceSurvey, _ numbers: ServerNumbers) throws(UnreadableSchedule) {
     if trace.lines.isEmpty { throw .noServer }
     if survey.groups.count > 1 { throw .severalGroups(survey.groups.count) }
-    if numbers.count > 7 { throw .tooManyServers(numbers.count) }
+    if numbers.count > ServerSet.capacity { throw .tooManyServers(numbers.count) }
     if let large = survey.numberTooLarge { throw .numberTooLarge(large.number, line: large.line) }
-    let isOrdered = trace.dialects.count == 1 && trace.dialects[0].isOrdered
     if !isOrdered, !survey.isComplete, survey.received.isEmpty { throw .neitherOrderedNorComplete }
   }
 
+  private var isOrdered: Bool { trace.dialects.count == 1 && trace.dialects[0].isOrdered }
+
   /// The places of the lines in an order in which causes come first, as far as messages show them.
   private var order: [Int] {
-    let isOrdered = trace.dialects.count == 1 && trace.dialects[0].isOrdered
-    return isOrdered ? Array(trace.lines.indices) : CausalLineOrder(trace).places
+    isOrdered ? Array(trace.lines.indices) : CausalLineOrder(trace).places
   }
 }

@@ -34,7 +34,7 @@ extension ScheduleReading {
   private mutating func takeFollower(_ line: Line) -> Int? {
     let i = line.server
     let view = self[i]
-    let term = line.event.observation.currentTerm.value ?? view.currentTerm
+    let term = currentTerm(at: line)
     let stepsDown = view.role == .leader && term == view.currentTerm && !isExplained(i) && !isRemoved(i)
     self[i].set(Role.follower)
     guard stepsDown else { return join(line) }
@@ -65,13 +65,13 @@ extension ScheduleReading {
     features.note(role)
     let isPreCandidate = self[i].role == .preCandidate
     var step = steps.open(of: i)
-    if let open = step, !(steps[open].mayCampaign && !steps[open].hasRole(role)) { step = nil }
+    if let open = step, !steps[open].mayCampaign || steps[open].roles.contains(role) { step = nil }
     if role == .candidate, isPreCandidate, survey.hides(.preVoteResponse) {
-      step = implyGrants(to: i, isPreVote: true, line) ?? step
+      step = implyGrants(to: i, isPreVote: true) ?? step
     }
     let campaign = step ?? begin(.electionTimeout(i), at: i, line)
     steps[campaign].hasCampaigned = true
-    steps[campaign].note(role)
+    steps[campaign].roles.append(role)
     self[i].set(role)
     if role == .candidate { self[i].votesGranted = ServerSet([i]) }
     return join(line, campaign)
@@ -80,7 +80,7 @@ extension ScheduleReading {
   mutating func takeVote(_ vote: VoteDecision, _ line: Line) -> Int? {
     let i = line.server
     guard let candidate = numbers[vote.candidate] else { return join(line) }
-    let term = vote.term.value ?? line.event.observation.currentTerm.value ?? self[i].currentTerm
+    let term = vote.term.value ?? currentTerm(at: line)
     if vote.isGranted { note(Campaign(candidate: candidate, term: term, isPreVote: vote.isPreVote), by: i) }
     let step = candidate == i ? takeOwnVote(vote, line) : takeGrant(vote, candidate, term, line)
     if vote.isGranted, !vote.isPreVote, vote.term.isKnown {
@@ -103,7 +103,12 @@ extension ScheduleReading {
       return join(line)
     }
     if let step = campaign(of: i) { return join(line, step) }
-    let step = begin(.electionTimeout(i), at: i, line)
+    return beginCampaign(withOwnVote: line)
+  }
+
+  /// Begins a campaign whose first line shows the server's vote for itself.
+  mutating func beginCampaign(withOwnVote line: Line) -> Int {
+    let step = begin(.electionTimeout(line.server), at: line.server, line)
     steps[step].hasOwnVote = true
     return step
   }
@@ -143,7 +148,7 @@ extension ScheduleReading {
       ? .preVoteRequest(from: candidate, to: line.server, term: term, lastLog: lastLog)
       : .requestVoteRequest(from: candidate, to: line.server, term: term, lastLog: lastLog)
     if isPreVote { features.options.hasPreVote = true }
-    let step = receive(network.likest(packet) ?? packet, line)
+    let step = receive(network.mostSimilar(to: packet) ?? packet, line)
     steps[step].isDecided = true
     return step
   }
@@ -153,7 +158,7 @@ extension ScheduleReading {
     if let term = line.event.observation.currentTerm.value { self[i].setTerm(term) }
     var step = steps.open(of: i)
     if survey.hides(.requestVoteResponse), self[i].role != .leader {
-      step = implyGrants(to: i, isPreVote: false, line) ?? step
+      step = implyGrants(to: i, isPreVote: false) ?? step
     }
     self[i].set(Role.leader)
     payloads.note(leader: i, of: self[i].currentTerm)
@@ -162,7 +167,7 @@ extension ScheduleReading {
   }
 
   /// Adds the replies of the voters that are known to have granted their votes, if the trace shows no receipts.
-  private mutating func implyGrants(to i: ServerID, isPreVote: Bool, _ line: Line) -> Int? {
+  private mutating func implyGrants(to i: ServerID, isPreVote: Bool) -> Int? {
     let view = self[i]
     let term = isPreVote ? Term(view.currentTerm.rawValue + 1) : view.currentTerm
     var granted = view.votesGranted.inserting(i)

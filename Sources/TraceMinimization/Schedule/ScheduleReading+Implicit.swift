@@ -12,7 +12,7 @@ extension ScheduleReading {
     if let step = steps.open(of: i), steps[step].isImplied, steps[step].lines.upperBound == line.place {
       return join(line, step)
     }
-    let term = line.event.observation.currentTerm.value ?? self[i].currentTerm
+    let term = currentTerm(at: line)
     guard let leader = payloads.leader(of: term), leader != i else { return nil }
     let packet = request(of: leader, term: term, line)
     begin(.sendAppendEntries(from: leader, to: i), at: leader, nil)
@@ -58,7 +58,7 @@ extension ScheduleReading {
 
   /// Infers the request that carried an installed snapshot.
   mutating func implyInstallation(_ snapshot: ServerLog.SnapshotState, _ line: Line) -> Int? {
-    let term = line.event.observation.currentTerm.value ?? self[line.server].currentTerm
+    let term = currentTerm(at: line)
     guard let leader = payloads.leader(of: term), leader != line.server else { return nil }
     begin(.sendInstallSnapshot(from: leader, to: line.server), at: leader, nil)
     return receive(

@@ -7,8 +7,8 @@ extension ScheduleReading {
     let i = line.server
     // A start that is the server's first line belongs to its initial state and is no restart.
     guard seen.contains(i) else { return nil }
-    let isToldBefore = steps.open(of: i).map { steps[$0].awaitsStart } ?? false
-    let step = isToldBefore ? join(line) : begin(.restart(i), at: i, line)
+    let followsCrash = steps.open(of: i).map { steps[$0].awaitsStart } ?? false
+    let step = followsCrash ? join(line) : begin(.restart(i), at: i, line)
     if let step { steps[step].awaitsStart = false }
     self[i].restart()
     return step
@@ -23,19 +23,15 @@ extension ScheduleReading {
 
   mutating func takeCall(_ operation: ClientOperation, _ line: Line) -> Int? {
     let i = line.server
-    if operation.action == .known(.read) {
-      guard self[i].role == .leader else { return join(line) }
-      features.options.hasReads = true
-      self[i].beginRound()
-      return begin(.requestRead(i), at: i, line)
-    }
     guard self[i].role == .leader else { return join(line) }
-    return beginAppend(line, awaitsEntry: true)
+    guard operation.action == .known(.read) else { return beginAppend(line, awaitsEntry: true) }
+    features.options.hasReads = true
+    self[i].beginRound()
+    return begin(.requestRead(i), at: i, line)
   }
 
   mutating func takeLeader(_ leader: ServerID, _ line: Line) -> Int? {
-    let term = line.event.observation.currentTerm.value ?? self[line.server].currentTerm
-    if let j = numbers[leader] { payloads.note(leader: j, of: term) }
+    if let j = numbers[leader] { payloads.note(leader: j, of: currentTerm(at: line)) }
     return join(line)
   }
 
@@ -43,8 +39,7 @@ extension ScheduleReading {
   mutating func takeObserved(_ line: Line) -> Int? {
     let (i, shown) = (line.server, line.event.observation)
     guard seen.contains(i), shown.moment == .after else { return join(line) }
-    if shown.role == .known(.leader), self[i].role == .candidate,
-      shown.currentTerm.value ?? self[i].currentTerm == self[i].currentTerm
+    if shown.role == .known(.leader), self[i].role == .candidate, currentTerm(at: line) == self[i].currentTerm
     {
       return takeWin(line)
     }
@@ -64,7 +59,7 @@ extension ScheduleReading {
     else { return nil }
     let isNew = term > self[i].currentTerm || self[i].votedFor == nil
     guard isNew else { return nil }
-    if candidate == i { return term > self[i].currentTerm ? takeUntoldCampaign(line) : nil }
+    if candidate == i { return term > self[i].currentTerm ? takeSeenCampaign(line) : nil }
     guard survey.hides(.requestVoteRequest), survey.events.isDisjoint(with: [.voteGranted]) else {
       return nil
     }
@@ -72,13 +67,11 @@ extension ScheduleReading {
     return takeGrant(to: candidate, term: term, isPreVote: false, line)
   }
 
-  private mutating func takeUntoldCampaign(_ line: Line) -> Int? {
+  private mutating func takeSeenCampaign(_ line: Line) -> Int? {
     if let step = steps.open(of: line.server), steps[step].mayCampaign, !steps[step].hasOwnVote {
       steps[step].hasOwnVote = true
       return join(line)
     }
-    let step = begin(.electionTimeout(line.server), at: line.server, line)
-    steps[step].hasOwnVote = true
-    return step
+    return beginCampaign(withOwnVote: line)
   }
 }

@@ -43,15 +43,15 @@ extension ScheduleReading {
   private func isNoOperation(_ entry: LogEntry, _ i: ServerID) -> Bool {
     let term = entry.term.value ?? self[i].currentTerm
     if isOwn { return payloads.recognized(entry, term: term)?.isNoOperation ?? false }
-    return appendsNoOperation
+    // The payload does not identify a no-op, so this is one if every new leader appends at once.
+    return survey.appendsUponWinning
   }
 
   private mutating func takeFollowerEntries(_ batch: EntryBatch, _ line: Line) -> Int? {
     let i = line.server
     let step = implyRequest(line) ?? join(line)
-    let isShort = batch.count.value != batch.entries.count
     for entry in batch.entries { store(payloads.entry(entry, term: self[i].log.lastTerm, at: i), entry, i) }
-    if isShort { storeUnseen(of: step.flatMap { steps[$0].action.received }, i) }
+    if !batch.isWhole { storeUnseen(of: step.flatMap { steps[$0].action.received }, i) }
     self[i].logChanges()
     return step
   }
@@ -60,8 +60,10 @@ extension ScheduleReading {
     let i = line.server
     var step: Int?
     for (number, entry) in batch.entries.enumerated() {
-      step = number == 0 ? awaitingStep(i) ?? beginAppend(line) : beginAppend(line)
-      if let step { join(line, step, appending: true) }
+      let append = number == 0 ? awaitingStep(i) ?? beginAppend(line) : beginAppend(line)
+      steps[append].awaitsEntry = false
+      steps[append].hasAppended = true
+      step = join(line, append)
       let term = entry.term.value ?? self[i].currentTerm
       store(payloads.recognized(entry, term: term) ?? .command(term: term, from: i), entry, i)
     }
@@ -70,7 +72,7 @@ extension ScheduleReading {
       step = beginAppend(line)
       storeUnseen(.command(term: self[i].currentTerm, from: i), i)
     }
-    if batch.count.value != batch.entries.count { self[i].log.isKnown = false }
+    if !batch.isWhole { self[i].log.isKnown = false }
     return step
   }
 
@@ -118,20 +120,17 @@ extension ScheduleReading {
 
   mutating func beginAppend(_ line: Line, awaitsEntry: Bool = false) -> Int {
     let i = line.server
-    // A leader accepts no command during a leadership transfer, so the transfer must have been aborted.
-    if self[i].transferTarget != nil, !awaitsEntry {
-      begin(.abortTransfer(i), at: i, nil)
-      self[i].transferTarget = nil
-    }
+    if !awaitsEntry { implyAbortedTransfer(at: i) }
     let step = begin(.clientAppend(i), at: i, line)
     steps[step].awaitsEntry = awaitsEntry
     return step
   }
 
-  mutating func join(_ line: Line, _ step: Int, appending: Bool) {
-    steps[step].add(line: line.place)
-    steps[step].awaitsEntry = false
-    steps[step].hasAppended = appending
+  /// Aborts the leader's transfer, if any: it begins no command, change or other transfer during one.
+  mutating func implyAbortedTransfer(at i: ServerID) {
+    guard self[i].transferTarget != nil else { return }
+    begin(.abortTransfer(i), at: i, nil)
+    self[i].transferTarget = nil
   }
 
   private mutating func takeProposedEntry(_ batch: EntryBatch, _ step: Int, _ line: Line) -> Int? {
@@ -141,7 +140,7 @@ extension ScheduleReading {
       let term = entry.term.value ?? self[i].currentTerm
       store(.membership(term: term, steps[step].proposal ?? .none), entry, i)
     }
-    if batch.count.value != batch.entries.count { self[i].log.isKnown = false }
+    if !batch.isWhole { self[i].log.isKnown = false }
     return join(line, step)
   }
 
@@ -161,12 +160,9 @@ extension ScheduleReading {
 
   mutating func takeCommit(_ advance: CommitAdvance, _ line: Line) -> Int? {
     let i = line.server
-    let step: Int?
-    if self[i].role == .leader {
-      step = implyAcknowledgements(upTo: advance.index, line) ?? join(line)
-    } else {
-      step = implyRequest(line) ?? join(line)
-    }
+    let implied =
+      self[i].role == .leader ? implyAcknowledgements(upTo: advance.index, line) : implyRequest(line)
+    let step = implied ?? join(line)
     self[i].set(commitIndex: advance.index)
     if let step { steps[step].hasCommitted = true }
     return step

@@ -15,7 +15,7 @@ extension ScheduleReading {
     return true
   }
 
-  mutating func takeDuplicated(_ message: Message, _ line: Line) -> Int? {
+  mutating func takeDuplicated(_ message: Message) -> Int? {
     duplicates.append(message)
     return nil
   }
@@ -33,7 +33,7 @@ extension ScheduleReading {
       // The message arrives a second time, so its earlier receipt must have left a copy in flight.
       steps[earlier].action = .receive(packet, again: true)
     }
-    let first = duplicatedLine(packet, line)
+    let first = duplicationLine(before: line)
     let step = begin(.receive(packet, again: again), at: i, line)
     if let first { steps[step].add(line: first) }
     network.noteArrival(packet, step: step)
@@ -42,7 +42,7 @@ extension ScheduleReading {
   }
 
   /// The previous line, if it reports the duplication of the message that arrives here.
-  private func duplicatedLine(_ packet: Packet, _ line: Line?) -> Int? {
+  private func duplicationLine(before line: Line?) -> Int? {
     guard let line, line.place > 0, case .messageReceived(let message) = line.event.kind else { return nil }
     let before = trace.lines[line.place - 1].event
     return before.kind == .messageDuplicated(message) ? line.place - 1 : nil
@@ -132,7 +132,7 @@ extension ScheduleReading {
       return begin(.sendInstallSnapshot(from: i, to: packet.destination), at: i, line)
     case .timeoutNow:
       features.options.hasLeadershipTransfer = true
-      if self[i].transferTarget != nil { begin(.abortTransfer(i), at: i, nil) }
+      implyAbortedTransfer(at: i)
       self[i].transferTarget = packet.destination
       return begin(.transferLeadership(from: i, to: packet.destination), at: i, line)
     case .requestVoteRequest, .preVoteRequest:

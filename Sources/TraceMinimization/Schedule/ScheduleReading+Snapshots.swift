@@ -19,9 +19,10 @@ extension ScheduleReading {
     if survey.hides(.installSnapshotRequest) {
       step = implyInstallation(snapshot, line) ?? step
     } else if let received = step.flatMap({ steps[$0].action.received }),
-      received.kind == .installSnapshotRequest
+      received.kind == .installSnapshotRequest, !isOwn,
+      received.snapshot.position.index == snapshot.position.index
     {
-      if !isOwn, received.snapshot.position.index == snapshot.position.index { snapshot = received.snapshot }
+      snapshot = received.snapshot
     }
     let end = snapshot.position.index
     let last = line.event.observation.lastLogIndex.value
@@ -43,10 +44,7 @@ extension ScheduleReading {
     let leaves =
       membership.isJoint && !target.isJoint && target.voters == membership.voters
       && target.learners == membership.learners
-    if self[i].transferTarget != nil, !leaves {
-      begin(.abortTransfer(i), at: i, nil)
-      self[i].transferTarget = nil
-    }
+    if !leaves { implyAbortedTransfer(at: i) }
     let goal = Membership(voters: target.voters, learners: target.learners)
     let step = begin(leaves ? .leaveJointMembership(i) : .changeMembership(i, to: goal), at: i, line)
     steps[step].proposal = target

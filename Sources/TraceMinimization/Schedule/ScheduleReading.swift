@@ -61,17 +61,12 @@ struct ScheduleReading {
     isOwn = Self.isOwn(trace, payloads)
     features.options.appliesSeparately =
       survey.appliesSeparately || survey.waits && survey.events.contains(.applied)
-    let recognizes = isOwn
-    appendsNoOperation = !recognizes && survey.appendsUponWinning
     // The shown configuration is the log's only if configurations apply on append and the trace identifies their entries.
     let showsMembership =
       trace.dialects.allSatisfy { $0.configurationUse == .onAppend }
       && (isOwn || survey.events.contains(.configurationProposed))
     for i in views.indices { views[i].showsMembership = showsMembership }
   }
-
-  /// Whether an entry appended on election is treated as a no-op if its payload does not identify it.
-  let appendsNoOperation: Bool
 
   private static func isOwn(_ trace: RecordedTrace, _ payloads: EntryPayloads) -> Bool {
     for line in trace.lines {
@@ -86,6 +81,11 @@ struct ScheduleReading {
   subscript(i: ServerID) -> ServerView {
     get { views[Int(i.rawValue)] }
     set { views[Int(i.rawValue)] = newValue }
+  }
+
+  /// The term that a line shows, or else the latest term of its server.
+  func currentTerm(at line: Line) -> Term {
+    line.event.observation.currentTerm.value ?? self[line.server].currentTerm
   }
 
   func lookahead(_ line: Line) -> Lookahead { Lookahead(from: line.place, in: trace) }
@@ -122,7 +122,7 @@ struct ScheduleReading {
   @discardableResult
   mutating func begin(_ action: Action, at i: ServerID, _ line: Line?) -> Int {
     let place = line?.place ?? 0
-    var draft = StepDraft(action, at: i, lines: place..<(line == nil ? place : place + 1))
+    var draft = StepDraft(action: action, server: i, lines: place..<(line == nil ? place : place + 1))
     draft.termBefore = self[i].currentTerm
     return steps.begin(draft)
   }
@@ -146,7 +146,7 @@ struct ScheduleReading {
     case .messageSent(let message): takeSent(message, line)
     case .messageReceived(let message): takeReceived(message, line)
     case .messageDropped(let message): takeDropped(message, line)
-    case .messageDuplicated(let message): takeDuplicated(message, line)
+    case .messageDuplicated(let message): takeDuplicated(message)
     case .entriesAppended(let batch): takeEntries(batch, line)
     case .logTruncated(let index): takeTruncation(index, line)
     case .committed(let advance): takeCommit(advance, line)
@@ -160,5 +160,28 @@ struct ScheduleReading {
     case .observed: takeObserved(line)
     case .clientReturned, .leaseHeld, .troubleReported, .persisted, .serverNamed: join(line)
     }
+  }
+
+  /// The schedule that was read.
+  func finish() -> Schedule {
+    // If the trace shows appends, a client call that never got its entry was no step.
+    var schedule = Schedule(
+      servers: numbers.servers, initialState: initialState, options: features.finalOptions,
+      steps: steps.all.filter { !$0.awaitsEntry || !survey.events.contains(.entriesAppended) }.map(scheduled))
+    schedule.refusalsHint = survey.refusalsHint && !isOwn
+    return schedule
+  }
+
+  private var initialState: ClusterState {
+    var state = ClusterState(serverCount: numbers.count, membership: .none)
+    for i in numbers.all { state[i] = initialViews[Int(i.rawValue)].shown.state }
+    return state
+  }
+
+  private func scheduled(_ draft: StepDraft) -> ScheduledStep {
+    let showsSent = !draft.sendsMore && !draft.lines.isEmpty && !survey.sent.isEmpty
+    return ScheduledStep(
+      draft.action, shown: draft.lines.isEmpty ? nil : draft.shown, sent: showsSent ? draft.sent : nil,
+      lines: draft.lines)
   }
 }

@@ -26,17 +26,12 @@ struct StepDraft {
   var proposal: Membership?
   /// Whether it handles an inferred request, whose receipt has no line.
   var isImplied = false
-  private var roles: [Role] = []
+  /// The roles that its lines report a change to.
+  var roles: [Role] = []
   /// Whether a crash was logged and the restart not yet.
   var awaitsStart = false
   /// Whether it stands for a client's call whose entry has not been appended.
   var awaitsEntry = false
-
-  init(_ action: Action, at server: ServerID, lines: Range<Int>) {
-    self.action = action
-    self.server = server
-    self.lines = lines
-  }
 
   var isProposal: Bool { proposal != nil }
 
@@ -61,11 +56,6 @@ struct StepDraft {
       false
     }
   }
-
-  /// Whether a line of the step reports a change to this role.
-  func hasRole(_ role: Role) -> Bool { roles.contains(role) }
-
-  mutating func note(_ role: Role) { roles.append(role) }
 
   mutating func add(line: Int) {
     lines = lines.isEmpty ? line..<line + 1 : min(lines.lowerBound, line)..<max(lines.upperBound, line + 1)

@@ -30,7 +30,7 @@ struct StepDrafts {
   ///
   /// It is a step of the network, so no other line belongs to it.
   mutating func addLoss(of packet: Packet, line: Int) {
-    all.append(StepDraft(.lose(packet), at: packet.source, lines: line..<line + 1))
+    all.append(StepDraft(action: .lose(packet), server: packet.source, lines: line..<line + 1))
   }
 
   /// The number of a server's latest recent step that satisfies a condition.

@@ -10,6 +10,8 @@ struct TraceSurvey {
   private(set) var sent: Set<MessageType> = []
   /// Whether entries are applied in a later step than the one that commits them.
   private(set) var appliesSeparately = false
+  /// Whether a server was seen to leave committed entries unapplied.
+  private(set) var waits = false
   private(set) var isComplete: Bool
   private var showsMessages: Bool
   /// Whether a server that wins an election appends an entry at once, every time.
@@ -48,10 +50,8 @@ struct TraceSurvey {
     events.insert(event.kind.name)
     if let id = event.observation.configuration.value { configurations.insert(id) }
     if case .known(let vote?) = event.observation.votedFor { servers.insert(vote) }
-    let numbers = NumbersOfLine(event)
-    if let largest = numbers.largest, largest > NumbersOfLine.maximum, numberTooLarge == nil {
-      numberTooLarge = (largest, place)
-    }
+    let largest = NumbersOfLine(event).largest
+    if largest > NumbersOfLine.maximum, numberTooLarge == nil { numberTooLarge = (largest, place) }
     considerKind(event)
     considerApplying(event)
     considerWinning(event)
@@ -106,14 +106,8 @@ struct TraceSurvey {
       let isCovered = covered[server]?.contains(entry.index.rawValue) ?? false
       if !isCovered, entry.index > committed[server] ?? .zero { appliesSeparately = true }
     case .messageReceived, .campaignStarted, .start, .snapshotTaken, .clientCalled, .configurationProposed:
-      noteWaiting(event.observation)
-      committed[server] = nil
-      covered[server] = nil
-    case .messageSent(let message):
-      guard message.body.comesFromLeader else { return }
-      noteWaiting(event.observation)
-      committed[server] = nil
-      covered[server] = nil
+      beginStep(event)
+    case .messageSent(let message): if message.body.comesFromLeader { beginStep(event) }
     case .stop, .crash, .serverNamed, .roleChanged, .voteDecided, .leaderObserved, .messageDropped,
       .messageDuplicated, .logTruncated, .persisted, .snapshotInstalled, .configurationInUse, .clientReturned,
       .leaseHeld, .troubleReported, .observed:
@@ -121,16 +115,16 @@ struct TraceSurvey {
     }
   }
 
-  /// Notes if a server begins another step while it has a committed entry that it has not applied.
-  private mutating func noteWaiting(_ shown: Observation) {
+  /// Ends the server's previous step, and notes if it left a committed entry unapplied.
+  private mutating func beginStep(_ event: TraceEvent) {
+    committed[event.server] = nil
+    covered[event.server] = nil
+    let shown = event.observation
     guard let commit = shown.commitIndex.value, let applied = shown.lastApplied.value,
       let last = shown.lastLogIndex.value
     else { return }
     if applied < min(commit, last) { waits = true }
   }
-
-  /// Whether a server was seen to leave committed entries unapplied.
-  private(set) var waits = false
 
   private mutating func considerWinning(_ event: TraceEvent) {
     switch event.kind {
