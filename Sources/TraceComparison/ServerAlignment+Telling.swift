@@ -41,7 +41,7 @@ extension ServerAlignment {
       a.isKnown && b.isKnown && a != b
     }
     // All server fields are translated alike, so this bit also serves for the leader.
-    let bit: UInt64 = 1 << UInt64(ComparedField.votedFor.rawValue)
+    let bit = ComparedField.votedFor.bit
     func servers(_ side: ComparedSide, _ server: Observed<ServerID?>) -> Observed<UInt64> {
       server.map { agreement.translations[side].translated($0.word, bit) }
     }
@@ -124,8 +124,7 @@ extension ServerAlignment {
     let history = histories[side]
     let record = history.record(number)
     let fields = record.mask.intersection(agreement.fields).fields.map { field in
-      let bit: UInt64 = 1 << UInt64(field.rawValue)
-      return agreement.translations[side].translated(history.words[record.place(of: bit)], bit)
+      agreement.translations[side].translated(history.words[record.place(of: field.bit)], field.bit)
     }
     let end = record.entries + record.entryCount * EventRecord.entryLength
     return [UInt64(record.shape), record.mask.bits] + fields + history.words[record.entries..<end]

@@ -45,7 +45,7 @@ struct ServerAlignment {
       result.lastEqual = Sides(
         a: histories.a.position(a[start - 1]), b: histories.b.position(b[start - 1]))
     }
-    guard start < max(a.count, b.count), !isUnknownBehind(start) else { return }
+    guard start < max(a.count, b.count), !isCut(at: start) else { return }
     tellDivergence(at: start)
     tellStretches(from: start)
   }
@@ -59,7 +59,7 @@ struct ServerAlignment {
   }
 
   /// Whether a side reached the memory limit here, so that it may have continued like the other.
-  private func isUnknownBehind(_ place: Int) -> Bool {
+  private func isCut(at place: Int) -> Bool {
     ComparedSide.allCases.contains { place == events[$0].count && result.isCut[$0] }
   }
 

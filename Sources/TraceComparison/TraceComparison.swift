@@ -86,7 +86,7 @@ public struct TraceComparison {
     let diverging = report.divergences
     for side in ComparedSide.allCases {
       let places = diverging.map { servers[$0].place(side) }
-      let caused = DivergenceOrder(places, translations[side]).caused
+      let caused = DivergenceOrder(places: places, translation: translations[side]).caused
       for (number, isCaused) in zip(diverging, caused) where isCaused {
         report.servers[number].divergence?.isCaused = true
       }

@@ -14,13 +14,8 @@ struct DivergenceOrder {
     let event: Int
   }
 
-  private let places: [Place]
-  private let translation: SideTranslation
-
-  init(_ places: [Place], _ translation: SideTranslation) {
-    self.places = places
-    self.translation = translation
-  }
+  let places: [Place]
+  let translation: SideTranslation
 
   /// For each place, whether the divergence of another one is known to precede it.
   var caused: [Bool] {

@@ -23,10 +23,9 @@ struct EventAgreement {
 
   /// The values of a field that both events show.
   func values(of field: ComparedField, _ a: Int, _ b: Int) -> Sides<UInt64> {
-    let bit: UInt64 = 1 << UInt64(field.rawValue)
-    return Sides(
-      a: histories.a.words[histories.a.record(a).place(of: bit)],
-      b: histories.b.words[histories.b.record(b).place(of: bit)])
+    Sides(
+      a: histories.a.words[histories.a.record(a).place(of: field.bit)],
+      b: histories.b.words[histories.b.record(b).place(of: field.bit)])
   }
 
   @inline(__always)
@@ -85,7 +84,6 @@ struct EventAgreement {
 
   /// Whether the event lists as many entries as its `count` field states.
   private func isWhole(_ record: EventRecord, _ history: ServerHistory) -> Bool {
-    let bit: UInt64 = 1 << UInt64(ComparedField.count.rawValue)
-    return record.mask.bits & bit != 0 && history.words[record.place(of: bit)] == UInt64(record.entryCount)
+    record.value(of: .count, in: history.words) == UInt64(record.entryCount)
   }
 }

@@ -35,6 +35,9 @@ public enum ComparedField: UInt8, CaseIterable, Sendable {
     }
   }
 
+  /// The field's bit in a `FieldSet`.
+  var bit: UInt64 { 1 << UInt64(rawValue) }
+
   /// The fields of that name; empty where there is none.
   public static func named(_ name: String) -> [ComparedField] {
     allCases.filter { $0.name == name && !FieldSet.never.contains($0) }
@@ -51,8 +54,8 @@ public struct FieldSet: Hashable, Sendable, BitwiseCopyable, ExpressibleByArrayL
 
   init(bits: UInt64) { self.bits = bits }
 
-  public mutating func insert(_ field: ComparedField) { bits |= 1 << UInt64(field.rawValue) }
-  public func contains(_ field: ComparedField) -> Bool { bits & 1 << UInt64(field.rawValue) != 0 }
+  public mutating func insert(_ field: ComparedField) { bits |= field.bit }
+  public func contains(_ field: ComparedField) -> Bool { bits & field.bit != 0 }
   func union(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits | other.bits) }
   func intersection(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits & other.bits) }
   func subtracting(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits & ~other.bits) }

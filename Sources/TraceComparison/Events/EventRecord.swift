@@ -24,6 +24,11 @@ struct EventRecord {
   /// The position of a known field's value.
   @inline(__always)
   func place(of bit: UInt64) -> Int { values + (mask.bits & (bit - 1)).nonzeroBitCount }
+
+  /// A field's value among the history's `words`; nil if the event does not show it.
+  func value(of field: ComparedField, in words: [UInt64]) -> UInt64? {
+    mask.contains(field) ? words[place(of: field.bit)] : nil
+  }
 }
 
 /// Collects the known fields of an event.
@@ -55,13 +60,11 @@ struct FieldGiver: FieldCoder {
   let words: [UInt64]
 
   func code<Value: WordCodable>(_ value: inout Observed<Value>, _ field: ComparedField) {
-    let bit: UInt64 = 1 << UInt64(field.rawValue)
-    value = record.mask.bits & bit == 0 ? .unknown : .known(Value(word: words[record.place(of: bit)]))
+    value = Observed(record.value(of: field, in: words).map { Value(word: $0) })
   }
 
   func code<Value: WordCodable>(_ value: inout Value, _ field: ComparedField) {
-    let bit: UInt64 = 1 << UInt64(field.rawValue)
-    if record.mask.bits & bit != 0 { value = Value(word: words[record.place(of: bit)]) }
+    if let word = record.value(of: field, in: words) { value = Value(word: word) }
   }
 
   func code(_ entries: inout [LogEntry]) {

@@ -33,10 +33,8 @@ struct ServerHistory {
 
   /// Merges the histories of a server that had two names, in line order.
   func joined(with other: ServerHistory) -> ServerHistory {
-    let all = (events + other.events).enumerated().sorted {
-      ($0.element.position, $0.offset) < ($1.element.position, $1.offset)
-    }
-    return joined(all.map(\.element), as: server, isCut: isCut || other.isCut)
+    let all = (events + other.events).sorted { $0.position < $1.position }
+    return joined(all, as: server, isCut: isCut || other.isCut)
   }
 
   private var events: [TraceEvent] { (0..<count).map(declaringEvent) }
@@ -104,10 +102,8 @@ struct ServerHistory {
   }
 
   func position(_ number: Int) -> SourcePosition {
-    let record = record(number)
     let place = words[starts[number] + 2]
-    let bit: UInt64 = 1 << UInt64(ComparedField.state.rawValue)
-    let state = record.mask.bits & bit != 0 ? UInt32(words[record.place(of: bit)]) : 0
+    let state = UInt32(record(number).value(of: .state, in: words) ?? 0)
     return SourcePosition(
       file: FileID(UInt32(place >> 32)), line: UInt32(truncatingIfNeeded: place), state: state)
   }

@@ -57,25 +57,16 @@ extension NameID: WordCodable {
   init(word: UInt64) { self.init(UInt32(word)) }
 }
 
-extension Role: WordCodable {
+/// An enum is its raw value; every word that is decoded was encoded from one of its cases.
+extension WordCodable where Self: RawRepresentable<UInt8> {
   var word: UInt64 { UInt64(rawValue) }
-  init(word: UInt64) { self = Role(rawValue: UInt8(word)) ?? .follower }
+  init(word: UInt64) { self = Self(rawValue: UInt8(word))! }
 }
 
-extension ClientOperation.Action: WordCodable {
-  var word: UInt64 { UInt64(rawValue) }
-  init(word: UInt64) { self = Self(rawValue: UInt8(word)) ?? .read }
-}
-
-extension ClientOperation.Outcome: WordCodable {
-  var word: UInt64 { UInt64(rawValue) }
-  init(word: UInt64) { self = Self(rawValue: UInt8(word)) ?? .indefinite }
-}
-
-extension TroubleReport.Trouble: WordCodable {
-  var word: UInt64 { UInt64(rawValue) }
-  init(word: UInt64) { self = Self(rawValue: UInt8(word)) ?? .panic }
-}
+extension Role: WordCodable {}
+extension ClientOperation.Action: WordCodable {}
+extension ClientOperation.Outcome: WordCodable {}
+extension TroubleReport.Trouble: WordCodable {}
 
 extension WallTime: WordCodable {
   var word: UInt64 { UInt64(bitPattern: nanoseconds) }

@@ -15,23 +15,15 @@ public enum ComparedValue: Hashable, Sendable {
 extension ComparedValue {
   /// The value that a word stands for in this field.
   init(_ word: UInt64, of field: ComparedField) {
-    let set: FieldSet = [field]
-    if !set.intersection(.servers).fields.isEmpty {
-      self = .server(ServerID?(word: word))
-    } else if !set.intersection(.configurations).fields.isEmpty {
-      self = .configuration(ConfigurationID(word: word))
-    } else if !set.intersection(.names).fields.isEmpty {
-      self = .name(NameID(word: word))
-    } else if !set.intersection([.stateHash, .content, .context, .payload, .value]).fields.isEmpty {
-      self = .hash(PayloadHash(word))
-    } else if !set.intersection([.role, .newRole]).fields.isEmpty {
-      self = .role(Role(word: word))
-    } else if !set.intersection([.isLeadershipTransfer, .voteGranted, .success, .isDone, .termAndVote]).fields
-      .isEmpty
-    {
-      self = .flag(Bool(word: word))
-    } else {
-      self = .number(word)
-    }
+    self =
+      switch field {
+      case _ where FieldSet.servers.contains(field): .server(ServerID?(word: word))
+      case _ where FieldSet.configurations.contains(field): .configuration(ConfigurationID(word: word))
+      case _ where FieldSet.names.contains(field): .name(NameID(word: word))
+      case .stateHash, .content, .context, .payload, .value: .hash(PayloadHash(word))
+      case .role, .newRole: .role(Role(word: word))
+      case .isLeadershipTransfer, .voteGranted, .success, .isDone, .termAndVote: .flag(Bool(word: word))
+      default: .number(word)
+      }
   }
 }
