@@ -82,7 +82,7 @@ package final class CauseTable: Sendable {
   package func match(_ error: some Sequence<UInt8>, isWarning: Bool = true, among rows: [Int]? = nil)
     -> Match?
   {
-    let text = ErrorPhrase.lowercased(error)
+    let text = error.map(\.lowercased)
     func range(of phrases: [ErrorPhrase]) -> Range<Int>? {
       for phrase in phrases { if let range = phrase.range(in: text) { return range } }
       return nil

@@ -11,35 +11,17 @@ struct ErrorPhrase: Sendable {
   let keyword: [UInt8]
 
   init(_ text: String) {
-    parts = text.utf8.split(separator: UInt8(ascii: "*")).map(Self.lowercased)
+    parts = text.utf8.split(separator: UInt8(ascii: "*")).map { $0.map(\.lowercased) }
     keyword = parts.max { $0.count < $1.count } ?? []
-  }
-
-  static func lowercased(_ text: some Sequence<UInt8>) -> [UInt8] {
-    text.map { $0 &- UInt8(ascii: "A") < 26 ? $0 | 0x20 : $0 }
   }
 
   /// The offsets from the first part to the last one in a lowercase text; nil if it does not have them in order.
   func range(in text: [UInt8]) -> Range<Int>? {
     var (start, end): (Int?, Int) = (nil, 0)
     for part in parts {
-      guard let offset = Self.offset(of: part, in: text, from: end) else { return nil }
+      guard let offset = text.span.offset(ofPhrase: part, from: end) else { return nil }
       (start, end) = (start ?? offset, offset + part.count)
     }
     return start.map { $0..<end }
-  }
-
-  private static func offset(of part: [UInt8], in text: [UInt8], from start: Int) -> Int? {
-    text.withUnsafeBytes { bytes in
-      var position = start
-      while let step = Platform.firstOffset(
-        of: part[0], in: UnsafeRawBufferPointer(rebasing: bytes[position...]))
-      {
-        position += step
-        if Platform.bytes(text.span.extracting(position...), beginWith: part.span) { return position }
-        position += 1
-      }
-      return nil
-    }
   }
 }

@@ -16,8 +16,7 @@ extension TextLogReader: ErrorKeepingReader {
 
   /// The time of a line in nanoseconds, by the clock that the file's events use (see `hasCollectorTimes`).
   private func time(ofError bytes: Span<UInt8>) -> Int64? {
-    let isObject = bytes.count > 0 && bytes[0] == UInt8(ascii: "{")
-    let start = isObject ? 0 : LineEnvelope.contents(of: bytes)?.lowerBound ?? 0
+    let start = bytes.byte(0).is("{") ? 0 : LineEnvelope.contents(of: bytes)?.lowerBound ?? 0
     let own = ErrorLog.timestamp(of: bytes.extracting(start...))
     if hasCollectorTimes == true || own == nil && hasCollectorTimes == nil {
       let outer =

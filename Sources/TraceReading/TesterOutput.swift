@@ -88,16 +88,8 @@ package struct TesterOutput: Hashable, Sendable {
   private static func mayBeOfTester(_ bytes: Span<UInt8>) -> Bool {
     // Every line of the tester begins with one of these bytes, unless it has "apply error" near its start.
     if " \t=-TFWwpf".utf8.contains(bytes[0]) { return true }
-    let phrase = "apply error".utf8
-    for i in 0..<min(max(bytes.count - phrase.count, 0), 60) where bytes[i] == UInt8(ascii: "a") {
-      var j = i
-      for byte in phrase {
-        guard bytes[j] == byte else { break }
-        j += 1
-      }
-      if j - i == phrase.count { return true }
-    }
-    return false
+    let starts = 0..<min(max(bytes.count - "apply error".utf8.count, 0), 60)
+    return starts.contains { bytes.matches("apply error", at: $0) }
   }
 
   private mutating func considerBeginning(_ text: Substring) -> LineKind? {

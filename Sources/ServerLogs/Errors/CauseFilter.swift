@@ -29,7 +29,7 @@ final class CauseFilter: Sendable {
   }
 
   func match(_ message: [UInt8], level: LogLevel) -> CauseTable.Match? {
-    let lowercase = message.map { $0.isLetter ? $0 | 0x20 : $0 }
+    let lowercase = message.map(\.lowercased)
     var rows: Set<Int> = []
     allWords.search(lowercase.span) { number in
       rows.insert(keywords[number].row)

@@ -102,7 +102,7 @@ struct ErrorLog {
     let text = bytes.extracting(first: ErrorMessage.lengthMaximum).extracting(
       droppingFirst: candidate.headerEnd)
     // A logger that sorts its keys may write the error before the level.
-    let isObject = bytes.count > 0 && bytes[0] == UInt8(ascii: "{")
+    let isObject = bytes.byte(0).is("{")
     var key = Key(
       words: recent.fingerprint(
         of: isObject ? bytes.extracting(first: ErrorMessage.lengthMaximum) : text),
@@ -179,7 +179,7 @@ struct ErrorLog {
   /// The timestamp of a line of any logger.
   static func timestamp(of line: Span<UInt8>) -> Timestamp? {
     // The message of a JSON object may come first and mention another time.
-    if line.count > 0, line[0] == UInt8(ascii: "{"),
+    if line.byte(0).is("{"),
       let key = Platform.firstOffset(of: "\"ts\":", in: line) ?? Platform.firstOffset(
         of: "imestamp\":", in: line)
         ?? Platform.firstOffset(of: "\"time\":", in: line)

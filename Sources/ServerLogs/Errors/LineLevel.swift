@@ -35,15 +35,9 @@ struct LineLevel {
     // Some loggers sort the keys of a JSON object, so that a long error precedes the level.
     guard line.count > limit, line[line.count - 1] == UInt8(ascii: "}"),
       let key = Platform.firstOffset(of: "evel\":\"", in: line),
-      let level = Self.level(named: key + 7..<Self.endOfLetters(line, from: key + 7), in: line)
+      let level = Self.level(named: key + 7..<line.skipping(from: key + 7, while: \.isLetter), in: line)
     else { return nil }
     (self.level, end) = (level, key + 7)
-  }
-
-  private static func endOfLetters(_ line: Span<UInt8>, from start: Int) -> Int {
-    var end = start
-    while end < line.count, line[end].isLetter { end += 1 }
-    return end
   }
 
   private static func byte(_ line: Span<UInt8>, _ offset: Int) -> Unicode.Scalar {

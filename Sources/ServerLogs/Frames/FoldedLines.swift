@@ -44,8 +44,6 @@ struct FoldedLines {
   }
 
   private static func indentation(of line: Span<UInt8>) -> Int {
-    var count = 0
-    while count < line.count, line[count] <= UInt8(ascii: " ") { count += 1 }
-    return count
+    line.skipping(from: 0) { $0 <= UInt8(ascii: " ") }
   }
 }

@@ -65,9 +65,7 @@ struct FrameField {
     /// Parses `"key": value` and returns its end.
     private mutating func member(at start: Int, parents: [String]) -> Int? {
       let keyEnd = endOfKey(from: start + 1)
-      guard keyEnd > start + 1, byte(at: keyEnd) == UInt8(ascii: "\""),
-        byte(at: keyEnd + 1) == UInt8(ascii: ":")
-      else { return nil }
+      guard keyEnd > start + 1, line.span.matches("\":", at: keyEnd) else { return nil }
       let key = String(decoding: line[start + 1..<keyEnd], as: UTF8.self)
       let valueStart = byte(at: keyEnd + 2) == UInt8(ascii: " ") ? keyEnd + 3 : keyEnd + 2
       guard let (value, end) = value(at: valueStart, before: ",} ") else { return line.count }
@@ -82,7 +80,7 @@ struct FrameField {
     /// Parses `key=value` and returns its end.
     private mutating func pair(at start: Int) -> Int? {
       let before = start == 0 ? UInt8(ascii: " ") : line[start - 1]
-      guard before.isBlank || before == UInt8(ascii: "[") || before == UInt8(ascii: "{") else { return nil }
+      guard before.isOne(of: " \t[{") else { return nil }
       let keyEnd = endOfKey(from: start)
       guard keyEnd > start, byte(at: keyEnd) == UInt8(ascii: "=") else { return nil }
       guard let (value, end) = value(at: keyEnd + 1, before: " \t]}") else { return line.count }
@@ -110,17 +108,9 @@ struct FrameField {
     }
 
     private func endOfKey(from start: Int) -> Int {
-      var end = start
-      while end < line.count, LineEnvelope.isPartOfWord(line[end]) || "_-.@".utf8.contains(line[end]) {
-        end += 1
-      }
-      return end
+      line.span.skipping(from: start) { LineEnvelope.isPartOfWord($0) || $0.isOne(of: "_-.@") }
     }
 
     private func byte(at offset: Int) -> UInt8 { offset < line.count ? line[offset] : 0 }
   }
-}
-
-extension UInt8 {
-  fileprivate var isBlank: Bool { self == UInt8(ascii: " ") || self == UInt8(ascii: "\t") }
 }

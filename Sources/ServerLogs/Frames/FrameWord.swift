@@ -52,7 +52,7 @@ struct FrameWord {
 
   private static func looksLikeFrame(_ word: ArraySlice<UInt8>) -> Bool {
     guard !word.contains(UInt8(ascii: "'")) else { return false }
-    guard word.allSatisfy({ ($0 | 0x20) &- UInt8(ascii: "a") < 26 }) else { return true }
+    guard word.allSatisfy(\.isLetter) else { return true }
     let text = String(decoding: word, as: UTF8.self).lowercased()
     return word.count == 1 && word[word.startIndex] < UInt8(ascii: "a") || levels.contains(text)
       || text.hasPrefix("raft") || text.hasSuffix("raft")

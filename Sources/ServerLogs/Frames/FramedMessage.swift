@@ -44,14 +44,15 @@ private struct FrameSearch {
   private let depth: Int
 
   init(_ line: [UInt8], _ library: LibraryMessages, outerFields: [FrameField], depth: Int) {
-    self.line = Array(line[..<LineEnvelope.end(of: line.span.extracting(0..<Self.endOfText(line)))])
+    self.line = Array(line[..<LineEnvelope.end(of: line.span.extracting(0..<Self.endOfText(line[...])))])
     self.library = library
     self.outerFields = outerFields
     self.depth = depth
     fields = FrameField.all(in: self.line)
   }
 
-  private static func endOfText(_ line: [UInt8]) -> Int {
+  /// The offset after the last byte that is neither a space nor a control character.
+  private static func endOfText(_ line: ArraySlice<UInt8>) -> Int {
     line.lastIndex { $0 > UInt8(ascii: " ") }.map { $0 + 1 } ?? 0
   }
 
@@ -165,7 +166,7 @@ private struct FrameSearch {
     var cuts: [Int] = []
     for field in fields.reversed().prefix(32) {
       let start = field.range.lowerBound
-      let opens = start > 0 && (line[start - 1] == UInt8(ascii: "{") || line[start - 1] == UInt8(ascii: "["))
+      let opens = start > 0 && line[start - 1].isOne(of: "{[")
       if !field.isJSON, library.keysInText.contains(field.key) { break }
       if opens || !field.isJSON { cuts.append(opens ? start - 1 : start) }
     }
@@ -175,8 +176,8 @@ private struct FrameSearch {
     {
       cuts.append(start)
     }
-    let beforeBlanks = cuts.filter { $0 > 0 && line[$0 - 1] <= UInt8(ascii: " ") }.map { cut in
-      line[..<cut].lastIndex { $0 > UInt8(ascii: " ") }.map { $0 + 1 } ?? 0
+    let beforeBlanks = cuts.filter { $0 > 0 && line[$0 - 1] <= UInt8(ascii: " ") }.map {
+      Self.endOfText(line[..<$0])
     }
     return Array(tabs[max(0, tabs.count - 8)...]) + [line.count] + beforeBlanks
   }

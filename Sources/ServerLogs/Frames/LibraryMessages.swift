@@ -21,8 +21,7 @@ final class LibraryMessages: Sendable {
       length = text.count
       isAboutRaft =
         RaftWords.occur(in: text.span)
-        || LibraryMessages.raftWords.contains { word in text.indices.contains { text.span.has(word, at: $0) }
-        }
+        || LibraryMessages.raftWords.contains { text.span.contains(phrase: $0) }
       capturesValue = templates.flatMap(\.holes).contains {
         ![.ignored, .message, .line, .pairs, .field(.event(.detail))].contains($0.target)
       }

@@ -26,13 +26,10 @@ extension LineEnvelope {
 
   /// The host in a trailing tab-separated column, as log viewers export it.
   static func column(behind line: Span<UInt8>) -> LineSource? {
-    var start = line.count
-    while start > 0, line.count - start < 64,
-      isPartOfWord(line[start - 1]) || line[start - 1] == UInt8(ascii: "-")
-    {
-      start -= 1
-    }
-    guard start > 0, start < line.count, line[start - 1] == UInt8(ascii: "\t") else { return nil }
+    let tail = line.extracting(last: 64)
+    let length = tail.count - tail.skippingBack(from: tail.count) { isPartOfWord($0) || $0.is("-") }
+    let start = line.count - length
+    guard length > 0, line.byte(start - 1).is("\t") else { return nil }
     let name = line.extracting(start..<line.count)
     return isName(name) && isHost(name) ? LineSource(name: name.copied, kind: .word) : nil
   }
@@ -55,9 +52,7 @@ extension LineEnvelope {
       digits = i + 1..<end - 3
     }
     let program = wordBefore(i, line)
-    var start = program.lowerBound
-    while start > 0, line[start - 1] == UInt8(ascii: " ") { start -= 1 }
-    let host = wordBefore(start, line)
+    let host = wordBefore(line.skippingBack(from: program.lowerBound) { $0.is(" ") }, line)
     let isNamed = !host.isEmpty && isName(line.extracting(host))
     guard isNamed || !digits.isEmpty else { return nil }
     return LineSource(
@@ -66,9 +61,7 @@ extension LineEnvelope {
   }
 
   private static func wordBefore(_ end: Int, _ line: Span<UInt8>) -> Range<Int> {
-    var start = end
-    while start > 0, line[start - 1] != UInt8(ascii: " ") { start -= 1 }
-    return start..<end
+    line.skippingBack(from: end) { !$0.is(" ") }..<end
   }
 
   /// The offset after any leading timestamps, which a tool that merges logs may add to each line.
@@ -85,17 +78,8 @@ extension LineEnvelope {
 
   /// Whether a word is a date or a time of day: digits with separators, `T` and `Z`.
   private static func isTime(_ word: Span<UInt8>) -> Bool {
-    guard word.count > 4, word[0].isDigit else { return false }
-    var hasMark = false
-    for i in word.indices {
-      switch word[i] {
-      case UInt8(ascii: ":"), UInt8(ascii: "-"), UInt8(ascii: "/"): hasMark = true
-      case UInt8(ascii: "."), UInt8(ascii: ","), UInt8(ascii: "+"), UInt8(ascii: "T"), UInt8(ascii: "Z"):
-        break
-      default: if !word[i].isDigit { return false }
-      }
-    }
-    return hasMark
+    word.count > 4 && word[0].isDigit && word.indices.contains { word[$0].isOne(of: ":-/") }
+      && word.indices.allSatisfy { word[$0].isDigit || word[$0].isOne(of: ":-/.,+TZ") }
   }
 
   /// The name in `n1.log:` or `n1.log:12:`, as `grep` writes it.
@@ -120,8 +104,7 @@ extension LineEnvelope {
     var words: [UInt8] = []
     var start = 0
     while start < text.count {
-      var end = start
-      while end < text.count, text[end] != UInt8(ascii: " "), text[end] != UInt8(ascii: "\t") { end += 1 }
+      let end = text.skipping(from: start) { !$0.is(" ") && !$0.is("\t") }
       if let word = name(in: text.extracting(start..<end)) {
         if !words.isEmpty { words.append(UInt8(ascii: " ")) }
         words += word
@@ -165,9 +148,7 @@ extension LineEnvelope {
 
   /// Whether the text is only part of a colour code, such as `48;5;93m`.
   private static func isColour(_ text: Span<UInt8>) -> Bool {
-    text.indices.allSatisfy { i in
-      text[i].isDigit || [0x1b, UInt8(ascii: "["), UInt8(ascii: ";"), UInt8(ascii: "m")].contains(text[i])
-    }
+    text.indices.allSatisfy { text[$0].isDigit || text[$0].isOne(of: "\u{1b}[;m") }
   }
 
   /// Whether the text has a letter or a dot, and no colon.

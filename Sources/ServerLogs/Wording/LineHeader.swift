@@ -122,8 +122,7 @@ struct LineHeader {
         start = line[start] == .escape ? line.endOfColour(from: start) : start + 1
         continue
       }
-      var end = start
-      while end < line.count, line[end].isWordByte { end += 1 }
+      let end = line.span.skipping(from: start, while: \.isWordByte)
       let word = line[start..<end]
       let isCapital = word.count == 1 && Self.capitals.contains(line[start]) && isMarked(start, end)
       if isCapital || Self.levels.contains(String(decoding: word, as: UTF8.self).lowercased()) {
@@ -188,12 +187,10 @@ struct LineHeader {
 
   /// Consumes a process name and ID after the level: `kv [4711]: `.
   private mutating func coverProcess() {
-    var start = position
-    while start < line.count, line[start].isWordByte && !line[start].isDigit { start += 1 }
-    if start > position, start < line.count, line[start] == UInt8(ascii: " ") { start += 1 }
-    guard start < line.count, line[start] == UInt8(ascii: "[") else { return }
-    var end = start + 1
-    while end < line.count, line[end].isDigit { end += 1 }
+    var start = line.span.skipping(from: position) { $0.isWordByte && !$0.isDigit }
+    if start > position, line.span.byte(start).is(" ") { start += 1 }
+    guard line.span.byte(start).is("[") else { return }
+    let end = line.span.endOfDigits(from: start + 1)
     guard end - start > 3, end + 1 < line.count, line[end] == UInt8(ascii: "]") else { return }
     cover(upTo: end + 1)
     coverMarks()

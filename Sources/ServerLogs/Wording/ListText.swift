@@ -21,11 +21,9 @@ enum ListText {
   private static func isList(_ text: [UInt8], _ start: Int) -> Bool {
     guard start + 1 < text.count else { return false }
     if "]{([&".utf8.contains(text[start + 1]) { return true }
-    var end = start
-    while end > 0, " =:".utf8.contains(text[end - 1]) { end -= 1 }
+    let end = text.span.skippingBack(from: start) { $0.isOne(of: " =:") }
     guard marks.contains(String(decoding: text[end..<start], as: UTF8.self)) else { return false }
-    var first = end
-    while first > 0, text[first - 1].isLetter { first -= 1 }
+    let first = text.span.skippingBack(from: end, while: \.isLetter)
     let word = String(decoding: text[first..<end], as: UTF8.self).lowercased()
     return labels.contains { word.hasSuffix($0) }
   }

@@ -131,11 +131,8 @@ extension UInt8 {
 extension [UInt8] {
   /// The end of a colour code such as `ESC[32m`.
   func endOfColour(from start: Int) -> Int {
-    var end = start + 1
-    guard end < count, self[end] == UInt8(ascii: "[") else { return end }
-    end += 1
-    while end < count, !self[end].isLetter { end += 1 }
-    return Swift.min(end + 1, count)
+    guard span.byte(start + 1).is("[") else { return start + 1 }
+    return Swift.min(span.skipping(from: start + 2) { !$0.isLetter } + 1, count)
   }
 
   /// Whether a word without digits is a bracketed name or state near the start of the line: `(f)`, `[alpha]`.
@@ -154,10 +151,7 @@ extension [UInt8] {
   /// Whether the text ends with a Raft group label and a quote or `=`: `queue '`, `region_id=`.
   fileprivate var endsWithGroupLabel: Bool {
     guard let last = lastIndex(where: \.isWordByte), last + 1 < count, count - last <= 3 else { return false }
-    let mark = self[count - 1]
-    guard mark == UInt8(ascii: "'") || mark == UInt8(ascii: "\"") || mark == UInt8(ascii: "=") else {
-      return false
-    }
+    guard self[count - 1].isOne(of: "'\"=") else { return false }
     let start = self[...last].lastIndex { !$0.isWordByte }.map { $0 + 1 } ?? 0
     return ValueMeaning(after: Phrase(text: String(decoding: self[start...last], as: UTF8.self))) == .group
   }

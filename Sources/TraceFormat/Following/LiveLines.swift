@@ -60,19 +60,7 @@ struct LiveLines {
     }
     let lines = partial + bytes[...last]
     partial = Array(bytes[(last + 1)...])
-    count += Self.lineCount(of: lines)
+    count += lines.span.newlineCount
     return .lines(lines)
-  }
-
-  private static func lineCount(of bytes: [UInt8]) -> Int {
-    bytes.withUnsafeBytes { bytes in
-      var (start, count) = (0, 0)
-      while let found = Platform.firstOffset(
-        of: newline, in: UnsafeRawBufferPointer(rebasing: bytes[start...]))
-      {
-        (start, count) = (start + found + 1, count + 1)
-      }
-      return count
-    }
   }
 }

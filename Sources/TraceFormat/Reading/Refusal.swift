@@ -96,8 +96,6 @@ extension ArraySlice<UInt8> {
 
   /// Whether a line has the word "term".
   fileprivate var hasTerm: Bool {
-    split { ($0 | 0x20) &- UInt8(ascii: "a") >= 26 }.contains {
-      $0.lazy.map { $0 | 0x20 }.elementsEqual("term".utf8)
-    }
+    split { !$0.isLetter }.contains { $0.lazy.map(\.lowercased).elementsEqual("term".utf8) }
   }
 }

@@ -10,7 +10,7 @@ struct ShiVizHeader {
 
   /// Whether a line is meant to be an expression; only those contain named groups.
   static func isExpression(_ line: Span<UInt8>) -> Bool {
-    contains("(?<", line) || contains("(?P<", line)
+    ["(?<", "(?P<"].contains { line.contains(phrase: Array($0.utf8)) }
   }
 
   /// - Throws: an error with a column, but without file and line.
@@ -45,15 +45,5 @@ struct ShiVizHeader {
       return header
     }
     return nil
-  }
-
-  private static func contains(_ word: StaticString, _ line: Span<UInt8>) -> Bool {
-    let length = word.utf8CodeUnitCount
-    guard line.count >= length else { return false }
-    for start in 0...(line.count - length)
-    where (0..<length).allSatisfy({ word.utf8Start[$0] == line[start + $0] }) {
-      return true
-    }
-    return false
   }
 }

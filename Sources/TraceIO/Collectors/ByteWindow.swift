@@ -38,15 +38,7 @@ struct ByteWindow {
   }
 
   /// The line of an unread byte.
-  func line(at offset: Int) -> Int {
-    withBytes { bytes in
-      var (number, position) = (line, 0)
-      while let newline = bytes.offset(of: "\n", from: position, limit: offset - position) {
-        (number, position) = (number + 1, newline + 1)
-      }
-      return number
-    }
-  }
+  func line(at offset: Int) -> Int { line + withBytes { $0.extracting(first: offset).newlineCount } }
 
   mutating func advance(by length: Int) {
     line = line(at: length)

@@ -36,27 +36,9 @@ package struct UnreadElectionLines: Hashable, Sendable {
 
   /// Counts an unread text of any format if it is about an election.
   package mutating func consider(_ text: Span<UInt8>, _ cause: Cause, line: Int) {
-    let lowercase = text.copied.map { $0.isLetter ? $0 | 0x20 : $0 }
+    let lowercase = text.copied.map(\.lowercased)
     if LoggedPhrases.ofElections.contains(where: { lowercase.span.contains(phrase: $0) }) {
       add(cause, line: line)
     }
-  }
-}
-
-extension Span<UInt8> {
-  /// Whether the bytes of a phrase, which must not be empty, occur in the span.
-  package func contains(phrase: [UInt8]) -> Bool {
-    var start = 0
-    while start + phrase.count <= count, let found = offset(ofByte: phrase[0], from: start) {
-      if found + phrase.count <= count, phrase.indices.allSatisfy({ self[found + $0] == phrase[$0] }) {
-        return true
-      }
-      start = found + 1
-    }
-    return false
-  }
-
-  private func offset(ofByte byte: UInt8, from start: Int) -> Int? {
-    extracting(start..<count).withUnsafeBytes { Platform.firstOffset(of: byte, in: $0) }.map { start + $0 }
   }
 }

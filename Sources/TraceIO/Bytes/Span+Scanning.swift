@@ -1,9 +1,9 @@
-/// Small searches that the parsers of wrappers share.
+/// Small searches that all readers of text share.
 extension Span<UInt8> {
   /// The byte at an offset, or 0 outside the span.
-  func byte(_ offset: Int) -> UInt8 { offset >= 0 && offset < count ? self[offset] : 0 }
+  @inlinable package func byte(_ offset: Int) -> UInt8 { offset >= 0 && offset < count ? self[offset] : 0 }
 
-  func matches(_ text: StaticString, at start: Int = 0) -> Bool {
+  @inlinable package func matches(_ text: StaticString, at start: Int = 0) -> Bool {
     guard start >= 0, start + text.utf8CodeUnitCount <= count else { return false }
     for i in 0..<text.utf8CodeUnitCount where self[start + i] != text.utf8Start[i] { return false }
     return true
@@ -17,23 +17,40 @@ extension Span<UInt8> {
   }
 
   /// The offset of the first occurrence of a character among the next `limit` bytes.
-  func offset(of character: Unicode.Scalar, from start: Int = 0, limit: Int = .max) -> Int? {
+  package func offset(of character: Unicode.Scalar, from start: Int = 0, limit: Int = .max) -> Int? {
     guard start < count else { return nil }
     let rest = extracting(start..<count).extracting(first: limit)
-    return rest.withUnsafeBytes { Platform.firstOffset(of: UInt8(ascii: character), in: $0) }.map {
-      start + $0
+    let byte = UInt8(truncatingIfNeeded: character.value)
+    return rest.withUnsafeBytes { Platform.firstOffset(of: byte, in: $0) }.map { start + $0 }
+  }
+
+  /// The offset of the first occurrence of a phrase, which must not be empty.
+  package func offset(ofPhrase phrase: [UInt8], from start: Int = 0) -> Int? {
+    var position = start
+    while let found = offset(of: Unicode.Scalar(phrase[0]), from: position) {
+      if Platform.bytes(extracting(found...), beginWith: phrase.span) { return found }
+      position = found + 1
     }
+    return nil
+  }
+
+  package func contains(phrase: [UInt8]) -> Bool { offset(ofPhrase: phrase) != nil }
+
+  package var newlineCount: Int {
+    var (lines, position) = (0, 0)
+    while let newline = offset(of: "\n", from: position) { (lines, position) = (lines + 1, newline + 1) }
+    return lines
   }
 
   /// The offset of the first byte from `start` on that fails a test.
-  func skipping(from start: Int, while test: (UInt8) -> Bool) -> Int {
+  @inlinable package func skipping(from start: Int, while test: (UInt8) -> Bool) -> Int {
     var end = start
     while end < count, test(self[end]) { end += 1 }
     return end
   }
 
   /// The offset after the last byte before `end` that fails a test.
-  func skippingBack(from end: Int, while test: (UInt8) -> Bool) -> Int {
+  @inlinable package func skippingBack(from end: Int, while test: (UInt8) -> Bool) -> Int {
     var start = end
     while start > 0, test(self[start - 1]) { start -= 1 }
     return start
@@ -54,5 +71,7 @@ extension Span<UInt8> {
 extension UInt8 {
   var isWhiteSpace: Bool { self == 0x20 || self == 0x0a || self == 0x0d || self == 0x09 }
 
-  func `is`(_ character: Unicode.Scalar) -> Bool { self == UInt8(truncatingIfNeeded: character.value) }
+  @inlinable package func `is`(_ character: Unicode.Scalar) -> Bool {
+    self == UInt8(truncatingIfNeeded: character.value)
+  }
 }
