@@ -80,7 +80,7 @@ final class ArchiveCursor {
     }
     let stored =
       entry.kind == .file
-      ? BufferedStream(EntryStream(level.reader, entry.expands ? expansion : nil), name: fullName(path))
+      ? BufferedStream(storedBytes(of: entry, in: level.reader), name: fullName(path))
       : BufferedStream(bytes: [], name: fullName(path))
     let content = Decompressed(stored, depth: level.depth, expansion: expansion)
     guard let container = content.archive else { return pending = Item(path: path, content: content.stream) }
@@ -99,24 +99,17 @@ final class ArchiveCursor {
   }
 
   private func failed(_ path: String, _ error: ReadingError) -> Item {
-    Item(path: path, content: FailingStream(error))
+    Item(path: path, content: ClosureStream(failingWith: error))
   }
 
   private func fullName(_ path: String) -> String { path.isEmpty ? name : "\(name)/\(path)" }
 
   /// The content of an entry, counted as expansion if the archive compresses it.
-  private final class EntryStream: ByteStream {
-    private let reader: ArchiveReader
-    private let expansion: Expansion?
-
-    init(_ reader: ArchiveReader, _ expansion: Expansion?) {
-      self.reader = reader
-      self.expansion = expansion
-    }
-
-    func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
+  private func storedBytes(of entry: ArchiveReader.Entry, in reader: ArchiveReader) -> any ByteStream {
+    guard entry.expands else { return reader }
+    return ClosureStream { [expansion] (output) throws(ReadingError) in
       let count = try reader.read(into: output)
-      try expansion?.add(UnsafeRawBufferPointer(rebasing: output[..<count]))
+      try expansion.add(UnsafeRawBufferPointer(rebasing: output[..<count]))
       return count
     }
   }

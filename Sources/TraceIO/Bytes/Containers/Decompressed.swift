@@ -20,7 +20,7 @@ struct Decompressed {
           archive = container
         }
       } catch {
-        stream = BufferedStream(FailingStream(error), name: stream.name)
+        stream = BufferedStream(ClosureStream(failingWith: error), name: stream.name)
       }
     }
     (self.stream, self.archive, self.depth) = (stream, archive, depth)

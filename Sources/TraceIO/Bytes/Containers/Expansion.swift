@@ -23,7 +23,13 @@ final class Expansion {
   var isSuspicious: Bool { expandedLength + zeroLength > limits.expansionRatio / 4 * storedLength }
 
   /// Wraps the stream of the stored bytes, so that they are counted.
-  func counting(_ stored: any ByteStream) -> any ByteStream { CountedStream(stored, self) }
+  func counting(_ stored: any ByteStream) -> any ByteStream {
+    ClosureStream { [self] (output) throws(ReadingError) in
+      let count = try stored.read(into: output)
+      storedLength += count
+      return count
+    }
+  }
 
   /// Counts decompressed bytes.
   ///
@@ -85,21 +91,5 @@ final class Expansion {
     throw exceed(
       found: "more than \(limits.nesting) nested archives and compressions",
       expected: "at most \(limits.nesting); unpack the outer ones first")
-  }
-
-  private final class CountedStream: ByteStream {
-    private let upstream: any ByteStream
-    private let expansion: Expansion
-
-    init(_ upstream: any ByteStream, _ expansion: Expansion) {
-      self.upstream = upstream
-      self.expansion = expansion
-    }
-
-    func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
-      let count = try upstream.read(into: output)
-      expansion.storedLength += count
-      return count
-    }
   }
 }

@@ -57,21 +57,13 @@ struct PackedBytes: Sendable {
     length = frames.first?.packed.count ?? 0
   }
 
-  func stream() -> any ByteStream { Reader(self) }
-
-  private final class Reader: ByteStream {
-    private var frames: ArraySlice<Frame>
-    private let failure: ReadingError?
-    private var current = BufferedStream(bytes: [], name: "")
-
-    init(_ bytes: PackedBytes) {
-      frames = bytes.frames[...]
-      failure = bytes.failure
-    }
-
-    func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
+  /// The plain bytes, which are decompressed one frame at a time.
+  func stream() -> any ByteStream {
+    var unread = frames[...]
+    var current = BufferedStream(bytes: [], name: "")
+    return ClosureStream { [failure] (output) throws(ReadingError) in
       if current.unreadCount == 0 {
-        guard let frame = frames.popFirst() else {
+        guard let frame = unread.popFirst() else {
           if let failure { throw failure }
           return 0
         }

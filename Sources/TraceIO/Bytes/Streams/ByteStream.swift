@@ -14,11 +14,14 @@ extension ByteStream {
   }
 }
 
-/// A stream that has no bytes, only an error.
-final class FailingStream: ByteStream {
-  private let error: ReadingError
+/// A stream whose reads are performed by a closure.
+final class ClosureStream: ByteStream {
+  private let body: (UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int
 
-  init(_ error: ReadingError) { self.error = error }
+  init(_ body: @escaping (UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int) { self.body = body }
 
-  func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int { throw error }
+  /// A stream that has no bytes, only an error.
+  convenience init(failingWith error: ReadingError) { self.init { (_) throws(ReadingError) in throw error } }
+
+  func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int { try body(output) }
 }
