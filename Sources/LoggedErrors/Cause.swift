@@ -1,3 +1,5 @@
+import MappingSyntax
+
 /// One row of the table of causes: the words by which an error is recognized, what it means, and what to do about it.
 ///
 /// Documentation/Causes.md describes the keys of a row.
@@ -71,33 +73,61 @@ package final class Cause: Sendable {
   /// Whether the problem lasts until a line ends it, even if it is logged only once.
   package var isLatched: Bool { !endings.isEmpty }
 
-  /// The values of a row while it is read.
-  struct Row {
-    var name: String
-    var effect: Effect
-    var summary = ""
-    var says = ""
-    var action = ""
-    var measure: Measure?
-    var warnings: [String] = []
-    var needsWarning = false
-    var words: [ErrorPhrase] = []
-    var mirroredWords: [ErrorPhrase] = []
-    var exceptions: [ErrorPhrase] = []
-    var endings: [ErrorPhrase] = []
+  private static let keys = [
+    "name", "effect", "summary", "says", "action", "words", "mirrored", "unless", "ends", "level", "measures",
+    "warnings",
+  ]
+
+  private enum Level: String, CaseIterable {
+    case any
+    case warning
   }
 
-  init(_ row: Row) {
-    (name, effect, summary, says, action) = (row.name, row.effect, row.summary, row.says, row.action)
-    (measure, warnings, needsWarning) = (row.measure, row.warnings, row.needsWarning)
-    (words, mirroredWords, exceptions, endings) = (row.words, row.mirroredWords, row.exceptions, row.endings)
+  /// Reads a row; if `table` has a cause of the same name, the row adds to its words and replaces its texts.
+  init(_ node: MappingNode, extending table: CauseTable?) throws(MappingError) {
+    let fields = try node.fields(Self.keys)
+    guard let name = try fields["name"]?.text(), !name.isEmpty,
+      name.allSatisfy({ $0.isLetter || $0.isNumber })
+    else {
+      throw node.error(found: "a cause without a valid name", expected: "a name of letters and digits")
+    }
+    let base = table?[name]
+    guard let effect: Effect = try fields["effect"]?.choice() ?? base?.effect else {
+      throw node.error(found: "no effect for \(name)", expected: "an effect, or the name of a built-in cause")
+    }
+    (self.name, self.effect) = (name, effect)
+    summary = try fields["summary"]?.text() ?? base?.summary ?? ""
+    says = try fields["says"]?.sentence() ?? base?.says ?? ""
+    action = try fields["action"]?.sentence() ?? base?.action ?? ""
+    measure = try fields["measures"]?.choice() ?? base?.measure
+    let level: Level? = try fields["level"]?.choice()
+    needsWarning = level.map { $0 == .warning } ?? base?.needsWarning ?? false
+    var warnings = base?.warnings ?? []
+    for warning in try fields["warnings"]?.list() ?? [] { warnings.append(try warning.text()) }
+    self.warnings = warnings
+    words = try Self.phrases(fields["words"], after: base?.words)
+    mirroredWords = try Self.phrases(fields["mirrored"], after: base?.mirroredWords)
+    exceptions = try Self.phrases(fields["unless"], after: base?.exceptions)
+    endings = try Self.phrases(fields["ends"], after: base?.endings)
+    if isProblem, summary.isEmpty || says.isEmpty || action.isEmpty {
+      throw node.error(found: "an incomplete cause \(name)", expected: "the keys summary, says and action")
+    }
   }
 
-  var row: Row {
-    Row(
-      name: name, effect: effect, summary: summary, says: says, action: action, measure: measure,
-      warnings: warnings, needsWarning: needsWarning, words: words, mirroredWords: mirroredWords,
-      exceptions: exceptions, endings: endings)
+  private static func phrases(
+    _ node: MappingNode?, after inherited: [ErrorPhrase]?
+  ) throws(MappingError) -> [ErrorPhrase] {
+    var phrases = inherited ?? []
+    for item in try node?.list() ?? [] {
+      let text = try item.text()
+      let phrase = ErrorPhrase(text)
+      guard phrase.keyword.count >= ErrorPhrase.lengthMinimum else {
+        throw item.error(
+          found: "\"\(text)\"", expected: "at least \(ErrorPhrase.lengthMinimum) characters without a *")
+      }
+      phrases.append(phrase)
+    }
+    return phrases
   }
 
   /// Whether a report can name it; the other rows only mark lines as harmless or as signs of recovery.
@@ -131,4 +161,16 @@ extension Cause: Hashable {
   package static func == (a: Cause, b: Cause) -> Bool { a.name == b.name }
 
   package func hash(into hasher: inout Hasher) { hasher.combine(name) }
+}
+
+extension MappingNode {
+  /// A text of a cause, which may have only the known placeholders.
+  fileprivate func sentence() throws(MappingError) -> String {
+    let text = try textOfLine()
+    guard !Cause.fill(text, subject: "", reporter: "", address: nil).contains("{") else {
+      throw error(
+        found: "an unknown placeholder in \"\(text)\"", expected: Cause.placeholders.joined(separator: ", "))
+    }
+    return text
+  }
 }

@@ -43,7 +43,7 @@ package final class CauseTable: Sendable {
     var (added, inherited): ([Cause], [Cause]) = ([], base?.causes ?? [])
     var names: Set<String> = []
     for node in try rows.list() {
-      let cause = Cause(try Cause.Row(node, base: base))
+      let cause = try Cause(node, extending: base)
       guard names.insert(cause.name).inserted else {
         throw node.error(found: "a second cause named \(cause.name)", expected: "each name once")
       }

@@ -55,6 +55,17 @@ package struct MappingNode {
     }
   }
 
+  /// The case whose raw value is the text; `noun` introduces a wrong text in the error, as in `the event "x"`.
+  package func choice<Choice: RawRepresentable<String> & CaseIterable>(
+    _ noun: String? = nil
+  ) throws(MappingError) -> Choice {
+    let text = try text()
+    if let choice = Choice(rawValue: text) { return choice }
+    throw error(
+      found: (noun.map { "the \($0) " } ?? "") + "\"\(text)\"",
+      expected: "one of " + Choice.allCases.map(\.rawValue).joined(separator: ", "))
+  }
+
   /// The elements of a list; a single text is a list of one.
   package func list() throws(MappingError) -> [MappingNode] {
     switch node {

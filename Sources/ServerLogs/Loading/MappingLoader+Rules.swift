@@ -49,11 +49,7 @@ extension MappingLoader {
     guard let node else { return [(rule, Template.anything)] }
     var templates: [(MappingNode, Template)] = []
     for line in try node.list() {
-      let text = try line.textOfLine()
-      var parser = self.parser
-      let template = try line.locating { () throws(MappingFault) in try parser.template(text) }
-      self.parser = parser
-      templates.append((line, template))
+      templates.append((line, try template(line.textOfLine(), of: line, at: .rule)))
     }
     return templates
   }
@@ -82,11 +78,7 @@ extension MappingLoader {
   }
 
   private mutating func event(_ node: MappingNode, _ set: MappingNode?) throws(MappingError) -> EventRule {
-    let text = try node.text()
-    guard let event = EventName(rawValue: text) else {
-      let known = EventName.allCases.map(\.rawValue).joined(separator: ", ")
-      throw node.error(found: "the event \"\(text)\"", expected: "one of \(known)")
-    }
+    let event: EventName = try node.choice("event")
     var settings: [Setting] = []
     for (key, value) in try set?.pairs() ?? [] {
       let name = try key.text()
@@ -164,9 +156,7 @@ extension MappingLoader {
         if let number = UInt64(text) { .constant(number) } else {
           try sum(text, of: kind, for: "$\(name)", value)
         }
-      var parser = self.parser
       let number = try key.locating { () throws(MappingFault) in try parser.variable(name, kind: kind) }
-      self.parser = parser
       keeps.append((number, source))
     }
     return keeps
@@ -180,15 +170,27 @@ extension MappingLoader {
         found: "alwaysLogs in a rule without a Raft event", expected: "an event other than troubleReported")
     }
     var steps: [LoggedStep] = []
-    for name in try node.list() {
-      let text = try name.text()
-      guard let step = LoggedStep(rawValue: text) else {
-        let known = LoggedStep.allCases.map(\.rawValue).joined(separator: ", ")
-        throw name.error(found: "the step \"\(text)\"", expected: "one of \(known)")
-      }
-      steps.append(step)
-    }
+    for name in try node.list() { steps.append(try name.choice("step")) }
     return LoggedSteps(steps)
+  }
+
+  private func beginsCluster(_ node: MappingNode?, _ events: [EventRule]) throws(MappingError) -> Bool {
+    guard let node, try node.boolean() else { return false }
+    guard events.isEmpty else {
+      throw node.error(
+        found: "beginsCluster in a rule with an event",
+        expected: "a rule without an event, because beginsCluster applies to all servers")
+    }
+    return true
+  }
+
+  private func membership(_ node: MappingNode?) throws(MappingError) -> MembershipBlocks.Part? {
+    guard let node else { return nil }
+    let text = try node.text()
+    guard let part = MembershipBlocks.Part(rawValue: text) else {
+      throw node.error(found: "\"\(text)\" for membership", expected: "begins, continues or ends")
+    }
+    return part
   }
 
   private func needsLife(_ node: MappingNode?) throws(MappingError) -> Bool {

@@ -121,6 +121,13 @@ struct MappingLoader {
     }
   }
 
+  /// Parses the text of a node as a template, and records its variables.
+  mutating func template(
+    _ text: String, of node: MappingNode, at place: TemplateParser.Place
+  ) throws(MappingError) -> Template {
+    try node.locating { () throws(MappingFault) in try parser.template(text, at: place) }
+  }
+
   /// Reads the templates for a line's keys: `keys: {index: "{index}"}`.
   mutating func keyTemplates(
     _ node: MappingNode?, at place: TemplateParser.Place = .rule
@@ -128,10 +135,7 @@ struct MappingLoader {
     guard let node else { return [] }
     var templates: [KeyTemplate] = []
     for (key, value) in try node.pairs() {
-      let text = try value.text()
-      var parser = self.parser
-      let template = try value.locating { () throws(MappingFault) in try parser.template(text, at: place) }
-      self.parser = parser
+      let template = try template(value.text(), of: value, at: place)
       templates.append(KeyTemplate(slot: parts.slot(ofKey: try key.text()), template: template))
     }
     return templates
@@ -164,9 +168,7 @@ struct MappingLoader {
 
   private mutating func prefix(_ node: MappingNode) throws(MappingError) -> Template {
     let text = try node.textOfLine()
-    var parser = self.parser
-    let template = try node.locating { () throws(MappingFault) in try parser.template(text, at: .prefix) }
-    self.parser = parser
+    let template = try template(text, of: node, at: .prefix)
     guard template.holes.filter({ $0.target == .message || $0.target == .line }).count == 1 else {
       throw node.error(found: "\"\(text)\"", expected: "exactly one {message} placeholder")
     }

@@ -7,12 +7,9 @@ public enum MappingFile: Sendable {
 
   /// Compiles a mapping, or throws the first error with its line number; `file` names the mapping in errors.
   public init(yaml: [UInt8], file: String) throws(MappingError) {
-    guard yaml.count <= LogMapping.lengthMaximum, let text = String(validating: yaml, as: UTF8.self) else {
-      self = .log(try LogMapping(yaml: yaml, file: file))
-      return
-    }
-    let root = try MappingNode.root(of: text, file: file)
-    guard root.hasKey("states") else {
+    guard yaml.count <= LogMapping.lengthMaximum, let text = String(validating: yaml, as: UTF8.self),
+      case let root = try MappingNode.root(of: text, file: file), root.hasKey("states")
+    else {
       self = .log(try LogMapping(yaml: yaml, file: file))
       return
     }
