@@ -21,17 +21,12 @@ struct DraftTrial {
     var rule: Int
   }
 
-  private struct Owner: Hashable {
-    let server: ServerID
-    let group: GroupID
-  }
-
   /// Enough decreases to identify the faulty rule.
   private static let fallCountMaximum = 1000
   private static let lineCountMaximum = 500_000
 
   private(set) var falls: [Fall] = []
-  private var shown: [Owner: [String: Shown]] = [:]
+  private var shown: [LineOwner: [String: Shown]] = [:]
 
   mutating func read(
     _ lines: LineReader, _ mapping: LogMapping, _ symbols: TraceSymbols, _ names: ServerAliases
@@ -55,7 +50,7 @@ struct DraftTrial {
   }
 
   private mutating func consider(_ event: TraceEvent, rule: Int, _ file: String) {
-    let owner = Owner(server: event.server, group: event.group)
+    let owner = LineOwner(server: event.server, group: event.group)
     if event.kind == .start { shown[owner] = nil }
     note("currentTerm", event.observation.currentTerm.map(\.rawValue), owner, event, rule, file)
     note("commitIndex", event.observation.commitIndex.map(\.rawValue), owner, event, rule, file)
@@ -70,7 +65,8 @@ struct DraftTrial {
   }
 
   private mutating func note(
-    _ field: String, _ value: Observed<UInt64>, isStrict: Bool = false, _ owner: Owner, _ event: TraceEvent,
+    _ field: String, _ value: Observed<UInt64>, isStrict: Bool = false, _ owner: LineOwner,
+    _ event: TraceEvent,
     _ rule: Int, _ file: String
   ) {
     guard case .known(let value) = value else { return }

@@ -144,7 +144,7 @@ extension LineOwners {
       else { return nil }
       let most = files.values.map(\.values.count).max() ?? 0
       let count = files.values.reduce(0) { $0 + $1.lines }
-      return 2...MergedServers.countMaximum ~= most && count * 10 > lines * 9 ? key : nil
+      return 2...LogStyle.serverCountMaximum ~= most && count * 10 > lines * 9 ? key : nil
     }
     return keys.min()
   }

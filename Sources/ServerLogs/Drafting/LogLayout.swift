@@ -6,15 +6,6 @@ struct LogLayout {
     case text(template: String)
   }
 
-  static let messageKeys = [
-    "msg", "message", "@message", "M", "@m", "MESSAGE", "short_message", "text", "event", "body",
-    "fields.message", "log",
-  ]
-  static let timeKeys = [
-    "ts", "time", "timestamp", "@timestamp", "t", "T", "@t", "datetime", "date", "asctime", "created",
-    "timeMillis",
-  ]
-
   /// Ordered by decreasing frequency, with a catch-all form last.
   private(set) var forms: [Form]
   /// The key templates that apply to every line: `ts: "{time:date}"`.
@@ -36,11 +27,9 @@ struct LogLayout {
         return
       }
       lines += 1
-      let contents = LineEnvelope.contents(of: line)
-      let own = contents.map { line.extracting($0).copied }
-      var form = form(of: line.copied, line)
-      if let contents, let own {
-        let inner = self.form(of: own, own.span)
+      var form = form(of: line.copied)
+      if let contents = LineEnvelope.contents(of: line) {
+        let inner = self.form(of: line.extracting(contents).copied)
         let isCollected = LineEnvelope.source(of: line, before: contents.lowerBound)?.kind == .collector
         if !Self.isTelling(form) || (isCollected && Self.isTelling(inner)) { form = inner }
       }
@@ -49,25 +38,18 @@ struct LogLayout {
 
     /// Whether a form is distinctive: JSON, logfmt, or text with a time.
     private static func isTelling(_ form: Form) -> Bool {
-      if case .text(let template) = form {
-        template != "{message}" && template.contains("{time}")
-      } else {
-        true
-      }
+      guard case .text(let template) = form else { return true }
+      return template.contains("{time}")
     }
 
-    private mutating func form(of line: [UInt8], _ span: Span<UInt8>) -> Form {
-      if line.first == UInt8(ascii: "{"), let keyed = KeyedLine(json: span) {
-        if let key = LogLayout.messageKeys.first(where: { keyed.value(of: $0) != nil })
-          ?? keyed.pairs.first?.key
-        {
-          noteTime(keyed)
-          return .json(message: key)
-        }
-      }
-      if let keyed = KeyedLine(logfmt: line),
-        let key = LogLayout.messageKeys.first(where: { keyed.value(of: $0) != nil })
+    private mutating func form(of line: [UInt8]) -> Form {
+      if line.first == UInt8(ascii: "{"), let keyed = KeyedLine(json: line.span),
+        let key = keyed.messageKey ?? keyed.pairs.first?.key
       {
+        noteTime(keyed)
+        return .json(message: key)
+      }
+      if let keyed = KeyedLine(logfmt: line), let key = keyed.messageKey {
         noteTime(keyed)
         return .logfmt(message: key)
       }
@@ -75,7 +57,7 @@ struct LogLayout {
     }
 
     private mutating func noteTime(_ line: KeyedLine) {
-      for key in LogLayout.timeKeys {
+      for key in KeyedLine.timeKeys {
         guard let value = line.value(of: key), let type = LogLayout.timeType(of: value) else { continue }
         times[key, default: ("{time:\(type)}", 0)].count += 1
         return
@@ -136,10 +118,5 @@ extension LogLayout.Form {
     guard case .text(let template) = self else { return true }
     var parser = TemplateParser()
     return (try? parser.template(template, at: .prefix)) != nil
-  }
-
-  /// Whether the form is JSON or logfmt.
-  var isKeyed: Bool {
-    if case .text = self { false } else { true }
   }
 }

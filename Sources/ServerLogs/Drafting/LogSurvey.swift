@@ -1,19 +1,7 @@
 /// Collects the message formats of a log that may concern Raft, and the server of each file.
 struct LogSurvey {
-  /// The maximum number of distinct shapes; further ones are skipped.
-  static let shapeCountMaximum = 20_000
   /// A new process logs its identity and initial state in its first lines.
   private static let firstLineCount = 40
-  /// The number of bytes of a message that are examined.
-  static let lengthMaximum = 400
-
-  /// The words that mark a key of a JSON or logfmt line as relevant to Raft.
-  private static let telling: Set<String> = [
-    "term", "index", "idx", "commit", "committed", "applied", "leader", "candidate", "vote", "voted", "node",
-    "server", "peer",
-    "id", "from", "to", "role", "state", "group", "region", "shard", "range", "self", "member", "name",
-    "host", "replica", "granted", "command", "cmd", "payload", "op", "epoch",
-  ]
 
   private(set) var shapes: [MessageForm] = []
   private(set) var lines = 0
@@ -43,44 +31,29 @@ struct LogSurvey {
 
   mutating func add(_ message: [UInt8], keys: KeyedLine?, messageKey: String?, line: Int) {
     lines += 1
-    let pairs = Self.tellingPairs(keys, except: messageKey)
+    let pairs = keys?.raftPairs(except: messageKey) ?? []
     let isFirst = line <= Self.firstLineCount
     guard
       isFirst || RaftWords.mayShowState(message.span)
         || pairs.contains(where: { $0.key.lowercased().contains("term") })
     else { return }
     let file = fileNames.count - 1
-    let pieces = MessageSplitter.pieces(of: Array(message.prefix(Self.lengthMaximum)))
+    let pieces = MessageSplitter.pieces(of: Array(message.prefix(MessageForm.lengthMaximum)))
     owners.add(pieces, pairs, file: file)
     if file == 0 { style.add(pieces) }
     let name = MessageForm.name(pieces, pairs)
     var number = numbers[name]
     if number == nil {
-      guard shapes.count < Self.shapeCountMaximum, let text = String(validating: message, as: UTF8.self)
+      guard shapes.count < MessageForm.countMaximum, let text = String(validating: message, as: UTF8.self)
       else { return }
       number = shapes.count
       numbers[name] = shapes.count
       shapes.append(
         MessageForm(
-          message.count > Self.lengthMaximum ? pieces.cut : pieces, keys: pairs, file: file, line: line,
-          text: text))
+          message.count > MessageForm.lengthMaximum ? pieces.cut : pieces, keys: pairs, file: file,
+          line: line, text: text))
     }
     if let number { shapes[number].add(pieces, pairs, file: file, line: line) }
-  }
-
-  /// The pairs of a line that have a relevant key and a short scalar value, except its message.
-  static func tellingPairs(_ line: KeyedLine?, except message: String?) -> [(
-    key: String, value: MessagePiece
-  )] {
-    guard let line else { return [] }
-    return line.pairs.compactMap { key, value in
-      guard key != message, !value.isEmpty, value.count <= 80, value[0] != UInt8(ascii: "{"),
-        value[0] != UInt8(ascii: "["),
-        Phrase(text: key).has(telling)
-      else { return nil }
-      let text = String(decoding: value, as: UTF8.self)
-      return (key, value.allSatisfy(\.isDigit) ? .number(text) : .word(text))
-    }
   }
 }
 

@@ -11,8 +11,6 @@ struct MergedServers {
     case number(behind: String)
   }
 
-  /// Enough for the servers of one cluster and their replacements.
-  static let countMaximum = 15
   /// Words that mark the following number as a server.
   private static let labels = Vocabulary.serverLabels.union(["peer", "me", "instance", "raft", "rf"])
 
@@ -37,7 +35,8 @@ struct MergedServers {
     let share = survey.testCount > 0 ? 12 : 3
     let found = tallies.filter { form, tally in
       tally.lines * share > lines && tally.sharedLines * 4 > tally.lines
-        && 2...Self.countMaximum ~= tally.names.count && Self.areServers(form, tally, of: lines, survey)
+        && 2...LogStyle.serverCountMaximum ~= tally.names.count
+        && Self.areServers(form, tally, of: lines, survey)
     }
     // Prefer the form with the most lines, then with the fewest names, which picks the server in `LOG1 S0`.
     let best = found.max { a, b in

@@ -48,14 +48,12 @@ struct ErrorMessage {
   }
 
   private static func parts(of line: KeyedLine) -> (text: [UInt8], fields: [UInt8])? {
-    guard let messageKey = LogLayout.messageKeys.first(where: { line.value(of: $0) != nil }) else {
-      return nil
-    }
+    guard let messageKey = line.messageKey else { return nil }
     var (errors, others): ([[UInt8]], [[UInt8]]) = ([], [])
     for (key, value) in line.pairs where key != messageKey && !value.isEmpty && value[0] != UInt8(ascii: "{")
     {
       let path = key.lowercased().split(separator: ".").map { String($0.drop { $0 == "@" }) }
-      guard let name = path.last, !headerKeys.contains(name), !LogLayout.timeKeys.contains(key),
+      guard let name = path.last, !headerKeys.contains(name), !KeyedLine.timeKeys.contains(key),
         !name.hasPrefix("local")
       else { continue }
       if errorKeys.contains(name) || path.count > 1 && errorKeys.contains(path[path.count - 2]) {

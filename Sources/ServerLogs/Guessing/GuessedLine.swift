@@ -14,7 +14,7 @@ struct GuessedLine {
     var text = Self.withoutColours(line.extracting(first: Self.keyedLengthMaximum))
     if let keyed = Self.keys(of: text) {
       pieces = Self.pieces(of: keyed)
-      guard let stamp = LogLayout.timeKeys.lazy.compactMap(keyed.value).first else { return }
+      guard let stamp = KeyedLine.timeKeys.lazy.compactMap(keyed.value).first else { return }
       time = Timestamp.read(stamp.span)
       hasTimestamp = time != nil
     } else {
@@ -42,16 +42,16 @@ struct GuessedLine {
   }
 
   private static func pieces(of message: [UInt8]) -> [MessagePiece] {
-    let text = message.drop { $0 == UInt8(ascii: " ") }.prefix(LogSurvey.lengthMaximum)
+    let text = message.drop { $0 == UInt8(ascii: " ") }.prefix(MessageForm.lengthMaximum)
     // A number at the limit may be incomplete.
     let isCut = text.endIndex < message.endIndex
     return MessageSplitter.pieces(of: Array(text)).dropLast(isCut ? 1 : 0)
   }
 
   private static func pieces(of line: KeyedLine) -> [MessagePiece] {
-    let messageKey = LogLayout.messageKeys.first { line.value(of: $0) != nil }
+    let messageKey = line.messageKey
     var pieces = messageKey.flatMap(line.value).map(Self.pieces) ?? []
-    for (key, value) in LogSurvey.tellingPairs(line, except: messageKey) {
+    for (key, value) in line.raftPairs(except: messageKey) {
       let word = value.value ?? ""
       // A false flag denies the message only if it is the answer to a vote request.
       if word == "false", !key.lowercased().contains("grant") { continue }

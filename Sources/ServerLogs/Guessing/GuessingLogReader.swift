@@ -5,20 +5,13 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   package let dialect = LogGuess.format.dialect
   package private(set) var tally = ReadingTally()
 
-  private struct Owner: Hashable {
-    let server: ServerID
-    let group: GroupID
-  }
-
   private let lines: LineReader
   private let symbols: TraceSymbols
   private let names: ServerAliases
   private let file: FileID
   private var meanings: LineMeanings
-  private var servers: [Owner: GuessedServer] = [:]
-  /// The group of the running test; nil before the first test.
-  private var testGroup: GroupID?
-  private var testCounts: [String: Int] = [:]
+  private var servers: [LineOwner: GuessedServer] = [:]
+  private var testClusters = SuccessiveClusters()
   private var killed = KilledServers()
   private var serverOfFile: ServerID?
   /// The servers of the pods or hosts that a collector names; nil unless it names several.
@@ -100,73 +93,73 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
     let position = SourcePosition(file: file, line: UInt32(clamping: place.number))
     var event = TraceEvent(group: owner.group, server: owner.server, position: position, kind: .observed)
-    if let time = line.time.map({ symbols.calendar.nanoseconds(of: $0) }) ?? lines.origin.time {
-      event.time = .known(WallTime(nanoseconds: time))
-    }
-    if line.time?.hasZone == false { symbols.hasLocalTimes = true }
+    event.time = Observed(time(of: line.time))
     let terms = Self.terms(line.pieces, meaning)
     guard !isOfKilledServer(event, terms, meaning) else { return }
     for (kind, term) in interpret(line.pieces, meaning, shape, terms, owner) {
       event.kind = kind
-      event.observation.currentTerm = term.map { .known($0) } ?? .unknown
+      event.observation.currentTerm = Observed(term)
       events.append(event)
     }
   }
 
   private mutating func keep(_ error: ErrorLog.Candidate, _ bytes: Span<UInt8>, _ line: LineReader.Line) {
     var position = SourcePosition(file: file, line: UInt32(clamping: line.number))
-    let own = ErrorLog.timestamp(of: bytes)
-    if own?.hasZone == false { symbols.hasLocalTimes = true }
-    position.time = (own.map { symbols.calendar.nanoseconds(of: $0) } ?? lines.origin.time).map {
-      WallTime(nanoseconds: $0)
-    }
-    var server: ServerID?
-    if serversOfSources != nil, let source = lines.origin.source?.place {
-      server = serversOfSources?[source] ?? names.serverOfFile(lines.name, source: source)
-      serversOfSources?[source] = server
-    }
+    position.time = time(of: ErrorLog.timestamp(of: bytes))
+    let source = serversOfSources == nil ? nil : lines.origin.source?.place
+    let server = source.map { self.server(of: $0) }
     errorLog.add(bytes, error, at: position, of: server)
   }
 
+  /// The time of the latest line, by its own timestamp or else by the collector's.
+  private func time(of own: Timestamp?) -> WallTime? {
+    if own?.hasZone == false { symbols.hasLocalTimes = true }
+    return (own.map { symbols.calendar.nanoseconds(of: $0) } ?? lines.origin.time).map {
+      WallTime(nanoseconds: $0)
+    }
+  }
+
   private mutating func beginCluster() {
-    let test = tally.tests.currentName
-    let count = testCounts[test, default: 0] + 1
-    testCounts[test] = count
     // Another file may hold another run of the same test.
     let origin = symbols.fileNames.count > 1 ? " in \(lines.name)" : ""
-    let name = (count == 1 ? test : "\(test) \(count)") + origin
-    testGroup = symbols.group(name)
-    tally.tests.currentGroup = name
+    tally.tests.currentGroup = testClusters.begin(tally.tests.currentName, suffix: origin, symbols)
     servers = [:]
     killed.beginCluster()
   }
 
-  private mutating func owner(_ pieces: [MessagePiece], _ meaning: LineMeaning) -> Owner? {
+  private mutating func owner(_ pieces: [MessagePiece], _ meaning: LineMeaning) -> LineOwner? {
     let named = meaning.group.flatMap { pieces[$0].value }.map { name in
-      symbols.group(testGroup.map { "\(symbols[$0]) \(name)" } ?? name)
+      symbols.group(testClusters.latest.map { "\(symbols[$0]) \(name)" } ?? name)
     }
     guard named != nil || !style.namesGroups else { return nil }
-    let group = named ?? testGroup ?? TraceSymbols.defaultGroup
+    let group = named ?? testClusters.latest ?? TraceSymbols.defaultGroup
     if serversOfSources != nil, !tally.tests.isOfLab {
-      return lines.origin.source.map { Owner(server: server(of: $0.place, pieces, meaning), group: group) }
+      return lines.origin.source.map {
+        LineOwner(server: server(of: $0.place, pieces, meaning), group: group)
+      }
     }
     // The servers of a test share its log, even if only one of them has logged an election so far.
-    guard style.isMerged || tally.tests.isOfLab else { return Owner(server: ownServer(), group: group) }
-    return meaning.server.map { Owner(server: server(pieces[$0]), group: group) }
+    guard style.isMerged || tally.tests.isOfLab else { return LineOwner(server: ownServer(), group: group) }
+    return meaning.server.map { LineOwner(server: server(pieces[$0]), group: group) }
   }
 
   /// The server of a pod or a host, which takes the name that it uses for itself.
   private mutating func server(of source: LineSource, _ pieces: [MessagePiece], _ meaning: LineMeaning)
     -> ServerID
   {
-    let own = serversOfSources?[source] ?? names.serverOfFile(lines.name, source: source)
-    serversOfSources?[source] = own
+    let own = server(of: source)
     if style.isMerged, let place = meaning.server,
       case .takesRole(_, _, isFirstPerson: true)? = meaning.action
     {
       names.identify(own, as: server(pieces[place]))
     }
     return symbols.canonical(own)
+  }
+
+  private mutating func server(of source: LineSource) -> ServerID {
+    let server = serversOfSources?[source] ?? names.serverOfFile(lines.name, source: source)
+    serversOfSources?[source] = server
+    return server
   }
 
   private mutating func ownServer() -> ServerID {
@@ -191,7 +184,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private mutating func isOfKilledServer(
     _ event: TraceEvent, _ terms: GuessedServer.Terms, _ meaning: LineMeaning
   ) -> Bool {
-    guard testGroup != nil, let term = terms.highest else { return false }
+    guard testClusters.latest != nil, let term = terms.highest else { return false }
     var event = event
     event.observation.currentTerm = .known(term)
     if case .takesRole(let role, _, _)? = meaning.action { event.kind = .roleChanged(role) }
@@ -204,7 +197,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   private mutating func interpret(
     _ pieces: [MessagePiece], _ meaning: LineMeaning, _ shape: Int, _ terms: GuessedServer.Terms,
-    _ owner: Owner
+    _ owner: LineOwner
   ) -> [GuessedServer.Event] {
     var state = servers[owner] ?? GuessedServer()
     defer { servers[owner] = state }
@@ -219,7 +212,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   }
 
   /// Whether the subject of a change of role is the server that logged it, possibly under another name.
-  private func isOwn(_ subject: MessagePiece?, isFirstPerson: Bool, _ owner: Owner) -> Bool {
+  private func isOwn(_ subject: MessagePiece?, isFirstPerson: Bool, _ owner: LineOwner) -> Bool {
     guard let name = subject?.value.map(style.name), name != symbols[owner.server] else { return true }
     return style.servers == [name] || isFirstPerson && !style.servers.contains(name)
   }
@@ -243,15 +236,14 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     case .votes(let place)? where isServer(pieces, place):
       let candidate = server(pieces[place])
       if candidate != own, !meaning.isPreVote { state.voteForOther() }
-      let term: Observed<Term> = meaning.isPreVote ? .unknown : terms.highest.map { .known($0) } ?? .unknown
+      let term = Observed(meaning.isPreVote ? nil : terms.highest)
       let vote = VoteDecision(candidate: candidate, term: term, isGranted: true, isPreVote: meaning.isPreVote)
       return (.voteDecided(vote), nil)
     case .commits(let index)?:
       return pieces[index].number.map { (.committed(CommitAdvance(index: LogIndex($0))), nil) }
     case .applies(let index, let command)?:
       let text = command.flatMap { pieces[$0].value }.map { Array($0.utf8) }
-      let payload: Observed<PayloadHash> =
-        text.map { .known(symbols.payloadTexts.digest(command: $0.span)) } ?? .unknown
+      let payload = Observed(text.map { symbols.payloadTexts.digest(command: $0.span) })
       return pieces[index].number.map {
         (.applied(LogEntry(index: LogIndex($0), term: .unknown, payload: payload)), nil)
       }

@@ -1,6 +1,6 @@
 /// What the lines of one shape appear to say, with values given by their positions among the pieces.
 ///
-/// It uses the vocabulary of drafted mappings, but takes the likely reading where a draft would ask a question.
+/// It reads the same `RaftStatement` as a draft does, but takes the likely reading where a draft would ask a question.
 struct LineMeaning {
   enum Action: Equatable {
     /// The subject is the value before the verb, if there is one.

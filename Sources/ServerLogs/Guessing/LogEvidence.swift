@@ -127,7 +127,7 @@ struct LineMeanings {
     mutating get {
       let name = MessageForm.name(pieces, [])
       if let entry = known[name] { return entry }
-      if known.count == LogSurvey.shapeCountMaximum { known.removeAll() }
+      if known.count == MessageForm.countMaximum { known.removeAll() }
       let entry = (LineMeaning(pieces, style: style), count)
       known[name] = entry
       count += 1

@@ -113,7 +113,7 @@ struct LineOwnership {
   /// Handles a line after which all servers belong to a new cluster.
   mutating func beginCluster(_ facts: LineFacts) {
     processes.beginCluster()
-    clusters.begin(facts.cluster, symbols)
+    clusters.begin(facts.cluster.map { symbols[$0] } ?? "cluster", symbols)
   }
 
   /// Decides which server logged a line that matches a rule.

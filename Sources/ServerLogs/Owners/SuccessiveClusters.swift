@@ -5,11 +5,13 @@ struct SuccessiveClusters {
   /// How often each name has occurred, because a test may run repeatedly.
   private var counts: [String: Int] = [:]
 
-  /// Records that all servers of the file belong to a new cluster from now on.
-  mutating func begin(_ name: NameID?, _ symbols: TraceSymbols) {
-    let name = name.map { symbols[$0] } ?? "cluster"
+  /// Records that all servers of the file belong to a new cluster from now on, and returns the name of its group.
+  @discardableResult
+  mutating func begin(_ name: String, suffix: String = "", _ symbols: TraceSymbols) -> String {
     let count = counts[name, default: 0] + 1
     counts[name] = count
-    latest = symbols.group(count == 1 ? name : "\(name) \(count)")
+    let group = (count == 1 ? name : "\(name) \(count)") + suffix
+    latest = symbols.group(group)
+    return group
   }
 }

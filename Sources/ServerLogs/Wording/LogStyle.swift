@@ -1,5 +1,8 @@
 /// How the lines of an unknown log show their server and its term, as a sample of them suggests.
 struct LogStyle {
+  /// Enough for the servers of one cluster and their replacements.
+  static let serverCountMaximum = 15
+
   /// The ways in which the log writes the server of a line.
   private var forms: Set<ServerMention.Form> = [.labelled]
   /// The most common name prefix, which is also added to bare numbers: `S` if `1` means `S1`.
@@ -14,7 +17,7 @@ struct LogStyle {
   private(set) var namesGroups = false
 
   /// Whether the log has the lines of several servers.
-  var isMerged: Bool { 2...MergedServers.countMaximum ~= servers.count }
+  var isMerged: Bool { 2...LogStyle.serverCountMaximum ~= servers.count }
 
   /// The position of the server that logged a message; nil if the message does not name it.
   func server(in pieces: [MessagePiece], _ phrase: Phrase) -> Int? {
@@ -121,7 +124,7 @@ extension LogStyle {
         }
       }
       return columns.filter { form, column in
-        guard column.values.count <= MergedServers.countMaximum else { return false }
+        guard column.values.count <= LogStyle.serverCountMaximum else { return false }
         guard case .number = form else {
           return subjects.contains(form)
             || column.values.intersection(elsewhere).count * 2 >= column.values.count

@@ -18,6 +18,10 @@ struct MessageForm {
     }
   }
 
+  /// The maximum number of distinct shapes that are kept for a log.
+  static let countMaximum = 20_000
+  /// The number of bytes of a message that are examined.
+  static let lengthMaximum = 400
   /// The maximum number of values tracked per message.
   static let valueCountMaximum = 12
 
