@@ -74,10 +74,7 @@ struct DraftHearing {
 
   /// Describes an objection and cites up to four of its lines.
   func text(of objection: DraftObjection) -> String {
-    let places = objection.lines.prefix(4).map { position in
-      let place = symbols.describe(position)
-      return ReadingError.escape(place.split(separator: "/").last.map(String.init) ?? place)
-    }
+    let places = objection.lines.prefix(4).map { DraftText.shortName(of: symbols.describe($0)) }
     return "\(objection.rule): \(objection.sentence) (\(places.joined(separator: ", ")))"
   }
 

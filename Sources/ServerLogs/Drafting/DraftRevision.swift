@@ -1,7 +1,9 @@
 /// Revises a draft by disabling the rules and fields that its own logs contradict.
 struct DraftRevision {
-  private(set) var rules: [DraftRule]
-  private(set) var text: DraftText
+  private(set) var rules: [DraftRule] {
+    didSet { text = DraftText(rules, in: frame) }
+  }
+  private var text: DraftText
   /// The violations that the logs state explicitly, so that a check will still report them; the first of each kind.
   private(set) var reports: [String] = []
   /// The number of rules or fields that were disabled because they led to a violation.
@@ -33,16 +35,11 @@ struct DraftRevision {
       } catch {
         guard let rule = text.rule(at: error.line ?? 0) else { return }
         rules.remove(at: rule)
-        text = DraftText(rules, in: frame)
         continue
       }
-      if !hasNoFall, try giveUpForFall(mapping) {
-        text = DraftText(rules, in: frame)
-        continue
-      }
+      if !hasNoFall, try giveUpForFall(mapping) { continue }
       hasNoFall = true
       guard try giveUpForObjection(mapping, judge) else { return }
-      text = DraftText(rules, in: frame)
     }
   }
 
@@ -98,8 +95,7 @@ struct DraftRevision {
 extension DraftRule {
   /// Disables the rule, or drops the field, whose value decreases.
   fileprivate mutating func give(up fall: DraftTrial.Fall) {
-    let file = ReadingError.escape(fall.file.split(separator: "/").last.map(String.init) ?? fall.file)
-    let place = "from \(fall.from) to \(fall.to) at \(file):\(fall.line)"
+    let place = "from \(fall.from) to \(fall.to) at \(DraftText.shortName(of: fall.file)):\(fall.line)"
     switch event {
     case .observed, .committed, .applied:
       question =

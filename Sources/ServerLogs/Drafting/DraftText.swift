@@ -166,8 +166,7 @@ struct DraftText {
     let times = rule.shape.count == 1 ? "once" : "\(rule.shape.count) times"
     let sample = ReadingError.escape(String(Redaction.quotation(rule.shape.text).prefix(Self.sampleLength)))
     let keys = rule.shape.keys.map { " \($0.key)=\($0.value.value ?? "")" }.joined()
-    let file = ReadingError.escape(
-      survey.fileNames[rule.shape.file].split(separator: "/").last.map(String.init) ?? "")
+    let file = Self.shortName(of: survey.fileNames[rule.shape.file])
     lines += [
       "",
       "  # \(file):\(rule.shape.line), \(times): \(sample)\(ReadingError.escape(String(Redaction.quotation(keys).prefix(Self.sampleLength))))",
@@ -189,6 +188,11 @@ struct DraftText {
       lines.append(
         "\(start)  set: {" + rule.settings.map { "\($0.field): \($0.value)" }.joined(separator: ", ") + "}")
     }
+  }
+
+  /// A file or a location without its folders, escaped for a comment.
+  static func shortName(of path: String) -> String {
+    ReadingError.escape(path.split(separator: "/").last.map(String.init) ?? path)
   }
 
   private static func map(_ pairs: [(String, String)]) -> String {

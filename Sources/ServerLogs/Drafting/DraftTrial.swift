@@ -52,31 +52,23 @@ struct DraftTrial {
   private mutating func consider(_ event: TraceEvent, rule: Int, _ file: String) {
     let owner = LineOwner(server: event.server, group: event.group)
     if event.kind == .start { shown[owner] = nil }
-    note("currentTerm", event.observation.currentTerm.map(\.rawValue), owner, event, rule, file)
-    note("commitIndex", event.observation.commitIndex.map(\.rawValue), owner, event, rule, file)
-    note("lastApplied", event.observation.lastApplied.map(\.rawValue), owner, event, rule, file)
+    func note(_ field: String, _ value: UInt64?, isStrict: Bool = false) {
+      guard let value else { return }
+      if let before = shown[owner]?[field], value < before.value || (isStrict && value == before.value) {
+        falls.append(
+          Fall(
+            field: isStrict ? "currentTerm" : field, from: before.value, to: value, file: file,
+            line: event.position.line, rule: rule, earlierRule: before.rule))
+      }
+      shown[owner, default: [:]][field] = Shown(value: value, rule: rule)
+    }
+    let term = event.observation.currentTerm.value?.rawValue
+    note("currentTerm", term)
+    note("commitIndex", event.observation.commitIndex.value?.rawValue)
+    note("lastApplied", event.observation.lastApplied.value?.rawValue)
     // A server wins a term only once per group, so a second win belongs to another group.
-    if event.kind == .roleChanged(.leader), case .known(let term) = event.observation.currentTerm {
-      note("leads by \(rule)", .known(term.rawValue), isStrict: true, owner, event, rule, file)
-    }
-    if case .committed(let commit) = event.kind {
-      note("index", .known(commit.index.rawValue), owner, event, rule, file)
-    }
-  }
-
-  private mutating func note(
-    _ field: String, _ value: Observed<UInt64>, isStrict: Bool = false, _ owner: LineOwner,
-    _ event: TraceEvent,
-    _ rule: Int, _ file: String
-  ) {
-    guard case .known(let value) = value else { return }
-    if let before = shown[owner]?[field], value < before.value || (isStrict && value == before.value) {
-      falls.append(
-        Fall(
-          field: isStrict ? "currentTerm" : field, from: before.value, to: value, file: file,
-          line: event.position.line, rule: rule, earlierRule: before.rule))
-    }
-    shown[owner, default: [:]][field] = Shown(value: value, rule: rule)
+    if event.kind == .roleChanged(.leader) { note("leads by \(rule)", term, isStrict: true) }
+    if case .committed(let commit) = event.kind { note("index", commit.index.rawValue) }
   }
 
   /// A decrease of the rule involved in the most decreases; on a tie, the later rule in the mapping.

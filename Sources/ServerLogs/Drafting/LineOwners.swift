@@ -45,7 +45,7 @@ struct LineOwners {
   /// Whether the leading numbers often decrease, as server IDs do; terms and other counters only increase.
   var numbersFall: Bool { changes.falls * 4 > changes.rises }
 
-  mutating func add(_ pieces: [MessagePiece], _ keys: [(key: String, value: MessagePiece)], file: Int) {
+  mutating func add(_ pieces: [MessagePiece], _ keys: [KeyedPiece], file: Int) {
     fileCount = max(fileCount, file + 1)
     lines += 1
     if let first = Self.first(pieces), let value = pieces[first].value {
@@ -91,25 +91,15 @@ struct LineOwners {
     return [.unknown, .server, .candidate, .leader].contains(ValueMeaning(after: before)) ? first : nil
   }
 
-  /// The interpretation of the values at one `Place`.
-  enum Reading: Equatable {
-    /// The server of each file.
-    case servers([Int: String])
-    case unknown
-  }
-
-  func reading(of place: Place) -> Reading {
-    guard let files = tallies[place] else { return .unknown }
+  /// The server of each file, if the values at a place name it.
+  func servers(at place: Place) -> [Int: String]? {
+    guard let files = tallies[place] else { return nil }
     // If a collector names the servers, a leading number is a process ID.
-    if place == .message, sources.count > 1 { return .unknown }
+    if place == .message, sources.count > 1 { return nil }
     let isOne = fileCount == 1
     let most = isOne ? files.compactMapValues(\.most) : Self.own(files)
-    if most.count == fileCount, Set(most.values).count == fileCount,
-      !isOne || most.values.allSatisfy(\.hasDigit)
-    {
-      return .servers(most)
-    }
-    return .unknown
+    guard most.count == fileCount, Set(most.values).count == fileCount else { return nil }
+    return !isOne || most.values.allSatisfy(\.hasDigit) ? most : nil
   }
 
   /// For each file, the most frequent value that has over 5% of its lines and is rare in the other files.
@@ -128,14 +118,12 @@ struct LineOwners {
   /// The keys that name the server of each line, the most frequent first.
   var serverKeys: [String] {
     let keys = tallies.compactMap { place, files -> (key: String, lines: Int)? in
-      guard case .key(let key) = place, case .servers = reading(of: place) else { return nil }
+      guard case .key(let key) = place, servers(at: place) != nil else { return nil }
       return (key, files.values.reduce(0) { $0 + $1.lines })
     }
     return keys.sorted { ($1.lines, $0.key) < ($0.lines, $1.key) }.map(\.key)
   }
-}
 
-extension LineOwners {
   /// The key that names each line's server in a file of several servers; nil if there is none.
   var mergedKey: String? {
     let keys = tallies.compactMap { place, files -> String? in

@@ -16,12 +16,13 @@ struct MergedServers {
 
   /// Nil if the lines write their servers in several ways.
   private let form: Form?
+  /// How a guess would read the log.
   private let style: LogStyle
   let names: Set<String>
 
   /// Nil if each file appears to be the log of one server.
-  init?(_ survey: LogSurvey, style: LogStyle) {
-    self.style = style
+  init?(_ survey: LogSurvey) {
+    style = survey.style.style
     var tallies: [Form: Tally] = [:]
     var lines = 0
     for shape in survey.shapes {

@@ -1,12 +1,5 @@
 /// Builds the rule for each kind of statement.
 extension RuleProposer {
-  /// The rule for a status line: `term: 3, commit: 7, applied: 7`.
-  func status(_ rule: DraftRule, _ values: ShapeValues) -> DraftRule? {
-    var rule = rule
-    tellState(&rule, values, isOwn: !values.namesOthers(except: survey.owners.serverKeys))
-    return rule.event == nil ? nil : rule
-  }
-
   /// Fills in a role change; `term` is the position of a term before the verb, as in `t10 became leader`.
   func takeRole(_ role: Role, _ rule: inout DraftRule, _ values: ShapeValues, term: Int? = nil) {
     switch role {

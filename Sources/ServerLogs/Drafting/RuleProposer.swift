@@ -3,11 +3,10 @@ struct RuleProposer {
   let survey: LogSurvey
   /// Whether any line format includes a process ID.
   let tellsLife: Bool
-  let owners: LineOwners.Reading
+  /// The server of each file, if the first values of its lines name it.
+  private let owners: [Int: String]?
   /// The servers, if several share one file.
   let merged: MergedServers?
-  /// How a guess would read the log.
-  let style: LogStyle
   /// The pre-vote messages, reworded as the corresponding messages about real votes.
   private let preVoteTwins: Set<String>
   /// The indices of the startup shapes in `survey.shapes`, the earliest first.
@@ -17,11 +16,10 @@ struct RuleProposer {
   init(_ survey: LogSurvey, tellsLife: Bool, serverKey: String?) {
     self.survey = survey
     self.tellsLife = tellsLife
-    style = survey.style.style
-    let reading = survey.owners.reading(of: .message)
-    let isOfOneServer = survey.fileNames.count > 1 && reading != .unknown
-    merged = isOfOneServer || serverKey != nil ? nil : MergedServers(survey, style: style)
-    owners = merged == nil ? reading : .unknown
+    let servers = survey.owners.servers(at: .message)
+    let isOfOneServer = survey.fileNames.count > 1 && servers != nil
+    merged = isOfOneServer || serverKey != nil ? nil : MergedServers(survey)
+    owners = merged == nil ? servers : nil
     preVoteTwins = Set(survey.shapes.map { Phrase($0.pieces) }.filter(\.isAboutPreVote).map(Self.ofVote))
     starts = Self.starts(survey, merged)
     head = LineHead(survey.shapes) { shape in ownerHoles(shape).first { $0.value == "{server}" }?.key }
@@ -50,7 +48,7 @@ struct RuleProposer {
   func start(_ shape: MessageForm, isFirst: Bool) -> DraftRule {
     var rule = DraftRule(shape: shape, holes: ownerHoles(shape), event: .start)
     let isNamed = rule.holes.values.contains("{server}")
-    if isFirst, !isNamed, case .servers = owners { rule.ownerFollows = true }
+    if isFirst, !isNamed, owners != nil { rule.ownerFollows = true }
     rule.hints.append(
       "This rule assumes that each new process logs this line once, before it logs its state.")
     let values = ShapeValues(shape, Phrase(shape.pieces))
@@ -76,18 +74,14 @@ struct RuleProposer {
 
   /// Whether the value at a position is the file's server in every line of the shape.
   private func isOwner(_ place: Int, _ shape: MessageForm) -> Bool {
-    guard case .servers(let servers) = owners else { return false }
+    guard let servers = owners else { return false }
     return shape.values.allSatisfy { file, values in
       servers[file] != nil && values[place]?.only == servers[file]
     }
   }
 
   /// The known names that servers use for themselves.
-  var serverNames: Set<String> {
-    if let merged { return merged.names }
-    if case .servers(let servers) = owners { return Set(servers.values) }
-    return []
-  }
+  var serverNames: Set<String> { merged?.names ?? Set((owners ?? [:]).values) }
 
   /// Whether 0 occurs among `names` and means "none", because the servers are known and none is named 0.
   func mayBeNobody(_ names: Set<String>) -> Bool {
@@ -123,7 +117,9 @@ struct RuleProposer {
     let statement = RaftStatement(phrase)
     let isKeyed = !shape.keys.isEmpty && statement != nil
     if values.isStatus, term == nil, !isKeyed, !phrase.isAboutMessage, !phrase.appliesEntry {
-      return status(rule, values)
+      // A status line, such as `term: 3, commit: 7, applied: 7`.
+      tellState(&rule, values, isOwn: !values.namesOthers(except: survey.owners.serverKeys))
+      return rule.event == nil ? nil : rule
     }
     if let candidate = RaftStatement.grantedVote(phrase, values) {
       vote(for: candidate, isPreVote, isOfRealVotes(phrase), &rule, values)

@@ -87,7 +87,7 @@ struct KeyedLine {
   var messageKey: String? { Self.messageKeys.first { value(of: $0) != nil } }
 
   /// The pairs that have a key about Raft and a short scalar value, except the message.
-  func raftPairs(except messageKey: String?) -> [(key: String, value: MessagePiece)] {
+  func raftPairs(except messageKey: String?) -> [KeyedPiece] {
     pairs.compactMap { key, value in
       guard key != messageKey, !value.isEmpty, value.count <= 80, !value[0].isOne(of: "{["),
         Phrase(text: key).has(Self.raftWords)

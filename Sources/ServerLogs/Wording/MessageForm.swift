@@ -28,7 +28,7 @@ struct MessageForm {
   /// The pieces of the first such message.
   let pieces: [MessagePiece]
   /// The keys that may concern Raft, with their first values.
-  let keys: [(key: String, value: MessagePiece)]
+  let keys: [KeyedPiece]
   let file: Int
   let line: Int
   /// The first such line's message.
@@ -39,9 +39,7 @@ struct MessageForm {
   /// The number of the first such line in each file.
   private(set) var firstLines: [Int: Int] = [:]
 
-  init(
-    _ pieces: [MessagePiece], keys: [(key: String, value: MessagePiece)], file: Int, line: Int, text: String
-  ) {
+  init(_ pieces: [MessagePiece], keys: [KeyedPiece], file: Int, line: Int, text: String) {
     self.pieces = pieces
     self.keys = keys
     self.file = file
@@ -55,9 +53,7 @@ struct MessageForm {
     add(pieces, [], file: 0, line: 0)
   }
 
-  mutating func add(
-    _ pieces: [MessagePiece], _ keys: [(key: String, value: MessagePiece)], file: Int, line: Int
-  ) {
+  mutating func add(_ pieces: [MessagePiece], _ keys: [KeyedPiece], file: Int, line: Int) {
     count += 1
     if firstLines[file] == nil { firstLines[file] = line }
     var followed = 0
@@ -89,7 +85,7 @@ struct MessageForm {
   }
 
   /// A string that identifies the shape, regardless of its values.
-  static func name(_ pieces: [MessagePiece], _ keys: [(key: String, value: MessagePiece)]) -> String {
+  static func name(_ pieces: [MessagePiece], _ keys: [KeyedPiece]) -> String {
     var name = ""
     for piece in pieces {
       switch piece {

@@ -25,3 +25,6 @@ enum MessagePiece: Hashable, Sendable {
     if case .number = self { true } else { false }
   }
 }
+
+/// The value of a key in a JSON or logfmt line.
+typealias KeyedPiece = (key: String, value: MessagePiece)
