@@ -39,13 +39,7 @@ extension TextLogReader {
 
   /// Maps server aliases to one ID, so that they compare equal.
   private func canonical(_ value: UInt64, _ kind: FieldKind) -> UInt64 {
-    switch kind {
-    case .server: UInt64(symbols.canonical(ServerID(UInt32(value))).rawValue)
-    case .serverOrNobody:
-      value == FieldKind.nobody ? value : UInt64(symbols.canonical(ServerID(UInt32(value))).rawValue)
-    case .number, .servers, .group, .name, .detail, .digest, .time, .boolean, .role, .messageType, .action,
-      .outcome, .duration, .trouble:
-      value
-    }
+    guard kind == .server || kind == .serverOrNobody && value != FieldKind.nobody else { return value }
+    return UInt64(symbols.canonical(ServerID(UInt32(value))).rawValue)
   }
 }

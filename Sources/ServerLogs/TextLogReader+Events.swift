@@ -111,7 +111,7 @@ extension TextLogReader {
         facts = line.facts
         addStart(of: owners.owner(server, facts, rule: line.rule), line.number, to: &events)
       case .dropped(let line): dropLine(line.number, rule: line.rule)
-      case .unknownStart: owners.processes.noteUnknownStart()
+      case .unknownStart: owners.processes.incarnations.noteUnknownStart()
       case .newProcess(let server): held.release(of: server, to: &events)
       case .identified(let server, let name): held.rename(server, to: name)
       }
@@ -124,7 +124,7 @@ extension TextLogReader {
     if let cluster = facts.cluster { owners.names.put(server, into: cluster) }
     let owner = owners.owner(server, facts, rule: number)
     takeOver(as: owner)
-    if owners.processes.isOfEarlierProcess(facts, of: owner.server) { return }
+    if owners.processes.incarnations.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
     carryHoles(of: owner, line)
     let progress = progress(of: owner, number)
     let time = facts.value(of: .time).map { Int64(bitPattern: $0) }
@@ -132,7 +132,9 @@ extension TextLogReader {
     let place = order.place(UInt32(clamping: line), of: owner, at: time, progress, symbols)
     file = place.file
     if place.isBreak { carried.removeAll(of: owner) }
-    if owners.processes.namesNewProcess(facts, of: owner), !matcher.mapping.rules[number].isStart {
+    if owners.processes.incarnations.isFirst(facts.lifeOfOwner, of: owner),
+      !matcher.mapping.rules[number].isStart
+    {
       addStart(of: owner, line, to: &events)
     }
     if !matcher.mapping.rules[number].mayPrecedeStart, owners.processes.impliesRestart(progress, of: owner) {
@@ -163,14 +165,8 @@ extension TextLogReader {
   /// Adds a start event for a restart that was inferred.
   mutating func addStart(of owner: LineOwner, _ line: Int, to events: inout [TraceEvent]) {
     carried.removeAll(of: owner)
-    var draft = EventDraft()
-    draft.name = .start
-    draft.server = .known(owner.server)
-    draft.group = owner.group
-    if let time = facts.value(of: .time) { draft.set(.time, to: time) }
-    guard let start = try? draft.finish(at: SourcePosition(file: file, line: UInt32(clamping: line))) else {
-      return
-    }
+    var start = event(.start, of: owner, line)
+    start.time = Observed(facts.value(of: .time).map { WallTime(nanoseconds: Int64(bitPattern: $0)) })
     tally.events += 1
     if recordsEvents {
       lastEvents.append(
@@ -185,17 +181,17 @@ extension TextLogReader {
   ) {
     let voters = matcher.mapping.voters
     guard !voters.isEmpty, withMembers.insert(owner).inserted || isStart else { return }
-    var draft = EventDraft()
-    draft.name = .configurationInUse
-    draft.server = .known(owner.server)
-    draft.group = owner.group
-    draft.configuration = .known(
-      symbols.configuration(Configuration(voters: voters.map { symbols.canonical(owners.names.server($0)) })))
-    guard let made = try? draft.finish(at: SourcePosition(file: file, line: UInt32(clamping: line))) else {
-      return
-    }
+    let members = Configuration(voters: voters.map { symbols.canonical(owners.names.server($0)) })
+    let change = ConfigurationChange(configuration: symbols.configuration(members), index: .unknown)
     tally.events += 1
+    let made = event(.configurationInUse(change), of: owner, line)
     held.add(made, rule: -1, mayPrecedeStart: false, to: &events)
+  }
+
+  /// An event that no rule describes.
+  private func event(_ kind: EventKind, of owner: LineOwner, _ line: Int) -> TraceEvent {
+    let position = SourcePosition(file: file, line: UInt32(clamping: line))
+    return TraceEvent(group: owner.group, server: owner.server, position: position, kind: kind)
   }
 
   /// Adds one event of a rule, unless a required value is missing.

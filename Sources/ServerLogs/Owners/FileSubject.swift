@@ -3,33 +3,31 @@
 /// A line that names no server belongs to the only server seen so far. Once a second server appears, the file is a merged log and
 /// such lines have no owner, unless the first server had stopped, as when it leaves its cluster and rejoins under another name.
 struct FileSubject {
-  private enum Shown {
-    case none
-    case one(ServerID)
-    case several
-  }
-
-  private var shown = Shown.none
+  /// The only server seen, which owns the lines that name none; nil where that would be a guess.
+  private(set) var server: ServerID?
+  /// Whether the file is a merged log.
+  private(set) var isSeveral = false
   /// Whether the only server seen has stopped and not restarted.
   private var hasStopped = false
   /// The alias that each rule gave to the file's server.
   private var ownNames: [Int: Int] = [:]
 
+  /// Whether no line has shown a server yet.
+  var isUnknown: Bool { server == nil && !isSeveral }
+
   /// Records that a line names its own server; returns whether it is the first such line.
-  mutating func show(_ server: ServerID, _ symbols: TraceSymbols) -> Bool {
-    switch shown {
-    case .none:
-      shown = .one(server)
+  mutating func show(_ named: ServerID, _ symbols: TraceSymbols) -> Bool {
+    guard !isSeveral else { return false }
+    guard let known = server else {
+      server = named
       return true
-    case .one(let known):
-      if known != server, symbols.canonical(known) != symbols.canonical(server) {
-        shown = hasStopped ? .one(server) : .several
-        ownNames = [:]
-      }
-      hasStopped = false
-      return false
-    case .several: return false
     }
+    if known != named, symbols.canonical(known) != symbols.canonical(named) {
+      if hasStopped { server = named } else { showSeveral() }
+      ownNames = [:]
+    }
+    hasStopped = false
+    return false
   }
 
   /// Tracks the stops and starts of the file's only server.
@@ -40,10 +38,7 @@ struct FileSubject {
     case .start: stops = false
     default: return
     }
-    guard case .one(let server) = shown, symbols.canonical(server) == symbols.canonical(event.server) else {
-      return
-    }
-    hasStopped = stops
+    if let server, symbols.canonical(server) == symbols.canonical(event.server) { hasStopped = stops }
   }
 
   /// Records that a process begins, which implies that the previous one has ended.
@@ -55,30 +50,17 @@ struct FileSubject {
   mutating func noteRestart(identifies: (Int) -> Bool) { ownNames = ownNames.filter { identifies($0.key) } }
 
   /// Marks the file as a merged log.
-  mutating func showSeveral() { shown = .several }
+  mutating func showSeveral() { (server, isSeveral) = (nil, true) }
 
   /// Records an alias of the file's server; false if the same rule has given it a different one.
   ///
   /// This detects two servers in one file when the lines name no server in any other way.
   mutating func showName(_ name: Int, rule: Int) -> Bool {
     if let known = ownNames[rule], known != name {
-      shown = .several
+      showSeveral()
       return false
     }
     ownNames[rule] = name
     return true
-  }
-
-  /// The server of a line that names none; nil where that would be a guess.
-  var server: ServerID? {
-    if case .one(let server) = shown { server } else { nil }
-  }
-
-  var isUnknown: Bool {
-    if case .none = shown { true } else { false }
-  }
-
-  var isSeveral: Bool {
-    if case .several = shown { true } else { false }
   }
 }

@@ -152,7 +152,7 @@ struct LineOwnership {
   /// Records the server and the process named by a line that matches no rule.
   mutating func consider(other facts: LineFacts) {
     if let life = facts.life {
-      if let server = server(facts.server) { processes.note(life, of: server) }
+      if let server = server(facts.server) { processes.incarnations.note(life, of: server) }
     } else if let server = facts.server {
       show(server)
     }
