@@ -24,37 +24,19 @@ struct ShiVizClocks {
   }
 
   private mutating func next(_ event: TraceEvent) -> VectorClock {
-    var clock = clocks[event.server] ?? VectorClock([])
-    if case .messageReceived(let message) = event.kind,
-      let sent = pairing.receive(message, in: event.group)
-    {
-      clock = clock.merged(with: sent)
-    }
-    return clock.ticked(event.server)
-  }
-}
-
-extension VectorClock {
-  fileprivate func merged(with other: VectorClock) -> VectorClock {
-    var merged = components
-    for component in other.components {
-      if let i = merged.firstIndex(where: { $0.server == component.server }) {
-        merged[i].count = max(merged[i].count, component.count)
-      } else {
-        merged.append(component)
+    var components = clocks[event.server]?.components ?? []
+    func raise(_ server: ServerID, to count: UInt64) {
+      guard let i = components.firstIndex(where: { $0.server == server }) else {
+        return components.append(VectorClock.Component(server: server, count: count))
       }
+      components[i].count = max(components[i].count, count)
     }
-    return VectorClock(merged)
-  }
-
-  fileprivate func ticked(_ server: ServerID) -> VectorClock {
-    var ticked = components
-    if let i = ticked.firstIndex(where: { $0.server == server }) {
-      ticked[i].count = ticked[i].count == .max ? .max : ticked[i].count + 1
-    } else {
-      ticked.append(Component(server: server, count: 1))
+    if case .messageReceived(let message) = event.kind, let sent = pairing.receive(message, in: event.group) {
+      for component in sent.components { raise(component.server, to: component.count) }
     }
-    return VectorClock(ticked)
+    let own = components.first { $0.server == event.server }?.count ?? 0
+    raise(event.server, to: own == .max ? own : own + 1)
+    return VectorClock(components)
   }
 }
 

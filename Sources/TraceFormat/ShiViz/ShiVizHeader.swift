@@ -15,21 +15,12 @@ struct ShiVizHeader {
 
   /// - Throws: an error with a column, but without file and line.
   init(expression line: Span<UInt8>) throws(ReadingError) {
-    expression = try Self.expression(line)
+    expression = try ShiVizExpression(line)
     let missing = Self.required.filter { !expression.names.contains($0) }
     guard missing.isEmpty else {
       throw NativeScanner.malformed(
         "an expression without the group (?<\(missing[0])>…)",
         expected: "one with the groups host, clock and event")
-    }
-  }
-
-  /// Compiles the record's or the delimiter's expression.
-  static func expression(_ line: Span<UInt8>) throws(ReadingError) -> ShiVizExpression {
-    do throws(ShiVizExpressionError) {
-      return try ShiVizExpression(line)
-    } catch {
-      throw NativeScanner.malformed(error.found, expected: error.expected, column: error.column)
     }
   }
 

@@ -36,14 +36,16 @@ struct ShiVizInterpreter {
     let clock = try clock(place, of: server)
     let number = place.line(of: record.event)
     let text = place.text.span.extracting(record.event)
-    if let event = try nativeEvent(text, number) {
+    if var event = try nativeEvent(text, number) {
       guard event.server == server else {
         throw NativeScanner.malformed(
           "an event of \(ReadingError.quote(symbols[event.server]))",
           expected: "an event of the line's host, \(ReadingError.quote(symbols[server]))")
       }
       if case .serverNamed(let name) = event.kind { symbols.setDisplayName(name, of: server) }
-      return event.with(clock, group: isOwn ? event.group : group)
+      event.clock = .known(clock)
+      if !isOwn { event.group = group }
+      return event
     }
     var observation = Observation()
     ShiVizText(symbols: symbols).read(text, into: &observation)
@@ -89,14 +91,5 @@ struct ShiVizInterpreter {
       throw error
     }
     return clock
-  }
-}
-
-extension TraceEvent {
-  fileprivate func with(_ clock: VectorClock, group: GroupID) -> TraceEvent {
-    var event = self
-    event.clock = .known(clock)
-    event.group = group
-    return event
   }
 }

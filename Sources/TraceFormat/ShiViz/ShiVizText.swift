@@ -9,8 +9,7 @@ struct ShiVizText {
     if readObject(text, into: &observation) { return }
     var start = 0
     while start < text.count {
-      var end = start
-      while end < text.count, !Self.separates(text[end]) { end += 1 }
+      let end = text.skipping(from: start) { $0 > 0x20 && !$0.isOne(of: ",;") }
       read(pair: text.extracting(start..<end), into: &observation)
       start = end + 1
     }
@@ -18,7 +17,7 @@ struct ShiVizText {
 
   /// Sets a field by its key; other keys are ignored, and an invalid value is unknown.
   func read(_ key: String, _ value: Span<UInt8>, into observation: inout Observation) {
-    let number = Self.number(value)
+    let number = UInt64(value.decoded)
     switch key {
     case "currentTerm": observation.currentTerm = Observed(number.map { Term($0) })
     case "lastLogTerm": observation.lastLogTerm = Observed(number.map { Term($0) })
@@ -64,23 +63,13 @@ struct ShiVizText {
   }
 
   private func read(pair: Span<UInt8>, into observation: inout Observation) {
-    guard let middle = pair.indices.first(where: { pair[$0] == UInt8(ascii: "=") }), middle > 0 else {
-      return
-    }
+    guard let middle = pair.offset(of: "="), middle > 0 else { return }
     let key = pair.extracting(0..<middle).decoded
     read(key, pair.extracting(middle + 1..<pair.count), into: &observation)
   }
 
   private func server(_ name: Span<UInt8>) -> Observed<ServerID?> {
     name.isEmpty ? .unknown : .known(symbols.server(name))
-  }
-
-  private static func separates(_ byte: UInt8) -> Bool {
-    byte <= 0x20 || byte == UInt8(ascii: ",") || byte == UInt8(ascii: ";")
-  }
-
-  private static func number(_ text: Span<UInt8>) -> UInt64? {
-    UInt64(text.decoded)
   }
 
   private static func role(_ text: Span<UInt8>) -> Role? {

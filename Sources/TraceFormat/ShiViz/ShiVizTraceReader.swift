@@ -70,8 +70,7 @@ public struct ShiVizTraceReader: TraceReader, SectionedReader {
     }
     guard let first = window.first else { return }
     guard ShiVizHeader.isExpression(first.bytes.span) else {
-      let two = Array(window.prefix(2).map(\.bytes).joined(separator: [0x0a]))
-      header = ShiVizHeader.default(for: two)
+      header = ShiVizHeader.default(for: text(ofFirst: 2))
       if header == nil { throw unknown(first) }
       return
     }
@@ -91,11 +90,11 @@ public struct ShiVizTraceReader: TraceReader, SectionedReader {
     try fill(max(2, expression.lineCount))
     guard let second = window.first else { return }
     if second.bytes.isEmpty { return drop(1) }
-    let joined = Array(window.prefix(expression.lineCount).map(\.bytes).joined(separator: [0x0a]))
+    let joined = text(ofFirst: expression.lineCount)
     if ShiVizRecord(joined, expression, beginningBefore: second.bytes.count) != nil { return }
     if (try? NativeHeader(second.bytes.span)) != nil { return }
     drop(1)
-    header?.delimiter = try ShiVizHeader.expression(second.bytes.span)
+    header?.delimiter = try ShiVizExpression(second.bytes.span)
   }
 
   /// Consumes the line if it is a native header or a delimiter between executions; returns whether it did.
@@ -129,15 +128,12 @@ public struct ShiVizTraceReader: TraceReader, SectionedReader {
     _ header: ShiVizHeader, _ first: Line, into events: inout [TraceEvent]
   ) throws(ReadingError) {
     let lines = Array(window.prefix(header.expression.lineCount))
-    let joined = Array(lines.map(\.bytes).joined(separator: [0x0a]))
+    let joined = text(ofFirst: lines.count)
     if joined.count * header.expression.program.count > ShiVizExpression.stateMaximum {
       drop(1)
+      let maximum = ShiVizExpression.stateMaximum / header.expression.program.count
       throw located(
-        ReadingError(
-          file: "",
-          kind: .lineTooLong(
-            length: joined.count, maximum: ShiVizExpression.stateMaximum / header.expression.program.count)),
-        first.number)
+        ReadingError(file: "", kind: .lineTooLong(length: joined.count, maximum: maximum)), first.number)
     }
     guard let record = ShiVizRecord(joined, header.expression, beginningBefore: first.bytes.count) else {
       return drop(1)
@@ -178,6 +174,11 @@ public struct ShiVizTraceReader: TraceReader, SectionedReader {
         throw error
       }
     }
+  }
+
+  /// The first lines of the window, joined by newlines.
+  private func text(ofFirst count: Int) -> [UInt8] {
+    Array(window.prefix(count).map(\.bytes).joined(separator: [0x0a]))
   }
 
   private mutating func drop(_ count: Int) { window.removeFirst(min(count, window.count)) }

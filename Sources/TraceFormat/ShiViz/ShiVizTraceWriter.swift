@@ -70,9 +70,7 @@ public struct ShiVizTraceWriter: TraceWriter {
 
   /// Writes the longest-held event without its send, and then the events that it blocked.
   private mutating func releaseFirst() {
-    let server = waiting[0]
-    guard let event = takeFirst(of: server) else { return }
-    record(event)
+    recordFirst(of: waiting[0])
     releaseWaiting()
   }
 
@@ -82,23 +80,22 @@ public struct ShiVizTraceWriter: TraceWriter {
       moved = false
       for server in waiting {
         while let event = held[server]?.first, clocks.canAdvance(past: event) {
-          guard let event = takeFirst(of: server) else { break }
-          record(event)
+          recordFirst(of: server)
           moved = true
         }
       }
     }
   }
 
-  private mutating func takeFirst(of server: ServerID) -> TraceEvent? {
-    guard let event = held[server]?.first else { return nil }
-    held[server]?.removeFirst()
+  /// Writes the oldest held event of a server.
+  private mutating func recordFirst(of server: ServerID) {
+    guard let event = held[server]?.popFirst() else { return }
     heldCount -= 1
     if held[server]?.isEmpty == true {
       held[server] = nil
       waiting.removeAll { $0 == server }
     }
-    return event
+    record(event)
   }
 
   private mutating func record(_ event: TraceEvent) {

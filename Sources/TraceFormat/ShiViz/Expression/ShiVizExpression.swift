@@ -24,10 +24,10 @@ struct ShiVizExpression {
   /// How many lines a match spans.
   let lineCount: Int
 
-  /// - Throws: the unsupported construct and its column, counted from 1.
-  init(_ text: Span<UInt8>) throws(ShiVizExpressionError) {
-    var parser = ShiVizExpressionParser()
-    let tree = try parser.parse(text)
+  /// - Throws: the unsupported construct and its column, without file and line.
+  init(_ text: Span<UInt8>) throws(ReadingError) {
+    var parser = ShiVizExpressionParser(text)
+    let tree = try parser.parse()
     var compiler = ShiVizExpressionCompiler()
     try compiler.append(tree)
     program = compiler.program + [.match]
@@ -36,17 +36,8 @@ struct ShiVizExpression {
   }
 }
 
-/// Why an expression cannot be used.
-struct ShiVizExpressionError: Error, Equatable {
-  /// The byte in the expression, counted from 1.
-  var column: Int
-  var found: String
-  var expected: String
-}
-
 /// The syntax tree of an expression.
 indirect enum ShiVizExpressionTree {
-  case empty
   case byte(ByteSet)
   case sequence([ShiVizExpressionTree])
   case alternatives([ShiVizExpressionTree])
@@ -59,7 +50,7 @@ indirect enum ShiVizExpressionTree {
   /// The number of newlines in the expression; for alternatives, the maximum.
   var newlineCount: Int {
     switch self {
-    case .empty, .lineStart, .lineEnd: 0
+    case .lineStart, .lineEnd: 0
     case .byte(let set): set == ByteSet(0x0a) ? 1 : 0
     case .sequence(let parts): parts.reduce(0) { $0 + $1.newlineCount }
     case .alternatives(let parts): parts.map(\.newlineCount).max() ?? 0
@@ -75,13 +66,12 @@ private struct ShiVizExpressionCompiler {
   /// Repeating an empty group adds no instruction, so the visits to the tree's nodes need a limit of their own.
   var visitsLeft = 16 * ShiVizExpression.lengthMaximum
 
-  mutating func append(_ tree: ShiVizExpressionTree) throws(ShiVizExpressionError) {
+  mutating func append(_ tree: ShiVizExpressionTree) throws(ReadingError) {
     visitsLeft -= 1
     guard program.count < ShiVizExpression.lengthMaximum, visitsLeft > 0 else {
-      throw ShiVizExpressionError(column: 1, found: "too many repetitions", expected: "a shorter expression")
+      throw NativeScanner.malformed("too many repetitions", expected: "a shorter expression", column: 1)
     }
     switch tree {
-    case .empty: break
     case .byte(let set): program.append(.byte(set))
     case .sequence(let parts): for part in parts { try append(part) }
     case .alternatives(let parts): try append(alternatives: parts[...])
@@ -91,8 +81,8 @@ private struct ShiVizExpressionCompiler {
       program.append(.mark(2 * number + 1))
     case .repetition(let part, let least, let most, let isLazy):
       for _ in 0..<least { try append(part) }
-      guard let most else { return try append(any: part, isLazy) }
-      for _ in least..<most { try append(optional: part, isLazy) }
+      guard let most else { return try append(optional: part, repeats: true, isLazy: isLazy) }
+      for _ in least..<most { try append(optional: part, repeats: false, isLazy: isLazy) }
     case .lineStart: program.append(.lineStart)
     case .lineEnd: program.append(.lineEnd)
     }
@@ -100,7 +90,7 @@ private struct ShiVizExpressionCompiler {
 
   private mutating func append(
     alternatives parts: ArraySlice<ShiVizExpressionTree>
-  ) throws(ShiVizExpressionError) {
+  ) throws(ReadingError) {
     guard let first = parts.first else { return }
     guard parts.count > 1 else { return try append(first) }
     let split = reserve()
@@ -111,25 +101,15 @@ private struct ShiVizExpressionCompiler {
     program[jump] = .jump(program.count)
   }
 
-  private mutating func append(
-    any part: ShiVizExpressionTree, _ isLazy: Bool
-  ) throws(ShiVizExpressionError) {
+  /// Appends `part?`, or `part*` if it `repeats`.
+  private mutating func append(optional part: ShiVizExpressionTree, repeats: Bool, isLazy: Bool)
+    throws(ReadingError)
+  {
     let split = reserve()
     try append(part)
-    program.append(.jump(split))
-    program[split] = fork(split + 1, program.count, isLazy)
-  }
-
-  private mutating func append(
-    optional part: ShiVizExpressionTree, _ isLazy: Bool
-  ) throws(ShiVizExpressionError) {
-    let split = reserve()
-    try append(part)
-    program[split] = fork(split + 1, program.count, isLazy)
-  }
-
-  private func fork(_ inside: Int, _ behind: Int, _ isLazy: Bool) -> ShiVizExpression.Instruction {
-    isLazy ? .split(first: behind, second: inside) : .split(first: inside, second: behind)
+    if repeats { program.append(.jump(split)) }
+    let (inside, after) = (split + 1, program.count)
+    program[split] = isLazy ? .split(first: after, second: inside) : .split(first: inside, second: after)
   }
 
   /// Appends a placeholder that the caller overwrites once the jump target is known.

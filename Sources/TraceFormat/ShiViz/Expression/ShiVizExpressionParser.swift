@@ -1,75 +1,78 @@
 /// Parses regular expressions in the syntax of JavaScript and Python.
 struct ShiVizExpressionParser {
+  /// The control characters, by the letters of their escapes.
+  private static let controls: [UInt8: UInt8] = [
+    UInt8(ascii: "n"): 0x0a, UInt8(ascii: "r"): 0x0d, UInt8(ascii: "t"): 0x09,
+  ]
+
   private(set) var names: [String] = []
+  private let text: [UInt8]
   private var position = 0
   private var depth = 0
 
-  mutating func parse(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
-    let tree = try alternatives(text)
+  init(_ text: Span<UInt8>) { self.text = text.copied }
+
+  /// - Throws: the unsupported construct and its column, without file and line.
+  mutating func parse() throws(ReadingError) -> ShiVizExpressionTree {
+    let tree = try alternatives()
     guard position == text.count else {
-      throw error(text, expected: "an opening parenthesis before this closing one")
+      throw error(expected: "an opening parenthesis before this closing one")
     }
     return tree
   }
 
-  private mutating func alternatives(
-    _ text: Span<UInt8>
-  ) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
-    var parts = [try sequence(text)]
-    while skip("|", text) { parts.append(try sequence(text)) }
+  private mutating func alternatives() throws(ReadingError) -> ShiVizExpressionTree {
+    var parts = [try sequence()]
+    while skip("|") { parts.append(try sequence()) }
     return parts.count == 1 ? parts[0] : .alternatives(parts)
   }
 
-  private mutating func sequence(
-    _ text: Span<UInt8>
-  ) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
+  private mutating func sequence() throws(ReadingError) -> ShiVizExpressionTree {
     var parts: [ShiVizExpressionTree] = []
-    while let byte = peek(text), byte != UInt8(ascii: "|"), byte != UInt8(ascii: ")") {
-      parts.append(try repeated(try atom(text), text))
+    while let byte = peek(), byte != UInt8(ascii: "|"), byte != UInt8(ascii: ")") {
+      parts.append(try repeated(try atom()))
     }
     return .sequence(parts)
   }
 
-  private mutating func repeated(
-    _ atom: ShiVizExpressionTree, _ text: Span<UInt8>
-  ) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
-    guard let (least, most) = quantifier(text) else { return atom }
+  private mutating func repeated(_ atom: ShiVizExpressionTree) throws(ReadingError) -> ShiVizExpressionTree {
+    guard let (least, most) = quantifier() else { return atom }
     guard least <= 1000, (most ?? least) >= least, (most ?? 0) <= 1000 else {
-      throw error(text, expected: "at most 1000 repetitions, and a minimum no greater than the maximum")
+      throw error(expected: "at most 1000 repetitions, and a minimum no greater than the maximum")
     }
-    let isLazy = skip("?", text)
+    let isLazy = skip("?")
     return .repetition(atom, from: least, through: most, isLazy: isLazy)
   }
 
-  private mutating func quantifier(_ text: Span<UInt8>) -> (least: Int, most: Int?)? {
-    if skip("*", text) { return (0, nil) }
-    if skip("+", text) { return (1, nil) }
-    if skip("?", text) { return (0, 1) }
-    return count(text)
+  private mutating func quantifier() -> (least: Int, most: Int?)? {
+    if skip("*") { return (0, nil) }
+    if skip("+") { return (1, nil) }
+    if skip("?") { return (0, 1) }
+    return count()
   }
 
   /// Reads `{2}`, `{2,}` or `{2,3}`; any other brace is a literal character.
-  private mutating func count(_ text: Span<UInt8>) -> (least: Int, most: Int?)? {
+  private mutating func count() -> (least: Int, most: Int?)? {
     let start = position
-    if skip("{", text), let least = number(text) {
-      if skip("}", text) { return (least, least) }
-      if skip(",", text) {
-        if skip("}", text) { return (least, nil) }
-        if let most = number(text), skip("}", text) { return (least, most) }
+    if skip("{"), let least = number() {
+      if skip("}") { return (least, least) }
+      if skip(",") {
+        if skip("}") { return (least, nil) }
+        if let most = number(), skip("}") { return (least, most) }
       }
     }
     position = start
     return nil
   }
 
-  private mutating func atom(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
+  private mutating func atom() throws(ReadingError) -> ShiVizExpressionTree {
     let byte = text[position]
     switch byte {
-    case UInt8(ascii: "("): return try group(text)
-    case UInt8(ascii: "["): return .byte(try characterClass(text))
-    case UInt8(ascii: "\\"): return .byte(try escape(text))
+    case UInt8(ascii: "("): return try group()
+    case UInt8(ascii: "["): return .byte(try characterClass())
+    case UInt8(ascii: "\\"): return .byte(try escape())
     case UInt8(ascii: "*"), UInt8(ascii: "+"), UInt8(ascii: "?"):
-      throw error(text, expected: "something to repeat")
+      throw error(expected: "something to repeat")
     default: break
     }
     position += 1
@@ -81,42 +84,41 @@ struct ShiVizExpressionParser {
     }
   }
 
-  private mutating func group(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ShiVizExpressionTree {
+  private mutating func group() throws(ReadingError) -> ShiVizExpressionTree {
     let start = position
-    guard depth < 32 else { throw error(text, expected: "at most 32 nested groups") }
+    guard depth < 32 else { throw error(expected: "at most 32 nested groups") }
     position += 1
     depth += 1
-    let number = try groupNumber(text)
-    let tree = try alternatives(text)
+    let number = try groupNumber()
+    let tree = try alternatives()
     depth -= 1
-    guard skip(")", text) else {
+    guard skip(")") else {
       position = start
-      throw error(text, expected: "a closing parenthesis")
+      throw error(expected: "a closing parenthesis")
     }
     return number.map { .group(tree, number: $0) } ?? tree
   }
 
   /// Consumes a group's name and returns its number; nil for an unnamed group.
-  private mutating func groupNumber(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> Int? {
-    guard skip("?", text), !skip(":", text) else { return nil }
+  private mutating func groupNumber() throws(ReadingError) -> Int? {
+    guard skip("?"), !skip(":") else { return nil }
     let start = position
-    _ = skip("P", text)
-    guard skip("<", text), let name = word(text), skip(">", text) else {
+    _ = skip("P")
+    guard skip("<"), let name = word(), skip(">") else {
       position = start
-      throw error(
-        text, expected: "a name such as <host>, or a colon; lookahead and lookbehind are not supported")
+      throw error(expected: "a name such as <host>, or a colon; lookahead and lookbehind are not supported")
     }
     names.append(name)
     return names.count - 1
   }
 
-  private mutating func characterClass(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ByteSet {
+  private mutating func characterClass() throws(ReadingError) -> ByteSet {
     let start = position
     position += 1
-    let isInverted = skip("^", text)
+    let isInverted = skip("^")
     var set = ByteSet()
-    while let byte = peek(text), byte != UInt8(ascii: "]") {
-      let first = try classMember(text)
+    while let byte = peek(), byte != UInt8(ascii: "]") {
+      let first = try classMember()
       guard let low = first.byte, position + 1 < text.count, text[position] == UInt8(ascii: "-"),
         text[position + 1] != UInt8(ascii: "]")
       else {
@@ -124,78 +126,68 @@ struct ShiVizExpressionParser {
         continue
       }
       position += 1
-      guard let high = try classMember(text).byte, low <= high else {
-        throw error(text, expected: "a range from a lower to a higher character")
+      guard let high = try classMember().byte, low <= high else {
+        throw error(expected: "a range from a lower to a higher character")
       }
       set.insert(low...high)
     }
-    guard skip("]", text) else {
+    guard skip("]") else {
       position = start
-      throw error(text, expected: "] to close the character class")
+      throw error(expected: "] to close the character class")
     }
     return isInverted ? set.inverted : set
   }
 
-  private mutating func classMember(
-    _ text: Span<UInt8>
-  ) throws(ShiVizExpressionError) -> (set: ByteSet, byte: UInt8?) {
+  private mutating func classMember() throws(ReadingError) -> (set: ByteSet, byte: UInt8?) {
     let byte = text[position]
     guard byte == UInt8(ascii: "\\") else {
       position += 1
       return (ByteSet(byte), byte)
     }
-    let set = try escape(text)
+    let set = try escape()
     let members = (UInt8.min...UInt8.max).filter { set.contains($0) }
     return (set, members.count == 1 ? members[0] : nil)
   }
 
-  private mutating func escape(_ text: Span<UInt8>) throws(ShiVizExpressionError) -> ByteSet {
-    guard position + 1 < text.count else { throw error(text, expected: "a character after the backslash") }
+  private mutating func escape() throws(ReadingError) -> ByteSet {
+    guard position + 1 < text.count else { throw error(expected: "a character after the backslash") }
     let letter = text[position + 1]
-    if let set = ByteSet(classLetter: letter) {
-      position += 2
-      return set
+    let control = Self.controls[letter].map { ByteSet($0) }
+    guard let set = ByteSet(classLetter: letter) ?? control ?? (letter.isAlphanumeric ? nil : ByteSet(letter))
+    else {
+      throw error(expected: #"one of \d \w \s \D \W \S \n \r \t, or an escaped punctuation character"#)
     }
-    switch letter {
-    case UInt8(ascii: "n"): position += 2; return ByteSet(0x0a)
-    case UInt8(ascii: "r"): position += 2; return ByteSet(0x0d)
-    case UInt8(ascii: "t"): position += 2; return ByteSet(0x09)
-    case _ where letter.isAlphanumeric:
-      throw error(text, expected: #"one of \d \w \s \D \W \S \n \r \t, or an escaped punctuation character"#)
-    default:
-      position += 2
-      return ByteSet(letter)
-    }
+    position += 2
+    return set
   }
 
-  private func peek(_ text: Span<UInt8>) -> UInt8? { position < text.count ? text[position] : nil }
+  private func peek() -> UInt8? { position < text.count ? text[position] : nil }
 
-  private mutating func skip(_ mark: Unicode.Scalar, _ text: Span<UInt8>) -> Bool {
-    guard peek(text) == UInt8(ascii: mark) else { return false }
+  private mutating func skip(_ mark: Unicode.Scalar) -> Bool {
+    guard peek() == UInt8(ascii: mark) else { return false }
     position += 1
     return true
   }
 
-  private mutating func number(_ text: Span<UInt8>) -> Int? {
+  private mutating func number() -> Int? {
     let start = position
     var value = 0
-    while let byte = peek(text), byte >= 0x30, byte <= 0x39, position - start < 6 {
+    while let byte = peek(), byte.isDigit, position - start < 6 {
       value = value * 10 + Int(byte - 0x30)
       position += 1
     }
     return position > start ? value : nil
   }
 
-  private mutating func word(_ text: Span<UInt8>) -> String? {
+  private mutating func word() -> String? {
     let start = position
-    while let byte = peek(text), byte.isAlphanumeric || byte == UInt8(ascii: "_") { position += 1 }
-    guard position > start else { return nil }
-    return text.extracting(start..<position).decoded
+    while let byte = peek(), byte.isAlphanumeric || byte == UInt8(ascii: "_") { position += 1 }
+    return position > start ? String(decoding: text[start..<position], as: UTF8.self) : nil
   }
 
-  private func error(_ text: Span<UInt8>, expected: String) -> ShiVizExpressionError {
-    let rest = text.extracting(min(position, text.count)..<text.count)
-    let found = rest.isEmpty ? "the end" : ReadingError.quote(rest.extracting(first: 20))
-    return ShiVizExpressionError(column: position + 1, found: found, expected: expected)
+  private func error(expected: String) -> ReadingError {
+    let rest = text.dropFirst(position).prefix(20)
+    let found = rest.isEmpty ? "the end" : ReadingError.quote(rest.span)
+    return NativeScanner.malformed(found, expected: expected, column: position + 1)
   }
 }
