@@ -5,38 +5,38 @@ extension NativeTraceWriter {
     case .start, .stop, .crash, .campaignStarted, .observed: break
     case .serverNamed(let name): write("name", name)
     case .roleChanged(let role): write("role", .known(role))
-    case .voteDecided(let vote): write(vote)
+    case .voteDecided(let vote):
+      write("candidate", vote.candidate)
+      write("term", vote.term)
+      write("lastLogIndex", vote.lastLogIndex)
+      write("lastLogTerm", vote.lastLogTerm)
     case .leaderObserved(let leader): write("leader", leader)
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),
       .messageDuplicated(let message):
       write(message)
     case .entriesAppended(let batch): write(batch)
     case .logTruncated(let index): write("index", index)
-    case .persisted(let persistence): write(persistence)
+    case .persisted(let persistence):
+      write("termAndVote", .known(persistence.coversTermAndVote))
+      write("lastLogIndex", persistence.lastLogIndex)
     case .committed(let commit):
       write("index", commit.index)
       write("term", commit.entryTerm)
     case .applied(let entry): writeKeys(of: entry)
-    case .snapshotTaken(let snapshot), .snapshotInstalled(let snapshot): write(snapshot)
-    case .configurationProposed(let change), .configurationInUse(let change): write(change)
+    case .snapshotTaken(let snapshot), .snapshotInstalled(let snapshot):
+      write("index", snapshot.lastIncludedIndex)
+      write("term", snapshot.lastIncludedTerm)
+      write("configuration", snapshot.configuration)
+      write("payload", snapshot.content, textKey: "payloadText")
+    case .configurationProposed(let change), .configurationInUse(let change):
+      write("configuration", .known(change.configuration))
+      write("index", change.index)
     case .clientCalled(let operation), .clientReturned(let operation): write(operation)
     case .leaseHeld(let lease):
       write("begin", .known(lease.begin))
       write("end", .known(lease.end))
     case .troubleReported(let report): write(report)
     }
-  }
-
-  private mutating func write(_ vote: VoteDecision) {
-    write("candidate", vote.candidate)
-    write("term", vote.term)
-    write("lastLogIndex", vote.lastLogIndex)
-    write("lastLogTerm", vote.lastLogTerm)
-  }
-
-  private mutating func write(_ persistence: Persistence) {
-    write("termAndVote", .known(persistence.coversTermAndVote))
-    write("lastLogIndex", persistence.lastLogIndex)
   }
 
   private mutating func write(_ report: TroubleReport) {
@@ -48,18 +48,6 @@ extension NativeTraceWriter {
     if let count = report.count.value { json.member("count", UInt64(clamping: count)) }
     write("index", report.index)
     if let detail = report.detail.value { write("detail", detail) }
-  }
-
-  private mutating func write(_ snapshot: Snapshot) {
-    write("index", snapshot.lastIncludedIndex)
-    write("term", snapshot.lastIncludedTerm)
-    write("configuration", snapshot.configuration)
-    write("payload", snapshot.content, textKey: "payloadText")
-  }
-
-  private mutating func write(_ change: ConfigurationChange) {
-    write("configuration", .known(change.configuration))
-    write("index", change.index)
   }
 
   private mutating func write(_ operation: ClientOperation) {

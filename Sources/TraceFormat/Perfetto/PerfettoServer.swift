@@ -2,21 +2,10 @@ import TraceEvidence
 
 /// One server in one group, drawn as a process with one thread for its role and one for its messages.
 struct PerfettoServer {
-  struct Key: Hashable {
-    var group: GroupID
-    var server: ServerID
-  }
-
+  /// The raw value is the thread's ID, and the name of the case is its label.
   enum Thread: Int, CaseIterable {
     case role = 1
     case messages = 2
-
-    var name: String {
-      switch self {
-      case .role: "role"
-      case .messages: "messages"
-      }
-    }
   }
 
   /// A time in which role and term stay the same.

@@ -13,7 +13,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   private var dialect: SourceDialect
   private var clock = PerfettoClock()
   /// Each server's index in `drawn`.
-  private var servers: [PerfettoServer.Key: Int] = [:]
+  private var servers: [LineOwner: Int] = [:]
   private var drawn: [PerfettoServer] = []
   /// The arrow IDs of the messages that were sent and not yet received.
   private var pairing = MessageLedger<UInt64>(capacity: 1 << 16)
@@ -67,7 +67,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   }
 
   private mutating func server(of event: TraceEvent, at time: Int64) -> Int {
-    let key = PerfettoServer.Key(group: event.group, server: event.server)
+    let key = LineOwner(server: event.server, group: event.group)
     if let place = servers[key] { return place }
     let server = PerfettoServer(process: drawn.count + 1, latest: time)
     servers[key] = drawn.count
@@ -79,7 +79,7 @@ public struct PerfettoTraceWriter: TraceWriter {
       "process_name", server.process, thread: 0, name: group + name + (symbols.hasGuesses ? " (guessed)" : "")
     )
     for thread in PerfettoServer.Thread.allCases {
-      writeMetadata("thread_name", server.process, thread: thread.rawValue, name: thread.name)
+      writeMetadata("thread_name", server.process, thread: thread.rawValue, name: "\(thread)")
     }
     return drawn.count - 1
   }

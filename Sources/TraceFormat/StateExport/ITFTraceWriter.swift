@@ -12,13 +12,11 @@ public struct ITFTraceWriter: TraceWriter {
     self.symbols = symbols
     sequence = StateSequence(symbols: symbols, survey: survey, dialect: dialect)
     json.beginObject()
-    json.key("#meta")
-    json.beginObject()
-    json.member("format", verbatim: "ITF")
-    json.member(
-      "description",
-      verbatim: dialect.isOrdered ? "written by raft-trace" : "written by raft-trace; one order of many")
-    json.endObject()
+    json.object("#meta") {
+      $0.member("format", verbatim: "ITF")
+      $0.member(
+        "description", verbatim: "written by raft-trace" + (dialect.isOrdered ? "" : "; one order of many"))
+    }
     json.member("vars", verbatim: sequence.variables.map(\.rawValue))
     json.key("states")
     json.beginArray()
@@ -37,8 +35,7 @@ public struct ITFTraceWriter: TraceWriter {
   }
 
   private mutating func write(_ step: StateSteps.Step) {
-    if let arrival = step.arrival { sequence.absorb(arrival) }
-    sequence.follow(step.event)
+    sequence.follow(step)
     writeState(from: step.event.position)
   }
 

@@ -27,22 +27,19 @@ struct StateSequence {
     variables = survey.variables(dialect: dialect)
   }
 
-  /// Applies a message's arrival without counting a state, because it forms one step with the next event.
-  mutating func absorb(_ event: TraceEvent) {
+  /// Moves to the state after a step.
+  mutating func follow(_ step: StateSteps.Step) {
+    let event = step.event
+    if let arrival = step.arrival { update(arrival) }
     update(event)
-    if variables.contains(.messages) { bag.follow(event.kind) }
-  }
-
-  mutating func follow(_ event: TraceEvent) {
-    update(event)
-    if variables.contains(.messages) { bag.follow(event.kind) }
     let isFirstStart = event.kind == .start && started.insert(event.server).inserted
-    action = event.kind == .start ? (isFirstStart ? "Start" : "Restart") : event.kind.actionInTLA
+    action = isFirstStart ? "Start" : event.kind.actionInTLA
     server = event.server
     number += 1
   }
 
   private mutating func update(_ event: TraceEvent) {
+    if variables.contains(.messages) { bag.follow(event.kind) }
     latest[event.server]?.follow(event, dialect: dialect, symbols: symbols)
     guard let server = latest[event.server], variables.allSatisfy(server.knows) else { return }
     servers[event.server] = server

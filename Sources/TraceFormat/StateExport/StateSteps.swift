@@ -33,7 +33,6 @@ struct StateSteps {
 
 extension TraceEvent {
   fileprivate var isArrival: Bool {
-    if case .messageReceived = kind { return true }
-    return false
+    if case .messageReceived = kind { true } else { false }
   }
 }

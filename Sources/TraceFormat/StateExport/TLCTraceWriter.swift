@@ -39,22 +39,17 @@ public struct TLCTraceWriter: TraceWriter {
   private mutating func write(_ step: StateSteps.Step) {
     switch part {
     case .states:
-      follow(step)
+      sequence.follow(step)
       writeState()
     case .steps:
       json.beginArray()
       writeState()
-      follow(step)
+      sequence.follow(step)
       writeAction(of: step.event.server)
       writeState()
       json.endArray()
     }
     json.bytes.append(UInt8(ascii: "\n"))
-  }
-
-  private mutating func follow(_ step: StateSteps.Step) {
-    if let arrival = step.arrival { sequence.absorb(arrival) }
-    sequence.follow(step.event)
   }
 
   public mutating func finish() {
@@ -85,14 +80,12 @@ public struct TLCTraceWriter: TraceWriter {
   private mutating func writeAction(of server: ServerID) {
     json.beginObject()
     json.member("name", verbatim: sequence.action)
-    json.key("location")
-    json.beginObject()
-    for key in ["beginLine", "beginColumn", "endLine", "endColumn"] {
-      json.key(text: key)
-      json.value(0)
+    json.object("location") {
+      for key: StaticString in ["beginLine", "beginColumn", "endLine", "endColumn"] {
+        $0.member(key, 0 as Int)
+      }
+      $0.member("module", verbatim: "raft")
     }
-    json.member("module", verbatim: "raft")
-    json.endObject()
     json.object("context") { [symbols] in $0.member("i", verbatim: symbols.legibleName(server)) }
     json.endObject()
   }
