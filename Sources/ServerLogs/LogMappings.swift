@@ -64,10 +64,8 @@ extension LogMapping {
     if FrameSurvey(self, of: prefix).framedLines > 0 { return true }
     var matcher = LineMatcher(self)
     return prefix.nonEmptyLines.contains { line in
-      switch try? matcher.matchContents(of: line.span).outcome {
-      case .noRule(let shape), .rule(let shape, _): return !shapes[shape].isBare
-      case .otherShape, nil: return false
-      }
+      guard let shape = try? matcher.matchContents(of: line.span).outcome.shape else { return false }
+      return !shapes[shape].isBare
     }
   }
 

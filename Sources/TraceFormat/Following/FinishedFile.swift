@@ -19,9 +19,7 @@ final class FinishedFile: LiveSource {
 
   var presentNames: [String] {
     guard original != nil, !isOriginal(path) else { return [path] }
-    let prefix = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-    let paths = Folder.names(in: prefix.isEmpty ? "." : prefix).map { prefix + $0 }
-    return [paths.first(where: isOriginal) ?? "\(path) (at the start)"]
+    return [Folder.paths(beside: path).first(where: isOriginal) ?? "\(path) (at the start)"]
   }
 
   /// A new file may reuse a deleted file's inode, so the content is compared too.

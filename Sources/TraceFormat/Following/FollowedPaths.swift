@@ -39,7 +39,7 @@ struct FollowedPaths {
         }
       }
       do throws(ReadingError) {
-        let name = path == "-" ? ByteSource.standardInputName : path
+        let name = InputPath.name(of: path)
         var parts = [try Self.open(path, isRotated: isRotated)]
         for older in sequence(first: path, next: { predecessors[$0] }).dropFirst() {
           parts.insert(try FinishedFile(path: older), at: 0)

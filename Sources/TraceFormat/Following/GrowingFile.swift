@@ -104,13 +104,11 @@ final class GrowingFile: LiveSource {
 
   /// The uncompressed files that rotation made of a log.
   private static func rotatedFiles(of log: String) -> [(path: String, identity: Identity)] {
-    let prefix = log.lastIndex(of: "/").map { String(log[...$0]) } ?? ""
-    return Folder.names(in: prefix.isEmpty ? "." : prefix).compactMap { name in
-      guard isRotated(prefix + name, from: log),
-        ![".gz", ".zst", ".xz", ".bz2"].contains(where: name.hasSuffix),
-        let status = Platform.status(of: prefix + name), status.kind == .regular
+    Folder.paths(beside: log).compactMap { path in
+      guard isRotated(path, from: log), ![".gz", ".zst", ".xz", ".bz2"].contains(where: path.hasSuffix),
+        let status = Platform.status(of: path), status.kind == .regular
       else { return nil }
-      return (prefix + name, status.identity)
+      return (path, status.identity)
     }
   }
 }

@@ -92,9 +92,8 @@ struct FileSelection {
     guard !lines.contains(where: { line in reportWords.contains { line.starts(with: $0.utf8) } }) else {
       return false
     }
-    return lines.lazy.filter { hasNumberedTerm($0) && RaftWords.occur(in: $0.span) }.prefix(2).count { _ in
-      true
-    } == 2
+    return Array(lines.lazy.filter { hasNumberedTerm($0) && RaftWords.occur(in: $0.span) }.prefix(2)).count
+      == 2
   }
 
   /// Whether a digit closely follows "term", as in `term 3`, `"term": 3` or `currentTerm=3`.
@@ -104,7 +103,7 @@ struct FileSelection {
         return false
       }
       let next = line[(start + 4)...].prefix(6).first { !" \"\\:=#([".utf8.contains($0) }
-      return next.map { (0x30...0x39).contains($0) } ?? false
+      return next?.isDigit ?? false
     }
   }
 }

@@ -102,7 +102,7 @@ public struct FormatTable: Sendable {
 
   /// Removes collectors' wrappers, and from a trace also the lines of other programs.
   private func unwrap(_ lines: LineReader, as format: InputFormat?) {
-    if let format, InputFormat.ofDisks.contains(where: { $0.name == format.name }) { return }
+    if format?.isOfDisk == true { return }
     let traces = format.map { $0.mapping == nil ? [$0] : [] } ?? marked
     let mappings = (own + [format]).compactMap { $0?.mapping }.filter { !$0.isOfKnownSystem }
     lines.unwrap(

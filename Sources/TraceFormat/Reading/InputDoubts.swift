@@ -28,7 +28,7 @@ package struct InputDoubts: Sendable {
   init(of number: Int, in input: TraceInput) {
     let (file, source) = (input.files[number], input.sources[number])
     let unwrapping = source.lines.unwrapping
-    let isHistory = [InputFormat.clients, .jepsen].contains { $0.name == file.format.name }
+    let isHistory = file.format.isClientHistory
     if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
     separateScopes = input.aliases.separateScopes
     guard let mapping = file.format.mapping else {

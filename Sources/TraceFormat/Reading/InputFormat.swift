@@ -38,6 +38,9 @@ public enum InputFormat: Sendable {
   /// The formats that show a server's persistent state rather than its process's actions.
   public static let ofDisks: [InputFormat] = [.ovsdbFile, .etcdWAL, .etcdWALDump, .etcdSnapshot]
 
+  var isOfDisk: Bool { Self.ofDisks.contains { $0.name == name } }
+  var isClientHistory: Bool { name == Self.clients.name || name == Self.jepsen.name }
+
   /// Whether unreadable lines are skipped; a server that is killed or runs out of disk space leaves a partial line in its log.
   var toleratesBadLines: Bool { if case .mapped = self { true } else { false } }
 

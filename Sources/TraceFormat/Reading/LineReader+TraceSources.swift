@@ -20,19 +20,14 @@ extension LineReader {
 
   /// The first lines of each source, in the order of the sources' appearance.
   private func textsOfSources() -> [(source: LineSource?, text: [UInt8])] {
-    let lines = preview()
     var texts: [(source: LineSource?, text: [UInt8])] = []
-    while true {
-      do throws(ReadingError) {
-        guard let line = try lines.next() else { return texts }
-        let index = texts.firstIndex { $0.source == lines.origin.source } ?? texts.count
-        guard index < Self.examinedSourceMaximum, line.count > 0 else { continue }
-        if index == texts.count { texts.append((lines.origin.source, [])) }
-        texts[index].text += lines.withBytes(of: line) { $0.withUnsafeBufferPointer { $0 + [0x0a] } }
-      } catch {
-        // The reader of the format reports the line.
-        continue
-      }
+    preview().forEachLine { line, origin in
+      let index = texts.firstIndex { $0.source == origin.source } ?? texts.count
+      guard index < Self.examinedSourceMaximum, !line.isEmpty else { return true }
+      if index == texts.count { texts.append((origin.source, [])) }
+      texts[index].text += line.copied + [0x0a]
+      return true
     }
+    return texts
   }
 }

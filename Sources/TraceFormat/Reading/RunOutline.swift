@@ -106,8 +106,7 @@ struct RunOutline {
   private mutating func consider(
     _ events: [TraceEvent], _ format: InputFormat, _ dialect: SourceDialect, _ symbols: TraceSymbols
   ) {
-    let isDisk = InputFormat.ofDisks.contains { $0.name == format.name }
-    let isHistory = [InputFormat.clients, .jepsen].contains { $0.name == format.name }
+    let (isDisk, isHistory) = (format.isOfDisk, format.isClientHistory)
     let isLog = format.mapping?.isOfKnownSystem ?? false
     for event in events {
       guard !isHistory, !symbols.areClients(event.server) else {

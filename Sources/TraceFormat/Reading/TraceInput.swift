@@ -251,11 +251,8 @@ public struct TraceInput {
       if !isStopped { for note in section.notes { take(note, into: &batch) } }
     } else {
       for line in sources[next].reader.tally.assumedStarts.dropFirst(files[next].tally.assumedStarts.count) {
-        batch.notes.append(
-          (
-            file,
-            .assumedStart(location: "\(files[next].name):\(sources[next].lines.unwrapping.line(of: line))")
-          ))
+        let location = "\(files[next].name):\(sources[next].lines.unwrapping.line(of: line))"
+        batch.notes.append((file, .assumedStart(location: location)))
       }
     }
     if let fault { take(fault, of: next, into: &batch) }

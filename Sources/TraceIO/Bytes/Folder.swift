@@ -8,6 +8,12 @@ package enum Folder {
     return (names ?? []).sorted(by: NaturalOrder.isBefore)
   }
 
+  /// The paths of everything in the folder of a file.
+  package static func paths(beside file: String) -> [String] {
+    let prefix = OutputFile.folder(of: file)
+    return names(in: prefix.isEmpty ? "." : prefix).map { prefix + $0 }
+  }
+
   /// Whether macOS adds a file or a folder of this name when it copies or archives others.
   static func isMetadata(_ name: Substring) -> Bool {
     name.hasPrefix("._") || name == "__MACOSX" || name == ".DS_Store"
