@@ -63,13 +63,10 @@ extension TextLogReader {
       tally.events = max(0, tally.events - (events.count - start))
       events.removeSubrange(start...)
       throw ReadingError(
-        file: symbols.path(of: file),
-        kind: .malformed(
-          found: found,
-          expected:
-            "one Raft group and one server per file. The lines may be from several, and this logger's format "
-            + "does not say which. Split the file, or add a field such as group=ID or node_id=ID to each line"
-        ))
+        file: symbols.path(of: file), found: found,
+        expected:
+          "one Raft group and one server per file. The lines may be from several, and this logger's format "
+          + "does not say which. Split the file, or add a field such as group=ID or node_id=ID to each line")
     }
   }
 }

@@ -117,8 +117,7 @@ struct RunSelection {
       }
     return ReadingError(
       file: root,
-      kind: .malformed(
-        found: "what may be separate runs or clusters in \(word(first)) and \(word(second)) (\(reason))",
-        expected: "one run; if they are one, pass their files as separate arguments; \(advice)"))
+      found: "what may be separate runs or clusters in \(word(first)) and \(word(second)) (\(reason))",
+      expected: "one run; if they are one, pass their files as separate arguments; \(advice)")
   }
 }

@@ -34,10 +34,8 @@ struct SizeWatch {
       let place = symbols.describe(events[i].position)
       events.removeSubrange(i...)
       return ReadingError(
-        file: file,
-        kind: .malformed(
-          found: "more than \(maximum) \(noun) at \(ReadingError.escape(place))",
-          expected: "at most that many; the rest of the file was not read (--max-\(noun) raises the limit)"))
+        file: file, found: "more than \(maximum) \(noun) at \(ReadingError.escape(place))",
+        expected: "at most that many; the rest of the file was not read (--max-\(noun) raises the limit)")
     }
     return nil
   }

@@ -313,7 +313,7 @@ public struct TraceInput {
     files[batch.file].wasReadToEnd = false
     files[batch.file].errorCount += 1
     files[batch.file].errors.append(
-      ReadingError(file: files[batch.file].name, kind: .malformed(found: found, expected: "a complete trace"))
+      ReadingError(file: files[batch.file].name, found: found, expected: "a complete trace")
     )
   }
 

@@ -185,10 +185,8 @@ public struct ShiVizTraceReader: TraceReader, SectionedReader {
 
   private func unknown(_ line: Line) -> ReadingError {
     ReadingError(
-      file: lines.name, line: line.number,
-      kind: .malformed(
-        found: ReadingError.quote(line.bytes.span),
-        expected: "an expression with the groups host, clock and event, or a host with its clock"))
+      file: lines.name, line: line.number, found: ReadingError.quote(line.bytes.span),
+      expected: "an expression with the groups host, clock and event, or a host with its clock")
   }
 
   /// Adds the file and the line to the error of a line that was already counted.

@@ -51,6 +51,11 @@ public struct ReadingError: Error, Equatable, Sendable {
     self.kind = kind
   }
 
+  /// An error of the kind `malformed`.
+  package init(file: String, line: Int? = nil, found: String, expected: String) {
+    self.init(file: file, line: line, kind: .malformed(found: found, expected: expected))
+  }
+
   package init(_ failure: Platform.Failure, file: String) {
     let kind: Kind =
       failure.isMissingFile

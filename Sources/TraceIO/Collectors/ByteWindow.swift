@@ -72,6 +72,6 @@ struct ByteWindow {
 
   /// An error that ends the input, because the start of the next record is unknown.
   func failure(_ found: String, expected: String) -> ReadingError {
-    ReadingError(file: name, kind: .malformed(found: "\(found) in line \(line)", expected: expected))
+    ReadingError(file: name, found: "\(found) in line \(line)", expected: expected)
   }
 }

@@ -116,10 +116,9 @@ final class CSVEntries: EntryReader {
 
   private func badRow(_ bytes: Span<UInt8>, cellCount: Int) -> CollectedEntry {
     unwrapping.unread.consider(bytes, .unparsed, line: window.line)
-    let kind = ReadingError.Kind.malformed(
-      found: cellCount == 1 ? "1 field" : "\(cellCount) fields",
+    let fault = ReadingError(
+      file: window.name, line: window.line, found: cellCount == 1 ? "1 field" : "\(cellCount) fields",
       expected: "\(header.titles.count), as in the CSV header")
-    return CollectedEntry(
-      number: window.line, fault: ReadingError(file: window.name, line: window.line, kind: kind))
+    return CollectedEntry(number: window.line, fault: fault)
   }
 }

@@ -40,6 +40,5 @@ struct JSONLines {
 extension ReadingError {
   /// The journal omits long fields from JSON; `LineReader` adds the file and the line.
   static let omittedJournalMessage = ReadingError(
-    file: "", kind: .malformed(found: "\"MESSAGE\":null", expected: "a message; export with journalctl --all")
-  )
+    file: "", found: "\"MESSAGE\":null", expected: "a message; export with journalctl --all")
 }

@@ -95,10 +95,8 @@ package final class Archive: @unchecked Sendable {
       content.keepOnlyStart()
       if content.length > left { content = PackedBytes() }
       content.failure = ReadingError(
-        file: name,
-        kind: .malformed(
-          found: "a member that does not fit in memory",
-          expected: "a smaller archive on a pipe; pass the archive as a file"))
+        file: name, found: "a member that does not fit in memory",
+        expected: "a smaller archive on a pipe; pass the archive as a file")
     }
     content.failure?.file = fullPath(item.path)
     packedLength += content.length

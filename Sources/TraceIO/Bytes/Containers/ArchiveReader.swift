@@ -68,9 +68,7 @@ final class ArchiveReader: ByteStream {
     guard status == ARCHIVE_OK || status == ARCHIVE_WARN else { throw failure }
     guard archive_entry_is_encrypted(entry) == 0 else {
       throw ReadingError(
-        file: name,
-        kind: .malformed(
-          found: "an encrypted zip archive", expected: "one without a password; unpack it first"))
+        file: name, found: "an encrypted zip archive", expected: "one without a password; unpack it first")
     }
     return Entry(
       path: path.map { String(cString: $0) } ?? "",
@@ -125,10 +123,8 @@ final class ArchiveReader: ByteStream {
       return truncation
     }
     return ReadingError(
-      file: name,
-      kind: .malformed(
-        found: "corrupt \(container.rawValue) data (\(ReadingError.escape(reason)))",
-        expected: "an intact file"))
+      file: name, found: "corrupt \(container.rawValue) data (\(ReadingError.escape(reason)))",
+      expected: "an intact file")
   }
 
   private var truncation: ReadingError {

@@ -37,10 +37,8 @@ struct Decompressed {
     case .tar, .zip: return nil
     case .sevenZip, .rar, .lz4:
       throw ReadingError(
-        file: stream.name,
-        kind: .malformed(
-          found: "\(container.rawValue) data",
-          expected: "tar, zip, gzip, zstd, xz or bzip2; unpack the file first"))
+        file: stream.name, found: "\(container.rawValue) data",
+        expected: "tar, zip, gzip, zstd, xz or bzip2; unpack the file first")
     }
   }
 }

@@ -80,7 +80,7 @@ final class Expansion {
 
   /// Records that a limit is exceeded, and returns the error.
   func exceed(found: String, expected: String) -> ReadingError {
-    let error = excess ?? ReadingError(file: name, kind: .malformed(found: found, expected: expected))
+    let error = excess ?? ReadingError(file: name, found: found, expected: expected)
     excess = error
     return error
   }

@@ -41,10 +41,8 @@ package struct InputTree: Sendable {
       let count = archive.largePaths.count { wanted.contains(archive.fullPath($0)) }
       guard count > limits.cursorCount else { continue }
       throw ReadingError(
-        file: archive.name,
-        kind: .malformed(
-          found: "\(count) logs that are too large to keep in memory",
-          expected: "at most \(limits.cursorCount) in one archive; unpack it first"))
+        file: archive.name, found: "\(count) logs that are too large to keep in memory",
+        expected: "at most \(limits.cursorCount) in one archive; unpack it first")
     }
   }
 
@@ -84,10 +82,8 @@ package struct InputTree: Sendable {
       }
       guard files.count + folders.count <= limits.memberCount else {
         throw ReadingError(
-          file: root,
-          kind: .malformed(
-            found: "more than \(limits.memberCount) files",
-            expected: "at most \(limits.memberCount); specify the folders that hold the logs"))
+          file: root, found: "more than \(limits.memberCount) files",
+          expected: "at most \(limits.memberCount); specify the folders that hold the logs")
       }
     }
     return files

@@ -21,10 +21,8 @@ final class ContentStream: ByteStream {
       let content = Decompressed(stream, expansion: expansion, waitsForTar: false)
       if let archive = content.archive {
         throw ReadingError(
-          file: stream.name,
-          kind: .malformed(
-            found: "a \(archive.rawValue) archive",
-            expected: "a single file; specify a member, as in ARCHIVE/n1/server.log"))
+          file: stream.name, found: "a \(archive.rawValue) archive",
+          expected: "a single file; specify a member, as in ARCHIVE/n1/server.log")
       }
       stream = content.stream
       if readsAhead, content.depth > 0 { stream = BufferedStream(ReadAheadStream(stream), name: stream.name) }
