@@ -1,5 +1,6 @@
 import RaftModel
 import TraceFormat
+import TraceRendering
 
 /// A message in flight, in words for its buttons and for URLs.
 struct PacketWords {
@@ -62,9 +63,7 @@ struct PacketWords {
     }
   }
 
-  private var entries: String {
-    ServerSummary.entries(Int(packet.prevLog.index.rawValue) + 1, Int(packet.lastNewIndex.rawValue))
-  }
+  private var entries: String { Numerals.entries(from: packet.prevLog.index.next, to: packet.lastNewIndex) }
 
   private static func words(_ position: LogPosition) -> String {
     "entry \(position.index) of term \(position.term)"

@@ -90,8 +90,8 @@ struct ServerSummary: Equatable {
       return ["now has a snapshot up to index \(snapshotIndex)"]
     }
     let kept = snapshotIndex + zip(entries, old.entries).prefix { $0 == $1 }.count
-    return (kept < old.lastIndex ? ["deletes \(Self.entries(kept + 1, old.lastIndex))"] : [])
-      + (kept < lastIndex ? ["appends \(Self.entries(kept + 1, lastIndex))"] : [])
+    return (kept < old.lastIndex ? ["deletes \(Numerals.entries(from: kept + 1, to: old.lastIndex))"] : [])
+      + (kept < lastIndex ? ["appends \(Numerals.entries(from: kept + 1, to: lastIndex))"] : [])
   }
 
   private func progressChanges(since old: ServerSummary) -> [String] {
@@ -100,10 +100,5 @@ struct ServerSummary: Equatable {
       if new.match != old.match { return "sets matchIndex[\(new.follower)] to \(new.match)" }
       return new.next == old.next ? nil : "sets nextIndex[\(new.follower)] to \(new.next)"
     }
-  }
-
-  /// Names a range of entries: `entry 3` or `entries 3–5`.
-  static func entries(_ first: Int, _ last: Int) -> String {
-    first == last ? "entry \(first)" : "entries \(first)–\(last)"
   }
 }

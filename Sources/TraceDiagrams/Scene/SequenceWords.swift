@@ -2,6 +2,8 @@ import RaftTraceChecker
 import TraceFormat
 
 /// The words on the arrows and beside the lanes of a sequence diagram, in Mermaid and in SVG.
+///
+/// An event has its label of `EventLabels`, unless the narrow lanes need a shorter one.
 struct SequenceWords {
   let labels: EventLabels
   /// Whether a request for votes says where the candidate's log ends.
@@ -10,7 +12,7 @@ struct SequenceWords {
   private var sentences: Sentences { labels.sentences }
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
-    labels = EventLabels(symbols, sentences: Sentences(forDiagrams: symbols))
+    labels = EventLabels(Sentences(forDiagrams: symbols))
     showsLogs = !(selection.marks?.logIndices.isEmpty ?? true)
   }
 
@@ -90,7 +92,7 @@ struct SequenceWords {
       switch operation.outcome.value {
       case .indefinite?: "\(client) does not learn the outcome"
       case .failed? where operation.action == .known(.read): "\(client)'s read fails"
-      case .failed? where labels.symbols.areClients(event.server): "\(client) fails"
+      case .failed? where sentences.symbols.areClients(event.server): "\(client) fails"
       default: sentences.isAnswered(operation)
       }
     return withoutClient(text, operation, of: event)
@@ -99,7 +101,7 @@ struct SequenceWords {
   /// Drops the subject if the client has a lane of its own.
   private func withoutClient(_ text: String, _ operation: ClientOperation, of event: TraceEvent) -> String {
     let client = sentences.client(operation.client)
-    guard labels.symbols.areClients(event.server), text.hasPrefix(client) else { return text }
+    guard sentences.symbols.areClients(event.server), text.hasPrefix(client) else { return text }
     let rest = text.dropFirst(client.count)
     let clause = String(rest.dropFirst(rest.hasPrefix("'s ") ? 3 : 1))
     guard !operation.key.isKnown else { return clause }
@@ -113,8 +115,8 @@ struct SequenceWords {
 
   private func entries(_ batch: EntryBatch) -> String? {
     guard batch.isWhole, let first = batch.entries.first, let last = batch.entries.last else {
-      return batch.count.value.map { $0 == 0 ? "no entries" : Numerals.count($0, "entry", "entries") }
+      return batch.countWords
     }
-    return first.index == last.index ? "entry \(first.index)" : "entries \(first.index)–\(last.index)"
+    return Numerals.entries(from: first.index, to: last.index)
   }
 }

@@ -33,7 +33,7 @@ struct StatePath {
   private let labels: EventLabels
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
-    let labels = EventLabels(symbols, sentences: Sentences(forDiagrams: symbols))
+    let labels = EventLabels(Sentences(forDiagrams: symbols))
     self.selection = selection
     self.labels = labels
     violations = selection.context.violations.map {
@@ -57,7 +57,7 @@ struct StatePath {
     removeEmptyRows()
   }
 
-  var clock: ClockWords { ClockWords(labels.symbols) }
+  var clock: ClockWords { ClockWords(labels.sentences.symbols) }
 
   /// Whether only changes of leader or health get a state, as befits server logs.
   var showsOnlyChanges: Bool { selection.health != nil && !selection.isExhaustive }

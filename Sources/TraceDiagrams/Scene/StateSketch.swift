@@ -35,11 +35,7 @@ extension StateSketch {
         vote: .known(server.votedFor?.modelName), commitIndex: .exactly(server.commitIndex),
         log: ShownLog(server.log))
     }
-    let messages = (0..<state.network.count).map { i in
-      let packet = state.network[i]
-      return "\(packet.source.modelName) → \(packet.destination.modelName): \(ActionWords.words(packet))"
-    }
-    self.init(servers: servers, notes: messages)
+    self.init(servers: servers, notes: StateWords.messages(in: state))
   }
 
   package init(tutorial state: TutorialState) {

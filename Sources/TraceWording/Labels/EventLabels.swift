@@ -4,12 +4,10 @@ package import TraceFormat
 /// Short labels for events on arrows and edges: "votes for n1 in term 4".
 package struct EventLabels {
   package let sentences: Sentences
-  package let symbols: TraceSymbols
 
-  package init(_ symbols: TraceSymbols, sentences: Sentences) {
-    self.sentences = sentences
-    self.symbols = symbols
-  }
+  private var symbols: TraceSymbols { sentences.symbols }
+
+  package init(_ sentences: Sentences) { self.sentences = sentences }
 
   /// The server's name, clipped to fit into a column.
   package func name(_ server: ServerID, limit: Int = 20) -> String {

@@ -40,9 +40,9 @@ extension EventLabels {
     guard let first = batch.entries.first, let last = batch.entries.last else {
       return batch.count.value.map { Numerals.count($0, "entry", "entries") } ?? "entries"
     }
-    guard first.index != last.index else { return entry(last.index, last.term) }
-    let term = first.term == last.term ? sentences.phrase(last.term, after: "of") : ""
-    return "entries \(first.index)–\(last.index)\(term)"
+    let hasOneTerm = first.index == last.index || first.term == last.term
+    return Numerals.entries(from: first.index, to: last.index)
+      + (hasOneTerm ? sentences.phrase(last.term, after: "of") : "")
   }
 
   private func outcome(_ what: String, _ success: Observed<Bool>, _ match: Observed<LogIndex>) -> String {

@@ -1,4 +1,4 @@
-// The words for roles, messages and votes that reports, diagrams, the viewer and `diff` all use.
+// The words for roles, messages, votes and entries that reports, diagrams, the viewer and `diff` all use.
 
 package import TraceFormat
 
@@ -50,4 +50,18 @@ extension VoteDecision {
 extension Observed<Bool> {
   /// One of two words; nil if the value is unknown.
   package func word(_ yes: String, _ no: String) -> String? { value.map { $0 ? yes : no } }
+}
+
+extension EntryBatch {
+  /// The number of entries, as in "2 entries" or "no entries"; nil if it is unknown.
+  package var countWords: String? {
+    count.value.map { $0 == 0 ? "no entries" : Numerals.count($0, "entry", "entries") }
+  }
+}
+
+extension Numerals {
+  /// A range of indices: "entry 3" or "entries 3–5".
+  package static func entries<Index: Equatable>(from first: Index, to last: Index) -> String {
+    first == last ? "entry \(first)" : "entries \(first)–\(last)"
+  }
 }

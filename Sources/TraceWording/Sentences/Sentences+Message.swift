@@ -1,16 +1,16 @@
 import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Describes messages; fields that the trace does not show are omitted.
 extension Sentences {
   /// `n2 receives n1's AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
-  package func receives(_ message: Message, _ server: ServerID) -> String {
+  func receives(_ message: Message, _ server: ServerID) -> String {
     let sender = message.source == server ? "its own" : "\(name(message.source))'s"
     return "\(name(server)) receives \(sender) \(title(message))" + details(message.body)
   }
 
   /// `n1 sends n2 AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
-  package func sends(_ message: Message, _ server: ServerID) -> String {
+  func sends(_ message: Message, _ server: ServerID) -> String {
     let receiver = message.destination.value.map { " " + name($0, from: server) } ?? ""
     return "\(name(server)) sends\(receiver) \(article(message.body.type))\(title(message))"
       + details(message.body)
@@ -46,7 +46,7 @@ extension Sentences {
   }
 
   private func fields(of request: AppendEntriesRequest) -> [String] {
-    let entries = phrase(request.entries) + behind(request.prevLogIndex, request.prevLogTerm)
+    let entries = phrase(request.entries) + predecessor(request.prevLogIndex, request.prevLogTerm)
     return [entries] + field(request.leaderCommit, "leaderCommit")
   }
 
@@ -55,14 +55,10 @@ extension Sentences {
     if batch.isWhole, batch.entries.count == 1, let entry = batch.entries.first {
       return phrase(LogEntry(index: entry.index, term: entry.term))
     }
-    return switch batch.count {
-    case .known(0): "no entries"
-    case .known(let count): Numerals.count(count, "entry", "entries")
-    case .unknown: "entries"
-    }
+    return batch.countWords ?? "entries"
   }
 
-  private func behind(_ index: Observed<LogIndex>, _ term: Observed<Term>) -> String {
+  private func predecessor(_ index: Observed<LogIndex>, _ term: Observed<Term>) -> String {
     switch index {
     case .known(.zero), .unknown: ""
     case .known(let index): " after \(phrase(LogEntry(index: index, term: term)))"

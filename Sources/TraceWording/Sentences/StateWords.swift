@@ -1,14 +1,19 @@
 public import RaftModel
+import RaftTraceChecker
 import TraceFormat
 
 /// Describes a state of the model, with one line per server and per message in flight.
 public enum StateWords {
   public static func lines(_ state: ClusterState) -> [String] {
     state.allServers.map { "\($0.modelName) \(words(state[$0]))" }
-      + (0..<state.network.count).map { packet in
-        let packet = state.network[packet]
-        return "\(packet.source.modelName) → \(packet.destination.modelName): \(ActionWords.words(packet))"
-      }
+      + messages(in: state)
+  }
+
+  /// One line per message in flight.
+  package static func messages(in state: ClusterState) -> [String] {
+    state.network.packets.map {
+      "\($0.source.modelName) → \($0.destination.modelName): \(ActionWords.words($0))"
+    }
   }
 
   private static func words(_ server: ServerState) -> String {

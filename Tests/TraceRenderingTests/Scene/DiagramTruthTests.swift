@@ -93,7 +93,7 @@ struct DiagramTruthTests {
     trace.add("n1", .observed)
     for seconds: Int64 in [1, 9, 9] { trace.add("n1", .start, seconds: seconds) }
     for _ in 0..<2 { trace.add("n1", .stop) }
-    let labels = EventLabels(trace.symbols, sentences: Sentences(symbols: trace.symbols))
+    let labels = EventLabels(Sentences(symbols: trace.symbols))
     let events = pooled(trace).dropFirst()
     #expect(
       events.map { labels.label($0) } == [
@@ -121,7 +121,7 @@ struct DiagramTruthTests {
   @Test("A batch of several terms is not labeled with one")
   func mixedTerms() {
     let symbols = TraceSymbols()
-    let labels = EventLabels(symbols, sentences: Sentences(symbols: symbols))
+    let labels = EventLabels(Sentences(symbols: symbols))
     let first = LogEntry(index: LogIndex(4), term: .known(Term(4)))
     let last = LogEntry(index: LogIndex(5), term: .known(Term(5)))
     #expect(labels.words(EntryBatch([first, last])) == "entries 4–5")

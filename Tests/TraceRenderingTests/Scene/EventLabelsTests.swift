@@ -13,7 +13,7 @@ struct EventLabelsTests {
     let kinds = Self.kinds(trace)
     let texts = kinds.map { kind in
       let sentences = Sentences(symbols: trace.symbols)
-      return EventLabels(trace.symbols, sentences: sentences).label(
+      return EventLabels(sentences).label(
         TraceEvent(server: trace.id("n1"), position: SourcePosition(file: FileID(0), line: 1), kind: kind),
         term: .known(Term(4)))
     }

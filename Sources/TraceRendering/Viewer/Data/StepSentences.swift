@@ -1,14 +1,14 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// The viewer's sentence for each event, in the words of the report.
+/// The viewer's sentence for each event: the report's if it has one, and otherwise the label of `EventLabels`.
 struct StepSentences {
   let sentences: Sentences
   let labels: EventLabels
 
   init(_ symbols: TraceSymbols) {
     sentences = Sentences(forDiagrams: symbols)
-    labels = EventLabels(symbols, sentences: sentences)
+    labels = EventLabels(sentences)
   }
 
   func sentence(_ record: ViewerRecording.Record) -> String {
@@ -20,22 +20,16 @@ struct StepSentences {
     case .start:
       let verb = record.isContinuation ? "is still starting" : record.isRestart ? "restarts" : "starts"
       return "\(name) \(verb)" + sentences.phrase(Recovered(record.event.observation), of: server)
-    case .roleChanged(let role): return "\(name) becomes \(role.word)\(inTerm)"
     case .campaignStarted: return "\(name) starts an election"
     case .voteDecided(let vote):
       return "\(name) \(vote.verb) \(sentences.name(vote.candidate, from: server))\(inTerm)"
     case .leaderObserved(let leader):
       let verb = leader == server ? "sees itself" : "follows \(sentences.name(leader))"
       return "\(name) \(verb) as leader\(inTerm)"
-    case .messageSent(let message): return sentences.sends(message, server)
-    case .messageReceived(let message): return sentences.receives(message, server)
     case .messageDropped(let message): return "\(route(message)) is lost: \(labels.label(message))"
     case .messageDuplicated(let message): return "\(route(message)) is duplicated: \(labels.label(message))"
-    case .clientCalled(let operation): return sentences.asks(operation)
     case .clientReturned(let operation): return answer(operation)
-    case .serverNamed, .stop, .crash, .entriesAppended, .logTruncated, .persisted, .committed, .applied,
-      .snapshotTaken, .snapshotInstalled, .configurationProposed, .configurationInUse, .leaseHeld,
-      .troubleReported, .observed:
+    default:
       return record.event.kind.statement.map { sentences.sentence($0, of: server) }
         ?? "\(name) \(labels.label(record.selected))"
     }
@@ -73,6 +67,9 @@ extension EventKind {
   fileprivate var statement: Statement? {
     switch self {
     case .entriesAppended(let batch) where batch.count == .known(1): batch.entries.first.map { .appended($0) }
+    case .messageSent(let message): .sent(message)
+    case .messageReceived(let message): .received(message)
+    case .clientCalled(let operation): .clientCalled(operation)
     case .logTruncated(let index): .truncated(from: index)
     case .persisted(let persistence): .persisted(persistence)
     case .committed(let advance): .committed(advance.index, entryTerm: advance.entryTerm)

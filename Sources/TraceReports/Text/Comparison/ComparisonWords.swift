@@ -5,15 +5,10 @@ package import TraceFormat
 package struct ComparisonWords {
   let context: ComparisonContext
   private let sentences: Sides<Sentences>
-  private let labels: Sides<EventLabels>
 
   package init(_ context: ComparisonContext) {
     self.context = context
-    let sentences = context.sides.map { Sentences(withTraceNames: $0.symbols) }
-    self.sentences = sentences
-    labels = Sides(
-      a: EventLabels(context.sides.a.symbols, sentences: sentences.a),
-      b: EventLabels(context.sides.b.symbols, sentences: sentences.b))
+    sentences = context.sides.map { Sentences(withTraceNames: $0.symbols) }
   }
 
   /// The server's name in A, or else in B.
@@ -44,7 +39,8 @@ package struct ComparisonWords {
     }
     let label =
       event.kind == .observed
-      ? observation(event, side) : labels[side].label(event, term: event.observation.currentTerm)
+      ? observation(event, side)
+      : EventLabels(sentences[side]).label(event, term: event.observation.currentTerm)
     return "\(sentences[side].name(event.server)) \(label)"
   }
 
