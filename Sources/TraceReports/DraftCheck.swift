@@ -28,7 +28,7 @@ public struct DraftCheck: DraftJudge {
     let refutations = report.ownRefutations.map { refutation in
       DraftObjection(
         rule: ConformanceDescription.name, sentence: sentences.sentence(refutation),
-        lines: refutation.causes.map(\.position) + [refutation.position], isOfTwoLines: false)
+        lines: refutation.proof.map(\.position), isOfTwoLines: false)
     }
     return violations + refutations
   }

@@ -40,10 +40,7 @@ package enum ReportedViolation: Sendable {
   package var witnesses: [Witness] {
     switch self {
     case .property(let violation): violation.witnesses
-    case .step(let refutation):
-      refutation.causes + [
-        Witness(position: refutation.position, server: refutation.server, statement: refutation.shown)
-      ]
+    case .step(let refutation): refutation.proof
     }
   }
 
@@ -67,4 +64,9 @@ package enum ReportedViolation: Sendable {
     case .step(let refutation): sentences.sentence(refutation)
     }
   }
+}
+
+extension Refutation {
+  /// The lines that lead to the refuted line, followed by that line.
+  package var proof: [Witness] { causes + [Witness(position: position, server: server, statement: shown)] }
 }

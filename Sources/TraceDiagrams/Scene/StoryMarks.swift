@@ -42,7 +42,7 @@ package struct StoryMarks: Sendable {
     inconclusiveReason = InconclusiveReason(result)?.clause
     headline = inconclusiveReason.map { "Inconclusive: \($0)" } ?? Self.verdict(of: result)
     if let story = result.diagnosis.story {
-      describe(story, words, lines)
+      describe(story, words)
       markSteps(of: story, words, lines)
       markConsequences(of: story, words, lines)
     }
@@ -100,7 +100,7 @@ package struct StoryMarks: Sendable {
       + (result.wasReadToEnd ? "" : " in the part that was read")
   }
 
-  private mutating func describe(_ story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces) {
+  private mutating func describe(_ story: ViolationStory, _ words: StatisticsSentences) {
     group = story.group
     otherProperties = (story.consequences + story.others).map(\.property.rawValue)
     cause =
@@ -116,12 +116,7 @@ package struct StoryMarks: Sendable {
     case .refutation(let refutation):
       property = "Raft"
       headline = words.sentences.fault(refutation)
-      rule = refutation.nearMisses.first.map { nearMiss in
-        let (requirement, contrast) = (nearMiss.rule, words.sentences.contrast(nearMiss))
-        let server = requirement.formula.contains("(i") ? ", where i is \(words.name(refutation.server))" : ""
-        return "Rule: \(requirement.stepName) requires \(requirement.formula)\(server) "
-          + "(\(requirement.reference))\(contrast.isEmpty ? "" : ": " + contrast)."
-      }
+      rule = refutation.nearMisses.first.map { "Rule: " + words.sentences.rule($0, at: refutation.server) }
     }
   }
 
@@ -193,11 +188,9 @@ package struct StoryMarks: Sendable {
     _ fact: any Fact, _ word: String, _ words: StatisticsSentences, _ lines: LinePlaces
   ) {
     guard let line = fact.mainLine, !isViolation || places[line] == nil else { return }
-    let text = words.sentence(fact)
     add(
       StoryMark(
-        position: line, server: fact.subject, part: .warning, word: word,
-        sentences: [text.hasSuffix(".") ? String(text.dropLast()) : text],
+        position: line, server: fact.subject, part: .warning, word: word, sentences: [words.clause(fact)],
         location: lines.location(line, isNamed: true)))
   }
 

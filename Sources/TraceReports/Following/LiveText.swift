@@ -42,9 +42,7 @@ package struct LiveText {
           TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading),
           TextSpan("– " + sentences.sentence(refutation)), group(refutation.group),
         ], hanging: 4)
-      let line = Witness(
-        position: refutation.position, server: refutation.server, statement: refutation.shown)
-      write(refutation.causes + [line], blaming: line.position, rows, to: &page)
+      write(refutation.proof, blaming: refutation.position, rows, to: &page)
     case .warning(let warning):
       WarningList(
         words: StatisticsSentences(context), rows: rows, room: options.isDetailed ? .unlimited : ScreenRoom(),

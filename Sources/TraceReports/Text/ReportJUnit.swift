@@ -111,12 +111,7 @@ public struct ReportJUnit {
   /// One case for all warnings and deviations, which fails only if the context asks for that.
   private var warnings: TestCase {
     let (warnings, words) = (context.diagnosis(of: report).warnings, StatisticsSentences(context))
-    let lines = warnings.flatMap { warning in
-      ["warning: \(words.title(warning)) [\(warning.kind.name)]"]
-        + warning.facts.map { finding in
-          (finding.mainLine.map { "\(sentences.location($0)): " } ?? "") + words.sentence(finding)
-        }
-    }
+    let lines = warnings.flatMap(words.lines(ofWarning:))
     let deviations = DeviationSentences.all(in: report, sentences)
     var testCase = TestCase(
       name: "Warnings", assertions: WarningKind.all.count, output: lines + deviations.flatMap(\.lines))
@@ -130,7 +125,7 @@ public struct ReportJUnit {
   /// One case that prints all incidents, and fails only if the context names the cause of one.
   private var incidents: TestCase {
     let (all, words) = (context.diagnosis(of: report).incidents, StatisticsSentences(context))
-    var testCase = TestCase(name: "Incidents", assertions: all.count, output: all.flatMap(words.lines))
+    var testCase = TestCase(name: "Incidents", assertions: all.count, output: all.flatMap(words.lines(of:)))
     if let failing = all.first(where: context.fails(on:)) {
       testCase.outcome = ("failure", failing.headline(words), testCase.output)
     }

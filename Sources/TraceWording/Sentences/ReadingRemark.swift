@@ -81,8 +81,7 @@ package struct ReadingRemark {
       -> ReadingRemark?
     {
       let places = report.orderDoubts.filter { $0.cause == cause }
-      let servers = (servers + places.map(\.server)).map(sentences.symbols.canonical)
-      let distinct = servers.indices.filter { !servers[..<$0].contains(servers[$0]) }.map { servers[$0] }
+      let distinct = (servers + places.map(\.server)).map(sentences.symbols.canonical).uniqued
       guard !distinct.isEmpty else { return nil }
       let place = places.first.map { " at \(sentences.location($0.position))" } ?? ""
       return ReadingRemark(

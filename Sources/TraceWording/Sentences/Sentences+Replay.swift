@@ -1,5 +1,5 @@
 public import RaftTraceChecker
-import TraceFormat
+package import TraceFormat
 
 /// The replay's findings in words: a refuted line is one that no step of Raft explains, and a near miss is
 /// a step that almost does, with the requirement that fails.
@@ -8,6 +8,22 @@ extension Sentences {
   public func sentence(_ nearMiss: NearMiss) -> String {
     let contrast = contrast(nearMiss)
     return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
+  }
+
+  /// The step and its formula: "Apply requires …".
+  ///
+  /// - Parameter server: named as the formula's `i`, if the formula has one.
+  package func requirement(of nearMiss: NearMiss, at server: ServerID?) -> String {
+    let rule = nearMiss.rule
+    let subject = rule.formula.contains("(i") ? server.map { ", where i is \(name($0))" } : nil
+    return "\(rule.stepName) requires \(rule.formula)\(subject ?? "")"
+  }
+
+  /// The requirement with its reference and the values that fail it, as a complete sentence.
+  package func rule(_ nearMiss: NearMiss, at server: ServerID) -> String {
+    let contrast = contrast(nearMiss)
+    return "\(requirement(of: nearMiss, at: server)) (\(nearMiss.rule.reference))"
+      + (contrast.isEmpty ? "." : ": \(contrast).")
   }
 
   /// Why a refuted line is wrong, on one line and without a full stop.

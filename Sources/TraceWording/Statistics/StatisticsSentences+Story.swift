@@ -56,9 +56,7 @@ extension StatisticsSentences {
     case .restart(var recovered):
       if recovered.lastLog.index == .known(.zero) { recovered.commitIndex = .unknown }
       return "\(name(step.server)) restarts" + sentences.phrase(recovered, of: step.server)
-    case .finding(let finding):
-      let text = sentence(finding.fact)
-      return text.hasSuffix(".") ? String(text.dropLast()) : text
+    case .finding(let finding): return clause(finding.fact)
     }
   }
 }

@@ -10,10 +10,7 @@ extension StatisticsSentences {
   package func markdown(_ warnings: [ClusterWarning]) -> [String] {
     let lines = warnings.filter { !($0.facts[0] is Incident) }.flatMap { warning in
       ["- **warning:** \(MarkdownText.escaped(title(warning))) (`\(warning.kind.name)`)"]
-        + warning.facts.prefix(Self.markdownFindingMaximum).map { finding in
-          let place = finding.mainLine.map { " (\(MarkdownText.code(sentences.location($0))))" } ?? ""
-          return "  - \(MarkdownText.escaped(sentence(finding)))\(place)"
-        }
+        + markdownItems(warning.facts)
     }
     return lines.isEmpty ? [] : lines + [""]
   }
@@ -24,10 +21,7 @@ extension StatisticsSentences {
     let state = group.history.finalSentences(self).map { [MarkdownText.escaped($0), ""] } ?? []
     var lines = situation.incidents.flatMap { incident -> [String] in
       let name = incident.cause.map { " (`\($0.name)`)" } ?? ""
-      let evidence = incident.evidence.prefix(Self.markdownFindingMaximum).map { fact in
-        let place = fact.mainLine.map { " (\(MarkdownText.code(sentences.location($0))))" } ?? ""
-        return "  - \(MarkdownText.escaped(sentence(fact)))\(place)"
-      }
+      let evidence = markdownItems(incident.evidence)
       return [
         "- **incident:** \(MarkdownText.escaped(incident.headline(self)))\(name)",
         "  - **Cause:** \(MarkdownText.escaped(sentence(incident)))",
@@ -39,14 +33,26 @@ extension StatisticsSentences {
 
   /// An incident as lines of plain text, with `file:line` before each piece of evidence.
   package func lines(of incident: Incident) -> [String] {
-    let evidence = incident.evidence.map {
-      ($0.mainLine.map { "\(sentences.location($0)): " } ?? "") + sentence($0)
+    let name = incident.cause.map { " [\($0.name)]" } ?? ""
+    return ["incident: \(incident.headline(self))\(name)", sentence(incident)]
+      + incident.evidence.map { line(of: $0) } + incident.action(self).map { "To fix it: \($0)" }.asList
+  }
+
+  /// A warning as lines of plain text, with `file:line` before each fact.
+  package func lines(ofWarning warning: ClusterWarning) -> [String] {
+    ["warning: \(title(warning)) [\(warning.kind.name)]"] + warning.facts.map { line(of: $0) }
+  }
+
+  private func line(of fact: any Fact) -> String {
+    (fact.mainLine.map { "\(sentences.location($0)): " } ?? "") + sentence(fact)
+  }
+
+  /// The first facts as a nested Markdown list.
+  private func markdownItems(_ facts: [any Fact]) -> [String] {
+    facts.prefix(Self.markdownFindingMaximum).map { fact in
+      let place = fact.mainLine.map { " (\(MarkdownText.code(sentences.location($0))))" } ?? ""
+      return "  - \(MarkdownText.escaped(sentence(fact)))\(place)"
     }
-    return [
-      "incident: \(incident.headline(self))" + (incident.cause.map { " [\($0.name)]" } ?? ""),
-      sentence(incident),
-    ]
-      + evidence + incident.action(self).map { "To fix it: \($0)" }.asList
   }
 
   private static let markdownFindingMaximum = 5

@@ -21,6 +21,12 @@ package struct StatisticsSentences {
   /// One or more complete sentences.
   package func sentence(_ fact: any Fact) -> String { fact.sentence(self) }
 
+  /// The fact's sentence without its final full stop.
+  package func clause(_ fact: any Fact) -> String {
+    let text = sentence(fact)
+    return text.hasSuffix(".") ? String(text.dropLast()) : text
+  }
+
   package func title(_ question: StatisticsQuestion) -> String {
     switch question {
     case .noLeader: "No leader"

@@ -65,19 +65,8 @@ struct ViewerFinding {
         (sentences.alternatives(to: violation).map { [("Values:", $0)] } ?? [])
         + [("Rule:", "\(rule.sentence) (\(rule.reference)).")]
     case .step(let refutation):
-      headline =
-        sentences.wrongStep(of: refutation) + ", which Raft does not allow here"
-      details = refutation.nearMisses.prefix(2).map { nearMiss in
-        let requirement = nearMiss.rule
-        let server =
-          requirement.formula.contains("(i") ? ", where i is \(sentences.name(refutation.server))" : ""
-        let contrast = sentences.contrast(nearMiss)
-        return (
-          "Rule:",
-          "\(requirement.stepName) requires \(requirement.formula)\(server) (\(requirement.reference))"
-            + (contrast.isEmpty ? "." : ": \(contrast).")
-        )
-      }
+      headline = sentences.wrongStep(of: refutation) + ", which Raft does not allow here"
+      details = refutation.nearMisses.prefix(2).map { ("Rule:", sentences.rule($0, at: refutation.server)) }
     }
   }
 

@@ -56,13 +56,10 @@ struct StorySections {
       guard case .refutation(let refutation) = story.subject else { return }
       for (i, nearMiss) in refutation.nearMisses.prefix(room.nearMisses).enumerated() {
         let requirement = nearMiss.rule
-        let server =
-          i == 0 && requirement.formula.contains("(i")
-          ? ", where i is \(sentences.name(refutation.server))" : ""
         let contrast = sentences.contrast(nearMiss)
         page.flow(
           [
-            TextSpan("\(requirement.stepName) requires \(requirement.formula)\(server)"),
+            TextSpan(sentences.requirement(of: nearMiss, at: i == 0 ? refutation.server : nil)),
             TextSpan("(\(requirement.reference))" + (contrast.isEmpty ? "." : ":"), isUnbroken: true),
           ], indent: 2, hanging: 4, maximum: max(room.textLines, 2))
         page.flow(
