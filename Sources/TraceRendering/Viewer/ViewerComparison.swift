@@ -90,8 +90,7 @@ package struct ViewerComparison {
     // The width is so large that no line wraps.
     options.width = 10_000
     let text = ComparisonText(report, context: context, options: options)
-    var summary = TextPage(width: options.width)
-    text.writeSummary(to: &summary)
+    let summary = TextPage(width: options.width, text.writeSummary)
     let headline = text.text.prefix { $0 != "\n" }.split(separator: " – ", maxSplits: 1).last ?? ""
     json.member("verdict", report.verdict.rawValue)
     json.member("headline", String(headline))

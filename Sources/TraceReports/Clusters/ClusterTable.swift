@@ -40,15 +40,13 @@ package struct ClusterTable {
     writeCounts(to: &page)
     // `Standing` sorts the worst first, so this means that all clusters conform.
     if let first = rows.first, first.standing >= .warned, first.exitStatus == Self.undecidedStatus {
-      page.flow(
-        [TextSpan("The command fails because of --strict: not all properties are observable.")], indent: 2)
+      page.paragraph("The command fails because of --strict: not all properties are observable.", indent: 2)
     }
     if rows.count > options.heightMaximum / 2 { writeFindingCounts(to: &page) }
     page.blank()
     write(rows.prefix(rowCount), linesPerRow: linesPerRow, to: &page)
     if rowCount < rows.count {
-      page.flow(
-        [TextSpan("and \(Numerals.grouped(rows.count - rowCount)) more (--details lists all)")], indent: 2)
+      page.paragraph("and \(Numerals.grouped(rows.count - rowCount)) more (--details lists all)", indent: 2)
     }
     writeNext(to: &page)
     return page
@@ -75,8 +73,8 @@ package struct ClusterTable {
     let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
     let list = names.uniqued.map { "\($0) (\(Numerals.grouped(counts[$0] ?? 0)))" }
     guard !list.isEmpty else { return }
-    page.flow(
-      [TextSpan("Findings: " + list.joined(separator: ", "))], indent: 2, hanging: 4,
+    page.paragraph(
+      "Findings: " + list.joined(separator: ", "), indent: 2, hanging: 4,
       maximum: options.isDetailed ? .max : 2)
   }
 
@@ -118,7 +116,7 @@ package struct ClusterTable {
     }
     let command = ShellCommand(["raft-trace", "check"], options: checkOptions, files: [worst.name])
     page.blank()
-    page.row([TextSpan("Next: ", .heading), TextSpan(command.line(width: .max) ?? "")], column: 0, [])
+    page.row([TextSpan("Next: ", .heading), TextSpan(command.line)], column: 0, [])
   }
 }
 

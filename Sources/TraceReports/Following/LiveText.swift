@@ -33,7 +33,7 @@ package struct LiveText {
     case .suspicion(let violation, let excuse):
       writeHeading(TextSpan("SUSPECTED", .undecided), violation, to: &page)
       write(violation.witnesses, blaming: nil, rows, to: &page)
-      page.flow([TextSpan(excuse.sentence)], indent: 2)
+      page.paragraph(excuse.sentence, indent: 2)
     case .confirmation(let violation):
       writeHeading(TextSpan("VIOLATES", .violated), violation, remark: "(suspected above)", to: &page)
     case .refutation(let refutation):
@@ -69,7 +69,7 @@ package struct LiveText {
     case .recovery(let incident, let cluster):
       let words = StatisticsSentences(context)
       page.flow([TextSpan("recovered:", .held), TextSpan(incident.headline(words))], hanging: 4)
-      page.flow([TextSpan(cluster.history.finalSentences(words, isLive: true) ?? "")], indent: 2)
+      page.paragraph(cluster.history.finalSentences(words, isLive: true) ?? "", indent: 2)
     case .deviation(let deviation):
       let words = DeviationSentences(
         deviation: deviation, sentences: sentences, namesGroups: report.groups > 1)
@@ -77,8 +77,8 @@ package struct LiveText {
         .write(atMost: 1, to: &page)
     case .withdrawal(let violation):
       writeHeading(TextSpan("WITHDRAWN", .remark), violation, to: &page)
-      page.flow([TextSpan(Announcement.withdrawalSentence)], indent: 2)
-    case .limitReached(let property): page.flow([TextSpan(Announcement.limitSentence(property))])
+      page.paragraph(Announcement.withdrawalSentence, indent: 2)
+    case .limitReached(let property): page.paragraph(Announcement.limitSentence(property))
     }
   }
 
@@ -101,12 +101,12 @@ package struct LiveText {
     _ lines: [Witness], blaming blamed: SourcePosition?, _ rows: EventRows, to page: inout TextPage
   ) {
     let wrong = lines.lastIndex { $0.position == blamed }
-    let mark = TextSpan("← first wrong line", .remark, isUnbroken: true)
     var date: String?
     rows.write(
       lines.enumerated().map { i, line in
         EventRows.Row(
-          position: line.position, text: [TextSpan(sentences.sentence(line))] + (i == wrong ? [mark] : []))
+          position: line.position,
+          text: [TextSpan(sentences.sentence(line))] + (i == wrong ? [TextSpan.firstWrongLine] : []))
       }, maximum: .max, date: &date, to: &page)
   }
 }

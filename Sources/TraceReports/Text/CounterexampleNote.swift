@@ -24,7 +24,7 @@ package struct CounterexampleNote {
   }
 
   func write(to page: inout TextPage) {
-    page.flow([TextSpan(text)])
+    page.paragraph(text)
     page.blank()
   }
 }

@@ -7,7 +7,7 @@ extension ExplainText {
     page.flow(
       [
         TextSpan(ConformanceDescription.name, .heading), TextSpan("– \(ConformanceDescription.sentence)"),
-        TextSpan("(\(ConformanceDescription.reference))", isUnbroken: true),
+        .reference(ConformanceDescription.reference),
       ], hanging: 4)
     page.blank()
     writeReason(ConformanceDescription.why, to: &page)
@@ -26,14 +26,13 @@ extension ExplainText {
     page.flow(
       [
         TextSpan(rule.name, .heading), TextSpan("– \(rule.sentence)"),
-        TextSpan("(\(rule.reference))", isUnbroken: true),
+        .reference(rule.reference),
       ], hanging: 4)
     page.blank()
     page.flow(
       [TextSpan(rule.stepName, .heading), TextSpan("requires \(rule.formula)")], indent: 2, hanging: 4)
     let follower = rule.formula.contains("(j)") ? " j is a follower," : ""
-    page.flow(
-      [TextSpan("i is the server,\(follower) and ′ marks a value after the step.", .remark)], indent: 2)
+    page.paragraph("i is the server,\(follower) and ′ marks a value after the step.", .remark, indent: 2)
     page.blank()
     writeConsequences(of: rule, to: &page)
     page.blank()

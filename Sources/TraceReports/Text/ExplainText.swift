@@ -14,7 +14,7 @@ public struct ExplainText {
     page.flow(
       [
         TextSpan(description.name.rawValue, .heading), TextSpan("– \(description.sentence)"),
-        TextSpan("(\(description.reference))", isUnbroken: true),
+        .reference(description.reference),
       ], hanging: 4)
     page.blank()
     writeReason(description.why, to: &page)
@@ -52,13 +52,13 @@ public struct ExplainText {
     for description in descriptions {
       page.entry(
         TextSpan(description.name.rawValue, .heading), column: column,
-        [TextSpan(description.sentence), TextSpan("(\(description.reference))", isUnbroken: true)])
+        [TextSpan(description.sentence), .reference(description.reference)])
     }
     page.entry(
       TextSpan(ConformanceDescription.name, .heading), column: column,
       [
         TextSpan(ConformanceDescription.sentence),
-        TextSpan("(\(ConformanceDescription.reference))", isUnbroken: true),
+        .reference(ConformanceDescription.reference),
       ])
     return page.text(options.colour)
   }
@@ -75,15 +75,15 @@ public struct ExplainText {
 
   func writeReason(_ why: String, to page: inout TextPage) {
     for paragraph in why.split(separator: "\n") {
-      page.flow([TextSpan(String(paragraph))], indent: 2)
+      page.paragraph(String(paragraph), indent: 2)
       page.blank()
     }
   }
 
   func writeNeeds(_ needs: [String], to page: inout TextPage) {
     guard !needs.isEmpty else { return }
-    page.flow([TextSpan("The trace must show", .heading)])
-    for need in needs { page.flow([TextSpan("• \(need)")], indent: 2, hanging: 4) }
+    page.paragraph("The trace must show", .heading)
+    for need in needs { page.paragraph("• \(need)", indent: 2, hanging: 4) }
     page.blank()
   }
 }

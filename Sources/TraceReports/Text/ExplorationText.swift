@@ -26,7 +26,7 @@ public struct ExplorationText {
     writeProperties(to: &page)
     writeSometimes(to: &page)
     note?.write(to: &page)
-    page.next(next)
+    page.next(commands: next)
     return page.text(options.colour)
   }
 
@@ -51,12 +51,9 @@ public struct ExplorationText {
 
   private func writeExtent(to page: inout TextPage) {
     page.flow([TextSpan("Explored", .heading), TextSpan(report.model)], hanging: 4)
-    page.flow(
-      [
-        TextSpan(
-          "\(Numerals.count(report.distinctCount, "distinct state")), "
-            + "\(Numerals.count(report.generatedCount, "step")), depth \(report.depth)")
-      ], indent: 2, hanging: 4)
+    page.paragraph(
+      "\(Numerals.count(report.distinctCount, "distinct state")), "
+        + "\(Numerals.count(report.generatedCount, "step")), depth \(report.depth)", indent: 2, hanging: 4)
     page.flow(
       [
         report.isExhaustive
@@ -65,13 +62,10 @@ public struct ExplorationText {
         TextSpan(report.bounds.joined(separator: ", ")),
       ], indent: 2, hanging: 4)
     if report.collisionChance > 1e-9 {
-      page.flow(
-        [
-          TextSpan(
-            "States are identified by 64-bit fingerprints. The chance that a collision hid a state is at most 1 in"
-          )
-        ]
-          + [TextSpan(Numerals.grouped(Int(1 / report.collisionChance)))], indent: 2, hanging: 4)
+      let odds = Numerals.grouped(Int(1 / report.collisionChance))
+      page.paragraph(
+        "States are identified by 64-bit fingerprints. The chance that a collision hid a state is at most 1 in \(odds)",
+        indent: 2, hanging: 4)
     }
     page.blank()
   }
@@ -110,9 +104,6 @@ public struct ExplorationText {
     _ label: String, _ tone: TextTone, _ items: [String], indent: Int = 2, to page: inout TextPage
   ) {
     guard !items.isEmpty else { return }
-    let spans = items.enumerated().map { i, item in
-      TextSpan(item + (i == items.count - 1 ? "" : ","), isUnbroken: true)
-    }
-    page.flow([TextSpan(label, tone)] + spans, indent: indent, hanging: indent + 2)
+    page.flow([TextSpan(label, tone)] + TextSpan.list(items), indent: indent, hanging: indent + 2)
   }
 }

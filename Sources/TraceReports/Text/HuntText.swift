@@ -40,10 +40,10 @@ public struct HuntText {
       page.blank()
     }
     page.flow([TextSpan("Searched", .heading), TextSpan(model)], hanging: 4)
-    page.flow([TextSpan(extent)], indent: 2, hanging: 4)
+    page.paragraph(extent, indent: 2, hanging: 4)
     if !next.isEmpty || note != nil { page.blank() }
     note?.write(to: &page)
-    page.next(next)
+    page.next(commands: next)
     return page.text(options.colour)
   }
 
@@ -62,29 +62,19 @@ extension TextPage {
     flow(
       [
         TextSpan("VIOLATES \(summary.name)", .violated), TextSpan("– \(summary.sentence)"),
-        TextSpan("(\(summary.reference))", isUnbroken: true),
+        .reference(summary.reference),
       ], hanging: 4)
-    flow([TextSpan("\(reason), after \(Numerals.count(steps.count, "step"))")], indent: 2, hanging: 4)
+    paragraph("\(reason), after \(Numerals.count(steps.count, "step"))", indent: 2, hanging: 4)
     if showsSteps {
       blank()
-      let column = 4 + String(steps.count).count
-      for (i, step) in steps.enumerated() {
-        entry(TextSpan("\(i + 1)", .location), column: column, [TextSpan(step)])
-      }
+      list(steps.map { [TextSpan($0)] })
     }
     blank()
   }
 
   /// Writes the commands to run next; each is a list of words that ends with a file.
-  mutating func next(_ commands: [[String]]) {
-    let label = "Next: "
-    let lines = commands.flatMap { words in
-      ShellCommand(words.dropLast(), files: Array(words.suffix(1))).lines(
-        width: width - label.count, fileMaximum: 1)
-    }
-    for (i, line) in lines.enumerated() {
-      let lead = i == 0 ? label : String(repeating: " ", count: label.count)
-      self.line([TextSpan(lead, .heading), TextSpan(line)])
-    }
+  mutating func next(commands: [[String]]) {
+    let commands = commands.map { ShellCommand($0.dropLast(), files: Array($0.suffix(1))) }
+    next { width in commands.flatMap { $0.lines(width: width, fileMaximum: 1) } }
   }
 }

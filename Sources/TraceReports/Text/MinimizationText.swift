@@ -25,7 +25,7 @@ public struct MinimizationText {
     page.blank()
     writeSteps(to: &page)
     writeViolation(to: &page)
-    page.next(next)
+    page.next(commands: next)
     return page.text(options.colour)
   }
 
@@ -37,12 +37,8 @@ public struct MinimizationText {
     if let steps = before.steps, let fewer = after.steps { parts.append(change("steps", steps, fewer)) }
     parts.append(change("servers", before.servers, after.servers))
     parts.append(change("terms", before.terms, after.terms))
-    let spans = parts.enumerated().map { i, part in
-      TextSpan(part + (i == parts.count - 1 ? "" : ","), isUnbroken: true)
-    }
     page.flow(
-      [TextSpan(verdict, isSmaller ? .held : .undecided), TextSpan("–")]
-        + spans, hanging: 4)
+      [TextSpan(verdict, isSmaller ? .held : .undecided), TextSpan("–")] + TextSpan.list(parts), hanging: 4)
   }
 
   /// Compares steps where possible, because a re-execution records more events per step than a log does.
@@ -70,7 +66,7 @@ public struct MinimizationText {
     case .rerun(let rerun):
       words = "Re-executed with fewer steps in the model of \(rules(rerun))" + kept(rerun.deviationCount)
     }
-    page.flow([TextSpan(words)], indent: 2, hanging: 4)
+    page.paragraph(words, indent: 2, hanging: 4)
   }
 
   /// Names the model variant that explains the trace, and the others that do too.
@@ -100,7 +96,7 @@ public struct MinimizationText {
     }
     let calls = Numerals.count(minimization.oracleCalls, "candidate")
     let time = summary.seconds.map { " in \(Self.seconds($0))" } ?? ""
-    page.flow([TextSpan("\(calls) checked\(time)")], indent: 2, hanging: 4)
+    page.paragraph("\(calls) checked\(time)", indent: 2, hanging: 4)
   }
 
   private var verification: String {
@@ -146,12 +142,9 @@ public struct MinimizationText {
   private func writeSteps(to page: inout TextPage) {
     let steps = summary.steps
     guard !steps.isEmpty else { return }
-    page.flow([TextSpan("Steps", .heading)])
-    let column = 4 + String(steps.count).count
-    for (i, step) in steps.enumerated() {
-      let remark = step.isDeviation ? [TextSpan("← copied from the trace", .remark, isUnbroken: true)] : []
-      page.entry(TextSpan("\(i + 1)", .location), column: column, [TextSpan(step.words)] + remark)
-    }
+    page.paragraph("Steps", .heading)
+    let remark = TextSpan("← copied from the trace", .remark, isUnbroken: true)
+    page.list(steps.map { [TextSpan($0.words)] + ($0.isDeviation ? [remark] : []) })
     page.blank()
   }
 

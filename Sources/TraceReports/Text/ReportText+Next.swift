@@ -4,14 +4,8 @@ import TraceFormat
 extension ReportText {
   /// Writes the commands to run next for this verdict.
   func writeNext(to page: inout TextPage) {
-    let label = "Next: "
-    let lines = (commandAfterGuess.map { [$0] } ?? nextCommands).flatMap { command in
-      command.lines(width: page.width - label.count, fileMaximum: options.fileMaximum)
-    }
-    for (i, line) in lines.enumerated() {
-      let lead = i == 0 ? label : String(repeating: " ", count: label.count)
-      page.line([TextSpan(lead, .heading), TextSpan(line)])
-    }
+    let commands = commandAfterGuess.map { [$0] } ?? nextCommands
+    page.next { width in commands.flatMap { $0.lines(width: width, fileMaximum: options.fileMaximum) } }
   }
 
   private var nextCommands: [ShellCommand] {

@@ -11,7 +11,7 @@ extension ReportText {
     let kept = report.conformance?.refutations.count ?? 0
     let rest = (report.conformance?.refutationCount ?? kept) - kept
     guard rest > 0 else { return }
-    page.flow([TextSpan("and \(Numerals.count(rest, "more line")) that no step of Raft explains")])
+    page.paragraph("and \(Numerals.count(rest, "more line")) that no step of Raft explains")
     page.blank()
   }
 
@@ -70,7 +70,7 @@ extension ReportText {
           TextSpan("(\(nearMiss.rule.reference))", .remark, isUnbroken: true),
         ])
     }
-    if refutation.missingStep != nil { page.flow([TextSpan(sentences.absence(in: refutation))], indent: 2) }
+    if refutation.missingStep != nil { page.paragraph(sentences.absence(in: refutation), indent: 2) }
   }
 
   private func writeCauses(
@@ -79,7 +79,7 @@ extension ReportText {
     let causes = refutation.causes.filter { !told.contains($0) }
     guard !causes.isEmpty else { return }
     page.blank()
-    page.flow([TextSpan("Because", .heading)])
+    page.paragraph("Because", .heading)
     let column = sentenceColumn(causes.map(\.position))
     for cause in causes {
       writeLine(cause.position, [TextSpan(sentences.sentence(cause))], column, to: &page)
@@ -90,7 +90,7 @@ extension ReportText {
   private func writeConsequences(_ refutation: Refutation, to page: inout TextPage) -> Bool {
     let all = report.consequences(of: refutation)
     guard !all.isEmpty else { return false }
-    page.flow([TextSpan("Later consequences", .heading)])
+    page.paragraph("Later consequences", .heading)
     let column = sentenceColumn(all.map(\.position))
     for (position, violation) in all {
       let sentence = "\(violation.property.rawValue): \(sentences.sentence(violation.clash))"

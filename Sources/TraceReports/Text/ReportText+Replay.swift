@@ -35,10 +35,10 @@ extension ReportText {
       conformance.checkedMessages > 0
       ? "elections, replication and commits, as far as the messages show them"
       : sentences.scope(of: partial, ofLogs: context.isOfLogs)
-    page.flow([TextSpan("Scope\(part): \(scope).")], indent: 2, hanging: 4)
+    page.paragraph("Scope\(part): \(scope).", indent: 2, hanging: 4)
     guard !partial.loggedSteps.isEmpty else { return }
     let steps = partial.loggedSteps.all.map(\.rawValue).joined(separator: ", ")
-    page.flow([TextSpan("Always logged: \(steps)")], indent: 2, hanging: 4)
+    page.paragraph("Always logged: \(steps)", indent: 2, hanging: 4)
   }
 
   private func writeLimits(_ label: String, _ limits: [ReplayLimit], indent: Int, to page: inout TextPage) {

@@ -16,7 +16,7 @@ extension ReportText {
     let columns = InputColumns(shown, width: options.width)
     for input in shown { page.line(columns.row(input)) }
     let rest = context.inputs.count - shown.count
-    if rest > 0 { page.flow([TextSpan("and \(Numerals.count(rest, "more file"))")], indent: 2) }
+    if rest > 0 { page.paragraph("and \(Numerals.count(rest, "more file"))", indent: 2) }
     if tally.linesWithoutServer > 0 {
       page.flow(
         [
@@ -34,15 +34,15 @@ extension ReportText {
         ], indent: 2, hanging: 4)
     }
     if case let count = context.inputs.reduce(0, { $0 + $1.tally.repeatedLines }), count > 0 {
-      page.flow(
-        [TextSpan("\(Numerals.count(count, "line")) in overlapping copies of a log counted once")], indent: 2)
+      page.paragraph(
+        "\(Numerals.count(count, "line")) in overlapping copies of a log counted once", indent: 2)
     }
     for remark in ReadingRemark.all(report, context, sentences) {
       page.flow([TextSpan(remark.summary, .undecided), TextSpan(remark.advice)], indent: 2, hanging: 4)
     }
     writeSetbacks(to: &page)
     if rest > 0, tally.badLines > 0 {
-      page.flow([TextSpan("\(Numerals.count(tally.badLines, "bad line")) in total", .undecided)], indent: 2)
+      page.paragraph("\(Numerals.count(tally.badLines, "bad line")) in total", .undecided, indent: 2)
     }
     page.blank()
   }
@@ -56,7 +56,7 @@ extension ReportText {
         let place = TextSpan("\(sentences.location(setback.position)):", .undecided)
         page.flow([place, TextSpan(sentences.shortSentence(setback))], indent: 2, hanging: 4)
       }
-      page.flow([TextSpan(sentences.consequence(first))], indent: 4, hanging: 4)
+      page.paragraph(sentences.consequence(first), indent: 4, hanging: 4)
     }
   }
 
@@ -75,13 +75,9 @@ extension ReportText {
     _ status: PropertyStatus, _ label: String, _ tone: TextTone, to page: inout TextPage
   ) {
     let decided = report.properties.filter { $0.status == status }
-    guard let last = decided.last else { return }
-    let properties = decided.map { property in
-      let facts = Numerals.count(property.facts, "check")
-      let end = property.name == last.name ? "" : ","
-      return TextSpan("\(property.name.rawValue) (\(facts))\(end)", isUnbroken: true)
-    }
-    page.flow([TextSpan("\(label):", tone)] + properties, indent: 2, hanging: 4)
+    guard !decided.isEmpty else { return }
+    let properties = decided.map { "\($0.name.rawValue) (\(Numerals.count($0.facts, "check")))" }
+    page.flow([TextSpan("\(label):", tone)] + TextSpan.list(properties), indent: 2, hanging: 4)
   }
 
   private func writeUndecided(to page: inout TextPage) {
@@ -95,7 +91,7 @@ extension ReportText {
     }
     let undecided = report.properties.filter { $0.status == .notObservable && $0.gaveUp == nil }
     guard !undecided.isEmpty else { return }
-    page.flow([TextSpan("Not observable, because no event shows", .undecided)], indent: 2)
+    page.paragraph("Not observable, because no event shows", .undecided, indent: 2)
     let column = 6 + (undecided.map { $0.name.rawValue.count }.max() ?? 0)
     for property in undecided {
       page.entry(
@@ -138,7 +134,7 @@ private struct InputColumns {
     let name = VisibleText.keepingEnd(of: VisibleText.name(input.file), width: file)
     return [
       TextSpan("  "), TextSpan(name, .location),
-      TextSpan(padding(file - name.count) + "  " + left(VisibleText.name(input.format), format)),
+      TextSpan(padding(file - name.count) + "  " + VisibleText.name(input.format).padded(to: format)),
       TextSpan("  " + right(Numerals.count(input.tally.lines, "line"), lines)),
       TextSpan("  " + right(Numerals.count(input.tally.events, "event"), events)),
       TextSpan(Self.remark(input), .undecided),
@@ -150,8 +146,6 @@ private struct InputColumns {
     let bad = input.tally.badLines > 0 ? "  \(Numerals.count(input.tally.badLines, "bad line"))" : ""
     return bad + (input.wasReadToEnd ? "" : "  stopped early")
   }
-
-  private func left(_ text: String, _ width: Int) -> String { text + padding(width - text.count) }
 
   private func right(_ text: String, _ width: Int) -> String { padding(width - text.count) + text }
 

@@ -16,17 +16,16 @@ extension ReportText {
       ],
       hanging: 4)
     if report.count(.notObservable) > 0 {
-      page.flow(
-        [TextSpan("Some properties could not be checked. They are listed below as not observable.")],
-        indent: 2)
+      page.paragraph(
+        "Some properties could not be checked. They are listed below as not observable.", indent: 2)
     }
     if context.tally.badLines > 0 {
       let lines = Numerals.count(context.tally.badLines, "line")
-      page.flow([TextSpan("The check omits \(lines) that could not be parsed.")], indent: 2)
+      page.paragraph("The check omits \(lines) that could not be parsed.", indent: 2)
     }
     if cut > 0 {
       let files = Numerals.count(cut, "file")
-      page.flow([TextSpan("Reading stopped early in \(files). The rest was not checked.")], indent: 2)
+      page.paragraph("Reading stopped early in \(files). The rest was not checked.", indent: 2)
     }
     page.blank()
   }
@@ -44,7 +43,7 @@ extension ReportText {
     guard let reason = inconclusiveReason else { return }
     page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason.clause)")], hanging: 4)
     if let explanation = reason.explanation(name: ReadingError.escape) {
-      page.flow([TextSpan(explanation)], indent: 2)
+      page.paragraph(explanation, indent: 2)
     } else {
       writeWishes(to: &page)
     }
@@ -55,7 +54,7 @@ extension ReportText {
     let wishes = LoggingWish.all(in: report.properties).prefix(options.wishMaximum)
     guard !wishes.isEmpty else { return }
     page.blank()
-    page.flow([TextSpan("To check more properties, log", .heading)])
+    page.paragraph("To check more properties, log", .heading)
     for wish in wishes {
       let properties = wish.properties.map(\.rawValue)
       page.flow(

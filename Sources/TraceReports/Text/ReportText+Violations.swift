@@ -16,7 +16,7 @@ extension ReportText {
       let rest = property.violationCount - violations.count
       if rest > 0 {
         let more = "and \(Numerals.count(rest, "more violation")) of \(property.name.rawValue)"
-        page.flow([TextSpan(more)], indent: 2)
+        page.paragraph(more, indent: 2)
         page.blank()
       }
       writeRefutations(of: violations, &explained, to: &page)
@@ -38,26 +38,25 @@ extension ReportText {
     page.flow(
       [
         TextSpan("VIOLATES", .violated), TextSpan(name.rawValue, .heading),
-        TextSpan("– \(description.sentence)"), TextSpan("(\(description.reference))", isUnbroken: true),
+        TextSpan("– \(description.sentence)"), .reference(description.reference),
       ], hanging: 4)
   }
 
   private func write(_ violation: Violation, linesAreKnown: Bool, to page: inout TextPage) {
     let group = report.groups > 1 ? "group \(sentences.name(violation.group)): " : ""
-    page.flow([TextSpan(group + sentences.sentence(violation.clash))], indent: 2, hanging: 4)
+    page.paragraph(group + sentences.sentence(violation.clash), indent: 2, hanging: 4)
     page.blank()
     defer { page.blank() }
     if linesAreKnown {
       page.flow([TextSpan("Because", .heading), TextSpan("of the same lines as above")])
       return
     }
-    page.flow([TextSpan("Because", .heading)])
+    page.paragraph("Because", .heading)
     let column = sentenceColumn(violation)
     for (i, witness) in violation.witnesses.enumerated() {
       let isWrong = i == violation.witnesses.lastIndex { $0.position == violation.blamedLine }
-      writeLine(
-        witness.position, [TextSpan(sentences.sentence(witness))] + (isWrong ? [mark] : []), column, to: &page
-      )
+      let mark = isWrong ? [TextSpan.firstWrongLine] : []
+      writeLine(witness.position, [TextSpan(sentences.sentence(witness))] + mark, column, to: &page)
     }
     writeUnwitnessed(violation, column, to: &page)
     writeEarlierCause(of: violation, to: &page)
@@ -66,17 +65,14 @@ extension ReportText {
   /// Says where to look if the server that shows a violation may only have followed its leader.
   func writeEarlierCause(of violation: Violation, to page: inout TextPage) {
     guard let server = violation.obeyingServer else { return }
-    page.flow([TextSpan(sentences.earlierCause(ofLossAt: server), .remark)], indent: 2, hanging: 4)
+    page.paragraph(sentences.earlierCause(ofLossAt: server), .remark, indent: 2, hanging: 4)
   }
-
-  /// Marks the line at which a correct server would have acted differently.
-  var mark: TextSpan { TextSpan("← first wrong line", .remark, isUnbroken: true) }
 
   /// Writes the first wrong line if it is not among the witnesses.
   private func writeUnwitnessed(_ violation: Violation, _ column: Int, to page: inout TextPage) {
     guard let position = violation.firstUnexplained else { return }
     guard !violation.witnesses.contains(where: { $0.position == position }) else { return }
-    writeLine(position, [mark], column, to: &page)
+    writeLine(position, [.firstWrongLine], column, to: &page)
   }
 
   func writeLine(

@@ -67,9 +67,9 @@ public struct ReportText {
     guard !renamed.isEmpty else { return }
     let shown = renamed.prefix(options.isDetailed ? .max : options.identityMaximum)
     let rest = renamed.count - shown.count
-    page.flow([TextSpan("Servers", .heading)])
-    for (name, identity) in shown { page.flow([TextSpan("\(name) = \(identity)")], indent: 2, hanging: 4) }
-    if rest > 0 { page.flow([TextSpan("and \(Numerals.count(rest, "more server"))")], indent: 2) }
+    page.paragraph("Servers", .heading)
+    for (name, identity) in shown { page.paragraph("\(name) = \(identity)", indent: 2, hanging: 4) }
+    if rest > 0 { page.paragraph("and \(Numerals.count(rest, "more server"))", indent: 2) }
     page.blank()
   }
 }

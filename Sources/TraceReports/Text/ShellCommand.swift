@@ -22,14 +22,8 @@ struct ShellCommand {
       ? [abridged(arguments, width: width)] : continued(arguments, width: width)
   }
 
-  /// The command on one line, with as many files as fit; nil if none fits.
-  func line(width: Int) -> String? {
-    let arguments = files.map { Self.quote(Self.argument($0)) }
-    let whole = (words + arguments).joined(separator: " ")
-    if whole.count <= width || files.isEmpty { return whole }
-    let line = abridged(arguments, width: width)
-    return line == abridged([], width: width) ? nil : line
-  }
+  /// The whole command on one line, however long it is.
+  var line: String { (words + files.map { Self.quote(Self.argument($0)) }).joined(separator: " ") }
 
   private static let indent = "    "
   private static let continuation = " \\"

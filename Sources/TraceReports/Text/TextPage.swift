@@ -7,6 +7,12 @@ package struct TextPage {
     self.width = max(width, 40)
   }
 
+  /// A page with the lines that a closure writes.
+  package init(width: Int, _ write: (inout TextPage) -> Void) {
+    self.init(width: width)
+    write(&self)
+  }
+
   var height: Int { lines.count }
 
   /// Adds the lines of another page of this width.
@@ -23,6 +29,29 @@ package struct TextPage {
     lines += filler.finished(maximum: maximum)
   }
 
+  /// Fills lines with a text of one tone, as `flow` does.
+  mutating func paragraph(
+    _ text: String, _ tone: TextTone = .plain, indent: Int = 0, hanging: Int? = nil, maximum: Int = .max
+  ) {
+    flow([TextSpan(text, tone)], indent: indent, hanging: hanging, maximum: maximum)
+  }
+
+  /// Adds a numbered list.
+  mutating func list(_ items: [[TextSpan]]) {
+    let column = 4 + String(items.count).count
+    for (number, item) in zip(1..., items) { entry(TextSpan("\(number)", .location), column: column, item) }
+  }
+
+  /// Adds the commands to run next, after a label.
+  ///
+  /// - Parameter commands: returns their lines for a width.
+  mutating func next(_ commands: (_ width: Int) -> [String]) {
+    let label = "Next: "
+    for (i, command) in commands(width - label.count).enumerated() {
+      line([TextSpan(i == 0 ? label : "".padded(to: label.count), .heading), TextSpan(command)])
+    }
+  }
+
   /// Adds a label with its body starting at `column`; a label that is too wide gets its own line.
   mutating func entry(
     _ label: TextSpan, indent: Int = 2, column: Int, _ body: [TextSpan], maximum: Int = .max
@@ -35,7 +64,7 @@ package struct TextPage {
       lines += bodyLines
       return
     }
-    let gap = TextSpan(String(repeating: " ", count: column - indent - label.text.count))
+    let gap = LineFiller.margin(column - indent - label.text.count)
     lines.append([LineFiller.margin(indent), label, gap] + first.dropFirst())
     lines += bodyLines.dropFirst()
   }

@@ -55,10 +55,7 @@ public struct Sentences {
 
   /// The renamed servers as a list: `n1 = 7939102d, n2 = f3d00e7a`.
   package func identities(of servers: [ServerID]) -> [TextSpan] {
-    let pairs = renamed(servers)
-    return pairs.enumerated().map { i, pair in
-      TextSpan("\(pair.name) = \(pair.identity)\(i + 1 < pairs.count ? "," : "")", isUnbroken: true)
-    }
+    TextSpan.list(renamed(servers).map { "\($0.name) = \($0.identity)" })
   }
 
   /// The line as `file:line`, with the file's name as it was given.

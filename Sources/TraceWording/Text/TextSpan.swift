@@ -16,4 +16,15 @@ package struct TextSpan: Hashable, Sendable {
 
   /// A `file:line`, which is never split so that it can be copied; it may exceed the line width.
   package static func location(_ text: String) -> TextSpan { TextSpan(text, .location, isUncut: true) }
+
+  /// A section of the paper in parentheses.
+  package static func reference(_ text: String) -> TextSpan { TextSpan("(\(text))", isUnbroken: true) }
+
+  /// Items with commas between them; a line breaks only between two items.
+  package static func list(_ items: [String]) -> [TextSpan] {
+    items.enumerated().map { i, item in TextSpan(item + (i == items.count - 1 ? "" : ","), isUnbroken: true) }
+  }
+
+  /// Marks the line at which a correct server would have acted differently.
+  package static let firstWrongLine = TextSpan("← first wrong line", .remark, isUnbroken: true)
 }

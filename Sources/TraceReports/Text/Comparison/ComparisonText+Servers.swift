@@ -4,7 +4,7 @@ import TraceFormat
 extension ComparisonText {
   /// Writes one or two lines per server: how far the traces are equal, and how they continue.
   func writeServers(to page: inout TextPage) {
-    page.flow([TextSpan("Servers", .heading)])
+    page.paragraph("Servers", .heading)
     let chosen = options.isDetailed ? report.servers : Array(report.servers.prefix(Self.serverMaximum))
     let column = 4 + (chosen.map { label($0).count }.max() ?? 0)
     for server in chosen {
@@ -12,7 +12,7 @@ extension ComparisonText {
     }
     let more = report.servers.count - chosen.count
     if more > 0 {
-      page.flow([TextSpan("and \(Numerals.count(more, "more server")) (see --details)")], indent: 2)
+      page.paragraph("and \(Numerals.count(more, "more server")) (see --details)", indent: 2)
     }
     page.blank()
   }
@@ -72,7 +72,7 @@ extension ComparisonText {
       if number != report.first.first { write(divergence, of: server, to: &page) }
       for stretch in server.stretches { write(stretch, of: server, to: &page) }
       let more = server.stretchCount - server.stretches.count
-      if more > 0 { page.flow([TextSpan("and \(Numerals.count(more, "more difference"))")], indent: 2) }
+      if more > 0 { page.paragraph("and \(Numerals.count(more, "more difference"))", indent: 2) }
       page.blank()
     }
   }
@@ -94,13 +94,10 @@ extension ComparisonText {
         TextSpan(range, .location), column: 18, [TextSpan(words.sentence(first, side, of: server) + more)])
     }
     if let place = stretch.resumesAt {
-      page.flow(
-        [
-          TextSpan(
-            "equal from \(words.place(place.a, .a)), \(words.place(place.b, .b)), "
-              + Numerals.count(stretch.equalBehind, "event") + (stretch.isLast ? ", to the end" : ""),
-            .remark)
-        ], indent: 4, hanging: 6)
+      page.paragraph(
+        "equal from \(words.place(place.a, .a)), \(words.place(place.b, .b)), "
+          + Numerals.count(stretch.equalBehind, "event") + (stretch.isLast ? ", to the end" : ""), .remark,
+        indent: 4, hanging: 6)
     }
   }
 }

@@ -7,17 +7,13 @@ extension ComparisonText {
     writeLeftOut(to: &page)
     writeFields(to: &page)
     for side in ComparedSide.allCases where report.eventsWithoutRoom[side] > 0 {
-      page.flow(
-        [
-          TextSpan(
-            "\(side.rawValue) is too long: its last \(Numerals.count(report.eventsWithoutRoom[side], "event")) "
-              + "could not be compared")
-        ], hanging: 2)
+      page.paragraph(
+        "\(side.rawValue) is too long: its last \(Numerals.count(report.eventsWithoutRoom[side], "event")) "
+          + "could not be compared", hanging: 2)
     }
     if report.isPairedByOrder {
-      page.flow(
-        [TextSpan("The traces have no server name in common, so servers were paired in name order")],
-        hanging: 2)
+      page.paragraph(
+        "The traces have no server name in common, so servers were paired in name order", hanging: 2)
     }
     for side in ComparedSide.allCases {
       page.flow([TextSpan("\(side.rawValue) =", .heading), TextSpan(inputs(of: side))], hanging: 4)
@@ -29,7 +25,7 @@ extension ComparisonText {
     let maximum = options.isDetailed ? inputs.count : 3
     let names = inputs.prefix(maximum).map { VisibleText.name($0.file) }
     let more = inputs.count > maximum ? [Numerals.count(inputs.count - maximum, "more file")] : []
-    let formats = inputs.reduce(into: [String]()) { if !$0.contains($1.format) { $0.append($1.format) } }
+    let formats = inputs.map(\.format).uniqued
     return (names + more).joined(separator: ", ")
       + ": \(formats.joined(separator: ", ")), \(Numerals.count(report.eventCount[side], "event"))"
   }
@@ -48,32 +44,24 @@ extension ComparisonText {
         return own.isEmpty
           ? nil : "\(name.rawValue) (A \(Numerals.grouped(count.a)), B \(Numerals.grouped(count.b)))"
       }
-      page.flow([TextSpan("\(words) \(parts.joined(separator: ", "))")], hanging: 2)
+      page.paragraph("\(words) \(parts.joined(separator: ", "))", hanging: 2)
     }
   }
 
   private func writeFields(to page: inout TextPage) {
     for side in ComparedSide.allCases where !report.ownFields[side].isEmpty {
-      page.flow(
-        [
-          TextSpan(
-            "Only \(side.rawValue) records the field\(report.ownFields[side].count == 1 ? "" : "s") "
-              + Numerals.list(report.ownFields[side], "and"))
-        ],
-        hanging: 2)
+      page.paragraph(
+        "Only \(side.rawValue) records the field\(report.ownFields[side].count == 1 ? "" : "s") "
+          + Numerals.list(report.ownFields[side], "and"), hanging: 2)
     }
     for side in ComparedSide.allCases where !report.ownEvents[side].isEmpty {
       let names = Numerals.list(report.ownEvents[side].map(\.rawValue), "and")
-      page.flow(
-        [
-          TextSpan(
-            "Only \(side.rawValue) records \(names). If \(side.other.rawValue) cannot record such events, add --kinds shared"
-          )
-        ], hanging: 2)
+      page.paragraph(
+        "Only \(side.rawValue) records \(names). If \(side.other.rawValue) cannot record such events, add --kinds shared",
+        hanging: 2)
     }
     if report.payloadsAreShown, !report.payloadsAreCompared {
-      page.flow(
-        [TextSpan("Payloads were not compared (use --payloads always to compare them)")], hanging: 2)
+      page.paragraph("Payloads were not compared (use --payloads always to compare them)", hanging: 2)
     }
   }
 }

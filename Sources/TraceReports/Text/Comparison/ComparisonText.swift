@@ -89,7 +89,7 @@ public struct ComparisonText {
     }
     if !divergence.fields.isEmpty {
       let fields = divergence.fields.map { words.text($0) }.joined(separator: "; ")
-      page.flow([TextSpan("They differ in \(fields)")], indent: 2, hanging: 4)
+      page.paragraph("They differ in \(fields)", indent: 2, hanging: 4)
     }
     writeState(divergence, to: &page)
   }
@@ -108,7 +108,7 @@ public struct ComparisonText {
     let cells = rows.map { row in known.map { row[$0] ?? "?" } }
     let widths = heading.indices.map { i in max(heading[i].count, cells.map { $0[i].count }.max() ?? 0) }
     func line(_ label: String, _ texts: [String]) -> String {
-      let padded = zip(texts, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }
+      let padded = zip(texts, widths).map { $0.padded(to: $1) }
       let text = ([label] + padded).joined(separator: "  ")
       return String(text.reversed().drop { $0 == " " }.reversed())
     }
@@ -125,21 +125,15 @@ public struct ComparisonText {
     let caused = report.divergences.count - names.count
     if names.count > 1 {
       let others = Numerals.list(Array(names.dropFirst().prefix(Self.serverMaximum)), "and")
-      page.flow(
-        [
-          TextSpan(
-            "No message shows whether \(others) diverged before or after \(names[0]), which comes first by term and index"
-          )
-        ], hanging: 2)
+      page.paragraph(
+        "No message shows whether \(others) diverged before or after \(names[0]), which comes first by term and index",
+        hanging: 2)
     }
     if caused > 0 {
       let list = report.divergences.filter { report.servers[$0].divergence?.isCaused == true }
         .map { words.name(report.servers[$0]) }
-      page.flow(
-        [
-          TextSpan(
-            "Diverged after a message from a server that had already diverged: \(Numerals.list(list, "and"))")
-        ],
+      page.paragraph(
+        "Diverged after a message from a server that had already diverged: \(Numerals.list(list, "and"))",
         hanging: 2)
     }
   }

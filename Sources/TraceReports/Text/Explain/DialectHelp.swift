@@ -20,9 +20,9 @@ package enum DialectHelp {
   private static func entry(_ name: String, usage: String) -> String {
     // The lines are narrower than the help, which would otherwise wrap them again without the indentation.
     var page = TextPage(width: 78)
-    page.flow([TextSpan(usage)], indent: 2)
+    page.paragraph(usage, indent: 2)
     if let sentence = TraceExplanations.sentence(ofParameter: name) {
-      page.flow([TextSpan(sentence)], indent: 6)
+      page.paragraph(sentence, indent: 6)
     }
     return String(page.text(.none).dropLast())
   }

@@ -17,7 +17,7 @@ struct DeviationList {
       let lines = words.deviation.lines.prefix(room.findings)
       rows.write(lines.map { row($0, words) }, maximum: room.findingLines, date: &date, to: &page)
       if let remainder = words.remainder(after: lines.count), room.findings > 1 {
-        page.flow([TextSpan(remainder)], indent: 2)
+        page.paragraph(remainder, indent: 2)
       }
       let remarks = [i < room.explainedWarnings ? words.reason : nil, words.advice].compactMap { $0 }
       if !remarks.isEmpty { page.flow(remarks.map { TextSpan($0) }, indent: 2) }

@@ -37,7 +37,7 @@ struct EventRows {
         continue
       }
       if let day = position.time.flatMap(clock.date), day != date {
-        page.flow([TextSpan(day, .remark)], indent: 2)
+        page.paragraph(day, .remark, indent: 2)
         date = day
       }
       let time = (position.time.map(clock.time) ?? "").padded(to: timeWidth)

@@ -8,15 +8,15 @@ extension FirstScreen {
     let explanation = whole.inconclusiveReason?.explanation {
       VisibleText.keepingEnd(of: rows.places.name($0), width: whole.options.width / 2)
     }
-    if let explanation { page.flow([TextSpan(explanation, .undecided)], indent: 2, hanging: 4, maximum: 4) }
+    if let explanation { page.paragraph(explanation, .undecided, indent: 2, hanging: 4, maximum: 4) }
     let remarks =
       unreadFiles + (context.hasOnlyErrors(report) ? [] : skippedLines) + readingRemarks
       + shortenedHistories
     let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
-    for remark in shown { page.flow([TextSpan(remark, .undecided)], indent: 2, hanging: 4, maximum: 2) }
+    for remark in shown { page.paragraph(remark, .undecided, indent: 2, hanging: 4, maximum: 2) }
     guard shown.count < remarks.count else { return }
     let rest = Numerals.count(remarks.count - shown.count, shown.isEmpty ? "part" : "more part")
-    page.flow([TextSpan("\(rest) of the input could not be checked (--details).", .undecided)], indent: 2)
+    page.paragraph("\(rest) of the input could not be checked (--details).", .undecided, indent: 2)
   }
 
   private func shortName(_ input: ReportContext.Input) -> String {
@@ -127,7 +127,7 @@ extension FirstScreen {
     else {
       return
     }
-    page.flow([TextSpan("To check more, log \(wish.fact).")], maximum: 2)
+    page.paragraph("To check more, log \(wish.fact).", maximum: 2)
   }
 
   private var reading: String {
@@ -185,14 +185,11 @@ extension FirstScreen {
 
   /// Writes the most useful next command.
   func writeNext(to page: inout TextPage) {
-    let label = "Next: "
-    let width = page.width - label.count
     let command = whole.commandAfterGuess ?? nextCommand
-    let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
-    let fits = wrapped.count == 1 || room.wrapsCommand && wrapped.count == 2
-    let lines = fits ? wrapped : command.lines(width: width, fileMaximum: 0)
-    for (i, line) in lines.enumerated() {
-      page.line([TextSpan(i == 0 ? label : "".padded(to: label.count), .heading), TextSpan(line)])
+    page.next { width in
+      let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
+      let fits = wrapped.count == 1 || room.wrapsCommand && wrapped.count == 2
+      return fits ? wrapped : command.lines(width: width, fileMaximum: 0)
     }
   }
 

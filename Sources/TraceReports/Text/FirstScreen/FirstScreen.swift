@@ -46,7 +46,7 @@ package struct FirstScreen {
     let story = diagnosis.story.map { StorySections(self, $0) }
     let remarks = section { page in
       for remark in qualifications + [testResults] where !remark.isEmpty {
-        page.flow([TextSpan(remark, .undecided)])
+        page.paragraph(remark, .undecided)
       }
     }
     let sections = [
@@ -61,7 +61,7 @@ package struct FirstScreen {
     let story = diagnosis.story.map { StorySections(self, $0) }
     let verdict = section { page in
       if let story { page.append(story.heading) } else { writeVerdict(to: &page) }
-      for remark in qualifications { page.flow([TextSpan(remark, .undecided)], indent: 2) }
+      for remark in qualifications { page.paragraph(remark, .undecided, indent: 2) }
       writeUnread(to: &page)
       writeStatedVerdict(to: &page)
       if story == nil { writePeriod(to: &page) }
@@ -134,9 +134,7 @@ package struct FirstScreen {
   private static let shutdownMinimum: Int64 = 3_000_000_000
 
   package func section(_ write: (inout TextPage) -> Void) -> TextPage {
-    var page = TextPage(width: whole.options.width)
-    write(&page)
-    return page
+    TextPage(width: whole.options.width, write)
   }
 
   package func writeVerdict(to page: inout TextPage) {
@@ -196,7 +194,7 @@ package struct FirstScreen {
     guard let period = diagnosis.statistics?.period, let text = words.sentence(period, rows.clock) else {
       return
     }
-    page.flow([TextSpan("\(text) Safety was checked on the whole trace.")], indent: 2)
+    page.paragraph("\(text) Safety was checked on the whole trace.", indent: 2)
   }
 
   private var groups: [StatisticsReport.Group] { diagnosis.statistics?.groups ?? [] }
@@ -245,12 +243,12 @@ package struct FirstScreen {
       guard leaders.height > 0 else { return [] }
       return [
         section { page in
-          page.flow([TextSpan(words.heading(of: group), .heading)], maximum: 1)
+          page.paragraph(words.heading(of: group), .heading, maximum: 1)
           page.append(leaders)
         }
       ]
     }
     guard shown.count < groups.count else { return tables }
-    return tables + [section { $0.flow([TextSpan(words.summary(of: groups, besides: shown))], maximum: 2) }]
+    return tables + [section { $0.paragraph(words.summary(of: groups, besides: shown), maximum: 2) }]
   }
 }

@@ -15,7 +15,7 @@ struct IncidentSections {
 
   func writeState(to page: inout TextPage) {
     guard let state = group.history.finalSentences(words) else { return }
-    page.flow([TextSpan(state)], maximum: max(room.textLines, 2))
+    page.paragraph(state, maximum: max(room.textLines, 2))
   }
 
   /// The cause, the lines that show it and its effects, and the action.
@@ -49,9 +49,9 @@ struct IncidentSections {
     let logs = situation.missingLogs.count == 1 ? "log" : "logs"
     let since =
       situation.incidents.first?.start?.time.map { " from about \(rows.clock.time($0).prefix(8))" } ?? ""
-    page.flow(
-      [TextSpan("To see more, add the \(logs) of \(words.names(situation.missingLogs))\(since).")],
-      hanging: 2, maximum: 2)
+    page.paragraph(
+      "To see more, add the \(logs) of \(words.names(situation.missingLogs))\(since).", hanging: 2, maximum: 2
+    )
   }
 
   /// Writes one row per incident, in time order, and counts those that do not fit.
@@ -64,9 +64,8 @@ struct IncidentSections {
       return page.flow(
         [TextSpan("\(title):", .heading), TextSpan("\(causes) (--details)")], hanging: 2, maximum: 1)
     }
-    page.flow([
-      TextSpan(rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
-    ])
+    page.paragraph(
+      rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
     let list = Self.inOrderOfTime(Array(shown), by: \.start).map {
       EventRows.Row(position: $0.start, text: [TextSpan($0.headline(words))])
     }
@@ -106,13 +105,11 @@ struct IncidentSections {
     let title =
       room.errors == .max
       ? "Warnings and errors" : shown.isEmpty ? "Errors without a known cause" : "Other errors"
-    page.flow([
-      TextSpan(rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
-    ])
+    page.paragraph(
+      rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
     write(chosen, to: &page)
     guard room.errors == .max, situation.droppedCount > 0 else { return }
-    page.flow(
-      [TextSpan("and \(Numerals.count(situation.droppedCount, "line")) in rarer wordings")], indent: 2)
+    page.paragraph("and \(Numerals.count(situation.droppedCount, "line")) in rarer wordings", indent: 2)
   }
 
   private func write(_ facts: [any Fact], to page: inout TextPage) {

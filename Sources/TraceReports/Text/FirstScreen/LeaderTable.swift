@@ -33,7 +33,7 @@ struct LeaderTable {
     if !shown.isEmpty { writeTable(shown, to: &page) }
     let hidden = group.shownLeaderships.count - shown.count + unplaced.count - shownUnplaced.count
     if hidden > 0 {
-      page.flow([TextSpan("and \(Numerals.count(hidden, "more leader")) (--details)")], indent: 2)
+      page.paragraph("and \(Numerals.count(hidden, "more leader")) (--details)", indent: 2)
     }
   }
 
@@ -80,7 +80,7 @@ struct LeaderTable {
       [TextSpan(label(header), .remark)], column: column, column == natural ? [TextSpan("why", .remark)] : [])
     for (i, row) in leaders.enumerated() {
       if let day = row.start.time.flatMap(clock.date), day != date {
-        page.flow([TextSpan(day, .remark)], indent: 2)
+        page.paragraph(day, .remark, indent: 2)
         date = day
       }
       page.row(

@@ -46,7 +46,7 @@ struct StorySections {
   var cause: TextPage {
     screen.section { page in
       guard let cause = screen.words.cause(of: story) else {
-        page.flow([TextSpan("The trace proves the violation but does not show its cause.")])
+        page.paragraph("The trace proves the violation but does not show its cause.")
         if case .violation(let violation) = story.subject {
           screen.whole.writeEarlierCause(of: violation, to: &page)
         }
@@ -67,7 +67,7 @@ struct StorySections {
           indent: 4, maximum: max(room.textLines, 3))
       }
       guard refutation.missingStep != nil else { return }
-      page.flow([TextSpan(sentences.absence(in: refutation))], indent: 2, maximum: max(room.textLines, 2))
+      page.paragraph(sentences.absence(in: refutation), indent: 2, maximum: max(room.textLines, 2))
     }
   }
 
@@ -85,7 +85,7 @@ struct StorySections {
       screen.rows.write(rows, maximum: room.stepLines, date: &date, to: &page)
       let hidden = story.steps.count { $0.part != .context } - shown.count { $0.part != .context }
       if hidden > 0 {
-        page.flow([TextSpan("and \(Numerals.count(hidden, "more line")) (--details)")], indent: 2)
+        page.paragraph("and \(Numerals.count(hidden, "more line")) (--details)", indent: 2)
       }
     }
   }
@@ -131,7 +131,7 @@ struct StorySections {
       let names = violations.map(\.property.rawValue).joined(separator: ", ")
       return page.flow([TextSpan(label, .heading), TextSpan(names)], hanging: 2, maximum: 2)
     }
-    page.flow([TextSpan(label, .heading)])
+    page.paragraph(label, .heading)
     var rows = violations.map { violation in
       let count = violationCount(violation.property)
       let name = violation.property.rawValue + (count > 1 ? " (\(Numerals.times(count)))" : "")

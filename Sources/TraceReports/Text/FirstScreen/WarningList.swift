@@ -34,7 +34,7 @@ struct WarningList {
       }
       rows.write(findings, maximum: room.findingLines, date: &date, to: &page)
       if i < room.explainedWarnings, warning.kind != .testFailed, !(warning.facts[0] is Contradiction) {
-        page.flow([TextSpan(warning.kind.causes)], indent: 2)
+        page.paragraph(warning.kind.causes, indent: 2)
       }
       if i == 0, withRemedy, room.notes > 0, warning.kind.category != .failedTest {
         page.flow([TextSpan("To fix it:", .heading), TextSpan(warning.kind.remedy)], indent: 2, maximum: 3)

@@ -25,9 +25,9 @@ public struct StatisticsText {
     let groups = report.groups.mostEventful(options.isDetailed ? .max : Self.groupMaximum)
     let footer = footer(besides: groups)
     var page = TextPage(width: options.width)
-    if context.symbols.hasGuesses { page.flow([TextSpan(GuessNotice.text, .undecided)]) }
+    if context.symbols.hasGuesses { page.paragraph(GuessNotice.text, .undecided) }
     let noticeHeight = page.height
-    if groups.isEmpty { page.flow([TextSpan("No line was recognized as a Raft event.", .undecided)]) }
+    if groups.isEmpty { page.paragraph("No line was recognized as a Raft event.", .undecided) }
     for group in groups {
       if options.isDetailed {
         for section in sections(of: group, .unlimited) where section.height > 0 {
@@ -51,9 +51,7 @@ public struct StatisticsText {
   }
 
   private func section(_ write: (inout TextPage) -> Void) -> TextPage {
-    var page = TextPage(width: options.width)
-    write(&page)
-    return page
+    TextPage(width: options.width, write)
   }
 
   /// The incidents and the errors of a cluster, which take as many lines as there are of them.
@@ -84,11 +82,11 @@ public struct StatisticsText {
     let warned = warnings.shownFacts(of: group.warnings)
     let heading = section { page in
       guard report.groups.count > 1 || group.group != TraceSymbols.defaultGroup else { return }
-      page.flow([TextSpan(words.heading(of: group), .heading)])
+      page.paragraph(words.heading(of: group), .heading)
     }
     let leaders = section { page in
       table.writeLeaders(besides: warned, to: &page)
-      if !table.hasLeaders { page.flow([TextSpan("The logs show no leader.", .undecided)]) }
+      if !table.hasLeaders { page.paragraph("The logs show no leader.", .undecided) }
       if !options.isDetailed { table.writeNotes(withChanges: false, to: &page) }
     }
     let answers = section { page in
@@ -166,7 +164,7 @@ public struct StatisticsText {
   private func footer(besides shown: [StatisticsReport.Group]) -> TextPage {
     section { page in
       if shown.count < report.groups.count {
-        page.flow([TextSpan(words.summary(of: report.groups, besides: shown))], maximum: 2)
+        page.paragraph(words.summary(of: report.groups, besides: shown), maximum: 2)
       }
       let servers = words.sentences.identities(of: shown.flatMap(\.servers).uniqued)
       if !servers.isEmpty {
@@ -178,16 +176,14 @@ public struct StatisticsText {
       let period =
         words.sentence(report.period, rows.clock).map { " \($0) Totals cover the whole trace." } ?? ""
       let events = Numerals.count(report.eventCount, "event")
-      page.flow([
-        TextSpan(
-          "Read \(Numerals.count(context.inputs.count, "file")) (\(formats.isEmpty ? "" : formats + "; ")\(events)\(groups)).\(period)"
-        )
-      ])
+      page.paragraph(
+        "Read \(Numerals.count(context.inputs.count, "file")) (\(formats.isEmpty ? "" : formats + "; ")\(events)\(groups)).\(period)"
+      )
       let unread = context.inputs.filter { $0.tally.badLines > 0 || !$0.wasReadToEnd }.map {
         VisibleText.name($0.file)
       }
       guard !unread.isEmpty else { return }
-      page.flow([TextSpan("Not read completely: \(unread.joined(separator: ", "))", .undecided)], hanging: 2)
+      page.paragraph("Not read completely: \(unread.joined(separator: ", "))", .undecided, hanging: 2)
     }
   }
 }
