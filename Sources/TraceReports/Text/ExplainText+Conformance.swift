@@ -3,18 +3,13 @@ public import RaftTraceChecker
 extension ExplainText {
   /// The replay of a trace, with the requirements that it tests, by step.
   public var conformance: String {
-    var page = TextPage(width: options.width)
-    page.flow(
-      [
-        TextSpan(ConformanceDescription.name, .heading), TextSpan("– \(ConformanceDescription.sentence)"),
-        .reference(ConformanceDescription.reference),
-      ], hanging: 4)
-    page.blank()
-    writeReason(ConformanceDescription.why, to: &page)
-    writeNeeds(ConformanceDescription.needs, to: &page)
-    writeRequirements(to: &page)
-    page.flow([TextSpan("Source", .heading), TextSpan(ConformanceDescription.sourceFolder, .location)])
-    return page.text(options.colour)
+    typealias Replay = ConformanceDescription
+    return page(about: Replay.name, Replay.sentence, .reference(Replay.reference)) { page in
+      writeReason(Replay.why, to: &page)
+      writeNeeds(Replay.needs, to: &page)
+      writeRequirements(to: &page)
+      page.flow([TextSpan("Source", .heading), TextSpan(Replay.sourceFolder, .location)])
+    }
   }
 
   /// One requirement of a step.
@@ -22,13 +17,10 @@ extension ExplainText {
 
   /// One requirement of a step, with the code that tests it.
   public func text(rule: ReplayRule) -> String {
-    var page = TextPage(width: options.width)
-    page.flow(
-      [
-        TextSpan(rule.name, .heading), TextSpan("– \(rule.sentence)"),
-        .reference(rule.reference),
-      ], hanging: 4)
-    page.blank()
+    page(about: rule.name, rule.sentence, .reference(rule.reference)) { write(rule, to: &$0) }
+  }
+
+  private func write(_ rule: ReplayRule, to page: inout TextPage) {
     page.flow(
       [TextSpan(rule.stepName, .heading), TextSpan("requires \(rule.formula)")], indent: 2, hanging: 4)
     let follower = rule.formula.contains("(j)") ? " j is a follower," : ""
@@ -54,7 +46,6 @@ extension ExplainText {
         TextSpan("The model's version of the step, which check does not run:", .heading),
         TextSpan(rule.stepFile, .location),
       ], hanging: 2)
-    return page.text(options.colour)
   }
 
   /// Says whether breaking the rule is a violation or a deviation, and why.

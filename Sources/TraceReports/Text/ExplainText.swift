@@ -10,17 +10,11 @@ public struct ExplainText {
 
   /// One property in full.
   public func text(_ description: PropertyDescription) -> String {
-    var page = TextPage(width: options.width)
-    page.flow(
-      [
-        TextSpan(description.name.rawValue, .heading), TextSpan("– \(description.sentence)"),
-        .reference(description.reference),
-      ], hanging: 4)
-    page.blank()
-    writeReason(description.why, to: &page)
-    writeNeeds(description.needs, to: &page)
-    page.flow([TextSpan("Source", .heading), TextSpan(description.sourceFile, .location)])
-    return page.text(options.colour)
+    page(about: description.name.rawValue, description.sentence, .reference(description.reference)) { page in
+      writeReason(description.why, to: &page)
+      writeNeeds(description.needs, to: &page)
+      page.flow([TextSpan("Source", .heading), TextSpan(description.sourceFile, .location)])
+    }
   }
 
   /// Any topic in full.
@@ -34,42 +28,40 @@ public struct ExplainText {
   }
 
   private func text(_ explanation: Explanation) -> String {
+    let reference = explanation.reference.map { TextSpan("(\($0))") }
+    return page(about: explanation.name, explanation.sentence, reference) { page in
+      for paragraph in explanation.paragraphs { writeReason(paragraph, to: &page) }
+      page.flow([TextSpan("Source", .heading), TextSpan(explanation.source, .location)])
+    }
+  }
+
+  /// The text about one name: a heading with its sentence, and then the body.
+  func page(about name: String, _ sentence: String, _ reference: TextSpan?, body: (inout TextPage) -> Void)
+    -> String
+  {
     var page = TextPage(width: options.width)
-    var heading = [TextSpan(explanation.name, .heading), TextSpan("– \(explanation.sentence)")]
-    if let reference = explanation.reference { heading.append(TextSpan("(\(reference))")) }
-    page.flow(heading, hanging: 4)
+    page.flow([TextSpan(name, .heading), TextSpan("– \(sentence)")] + reference.asList, hanging: 4)
     page.blank()
-    for paragraph in explanation.paragraphs { writeReason(paragraph, to: &page) }
-    page.flow([TextSpan("Source", .heading), TextSpan(explanation.source, .location)])
+    body(&page)
     return page.text(options.colour)
   }
 
   /// A table of properties, in the order given, and of the replay.
   public func table(_ descriptions: [PropertyDescription]) -> String {
-    var page = TextPage(width: options.width)
-    let names = descriptions.map(\.name.rawValue) + [ConformanceDescription.name]
-    let column = 4 + (names.map(\.count).max() ?? 0)
-    for description in descriptions {
-      page.entry(
-        TextSpan(description.name.rawValue, .heading), column: column,
-        [TextSpan(description.sentence), .reference(description.reference)])
-    }
-    page.entry(
-      TextSpan(ConformanceDescription.name, .heading), column: column,
-      [
-        TextSpan(ConformanceDescription.sentence),
-        .reference(ConformanceDescription.reference),
-      ])
-    return page.text(options.colour)
+    let rows =
+      descriptions.map { ($0.name.rawValue, $0.sentence, $0.reference) }
+      + [(ConformanceDescription.name, ConformanceDescription.sentence, ConformanceDescription.reference)]
+    return table(
+      rows: rows.map { name, sentence, reference in (name, [TextSpan(sentence), .reference(reference)]) })
   }
 
   /// A table of the warnings, most serious first.
-  package var warningTable: String {
+  package var warningTable: String { table(rows: WarningKind.all.map { ($0.name, [TextSpan($0.summary)]) }) }
+
+  private func table(rows: [(name: String, text: [TextSpan])]) -> String {
     var page = TextPage(width: options.width)
-    let column = 4 + (WarningKind.all.map(\.name.count).max() ?? 0)
-    for kind in WarningKind.all {
-      page.entry(TextSpan(kind.name, .heading), column: column, [TextSpan(kind.summary)])
-    }
+    let column = 4 + (rows.map(\.name.count).max() ?? 0)
+    for row in rows { page.entry(TextSpan(row.name, .heading), column: column, row.text) }
     return page.text(options.colour)
   }
 

@@ -10,3 +10,12 @@ package struct Explanation: Hashable, Sendable {
   /// The file that defines or documents it, from the package's root.
   package var source: String
 }
+
+extension [Explanation] {
+  /// Adds names of one kind, which share their paragraph and their source.
+  mutating func add(_ names: [(name: String, sentence: String)], _ paragraph: String, source: String) {
+    self += names.map {
+      Explanation(name: $0.name, sentence: $0.sentence, paragraphs: [paragraph], source: source)
+    }
+  }
+}

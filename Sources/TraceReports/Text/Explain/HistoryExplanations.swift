@@ -37,17 +37,17 @@ enum HistoryExplanations {
   ]
 
   static var all: [Explanation] {
-    explanations(
-      endsOfLeaderships.map { ($0.rawValue, $1) }, "Why a leadership ended, in the history of a group.")
-      + explanations(states.map { ($0.rawValue, $1) }, "The state of a server when the logs end.")
-      + explanations(changes.map { ($0.rawValue, $1) }, "A change of membership in the history of a group.")
-      + explanations(
-        facts, "A kind of finding in the JSON output of stats. It is an observation, not a violation.")
-  }
-
-  private static func explanations(_ sentences: [(String, String)], _ paragraph: String) -> [Explanation] {
-    sentences.map {
-      Explanation(name: $0, sentence: $1, paragraphs: [paragraph], source: "Documentation/Statistics.md")
-    }
+    let source = "Documentation/Statistics.md"
+    var result: [Explanation] = []
+    result.add(
+      endsOfLeaderships.map { ($0.rawValue, $1) }, "Why a leadership ended, in the history of a group.",
+      source: source)
+    result.add(states.map { ($0.rawValue, $1) }, "The state of a server when the logs end.", source: source)
+    result.add(
+      changes.map { ($0.rawValue, $1) }, "A change of membership in the history of a group.", source: source)
+    result.add(
+      facts, "A kind of finding in the JSON output of stats. It is an observation, not a violation.",
+      source: source)
+    return result
   }
 }

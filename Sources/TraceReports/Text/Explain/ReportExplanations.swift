@@ -5,17 +5,11 @@ enum ReportExplanations {
   static var all: [Explanation] {
     var result: [Explanation] = []
     result += ReplayRule.stepNames.compactMap(explanation(ofStep:))
-    result += ClashKind.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: ["A kind of violation. minimize keeps the kind, and names it in its JSON output."],
-        source: "Documentation/Properties.md")
-    }
-    result += outcomes.map {
-      Explanation(
-        name: $0.name, sentence: $0.sentence, paragraphs: ["A term in the reports of check."],
-        source: "Documentation/Properties.md")
-    }
+    result.add(
+      ClashKind.allCases.map { ($0.rawValue, sentence($0)) },
+      "A kind of violation. minimize keeps the kind, and names it in its JSON output.",
+      source: "Documentation/Properties.md")
+    result.add(outcomes, "A term in the reports of check.", source: "Documentation/Properties.md")
     return result + [guess, deviation]
   }
 

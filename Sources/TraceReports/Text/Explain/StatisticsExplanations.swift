@@ -4,24 +4,17 @@ import RaftTraceChecker
 enum StatisticsExplanations {
   static var all: [Explanation] {
     var result: [Explanation] = []
-    result += StatisticsQuestion.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: ["A question that stats answers. stats --details prints the answer with its evidence."],
-        source: "Documentation/Statistics.md")
-    }
-    result += FlatFindingKind.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: ["A kind of finding in the JSON output of stats. It is an observation, not a violation."],
-        source: "Documentation/Statistics.md")
-    }
-    result += FindingReason.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: ["A reason that stats gives for a finding."],
-        source: "Documentation/Statistics.md")
-    }
+    result.add(
+      StatisticsQuestion.allCases.map { ($0.rawValue, sentence($0)) },
+      "A question that stats answers. stats --details prints the answer with its evidence.",
+      source: "Documentation/Statistics.md")
+    result.add(
+      FlatFindingKind.allCases.map { ($0.rawValue, sentence($0)) },
+      "A kind of finding in the JSON output of stats. It is an observation, not a violation.",
+      source: "Documentation/Statistics.md")
+    result.add(
+      FindingReason.allCases.map { ($0.rawValue, sentence($0)) }, "A reason that stats gives for a finding.",
+      source: "Documentation/Statistics.md")
     return result
   }
 

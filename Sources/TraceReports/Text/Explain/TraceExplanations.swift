@@ -16,40 +16,24 @@ enum TraceExplanations {
         paragraphs: ["An input format. It is detected automatically, or selected with --format \($0.name)."],
         source: "Documentation/Formats.md")
     }
-    result += EventName.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: ["An event of a trace."],
-        source: "Documentation/TraceFormat.md")
-    }
-    result += MessageType.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: ["A type of message between servers."],
-        source: "Documentation/TraceFormat.md")
-    }
-    result += TroubleReport.Trouble.allCases.map {
-      Explanation(
-        name: $0.word, sentence: sentence($0),
-        paragraphs: ["A diagnostic that a server logs about itself, in a troubleReported event."],
-        source: "Documentation/TraceFormat.md")
-    }
-    result += Divergence.allCases.map {
-      Explanation(
-        name: $0.rawValue, sentence: sentence($0),
-        paragraphs: [
-          "A known difference between an implementation and the Raft paper. If a source declares it, or --dialect sets it, the replay accepts such steps."
-        ],
-        source: "Documentation/Divergences.md")
-    }
-    result += parameters.map {
-      Explanation(
-        name: $0.name, sentence: $0.sentence,
-        paragraphs: [
-          "An assumption about the input. The format or the header sets it, and --dialect overrides it."
-        ],
-        source: "Documentation/Divergences.md")
-    }
+    result.add(
+      EventName.allCases.map { ($0.rawValue, sentence($0)) }, "An event of a trace.",
+      source: "Documentation/TraceFormat.md")
+    result.add(
+      MessageType.allCases.map { ($0.rawValue, sentence($0)) }, "A type of message between servers.",
+      source: "Documentation/TraceFormat.md")
+    result.add(
+      TroubleReport.Trouble.allCases.map { ($0.word, sentence($0)) },
+      "A diagnostic that a server logs about itself, in a troubleReported event.",
+      source: "Documentation/TraceFormat.md")
+    result.add(
+      Divergence.allCases.map { ($0.rawValue, sentence($0)) },
+      "A known difference between an implementation and the Raft paper. If a source declares it, or --dialect sets it, the replay accepts such steps.",
+      source: "Documentation/Divergences.md")
+    result.add(
+      parameters,
+      "An assumption about the input. The format or the header sets it, and --dialect overrides it.",
+      source: "Documentation/Divergences.md")
     return result
   }
 
