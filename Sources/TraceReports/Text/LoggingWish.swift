@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import TraceFormat
 
 /// A fact that no event showed, and the properties that could not be decided without it.
 struct LoggingWish {
@@ -7,21 +8,13 @@ struct LoggingWish {
 
   /// All missing facts, first those that the most properties need, then in the order of the properties.
   static func all(in results: [PropertyResult]) -> [LoggingWish] {
-    var wishes: [LoggingWish] = []
-    for result in results where result.status == .notObservable {
-      for fact in result.missing { add(fact, result.name, to: &wishes) }
+    let undecided = results.filter { $0.status == .notObservable }
+    var properties: [String: [PropertyName]] = [:]
+    for result in undecided {
+      for fact in result.missing { properties[fact, default: []].append(result.name) }
     }
-    let ranked = wishes.enumerated().sorted {
-      ($1.element.properties.count, $0.offset) < ($0.element.properties.count, $1.offset)
-    }
-    return ranked.map(\.element)
-  }
-
-  private static func add(_ fact: String, _ property: PropertyName, to wishes: inout [LoggingWish]) {
-    guard let i = wishes.firstIndex(where: { $0.fact == fact }) else {
-      wishes.append(LoggingWish(fact: fact, properties: [property]))
-      return
-    }
-    wishes[i].properties.append(property)
+    let facts = undecided.flatMap(\.missing).uniqued
+    return facts.map { LoggingWish(fact: $0, properties: properties[$0] ?? []) }
+      .sorted { $0.properties.count > $1.properties.count }
   }
 }

@@ -35,16 +35,14 @@ extension ReportText {
   /// The `explain` command for the first property with this status.
   private func explain(_ status: PropertyStatus) -> [ShellCommand] {
     let property = report.properties.first { $0.status == status }
-    if let property { return [explain(property.name.rawValue)] }
-    return report.layers == [.conformance] ? [explain(ConformanceDescription.name)] : []
+    if let property { return [.explain(property.name.rawValue)] }
+    return report.layers == [.conformance] ? [.explain(ConformanceDescription.name)] : []
   }
 
   /// The `explain` command for the first violated property, or else for the requirement of the nearest step.
   private var explainViolation: [ShellCommand] {
     let violated = report.properties.first { $0.status == .violated }?.name.rawValue
     let requirement = report.conformance?.refutations.first?.nearMisses.first?.rule.name
-    return [explain(violated ?? requirement ?? ConformanceDescription.name)]
+    return [.explain(violated ?? requirement ?? ConformanceDescription.name)]
   }
-
-  private func explain(_ name: String) -> ShellCommand { ShellCommand(["raft-trace", "explain", name]) }
 }

@@ -27,7 +27,8 @@ extension ReportText {
     writeNearMisses(refutation, to: &page)
     writeCauses(refutation, besides: violation.witnesses, to: &page)
     page.blank()
-    guard writeConsequences(refutation, to: &page) else { return }
+    guard !report.consequences(of: refutation).isEmpty else { return }
+    writeConsequences(refutation, to: &page)
     page.blank()
   }
 
@@ -46,7 +47,7 @@ extension ReportText {
     writeCauses(refutation, to: &page)
     guard !report.consequences(of: refutation).isEmpty else { return }
     page.blank()
-    _ = writeConsequences(refutation, to: &page)
+    writeConsequences(refutation, to: &page)
   }
 
   /// Says which server is `i` in the formulas.
@@ -74,9 +75,9 @@ extension ReportText {
   }
 
   private func writeCauses(
-    _ refutation: Refutation, besides told: [Witness] = [], to page: inout TextPage
+    _ refutation: Refutation, besides shown: [Witness] = [], to page: inout TextPage
   ) {
-    let causes = refutation.causes.filter { !told.contains($0) }
+    let causes = refutation.causes.filter { !shown.contains($0) }
     guard !causes.isEmpty else { return }
     page.blank()
     page.paragraph("Because", .heading)
@@ -86,16 +87,13 @@ extension ReportText {
     }
   }
 
-  /// - Returns: whether there was anything to write.
-  private func writeConsequences(_ refutation: Refutation, to page: inout TextPage) -> Bool {
+  private func writeConsequences(_ refutation: Refutation, to page: inout TextPage) {
     let all = report.consequences(of: refutation)
-    guard !all.isEmpty else { return false }
     page.paragraph("Later consequences", .heading)
     let column = sentenceColumn(all.map(\.position))
     for (position, violation) in all {
       let sentence = "\(violation.property.rawValue): \(sentences.sentence(violation.clash))"
       writeLine(position, [TextSpan(sentence)], column, to: &page)
     }
-    return true
   }
 }

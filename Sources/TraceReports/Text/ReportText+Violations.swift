@@ -5,13 +5,13 @@ extension ReportText {
   /// Writes each violated property with its violations and the lines that prove them.
   func writeViolations(to page: inout TextPage) {
     // The proofs and the rejected lines that were written already, so that none is repeated.
-    var told: Set<Set<SourcePosition>> = []
+    var proofs: Set<Set<SourcePosition>> = []
     var explained: Set<SourcePosition> = []
     for property in report.properties where property.status == .violated {
       let violations = report.violations.filter { $0.property == property.name }
       writeHeading(of: property.name, to: &page)
       for violation in violations {
-        write(violation, linesAreKnown: !told.insert(violation.lines).inserted, to: &page)
+        write(violation, linesAreKnown: !proofs.insert(violation.lines).inserted, to: &page)
       }
       let rest = property.violationCount - violations.count
       if rest > 0 {

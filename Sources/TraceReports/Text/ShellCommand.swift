@@ -12,6 +12,8 @@ struct ShellCommand {
     self.files = files
   }
 
+  static func explain(_ name: String) -> ShellCommand { ShellCommand(["raft-trace", "explain", name]) }
+
   /// The command, wrapped if necessary; more than `fileMaximum` files are abridged with `…`.
   func lines(width: Int, fileMaximum: Int) -> [String] {
     let arguments = files.prefix(fileMaximum + 1).map { Self.quote(Self.argument($0)) }

@@ -8,7 +8,7 @@ extension StatisticsSentences {
 
   /// The warnings as a Markdown list, followed by a blank line; nothing if there are none.
   package func markdown(_ warnings: [ClusterWarning]) -> [String] {
-    let lines = warnings.filter { !($0.facts[0] is Incident) }.flatMap { warning in
+    let lines = warnings.withoutIncidents.flatMap { warning in
       ["- **warning:** \(MarkdownText.escaped(title(warning))) (`\(warning.kind.name)`)"]
         + markdownItems(warning.facts)
     }
@@ -56,4 +56,9 @@ extension StatisticsSentences {
   }
 
   private static let markdownFindingMaximum = 5
+}
+
+extension [ClusterWarning] {
+  /// Without the warnings whose fact is an incident, which reports show in a section of its own.
+  package var withoutIncidents: Self { filter { !($0.facts[0] is Incident) } }
 }

@@ -39,7 +39,7 @@ extension ReportText {
     guard report.isGuess, !context.hasOnlyErrors(report) else { return nil }
     let logs = context.inputs.filter { $0.format == LogGuess.format.name }.map(\.file)
     guard report.events > 0, !logs.isEmpty, !logs.contains(ByteSource.standardInputName) else {
-      return ShellCommand(["raft-trace", "explain", "guess"])
+      return .explain("guess")
     }
     return ShellCommand(["raft-trace", "formats", "--draft"], options: [], files: logs)
   }

@@ -198,7 +198,6 @@ extension FirstScreen {
 
   private var nextCommand: ShellCommand {
     let files = context.inputs.map(\.file)
-    func explain(_ name: String) -> ShellCommand { ShellCommand(["raft-trace", "explain", name]) }
     func run(_ words: [String]) -> ShellCommand? {
       // Standard input cannot be read again.
       guard !files.isEmpty, !files.contains(where: InputPath.isOfStandardInput) else { return nil }
@@ -209,13 +208,13 @@ extension FirstScreen {
     guard report.verdict != .violates else {
       let isSmall = areLogs || report.events <= Self.drawableEvents
       return run(isSmall ? ["view"] : ["minimize", "-o", "small.ndjson"])
-        ?? explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
+        ?? .explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
     }
     if incident != nil || context.hasOnlyErrors(report) {
-      return run(["check", "--details"]) ?? explain(incident?.cause?.name ?? "guess")
+      return run(["check", "--details"]) ?? .explain(incident?.cause?.name ?? "guess")
     }
-    if let warning = diagnosis.warnings.first { return explain(warning.kind.name) }
-    if let deviation = report.deviations.first { return explain(deviation.rule.name) }
+    if let warning = diagnosis.warnings.first { return .explain(warning.kind.name) }
+    if let deviation = report.deviations.first { return .explain(deviation.rule.name) }
     return run(areLogs ? ["stats"] : ["view"])
       ?? ShellCommand(["raft-trace", "explain"])
   }

@@ -13,8 +13,10 @@ package struct FirstScreen {
   let incident: Incident?
   /// The group whose state and incidents are shown.
   private let cluster: StatisticsReport.Group?
-  /// The warnings that no incident explains; with `--details`, all that are not themselves incidents.
-  private let ownWarnings: [ClusterWarning]
+  /// The warnings that are not incidents themselves.
+  ///
+  /// Below the headline of an incident, the short report omits those that an incident explains.
+  private let shownWarnings: [ClusterWarning]
 
   var report: CheckReport { whole.report }
   var context: ReportContext { whole.context }
@@ -25,9 +27,9 @@ package struct FirstScreen {
     self.room = room
     diagnosis = whole.context.diagnosis(of: whole.report)
     (incident, cluster) = (diagnosis.leadingIncident, diagnosis.cluster)
-    ownWarnings =
-      room.warnings == .max
-      ? diagnosis.warnings.filter { !($0.facts[0] is Incident) } : diagnosis.unexplainedWarnings
+    shownWarnings =
+      incident == nil || room.warnings == .max
+      ? diagnosis.warnings.withoutIncidents : diagnosis.unexplainedWarnings
     words = StatisticsSentences(whole.context)
     rows = EventRows(whole.context.symbols)
   }
@@ -69,8 +71,7 @@ package struct FirstScreen {
     let ending = [section(writeSummary), section(writeNext)]
     guard let story else { return [verdict] + (mixesRuns ? [] : health) + ending }
     var others = story.otherViolations
-    warningList.writeNames(
-      of: diagnosis.warnings.filter { !($0.facts[0] is Incident) }, "Warnings:", to: &others)
+    warningList.writeNames(of: diagnosis.warnings.withoutIncidents, "Warnings:", to: &others)
     deviationList.write(atMost: 0, to: &others)
     return [verdict, story.cause, story.steps, section(writeRepair), others] + ending
   }
@@ -100,8 +101,9 @@ package struct FirstScreen {
       return [warnings] + leaders
     }
     let cause = section { page in
-      if let incident { situation.write(incident, to: &page) }
-      if incident != nil { situation.writeNeeds(to: &page) }
+      guard let incident else { return }
+      situation.write(incident, to: &page)
+      situation.writeNeeds(to: &page)
     }
     let showsLeaders = incident == nil || room.showsLeadersBesideIncident
     // Omits routine failovers, which the table of leaders shows, and short planned restarts.
@@ -115,9 +117,9 @@ package struct FirstScreen {
       if incident == nil { situation.writeNeeds(to: &page) }
     }
     // Unexplained errors matter if no incident has the headline, and a leader or a server's log is missing.
+    let lacksLeader = cluster.history.finalState.hasLeader != true && !cluster.history.hasShutDown
     let needsDigest =
-      incident == nil && cluster.history.finalState.hasLeader != true && !cluster.history.hasShutDown
-      || incident == nil && !cluster.history.servers.allSatisfy { !$0.files.isEmpty }
+      incident == nil && (lacksLeader || cluster.history.servers.contains { $0.files.isEmpty })
     let shown = [any Fact](joining: incident?.evidence ?? [], warningList.shownFacts(of: shownWarnings))
     let digest = section {
       if needsDigest { situation.writeDigest(besides: shown.flatMap { $0.lines }, to: &$0) }
@@ -170,7 +172,6 @@ package struct FirstScreen {
       return "\(but) \(warning.outcome(words))"
     }
     if let deviations = DeviationSentences.summary(of: report) { return "\(but) \(deviations)" }
-    let groups = diagnosis.statistics?.groups ?? []
     if let history = cluster?.history, history.leaderships.isEmpty {
       if !history.finalState.candidates.isEmpty || history.finalState.contestedTerm != nil {
         return "; the log ends in an election without a leader"
@@ -205,12 +206,6 @@ package struct FirstScreen {
 
   private var deviationList: DeviationList {
     DeviationList(deviations: DeviationSentences.all(in: report, sentences), rows: rows, room: room)
-  }
-
-  /// A warning that takes the headline is shown even if a lesser incident explains it.
-  private var shownWarnings: [ClusterWarning] {
-    incident == nil && room.warnings != .max
-      ? diagnosis.warnings.filter { !($0.facts[0] is Incident) } : ownWarnings
   }
 
   /// Deviations are harmless, so they get the room that other warnings leave.

@@ -97,7 +97,7 @@ public struct StatisticsText {
       guard group.situation != nil else { return }
       IncidentSections(group: group, words: words, rows: rows, room: room).writeState(to: &page)
     }
-    let own = group.warnings.filter { !($0.facts[0] is Incident) }
+    let own = group.warnings.withoutIncidents
     var sections = [state, section { warnings.write(own, to: &$0) }, leaders, answers].filter {
       $0.height > 0
     }
