@@ -7,6 +7,28 @@ import TraceFormat
 /// too, and so is an inconclusive verdict, because a run without results is shown as a pass. A property that was not
 /// observable has no line, so it is a notification of the run.
 public struct ReportSARIF {
+  private struct Rule {
+    var id: String
+    var summary: String
+    var why: String
+
+    static let inconclusive = Rule(
+      id: "Inconclusive", summary: "the check reached no verdict",
+      why: "The input proves no violation, and it does not support the verdict CONFORMS either.")
+    static let unreadable = Rule(
+      id: "Unreadable", summary: "the input could not be read", why: "The trace is missing or malformed.")
+
+    var json: [UInt8] { elements(write)[0] }
+
+    func write(to rules: inout JSONWriter) {
+      rules.object { rule in
+        rule.member("id", id)
+        rule.object("shortDescription") { $0.member("text", summary) }
+        rule.object("fullDescription") { $0.member("text", why) }
+      }
+    }
+  }
+
   private let report: CheckReport
   private let context: ReportContext
   private let version: String
@@ -14,12 +36,9 @@ public struct ReportSARIF {
   private let warnings: [ClusterWarning]
   private let incidents: [Incident]
   private let inconclusiveReason: InconclusiveReason?
-  /// The rule IDs in the order of `write(rules:)`; a result's `ruleIndex` is an index into them.
-  private var rules: [String]
+  /// A result's `ruleIndex` is an index into these.
+  private var rules: [Rule] = []
   private let sentences: Sentences
-
-  private static let inconclusiveRule = "Inconclusive"
-  private static let unreadableRule = "Unreadable"
 
   /// - Parameter version: raft-trace's own.
   public init(_ report: CheckReport, context: ReportContext, version: String) {
@@ -30,19 +49,13 @@ public struct ReportSARIF {
     warnings = context.diagnosis(of: report).warnings
     incidents = context.diagnosis(of: report).incidents.filter { $0.cause != nil }
     inconclusiveReason = InconclusiveReason(report, context: context)
-    var rules = report.properties.map(\.name.rawValue)
-    if report.conformance != nil { rules.append(ConformanceDescription.name) }
-    rules += warnings.map(\.kind.name).uniqued
-    rules += incidents.compactMap(\.cause).uniqued.map(Self.rule)
-    rules += report.deviations.map(\.rule.name).uniqued
-    if inconclusiveReason != nil { rules.append(Self.inconclusiveRule) }
-    self.rules = rules
     sentences = Sentences(symbols: context.symbols)
+    rules = usedRules
   }
 
   /// The document, ended by a newline.
   public var text: String {
-    Self.document(version: version, rules: write(rules:)) { run in
+    Self.document(version: version, rules: { for rule in rules { rule.write(to: &$0) } }) { run in
       run.array("invocations") { invocations in invocations.object { write(invocation: &$0) } }
       run.array("results") { write(results: &$0) }
       run.object("properties") { properties in
@@ -64,8 +77,7 @@ public struct ReportSARIF {
     var unnumbered = self
     unnumbered.rules = []
     return Findings(
-      rules: Array(zip(rules, Self.elements(write(rules:)))),
-      results: Self.elements(unnumbered.write(results:)),
+      rules: rules.map { ($0.id, $0.json) }, results: Self.elements(unnumbered.write(results:)),
       wasRead: context.unfinishedCount == 0)
   }
 
@@ -73,16 +85,13 @@ public struct ReportSARIF {
   package static func findings(of path: String, unread reason: String) -> Findings {
     let results = elements { results in
       results.object { result in
-        result.member("ruleId", unreadableRule)
+        result.member("ruleId", Rule.unreadable.id)
         result.member("level", "error")
         result.object("message") { $0.member("text", reason) }
         result.array("locations") { locations in locations.object { write(file: path, line: 1, to: &$0) } }
       }
     }
-    let rules = elements {
-      writeRule(unreadableRule, "the input could not be read", "The trace is missing or malformed.", to: &$0)
-    }
-    return Findings(rules: rules.map { (unreadableRule, $0) }, results: results, wasRead: false)
+    return Findings(rules: [(Rule.unreadable.id, Rule.unreadable.json)], results: results, wasRead: false)
   }
 
   /// One run for all traces, because code hosts accept only a few runs in a file.
@@ -152,41 +161,26 @@ public struct ReportSARIF {
     }
   }
 
-  private func write(rules writer: inout JSONWriter) {
-    for property in report.properties {
+  private var usedRules: [Rule] {
+    var rules = report.properties.map { property in
       let words = context.describe(property.name)
-      Self.writeRule(property.name.rawValue, "\(words.sentence) (\(words.reference))", words.why, to: &writer)
+      return Rule(
+        id: property.name.rawValue, summary: "\(words.sentence) (\(words.reference))", why: words.why)
     }
     if report.conformance != nil {
-      let sentence = "\(ConformanceDescription.sentence) (\(ConformanceDescription.reference))"
-      Self.writeRule(ConformanceDescription.name, sentence, ConformanceDescription.why, to: &writer)
+      let summary = "\(ConformanceDescription.sentence) (\(ConformanceDescription.reference))"
+      rules.append(Rule(id: ConformanceDescription.name, summary: summary, why: ConformanceDescription.why))
     }
-    for kind in warnings.map(\.kind).uniqued {
-      Self.writeRule(kind.name, kind.summary, "\(kind.meaning) \(kind.causes) \(kind.remedy)", to: &writer)
+    rules += warnings.map(\.kind).uniqued.map {
+      Rule(id: $0.name, summary: $0.summary, why: "\($0.meaning) \($0.causes) \($0.remedy)")
     }
-    for cause in incidents.compactMap(\.cause).uniqued {
-      Self.writeRule(
-        Self.rule(of: cause), cause.summary, "\(cause.general(cause.says)) \(cause.general(cause.action))",
-        to: &writer)
+    rules += incidents.compactMap(\.cause).uniqued.map {
+      Rule(id: Self.rule(of: $0), summary: $0.summary, why: "\($0.general($0.says)) \($0.general($0.action))")
     }
-    for rule in report.deviations.map(\.rule).uniqued {
-      Self.writeRule(rule.name, "\(rule.sentence) (\(rule.reference))", rule.harmlessness ?? "", to: &writer)
+    rules += report.deviations.map(\.rule).uniqued.map {
+      Rule(id: $0.name, summary: "\($0.sentence) (\($0.reference))", why: $0.harmlessness ?? "")
     }
-    if inconclusiveReason != nil {
-      Self.writeRule(
-        Self.inconclusiveRule, "the check reached no verdict",
-        "The input proves no violation, and it does not support the verdict CONFORMS either.", to: &writer)
-    }
-  }
-
-  private static func writeRule(
-    _ name: String, _ sentence: String, _ why: String, to writer: inout JSONWriter
-  ) {
-    writer.object { rule in
-      rule.member("id", name)
-      rule.object("shortDescription") { $0.member("text", sentence) }
-      rule.object("fullDescription") { $0.member("text", why) }
-    }
+    return rules + (inconclusiveReason == nil ? [] : [.inconclusive])
   }
 
   private func write(invocation: inout JSONWriter) {
@@ -205,13 +199,13 @@ public struct ReportSARIF {
 
   private func write(rule: String, level: String, to result: inout JSONWriter) {
     result.member("ruleId", rule)
-    result.member("ruleIndex", rules.firstIndex(of: rule))
+    result.member("ruleIndex", rules.firstIndex { $0.id == rule })
     result.member("level", level)
   }
 
   /// Code hosts drop a result without a location, so a reason without a place points to the first file.
   private func write(_ reason: InconclusiveReason, to result: inout JSONWriter) {
-    write(rule: Self.inconclusiveRule, level: "error", to: &result)
+    write(rule: Rule.inconclusive.id, level: "error", to: &result)
     result.object("message") {
       $0.member("text", "\(reason.headline)." + (reason.explanation().map { " \($0)" } ?? ""))
     }
@@ -230,9 +224,7 @@ public struct ReportSARIF {
     }
     result.array("codeFlows") { flows in
       flows.object { flow in
-        flow.array("threadFlows") { threads in
-          threads.object { thread in thread.array("locations") { write(violation.witnesses, to: &$0) } }
-        }
+        flow.array("threadFlows") { threads in threads.object { write(violation.witnesses, to: &$0) } }
       }
     }
   }
@@ -247,9 +239,7 @@ public struct ReportSARIF {
     let lines = warning.facts.compactMap { $0.mainLine }.uniqued
     guard let first = lines.first else { return }
     result.array("locations") { locations in locations.object { write(first, to: &$0) } }
-    result.array("relatedLocations") { locations in
-      for line in warning.evidence where line != first { locations.object { write(line, to: &$0) } }
-    }
+    result.objects("relatedLocations", warning.evidence.filter { $0 != first }) { write($1, to: &$0) }
   }
 
   private static func rule(of cause: Cause) -> String { ReportContext.failureName(ofCause: cause.name) }
@@ -278,13 +268,11 @@ public struct ReportSARIF {
     result.objects("relatedLocations", lines.dropFirst()) { write($1.position, to: &$0) }
   }
 
-  private func write(_ witnesses: [Witness], to locations: inout JSONWriter) {
-    for witness in witnesses {
-      locations.object { step in
-        step.object("location") { location in
-          write(witness.position, to: &location)
-          location.object("message") { $0.member("text", sentences.sentence(witness)) }
-        }
+  private func write(_ witnesses: [Witness], to thread: inout JSONWriter) {
+    thread.objects("locations", witnesses) { step, witness in
+      step.object("location") { location in
+        write(witness.position, to: &location)
+        location.object("message") { $0.member("text", sentences.sentence(witness)) }
       }
     }
   }
@@ -303,7 +291,7 @@ public struct ReportSARIF {
 
   /// A file's name as a URI reference (RFC 3986): relative to where the command ran, or absolute.
   static func uri(_ path: String) -> String {
-    let encoded = path.utf8.reduce(into: path.hasPrefix("/") ? "file://" : "") { result, byte in
+    path.utf8.reduce(into: path.hasPrefix("/") ? "file://" : "") { result, byte in
       if byte.isAlphanumeric || byte.isOne(of: "-._~/") {
         result.unicodeScalars.append(Unicode.Scalar(byte))
       } else {
@@ -311,6 +299,5 @@ public struct ReportSARIF {
         result += "%" + (digits.count < 2 ? "0" : "") + digits
       }
     }
-    return encoded
   }
 }
