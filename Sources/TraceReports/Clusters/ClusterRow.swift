@@ -128,9 +128,7 @@ package struct ClusterRow: Sendable {
       $0.member("summary", summary)
       $0.member("errors", errors.map(\.description))
       $0.member("notes", notes)
-      guard let report else { return }
-      $0.key("report")
-      report.write(to: &$0)
+      if let report { $0.object("report", report.write(to:)) }
     }
   }
 }

@@ -27,8 +27,7 @@ package enum LiveJSON {
       $0.member("verdict", result.verdict.rawValue)
       $0.member("exitStatus", exitStatus)
       $0.member("gaps", gaps)
-      $0.key("report")
-      ReportJSON(result.report, context: ReportContext(result)).write(to: &$0)
+      $0.object("report", ReportJSON(result.report, context: ReportContext(result)).write(to:))
     }
   }
 
@@ -43,10 +42,7 @@ package enum LiveJSON {
         write(violation, report, to: &$0)
       }
     case .refutation(let refutation):
-      line("violation") {
-        $0.key("violation")
-        report.writeViolation(refutation, to: &$0)
-      }
+      line("violation") { $0.object("violation") { report.write(.step(refutation), to: &$0) } }
     case .warning(let warning):
       line("warning") { $0.object("warning") { DiagnosisJSON(report.context).write(warning, to: &$0) } }
     case .leader(let index, let group):
@@ -79,8 +75,7 @@ package enum LiveJSON {
   }
 
   private static func write(_ violation: Violation, _ report: ReportJSON, to writer: inout JSONWriter) {
-    writer.key("violation")
-    report.write(violation, to: &writer)
+    writer.object("violation") { report.write(.property(violation), to: &$0) }
   }
 
   private static func line(_ type: String, _ members: (inout JSONWriter) -> Void) -> String {

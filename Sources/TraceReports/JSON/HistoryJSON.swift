@@ -58,8 +58,8 @@ struct HistoryJSON {
     if let next = outage.next { writer.object("next") { write(next, to: &$0) } }
     writer.object("start") { write(outage.start, to: &$0) }
     write("end", outage.end, to: &writer)
-    if let lower = outage.atLeast { writer.member("atLeast", Int(lower)) }
-    if let upper = outage.atMost { writer.member("atMost", Int(upper)) }
+    writer.member("atLeast", outage.atLeast)
+    writer.member("atMost", outage.atMost)
     if outage.assumesClocksAgree { writer.member("assumesClocksAgree", true) }
   }
 

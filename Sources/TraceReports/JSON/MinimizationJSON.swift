@@ -24,8 +24,7 @@ public struct MinimizationJSON {
       writer.member("candidates", minimization.oracleCalls)
       writer.member("oneMinimal", summary.isVerified)
       writer.member("ended", summary.ending.rawValue)
-      writer.key("report")
-      ReportJSON(summary.report, context: summary.context).write(to: &writer)
+      writer.object("report", ReportJSON(summary.report, context: summary.context).write(to:))
     }
   }
 

@@ -24,23 +24,6 @@ extension ReportJSON {
     writer.objects("unexplained", partial.unexplained) { write($1, to: &$0) }
   }
 
-  /// Writes a refutation, an event that no step of Raft explains, in the form of a property's violation.
-  func writeViolation(_ refutation: Refutation, to writer: inout JSONWriter) {
-    let line = Witness(
-      position: refutation.position, server: refutation.server, statement: refutation.shown)
-    let nearest = refutation.nearMisses.first?.rule
-    writer.beginObject()
-    writer.member("property", ConformanceDescription.name)
-    writer.member("layer", CheckLayer.conformance.rawValue)
-    writer.member("sentence", ConformanceDescription.sentence)
-    writer.member("because", sentences.sentence(refutation))
-    writer.member("group", context.symbols[refutation.group])
-    writer.member("reference", nearest?.reference ?? ConformanceDescription.reference)
-    write(refutation.causes + [line], as: "witnesses", to: &writer)
-    writer.object("firstUnexplained") { $0.place(of: refutation.position, context.symbols) }
-    writer.endObject()
-  }
-
   /// Writes the members of a deviation, a step that differs from the paper but cannot break safety.
   func write(_ deviation: ReplayDeviation, to writer: inout JSONWriter) {
     let words = DeviationSentences(deviation: deviation, sentences: sentences, namesGroups: false)

@@ -25,16 +25,10 @@ public struct ReportJSON {
   }
 
   /// The document, ended by a newline.
-  public var text: String {
-    var writer = JSONWriter(options: JSONWriter.Options(isIndented: isIndented))
-    write(to: &writer)
-    writer.newline()
-    return writer.text
-  }
+  public var text: String { JSONWriter.document(isIndented: isIndented) { write(to: &$0) } }
 
-  /// Writes the document as a value within another.
+  /// Writes the members of the document, which may be part of another.
   func write(to writer: inout JSONWriter) {
-    writer.beginObject()
     writeSummary(to: &writer)
     writeProperties(to: &writer)
     writeConformance(to: &writer)
@@ -44,7 +38,6 @@ public struct ReportJSON {
       writer.objects("deviations", report.deviations) { write($1, to: &$0) }
     }
     writeFiles(to: &writer)
-    writer.endObject()
   }
 
   private func writeSummary(to writer: inout JSONWriter) {
@@ -90,26 +83,35 @@ public struct ReportJSON {
   }
 
   private func writeViolations(to writer: inout JSONWriter) {
-    writer.array("violations") { list in
-      for violation in report.violations { write(violation, to: &list) }
-      for refutation in report.ownRefutations { writeViolation(refutation, to: &list) }
-    }
+    let all: [ReportedViolation] =
+      report.violations.map { .property($0) } + report.ownRefutations.map { .step($0) }
+    writer.objects("violations", all) { write($1, to: &$0) }
   }
 
-  func write(_ violation: Violation, to writer: inout JSONWriter) {
-    let description = context.describe(violation.property)
-    writer.beginObject()
-    writer.member("property", violation.property.rawValue)
-    writer.member("layer", CheckLayer.facts.rawValue)
-    writer.member("sentence", description.sentence)
-    writer.member("because", sentences.sentence(violation.clash))
-    writer.member("group", context.symbols[violation.group])
-    writer.member("reference", description.reference)
-    write(violation.witnesses, as: "witnesses", to: &writer)
-    if let position = violation.firstUnexplained {
-      writer.object("firstUnexplained") { $0.place(of: position, context.symbols) }
+  /// Writes the members of a violation; a line that no step of Raft explains has the same form as a property.
+  func write(_ violation: ReportedViolation, to writer: inout JSONWriter) {
+    let (layer, rule, because, reference): (CheckLayer, String, String, String)
+    let firstUnexplained: SourcePosition?
+    switch violation {
+    case .property(let violation):
+      let description = context.describe(violation.property)
+      (layer, rule, reference) = (.facts, description.sentence, description.reference)
+      (because, firstUnexplained) = (sentences.sentence(violation.clash), violation.firstUnexplained)
+    case .step(let refutation):
+      (layer, rule) = (.conformance, ConformanceDescription.sentence)
+      reference = refutation.nearMisses.first?.rule.reference ?? ConformanceDescription.reference
+      (because, firstUnexplained) = (sentences.sentence(refutation), refutation.position)
     }
-    writer.endObject()
+    writer.member("property", violation.rule)
+    writer.member("layer", layer.rawValue)
+    writer.member("sentence", rule)
+    writer.member("because", because)
+    writer.member("group", context.symbols[violation.group])
+    writer.member("reference", reference)
+    write(violation.witnesses, as: "witnesses", to: &writer)
+    if let firstUnexplained {
+      writer.object("firstUnexplained") { $0.place(of: firstUnexplained, context.symbols) }
+    }
   }
 
   func write(_ witnesses: [Witness], as key: StaticString, to writer: inout JSONWriter) {

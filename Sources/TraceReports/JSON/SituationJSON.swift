@@ -27,7 +27,7 @@ struct SituationJSON {
     writer.member("servers", incident.culprits.map(name))
     writer.member("reporters", incident.reporters.map(name))
     if let address = incident.address { writer.member("address", words.quotation(address)) }
-    if let length = incident.atLeast { writer.member("atLeast", Int(length)) }
+    writer.member("atLeast", incident.atLeast)
     writer.member("says", incident.headline(words))
     writer.member("because", incident.explanation(words))
     writer.member("action", incident.action(words))
