@@ -2,8 +2,6 @@
 struct DOTAttributes {
   private var text: [String] = []
 
-  init() {}
-
   /// Adds text that is escaped here.
   mutating func set(_ name: StaticString, _ value: String) {
     text.append("\(name)=\(DOTText.quoted(value))")

@@ -19,8 +19,7 @@ struct FoldedGraphDOT {
     var page = GraphPage(width: 0)
     page.add(headline: graph.headline, isViolation: graph.nodes.contains { $0.finding != nil })
     if let explanation = graph.explanation { page.add(explanation: explanation) }
-    page.add(
-      signs: graph.legend + signs, remarks: [summary.prefix(1).uppercased() + summary.dropFirst() + "."])
+    page.add(signs: graph.legend + signs, remarks: [summary.asSentence])
     let statements =
       graph.nodes.indices.map { "s\($0)\(attributes(graph.nodes[$0]).list);" }
       + graph.edges.map { "s\($0.source) -> s\($0.target)\(attributes($0).list);" }
@@ -43,7 +42,7 @@ struct FoldedGraphDOT {
         hasUnknown ? "?: not shown by the trace." : nil,
         isCut ? "continues …: leads to states that are not drawn." : nil,
       ].compactMap { $0 } + table.legend(tables)
-    return signs.indices.filter { !signs[..<$0].contains(signs[$0]) }.map { signs[$0] }
+    return signs.uniqued
   }
 
   /// Whether a node has a row per server, instead of one small box (a "chip") per server.

@@ -2,7 +2,7 @@ extension SequenceDiagram {
   /// The diagram as Mermaid text, the same for the same diagram and always under 50,000 characters.
   ///
   /// Over that length Mermaid silently draws something else; elements are then left out of the middle, and counted.
-  public func mermaid() -> String { SequenceDiagramMermaid(self).text() }
+  public func mermaid() -> String { SequenceDiagramMermaid(diagram: self).text() }
 }
 
 /// Writes a sequence diagram in Mermaid's language.
@@ -11,8 +11,6 @@ private struct SequenceDiagramMermaid {
   static let lengthMaximum = 49_000
 
   let diagram: SequenceDiagram
-
-  init(_ diagram: SequenceDiagram) { self.diagram = diagram }
 
   func text() -> String {
     let head = header + introduction
@@ -144,7 +142,7 @@ private struct SequenceDiagramMermaid {
     "  rect \(color)\n  \(content)  end\n"
   }
 
-  /// `Palette.vermilion`, translucent so that it suits Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
+  /// The vermilion of `Palette`, translucent so that it suits Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
   private static let witnessColor = "rgba(213, 94, 0, 0.15)"
   private static let violationColor = "rgba(213, 94, 0, 0.35)"
 }

@@ -7,7 +7,7 @@ package struct Drawing {
   let title: String
   let description: String
 
-  package var svg: String { SVGText(self).document }
+  package var svg: String { SVGText(drawing: self).document }
 
   /// A DOT graph that paints the diagram (see `BackgroundDOT`); nil if the diagram is too large for a bitmap.
   package var dot: String? { BackgroundDOT(self)?.text }

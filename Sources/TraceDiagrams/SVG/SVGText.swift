@@ -2,9 +2,7 @@
 struct SVGText {
   private typealias Attributes = [(String, String?)]
 
-  private let drawing: Drawing
-
-  init(_ drawing: Drawing) { self.drawing = drawing }
+  let drawing: Drawing
 
   /// The complete document, on the palette's background.
   var document: String {

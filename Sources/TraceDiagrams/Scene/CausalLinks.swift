@@ -11,11 +11,6 @@ package struct CausalLinks {
   /// For the index of each won election, the indices of its votes, which come first if possible.
   let votesOfElection: [[Int]]
 
-  private struct LeaderTerm: Hashable {
-    var server: ServerID
-    var term: Term
-  }
-
   package init(_ events: [SelectedEvent], pairing: MessagePairing) {
     let elections = Self.firsts(events) { $0.event.kind == .roleChanged(.leader) }
     let campaigns = Self.firsts(events) { selected in
@@ -37,24 +32,24 @@ package struct CausalLinks {
   ///
   /// If the leader does not log the votes that it receives, they are those that were granted in time.
   private static func votes(_ events: [SelectedEvent]) -> [[Int]] {
-    var votes: [LeaderTerm: [Int]] = [:]
-    var received: [LeaderTerm: Set<ServerID>] = [:]
-    var wins: [LeaderTerm: Int] = [:]
+    var votes: [ServerTerm: [Int]] = [:]
+    var received: [ServerTerm: Set<ServerID>] = [:]
+    var wins: [ServerTerm: Int] = [:]
     var counted: [Int: Set<ServerID>] = [:]
     for (i, selected) in events.enumerated() {
       guard let term = selected.term.value else { continue }
       let server = selected.event.server
       switch selected.event.kind {
       case .voteDecided(let vote) where vote.isGranted && !vote.isPreVote && vote.candidate != server:
-        let election = LeaderTerm(server: vote.candidate, term: term)
+        let election = ServerTerm(server: vote.candidate, term: term)
         // A voter's first vote is enough, and keeps the list short if a trace repeats votes.
         if votes[election]?.contains(where: { events[$0].event.server == server }) != true {
           votes[election, default: []].append(i)
         }
       case .messageReceived(let message) where message.source != server && selected.event.kind.grantsVote:
-        received[LeaderTerm(server: server, term: term), default: []].insert(message.source)
+        received[ServerTerm(server: server, term: term), default: []].insert(message.source)
       case .roleChanged(.leader):
-        let election = LeaderTerm(server: server, term: term)
+        let election = ServerTerm(server: server, term: term)
         counted[i] = received.removeValue(forKey: election)
         wins[election, default: 0] += 1
       default: break
@@ -63,12 +58,12 @@ package struct CausalLinks {
     let serverCount = Set(events.map(\.event.server)).count
     return events.enumerated().map { i, selected in
       guard selected.event.kind == .roleChanged(.leader), let term = selected.term.value else { return [] }
-      let all = votes[LeaderTerm(server: selected.event.server, term: term)] ?? []
+      let all = votes[ServerTerm(server: selected.event.server, term: term)] ?? []
       if let voters = counted[i] { return all.filter { voters.contains(events[$0].event.server) } }
       let timely = all.filter { !events[$0].event.isLater(than: selected.event) }
       // If all other servers voted and every vote seems late, the leader's clock is slow. This does not
       // follow if it won the same term twice, as it can after the terms were reset.
-      let isOnly = wins[LeaderTerm(server: selected.event.server, term: term)] == 1
+      let isOnly = wins[ServerTerm(server: selected.event.server, term: term)] == 1
       return timely.isEmpty && isOnly && all.count > 1 && all.count == serverCount - 1 ? all : timely
     }
   }
@@ -78,34 +73,34 @@ package struct CausalLinks {
   /// Callers do not match `campaignStarted`, which may show the term before the election, as in etcd.
   private static func firsts(
     _ events: [SelectedEvent], where matches: (SelectedEvent) -> Bool
-  ) -> [LeaderTerm: Int] {
-    var result: [LeaderTerm: Int] = [:]
+  ) -> [ServerTerm: Int] {
+    var result: [ServerTerm: Int] = [:]
     for (i, event) in events.enumerated() where matches(event) {
       guard let term = event.term.value else { continue }
-      let leaderTerm = LeaderTerm(server: event.event.server, term: term)
+      let leaderTerm = ServerTerm(server: event.event.server, term: term)
       if result[leaderTerm] == nil { result[leaderTerm] = i }
     }
     return result
   }
 
   /// The leader that the event shows to have been elected.
-  private static func leaderTerm(followedBy event: SelectedEvent) -> LeaderTerm? {
+  private static func leaderTerm(followedBy event: SelectedEvent) -> ServerTerm? {
     guard let term = event.term.value else { return nil }
     switch event.event.kind {
-    case .leaderObserved(let leader): return LeaderTerm(server: leader, term: term)
+    case .leaderObserved(let leader): return ServerTerm(server: leader, term: term)
     case .messageReceived(let message):
-      return message.body.comesFromLeader ? LeaderTerm(server: message.source, term: term) : nil
+      return message.body.comesFromLeader ? ServerTerm(server: message.source, term: term) : nil
     default: return nil
     }
   }
 
   /// The candidate and term whose election must have begun before the event.
-  private static func leaderTerm(soughtBefore event: SelectedEvent) -> LeaderTerm? {
+  private static func leaderTerm(soughtBefore event: SelectedEvent) -> ServerTerm? {
     guard let term = event.term.value else { return nil }
     switch event.event.kind {
-    case .voteDecided(let vote): return vote.isPreVote ? nil : LeaderTerm(server: vote.candidate, term: term)
+    case .voteDecided(let vote): return vote.isPreVote ? nil : ServerTerm(server: vote.candidate, term: term)
     case .messageReceived(let message):
-      return message.body.type == .requestVoteRequest ? LeaderTerm(server: message.source, term: term) : nil
+      return message.body.type == .requestVoteRequest ? ServerTerm(server: message.source, term: term) : nil
     default: return nil
     }
   }

@@ -52,7 +52,7 @@ public struct EventFilter: Sendable {
       return false
     }
     if let key, let own = event.kind.operation?.key.value, own != key { return false }
-    return !isBefore(event, term, from) && !isBehind(event, term, to)
+    return !isBefore(event, term, from) && !isAfter(event, term, to)
   }
 
   private func isBefore(_ event: TraceEvent, _ term: Observed<Term>, _ bound: Bound?) -> Bool {
@@ -63,7 +63,7 @@ public struct EventFilter: Sendable {
     }
   }
 
-  private func isBehind(_ event: TraceEvent, _ term: Observed<Term>, _ bound: Bound?) -> Bool {
+  private func isAfter(_ event: TraceEvent, _ term: Observed<Term>, _ bound: Bound?) -> Bool {
     switch bound {
     case nil: false
     case .line(let line): event.position.line > line

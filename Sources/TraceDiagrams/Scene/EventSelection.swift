@@ -23,13 +23,9 @@ public struct EventSelection: Sendable {
 
   /// The chosen events in the order in which they were read.
   public var traceEvents: [TraceEvent] { events.map(\.event) }
+}
 
-  init(events: [SelectedEvent], omission: Omission, context: WitnessContext) {
-    self.events = events
-    self.omission = omission
-    self.context = context
-  }
-
+extension EventSelection {
   /// Selects from events that are all in memory.
   public init(
     of events: [TraceEvent], for picture: PictureKind, filter: EventFilter = EventFilter(),
@@ -39,9 +35,7 @@ public struct EventSelection: Sendable {
     for event in events { selector.add(event) }
     self = selector.finish()
   }
-}
 
-extension EventSelection {
   /// Gives the states the numbers that a model checker gave them.
   package mutating func numberStates(_ number: (SourcePosition) -> Int?) {
     for selected in events { stateNumbers[selected.event.position] = number(selected.event.position) }
@@ -60,9 +54,7 @@ extension EventSelection {
       return (violation, order.last { places.contains($0) })
     }
   }
-}
 
-extension EventSelection {
   /// The sentences below a diagram: the marked lines that it lacks, its group, and what it omits.
   func remarks(_ sentences: Sentences) -> [String] {
     let drawn = Set(events.compactMap(\.mark?.position))
@@ -75,8 +67,6 @@ extension EventSelection {
       omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group)). " : nil
     }
     let hint = omission.shown < omission.total && !isExhaustive ? " Use --all to draw every event." : ""
-    return remarks + sentences.shortenedNames.asList + [
-      (group ?? "") + omission.sentence.prefix(1).uppercased() + omission.sentence.dropFirst() + "." + hint
-    ]
+    return remarks + sentences.shortenedNames.asList + [(group ?? "") + omission.sentence.asSentence + hint]
   }
 }

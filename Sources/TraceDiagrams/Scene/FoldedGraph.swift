@@ -1,3 +1,5 @@
+import TraceFormat
+
 /// Many states drawn as few nodes, with the paths that lead to violations.
 struct FoldedGraph {
   struct Finding: Hashable {
@@ -53,9 +55,9 @@ struct FoldedGraph {
   var ranking: [Int] {
     let longest = paths.map(\.count).max() ?? 0
     let backwards = (0..<longest).flatMap { distance in paths.compactMap { $0.dropLast(distance).last } }
-    var ranking = paths.compactMap(\.last) + nodes.indices.filter { nodes[$0].isInitial } + backwards
-    var seen: Set<Int> = []
-    ranking = ranking.filter { seen.insert($0).inserted }
+    let initial = nodes.indices.filter { nodes[$0].isInitial }
+    var ranking = (paths.compactMap(\.last) + initial + backwards).uniqued
+    var seen = Set(ranking)
     let successors = Dictionary(grouping: edges, by: \.source)
     var next = 0
     while next < ranking.count {

@@ -31,3 +31,8 @@ public struct Omission: Hashable, Sendable {
     return shown == total ? events : "\(Numerals.grouped(shown)) of \(events)"
   }
 }
+
+extension StringProtocol {
+  /// A clause with a capital letter and a full stop.
+  var asSentence: String { "\(prefix(1).uppercased())\(dropFirst())." }
+}

@@ -10,9 +10,8 @@ package enum Palette {
   static let green = "#009E73"
   static let yellow = "#F0E442"
   static let blue = "#0072B2"
-  static let vermilion = "#D55E00"
   static let purple = "#CC79A7"
-  /// Vermilion thinned with white, as a background for text.
+  /// The palette's vermilion (#D55E00) thinned with white, as a background for text.
   static let paleVermilion = "#FBE9DE"
   static let palePurple = "#F3DEEA"
   static let paleBlue = "#BBE1F6"

@@ -23,17 +23,12 @@ enum Relevance: Int, Comparable {
 
 /// Rates events by their relevance to a story.
 struct RelevanceRating {
-  private struct Election: Hashable {
-    var candidate: ServerID
-    var term: Term
-  }
-
   private let isViolation: Bool
   private let indices: [LogIndex]
   /// The steps of the display order from the first marked event to the last.
   private let span: ClosedRange<Int>
   /// The elections that the story rests on; without a violation, all that were won.
-  private var elections: Set<Election> = []
+  private var elections: Set<ServerTerm> = []
   /// The ordinals of the requests that a server received just before a marked event.
   private var triggers: Set<Int> = []
   private var keys: [Observed<NameID>] = []
@@ -54,7 +49,7 @@ struct RelevanceRating {
     let terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     for selected in events where selected.becomes(.leader) {
       guard let term = selected.after.term.value, !isViolation || terms.contains(term) else { continue }
-      elections.insert(Election(candidate: selected.event.server, term: term))
+      elections.insert(ServerTerm(server: selected.event.server, term: term))
     }
   }
 
@@ -104,15 +99,15 @@ struct RelevanceRating {
   }
 
   /// The election that an event is a step of.
-  private static func election(of selected: SelectedEvent) -> Election? {
+  private static func election(of selected: SelectedEvent) -> ServerTerm? {
     guard let term = selected.term.value else { return nil }
     switch selected.event.kind {
-    case .voteDecided(let vote): return vote.isPreVote ? nil : Election(candidate: vote.candidate, term: term)
+    case .voteDecided(let vote): return vote.isPreVote ? nil : ServerTerm(server: vote.candidate, term: term)
     case .messageReceived(let message) where message.body.type == .requestVoteResponse:
-      return Election(candidate: selected.event.server, term: term)
+      return ServerTerm(server: selected.event.server, term: term)
     default:
       let isStanding = selected.after.role == .known(.leader) || selected.after.role == .known(.candidate)
-      return isStanding ? Election(candidate: selected.event.server, term: term) : nil
+      return isStanding ? ServerTerm(server: selected.event.server, term: term) : nil
     }
   }
 }

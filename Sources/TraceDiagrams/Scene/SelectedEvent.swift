@@ -116,6 +116,10 @@ extension SelectedEvent {
   }
 }
 
+extension [SelectedEvent] {
+  var areOfOneFile: Bool { allSatisfy { $0.event.position.file == first?.event.position.file } }
+}
+
 extension TraceEvent {
   /// The term that the event is about, given the state in which it leaves its server.
   package func term(leaving state: ShownState) -> Observed<Term> {

@@ -131,7 +131,7 @@ struct SequenceDiagramBuilder {
       inFlight[channel]?.removeAll { $0 == sent }
     }
     let isDelayed = sent.map { stepOfPlace[$0] >= 0 && lastTurn[source] > stepOfPlace[$0] } ?? false
-    let isRepeat = if case .messageDuplicated = events[sent ?? place].event.kind { true } else { false }
+    let isRepeat = events[sent ?? place].event.kind.name == .messageDuplicated
     let content = sent.flatMap { events[$0].event.kind.message } ?? message
     elements.append(
       .arrow(
@@ -150,8 +150,7 @@ struct SequenceDiagramBuilder {
       let arrival = pairing.arrivals[sent], let request = events[sent].event.kind.message,
       request.term.agrees(with: reply.term), events[arrival].event.server == reply.source
     {
-      let isLost = if case .messageDropped = events[arrival].event.kind { true } else { false }
-      if !isLost {
+      if events[arrival].event.kind.name != .messageDropped {
         drawArrow(request, at: arrival, .arrived)
         drawnEarly.insert(sent)
       }

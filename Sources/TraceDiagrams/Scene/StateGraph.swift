@@ -163,8 +163,7 @@ public struct StateGraph: Sendable {
     marks = selection.marks
     self.listMaximum = listMaximum
     self.remark = remark
-    let merging =
-      remark.isEmpty ? "" : " " + remark.dropFirst(2).prefix(1).uppercased() + remark.dropFirst(3) + "."
+    let merging = remark.isEmpty ? "" : " " + remark.dropFirst("; ".count).asSentence
     remarks = path.remarks.dropLast() + [(path.remarks.last ?? "") + merging]
   }
 

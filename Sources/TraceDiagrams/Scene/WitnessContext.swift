@@ -76,22 +76,10 @@ extension EventKind {
     case .start, .stop, .crash, .roleChanged, .campaignStarted, .voteDecided, .leaderObserved: true
     case .messageSent(let message), .messageReceived(let message), .messageDropped(let message),
       .messageDuplicated(let message):
-      message.body.isVote
+      message.body.type == .requestVoteRequest || message.body.type == .requestVoteResponse
     case .serverNamed, .entriesAppended, .logTruncated, .persisted, .committed, .applied, .snapshotTaken,
       .snapshotInstalled, .configurationProposed, .configurationInUse, .clientCalled, .clientReturned,
       .leaseHeld, .troubleReported, .observed:
-      false
-    }
-  }
-}
-
-extension MessageBody {
-  /// Whether the message is a RequestVote request or response.
-  var isVote: Bool {
-    switch self {
-    case .requestVoteRequest, .requestVoteResponse: true
-    case .preVoteRequest, .preVoteResponse, .appendEntriesRequest, .appendEntriesResponse,
-      .installSnapshotRequest, .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:
       false
     }
   }

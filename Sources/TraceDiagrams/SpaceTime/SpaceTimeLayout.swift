@@ -174,9 +174,7 @@ struct SpaceTimeLayout {
       moments.append((moment, y))
       axisEnd = y + 7
     }
-    let isLeft = column == note.lane
-    let x = x(of: note.lane) + (isLeft ? -Self.textInset : Self.textInset)
-    texts.append(Text(block: block, log: log, x: x, top: y - 8, isLeftOfLane: isLeft))
+    add(block, log: log, beside: note.lane, in: column, top: y - 8)
     symbols.append((note.symbol, note.lane, y))
     columnEnds[column] = y - 8 + block.height + (log == nil ? 0 : LogStrip.height) + 6 * spacing - 3
     laneEnds[note.lane] = y + note.symbol.radius + 1
@@ -279,10 +277,12 @@ struct SpaceTimeLayout {
     return block
   }
 
-  private mutating func add(_ block: TextBlock, beside lane: Int, in column: Int, top: Double) {
+  private mutating func add(
+    _ block: TextBlock, log: LogStrip? = nil, beside lane: Int, in column: Int, top: Double
+  ) {
     let isLeft = column == lane
     let x = x(of: lane) + (isLeft ? -Self.textInset : Self.textInset)
-    texts.append(Text(block: block, x: x, top: top, isLeftOfLane: isLeft))
+    texts.append(Text(block: block, log: log, x: x, top: top, isLeftOfLane: isLeft))
     columnEnds[column] = top + block.height + 1
   }
 

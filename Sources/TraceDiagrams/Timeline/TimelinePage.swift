@@ -21,8 +21,8 @@ package struct TimelinePage {
     (self.marks, self.words) = (marks, words)
     let admitted = report.groups.filter { filter.group == nil || $0.group == filter.group }
     // A cluster's main group has its incidents, so it comes first.
-    groups = (admitted.filter { $0.situation != nil } + admitted.filter { $0.situation == nil }).map {
-      group in
+    let ordered = admitted.filter { $0.situation != nil } + admitted.filter { $0.situation == nil }
+    groups = ordered.map { group in
       TimelineSVG(
         group, words: words, isOnlyGroup: report.groups.count == 1, period: report.period,
         servers: filter.servers,
