@@ -175,26 +175,21 @@ struct LineExcerpts {
   private static func readEntries(_ reader: LineReader, numbers: Set<Int>) throws(ReadingError) -> Source {
     var source = Source(file: reader.name, kept: [])
     var latestKept = 0
-    while true {
-      do throws(ReadingError) {
-        guard let line = try reader.next() else { return source }
-        source.lineCount += 1
-        let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
-        let name = reader.origin.source?.name ?? []
-        source.labels[source.lineCount] = entry > 0 ? "\(number)#\(entry)" : "\(number)"
-        source.texts[source.lineCount] =
-          (name.isEmpty ? [] : name + " | ".utf8)
-          + reader.withBytes(of: line) { $0.copied }
-        if numbers.contains(line.number) {
-          source.kept.insert(source.lineCount)
-          latestKept = source.lineCount
-        }
-        let distant = source.lineCount - contextLength - 1
-        if distant > latestKept { (source.texts[distant], source.labels[distant]) = (nil, nil) }
-      } catch {
-        guard error.linesBehindAreReadable else { throw error }
+    while let line = try reader.nextReadable() {
+      source.lineCount += 1
+      let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
+      let name = reader.origin.source?.name ?? []
+      source.labels[source.lineCount] = entry > 0 ? "\(number)#\(entry)" : "\(number)"
+      source.texts[source.lineCount] =
+        (name.isEmpty ? [] : name + " | ".utf8) + reader.withBytes(of: line) { $0.copied }
+      if numbers.contains(line.number) {
+        source.kept.insert(source.lineCount)
+        latestKept = source.lineCount
       }
+      let distant = source.lineCount - contextLength - 1
+      if distant > latestKept { (source.texts[distant], source.labels[distant]) = (nil, nil) }
     }
+    return source
   }
 
   /// Reads the kept lines, and up to `contextLength` lines before each of them.
@@ -215,7 +210,7 @@ struct LineExcerpts {
       source.lineCount += 1
       while next < kept.count, kept[next] < line.number { next += 1 }
       guard next < kept.count, kept[next] - line.number <= contextLength else { continue }
-      source.texts[line.number] = reader.withBytes(of: line) { bytes in bytes.indices.map { bytes[$0] } }
+      source.texts[line.number] = reader.withBytes(of: line) { $0.copied }
     }
   }
 

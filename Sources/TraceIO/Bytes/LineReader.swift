@@ -103,6 +103,13 @@ public final class LineReader {
     }
   }
 
+  /// Moves to the next line as `next` does, but skips the lines after which reading can continue despite an error.
+  package func nextReadable() throws(ReadingError) -> Line? {
+    while true {
+      do { return try next() } catch { guard error.linesBehindAreReadable else { throw error } }
+    }
+  }
+
   /// The error that ends the source after the latest line, if any; it may have truncated that line.
   public var faultBehind: ReadingError? { failure }
 

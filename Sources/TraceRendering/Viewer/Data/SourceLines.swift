@@ -110,16 +110,8 @@ struct SourceLines {
     guard start.count(where: { $0 < 9 || (14..<27).contains($0) }) * 50 <= start.count else { return }
     let end = file.wanted.max() ?? 0
     var quoted = QuotedLines()
-    while true {
-      let line: LineReader.Line
-      do throws(ReadingError) {
-        guard let next = try reader.next(), next.number <= end else { return }
-        line = next
-      } catch {
-        // The check has already reported it.
-        if error.linesBehindAreReadable { continue }
-        return
-      }
+    // The check has already reported any error.
+    while let line = try? reader.nextReadable(), line.number <= end {
       guard file.wanted.contains(line.number) else {
         reader.withBytes(of: line) { quoted.skip($0) }
         continue
@@ -141,21 +133,16 @@ struct SourceLines {
 
   /// Reads the wanted entries of an export that has several on one line.
   private static func fillEntries(_ file: inout File, from reader: LineReader, length: Int) {
-    while true {
-      do throws(ReadingError) {
-        guard let line = try reader.next() else { return }
-        let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
-        guard file.wantedStates[Int(number)]?.contains(Int(entry)) == true,
-          file.states.last?.place != "\(number)#\(entry)"
-        else { continue }
-        let text = reader.withBytes(of: line) {
-          $0.withUnsafeBufferPointer { Self.text(quoting: $0[...], length: length) }
-        }
-        file.states.append((place: "\(number)#\(entry)", text: text))
-      } catch {
-        // The check has already reported it.
-        if !error.linesBehindAreReadable { return }
+    // The check has already reported any error.
+    while let line = try? reader.nextReadable() {
+      let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
+      guard file.wantedStates[Int(number)]?.contains(Int(entry)) == true,
+        file.states.last?.place != "\(number)#\(entry)"
+      else { continue }
+      let text = reader.withBytes(of: line) {
+        $0.withUnsafeBufferPointer { Self.text(quoting: $0[...], length: length) }
       }
+      file.states.append((place: "\(number)#\(entry)", text: text))
     }
   }
 
