@@ -37,18 +37,13 @@ struct BoundArguments: ParsableArguments {
   var states: Int?
 
   func validate() throws {
-    try check("--terms", terms, in: 0...1000)
-    try check("--log-length", logLength, in: 0...ServerLog.capacity)
-    try check("--messages", messages, in: 0...Network.capacity)
-    try check("--restarts", restarts, in: 0...200)
-    try check("--reads", reads, in: 0...200)
-    try check("--depth", depth, in: 0...1_000_000)
-    try check("--states", states, in: 1...1_000_000_000)
-  }
-
-  private func check(_ name: String, _ value: Int?, in range: ClosedRange<Int>) throws {
-    guard let value, !range.contains(value) else { return }
-    throw ValidationError("\(name) must be between \(range.lowerBound) and \(range.upperBound).")
+    try require("--terms", terms, in: 0...1000)
+    try require("--log-length", logLength, in: 0...ServerLog.capacity)
+    try require("--messages", messages, in: 0...Network.capacity)
+    try require("--restarts", restarts, in: 0...200)
+    try require("--reads", reads, in: 0...200)
+    try require("--depth", depth, in: 0...1_000_000)
+    try require("--states", states, in: 1...1_000_000_000)
   }
 
   /// Whether an option for the Raft model only was given, that is, any but `--depth` and `--states`.

@@ -49,9 +49,7 @@ struct FaultArguments: ParsableArguments {
     for (name, value) in named where !(0...1).contains(value) {
       throw ValidationError("--\(name) must be a probability between 0 and 1.")
     }
-    guard (0...86_400_000).contains(clockSkew) else {
-      throw ValidationError("--clock-skew must be between 0 and 86400000 milliseconds.")
-    }
+    try require("--clock-skew", clockSkew, in: 0...86_400_000, unit: "milliseconds")
   }
 
   private var named: [(String, Double)] {

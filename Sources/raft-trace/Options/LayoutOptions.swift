@@ -21,12 +21,8 @@ struct LayoutOptions: ParsableArguments {
     if let fold, StateFold(fold) == nil {
       throw ValidationError("Unknown projection '\(fold)'. Use roles, leaders, commits, server:NAME or none.")
     }
-    if let graphStates, !(1...LayoutBudget.full.nodeMaximum).contains(graphStates) {
-      throw ValidationError("--graph-states must be between 1 and \(LayoutBudget.full.nodeMaximum).")
-    }
-    if !(0...86_400).contains(layoutSeconds) {
-      throw ValidationError("--layout-seconds must be between 0 and 86400.")
-    }
+    try require("--graph-states", graphStates, in: 1...LayoutBudget.full.nodeMaximum)
+    try require("--layout-seconds", layoutSeconds, in: 0...86_400)
   }
 
   /// The projection that the user has chosen, if any.

@@ -30,9 +30,7 @@ struct ModelArguments: ParsableArguments {
   func validate() throws {
     if mutation == "list" { throw CleanExit.message(Self.mutationList) }
     _ = try mutationType
-    if let servers, !(1...ServerSet.capacity).contains(servers) {
-      throw ValidationError("--servers must be between 1 and \(ServerSet.capacity).")
-    }
+    try require("--servers", servers, in: 1...ServerSet.capacity)
     if let members, !(1...(try serverCount)).contains(members) {
       throw ValidationError("--members must be between 1 and the number of servers.")
     }

@@ -23,9 +23,7 @@ struct ServeArguments: ParsableArguments {
     if !serve, port != nil || from != nil || step != nil || noOpen {
       throw ValidationError("--port, --from, --step and --no-open apply only to --serve.")
     }
-    if let port, !(0...Int(UInt16.max)).contains(port) {
-      throw ValidationError("--port must be between 0 and \(UInt16.max).")
-    }
+    try require("--port", port, in: 0...Int(UInt16.max))
     if step != nil, from == nil { throw ValidationError("--step needs --from.") }
   }
 }

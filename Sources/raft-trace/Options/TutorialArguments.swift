@@ -24,15 +24,10 @@ struct TutorialArguments: ParsableArguments {
   var countAsFizzbee = false
 
   func validate() throws {
-    try check("--concurrent", concurrent, in: TutorialBounds.concurrentRange)
-    try check("--elections", elections, in: TutorialBounds.electionRange)
-    try check("--submits", submits, in: TutorialBounds.submitRange)
-    try check("--heartbeat-rounds", heartbeatRounds, in: TutorialBounds.heartbeatRange)
-  }
-
-  private func check(_ name: String, _ value: Int?, in range: ClosedRange<Int>) throws {
-    guard let value, !range.contains(value) else { return }
-    throw ValidationError("\(name) must be between \(range.lowerBound) and \(range.upperBound).")
+    try require("--concurrent", concurrent, in: TutorialBounds.concurrentRange)
+    try require("--elections", elections, in: TutorialBounds.electionRange)
+    try require("--submits", submits, in: TutorialBounds.submitRange)
+    try require("--heartbeat-rounds", heartbeatRounds, in: TutorialBounds.heartbeatRange)
   }
 
   /// Whether any of these options was given.

@@ -88,9 +88,7 @@ struct Explore: ParsableCommand {
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
-    if let workers, !(1...256).contains(workers) {
-      throw ValidationError("--workers must be between 1 and 256.")
-    }
+    try require("--workers", workers, in: 1...256)
     if graph == nil, layout.fold != nil { throw ValidationError("--fold needs --graph.") }
     _ = try graphFile
     try validateTutorial()

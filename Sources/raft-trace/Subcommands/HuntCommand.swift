@@ -47,10 +47,8 @@ struct HuntCommand: ParsableCommand {
 
   func validate() throws {
     if walks < 1 { throw ValidationError("--walks must be at least 1.") }
-    if !(1...10_000).contains(steps) { throw ValidationError("--steps must be between 1 and 10000.") }
-    if let workers, !(1...256).contains(workers) {
-      throw ValidationError("--workers must be between 1 and 256.")
-    }
+    try require("--steps", steps, in: 1...10_000)
+    try require("--workers", workers, in: 1...256)
   }
 
   func run() throws {

@@ -71,9 +71,7 @@ struct Minimize: ParsableCommand {
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
-    if !(0...1_000_000).contains(budget) {
-      throw ValidationError("--budget must be between 0 and 1000000 seconds.")
-    }
+    try require("--budget", budget, in: 0...1_000_000, unit: "seconds")
     if let candidates, candidates < 0 { throw ValidationError("--candidates must be at least 0.") }
     if counterexample.hasSuffix("/"), !writesLogs {
       throw ValidationError("'\(counterexample)' is a directory. Only --to logs can write to a directory.")

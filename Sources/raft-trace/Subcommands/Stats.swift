@@ -54,9 +54,7 @@ struct Stats: ParsableCommand {
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
-    guard (1...86_400).contains(stormWindow) else {
-      throw ValidationError("--storm-window must be between 1 and 86400 seconds.")
-    }
+    try require("--storm-window", stormWindow, in: 1...86_400, unit: "seconds")
     if let timeline, !timeline.lowercased().hasSuffix(".svg") {
       throw ValidationError("'\(timeline)' must end in .svg, the only format that --timeline writes.")
     }
