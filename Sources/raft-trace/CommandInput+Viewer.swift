@@ -8,13 +8,11 @@ extension CommandInput {
   /// - Returns: whether the input was read to its end.
   func writeViewer(to output: String, limit: Int?, filter: FilterOptions) throws -> Bool {
     let files = try RereadableFiles(files.paths)
-    let result = try check(files, statistics: filter.statistics)
+    let result = try check(files, statistics: filter.window.statistics)
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to show", .undecided) }
-    let trace = try viewerTrace(
-      of: result, files, filter: filter.resolved(result),
-      limit: limit)
-    try OutputFile.write([(output, ViewerPage(trace).bytes)], protecting: protected)
-    Console.say("\(ReadingError.escape(output)): \(trace.extent)")
+    let trace = try viewerTrace(of: result, files, filter: filter.resolved(result), limit: limit)
+    try DrawnFile(bytes: ViewerPage(trace).bytes, summary: trace.extent).write(
+      to: output, protecting: protected)
     Console.say(ifInconclusive: result)
     return result.wasReadToEnd
   }

@@ -5,8 +5,7 @@ import TraceRendering
 final class MinimizationBudget {
   private let seconds: Int
   private let candidates: Int?
-  private let clock = ContinuousClock()
-  private let start: ContinuousClock.Instant
+  private let start = ContinuousClock.now
   private let line = ProgressLine(isWanted: false)
   /// The number of candidates that earlier calls of `run` have tested.
   private var earlierCandidates = 0
@@ -16,7 +15,6 @@ final class MinimizationBudget {
   init(seconds: Int, candidates: Int?) {
     self.seconds = seconds
     self.candidates = candidates
-    start = clock.now
   }
 
   /// Runs a minimization within the budget; progress is shown on a terminal.
@@ -35,10 +33,7 @@ final class MinimizationBudget {
   }
 
   /// Seconds since the beginning.
-  var elapsed: Double {
-    let (seconds, attoseconds) = (clock.now - start).components
-    return Double(seconds) + Double(attoseconds) / 1e18
-  }
+  var elapsed: Double { (ContinuousClock.now - start) / .seconds(1) }
 
   private func allows(_ progress: MinimizationProgress) -> Bool {
     if Interruption.isWanted {

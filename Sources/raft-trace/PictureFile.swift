@@ -8,4 +8,7 @@ enum PictureFile: String, CaseIterable, ExpressibleByArgument {
   case dot
   case mmd
   case html
+
+  /// The format that a file's extension names, in any case.
+  init?(path: String) { self.init(rawValue: path.split(separator: ".").last?.lowercased() ?? "") }
 }

@@ -6,16 +6,12 @@ import TraceRendering
 final class ProgressLine {
   private let isTerminal = Console.isTerminal(Platform.standardError)
   private let isWanted: Bool
-  private let clock = ContinuousClock()
   private let start = ContinuousClock.now
-  private var due: ContinuousClock.Instant
+  private var due = ContinuousClock.now + .milliseconds(500)
   private var hasOpenLine = false
 
   /// - Parameter isWanted: whether to show progress even if standard error is not a terminal.
-  init(isWanted: Bool) {
-    self.isWanted = isWanted || isTerminal
-    due = clock.now.advanced(by: .milliseconds(500))
-  }
+  init(isWanted: Bool) { self.isWanted = isWanted || isTerminal }
 
   /// Shows the progress of an exploration.
   func show(_ progress: ExplorationProgress) {
@@ -26,13 +22,14 @@ final class ProgressLine {
 
   /// Shows a bar for the work since the line was made.
   func show(_ bar: ProgressBar) {
-    show(bar.line(elapsed: clock.now - start, width: Platform.terminalWidth(Platform.standardError) ?? 80))
+    let width = Platform.terminalWidth(Platform.standardError) ?? 80
+    show(bar.line(elapsed: ContinuousClock.now - start, width: width))
   }
 
   /// Shows a line of progress, at most twice a second.
   func show(_ words: @autoclosure () -> String) {
-    guard isWanted, clock.now >= due else { return }
-    due = clock.now.advanced(by: .milliseconds(500))
+    guard isWanted, ContinuousClock.now >= due else { return }
+    due = .now + .milliseconds(500)
     let text = words()
     try? Console.write(isTerminal ? "\r\u{1B}[K\(text)" : text + "\n", to: Platform.standardError)
     hasOpenLine = isTerminal

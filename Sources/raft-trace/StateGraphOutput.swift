@@ -10,27 +10,27 @@ extension PictureFile {
   /// Draws a graph, and folds it further until its layout succeeds.
   ///
   /// - Parameter draw: makes a graph that has no more nodes than the budget allows.
-  /// - Returns: the file, and what it shows.
-  func graph(_ options: LayoutOptions, draw: (LayoutBudget) -> GraphDrawing) throws -> (
-    bytes: [UInt8], summary: String
-  ) {
+  func graph(_ options: LayoutOptions, draw: (LayoutBudget) -> GraphDrawing) throws -> DrawnFile {
     let first = draw(.full)
-    if self == .dot { return (Array(first.dot.utf8), first.summary) }
+    if self == .dot { return DrawnFile(bytes: Array(first.dot.utf8), summary: first.summary) }
     #if Graphviz
       var drawing = first
-      guard let format = PictureFormat(rawValue: rawValue) else { return ([], drawing.summary) }
+      guard let format = PictureFormat(rawValue: rawValue) else {
+        return DrawnFile(bytes: [], summary: drawing.summary)
+      }
       while drawing.nodeCount > LayoutBudget.safeNodeCount {
         let child = ChildLayout(
           command: LayOut.command(format), timeLimit: .seconds(options.layoutSeconds))
         do throws(ChildLayout.Failure) {
-          return (try child.render(dot: drawing.dot), drawing.summary)
+          return DrawnFile(bytes: try child.render(dot: drawing.dot), summary: drawing.summary)
         } catch {
           let failure = "the layout of \(drawing.nodeCount) nodes \(Self.words(error, options))"
           drawing = draw(LayoutBudget(after: drawing, failure: failure))
         }
       }
       do throws(GraphvizError) {
-        return (try GraphvizLayout.render(dot: drawing.dot, as: format).bytes, drawing.summary)
+        let picture = try GraphvizLayout.render(dot: drawing.dot, as: format)
+        return DrawnFile(bytes: picture.bytes, summary: drawing.summary)
       } catch {
         throw Console.fail("\(error)", .internalError)
       }

@@ -13,11 +13,10 @@ struct ColourOptions: ParsableArguments {
   @Option(help: "When to use color. auto uses it on a terminal, unless NO_COLOR is set.")
   var color: Colour = .auto
 
-  var textOptions: TextOptions { textOptions(on: Platform.standardOutput) }
-
-  /// - Parameter file: the descriptor to which the text will be written.
-  func textOptions(on file: CInt) -> TextOptions {
+  /// The layout for a text that will be written to this file descriptor.
+  func textOptions(isDetailed: Bool = false, on file: CInt = Platform.standardOutput) -> TextOptions {
     var options = TextOptions()
+    options.isDetailed = isDetailed
     options.width = max(40, min(Console.width, 120))
     options.colour = isColoured(on: file) ? .ansi : .none
     return options

@@ -27,13 +27,6 @@ struct FilterOptions: ParsableArguments {
     from != nil || to != nil || !server.isEmpty || key != nil || window.since != nil || window.until != nil
   }
 
-  /// The options for the statistics, which then cover the same period as the diagram.
-  var statistics: StatisticsOptions {
-    var options = StatisticsOptions()
-    options.window = window.window
-    return options
-  }
-
   /// The error for filters that leave nothing.
   static var noMatch: any Error {
     Console.fail("no event matches --from, --to, --since, --until, --server, --group and --key", .undecided)
@@ -45,7 +38,7 @@ struct FilterOptions: ParsableArguments {
     }
   }
 
-  /// Resolves the names and the period, once the trace has been checked with `statistics`.
+  /// Resolves the names and the period, once the trace has been checked with `window.statistics`.
   func resolved(_ result: CheckResult) throws -> EventFilter {
     let symbols = result.symbols
     var filter = EventFilter(

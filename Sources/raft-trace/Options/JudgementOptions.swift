@@ -29,33 +29,16 @@ struct JudgementOptions: ParsableArguments {
   }
 
   /// The layers to run: those that `--only` needs, or else the one of `--layer`, or else all.
-  func layers() throws -> Set<CheckLayer> {
-    try only.isEmpty ? layer.map { [$0] } ?? Set(CheckLayer.allCases) : chosenLayers
+  var layers: Set<CheckLayer> {
+    get throws { try only.isEmpty ? layer.map { [$0] } ?? Set(CheckLayer.allCases) : chosenLayers }
   }
 
   /// The properties to report; nil for all.
-  func chosenProperties() throws -> [PropertyName]? { try only.isEmpty ? nil : properties }
-
-  private var chosenLayers: Set<CheckLayer> {
-    get throws {
-      Set(
-        try only.map {
-          switch try CheckName($0) {
-          case .property: .facts
-          case .conformance: .conformance
-          }
-        })
-    }
+  var properties: [PropertyName]? {
+    get throws { try only.isEmpty ? nil : only.compactMap { try CheckName($0).property } }
   }
 
-  private var properties: [PropertyName] {
-    get throws {
-      try only.compactMap {
-        switch try CheckName($0) {
-        case .property(let name): name
-        case .conformance: nil
-        }
-      }
-    }
+  private var chosenLayers: Set<CheckLayer> {
+    get throws { Set(try only.map { try CheckName($0).property == nil ? .conformance : .facts }) }
   }
 }

@@ -83,10 +83,7 @@ struct ModelArguments: ParsableArguments {
   }
 
   private var description: MutationDescription? {
-    get throws {
-      guard let type = try mutationType else { return nil }
-      return type.description
-    }
+    get throws { try mutationType?.description }
   }
 
   private var mutationType: (any Mutation.Type)? {

@@ -13,7 +13,12 @@ struct WindowOptions: ParsableArguments {
   @Option(help: ArgumentHelp("Show what happened only up to this time.", valueName: "time"), transform: bound)
   var until: TimeWindow.Bound?
 
-  var window: TimeWindow { TimeWindow(since: since, until: until) }
+  /// The options for statistics that cover this period.
+  var statistics: StatisticsOptions {
+    var options = StatisticsOptions()
+    options.window = TimeWindow(since: since, until: until)
+    return options
+  }
 
   func validate() throws {
     if case .moment(let begin)? = since, case .moment(let end)? = until, end < begin {

@@ -85,17 +85,18 @@ struct Check: ParsableCommand {
 
   var policy: ExitPolicy { ExitPolicy(isStrict: strict, failingWarnings: failure.failingWarnings) }
 
-  var textOptions: TextOptions {
-    var options = colour.textOptions
-    options.isDetailed = details
+  var textOptions: TextOptions { colour.textOptions(isDetailed: details) }
+
+  private var statistics: StatisticsOptions {
+    var options = window.statistics
+    options.includesTimeline = output == .markdown
     return options
   }
 
   func checkOptions() throws -> CheckOptions {
     var options = try CheckOptions(
-      reading: input.reading(), layers: judgement.layers(), properties: judgement.chosenProperties())
-    options.statistics?.window = window.window
-    options.statistics?.includesTimeline = output == .markdown
+      reading: input.reading(), layers: judgement.layers, properties: judgement.properties)
+    options.statistics = statistics
     return options
   }
 
@@ -115,12 +116,8 @@ struct Check: ParsableCommand {
     let files = try input.resolved()
     // The Markdown report has a diagram, which needs a second pass once the violation is known.
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
-    var statistics = StatisticsOptions()
-    statistics.window = window.window
-    statistics.includesTimeline = output == .markdown
     let result = try files.check(
-      rereadable, layers: judgement.layers(), properties: judgement.chosenProperties(), statistics: statistics
-    )
+      rereadable, layers: judgement.layers, properties: judgement.properties, statistics: statistics)
     window.noteIfIgnored(by: result.diagnosis.statistics)
     let report = result.report
     let context = context(of: result)

@@ -136,14 +136,13 @@ struct Diff: ParsableCommand {
         let second = try b.viewerTrace(around: comparison.anchors(.b))
       {
         let bytes = ViewerPage(Sides(a: first, b: second), comparison: comparison).bytes
-        try OutputFile.write([(page, bytes)], protecting: protected)
-        Console.say("\(ReadingError.escape(page)): \(first.extent) of A and \(second.extent) of B")
+        try DrawnFile(bytes: bytes, summary: "\(first.extent) of A and \(second.extent) of B")
+          .write(to: page, protecting: protected)
       }
     }
     switch output {
     case .text:
-      var options = colour.textOptions
-      options.isDetailed = details
+      let options = colour.textOptions(isDetailed: details)
       try Console.write(ComparisonText(report, context: context, options: options).text)
     case .json: try Console.write(ComparisonJSON(report, context: context).text)
     }

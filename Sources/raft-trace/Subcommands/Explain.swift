@@ -33,7 +33,7 @@ struct Explain: ParsableCommand {
     if list {
       return try Console.write(Set(ExplainTopic.all.map(\.name)).sorted().map { $0 + "\n" }.joined())
     }
-    let text = ExplainText(options: colour.textOptions)
+    let text = ExplainText(options: colour.textOptions())
     guard let property else {
       return try Console.write(
         "Properties\n\(text.table(TraceChecker.descriptions))\nWarnings\n\(text.warningTable)")

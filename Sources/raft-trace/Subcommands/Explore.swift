@@ -123,13 +123,13 @@ struct Explore: ParsableCommand {
   }
 
   /// A function that converts the steps of a counterexample to a trace.
-  typealias Telling<System: TransitionSystem> = (
+  typealias Tracing<System: TransitionSystem> = (
     [(action: System.Action, after: System.State)]
   ) -> CounterexampleTrace
 
   func explore<System: TransitionSystem>(
     _ system: System, named name: String, _ bounds: [String], words: @escaping (System.Action) -> String,
-    sketch: @escaping (System.State) -> StateSketch, tell: Telling<System>
+    sketch: @escaping (System.State) -> StateSketch, makeTrace: Tracing<System>
   ) throws {
     let names = try only.map { try Self.property($0, of: system) }
     let fold = try layout.fold(ofServers: sketch(system.initialState).serverNames)
@@ -139,17 +139,19 @@ struct Explore: ParsableCommand {
     let shortest = exploration.broken.compactMap(\.counterexample).min { $0.steps.count < $1.steps.count }
     var output: CounterexampleOutput?
     if let shortest, let counterexample {
-      output = CounterexampleOutput(path: counterexample, trace: tell(shortest.steps))
+      output = CounterexampleOutput(path: counterexample, trace: makeTrace(shortest.steps))
     }
     try output?.write(producer: "raft-trace explore", protecting: overwrite.protected)
     if let graph, let file = try graphFile {
       let space = StateSpaceGraph(
         restricted, report: report, counterexample: shortest, depthMaximum: self.bounds.depth, sketch: sketch,
         words: words)
-      try write(space, fold: fold, as: file, to: graph)
+      let drawn = try file.graph(layout) {
+        space.drawing(fold: fold, nodeMaximum: layout.graphStates, budget: $0)
+      }
+      try drawn.write(to: graph, protecting: overwrite.protected)
     }
-    var options = colour.textOptions
-    options.isDetailed = details
+    let options = colour.textOptions(isDetailed: details)
     var text = ExplorationText(report, next: output?.nextCommands ?? [], options: options)
     text.note = output.flatMap { CounterexampleNote($0.trace) }
     try Console.write(text.text)
@@ -177,8 +179,7 @@ struct Explore: ParsableCommand {
   private var graphFile: PictureFile? {
     get throws {
       guard let graph else { return nil }
-      let ending = graph.split(separator: ".").last.map { $0.lowercased() } ?? ""
-      if let file = PictureFile(rawValue: ending), file != .mmd, file != .html { return file }
+      if let file = PictureFile(path: graph), file != .mmd, file != .html { return file }
       throw ValidationError("'\(graph)' must end in .svg, .png, .pdf or .dot.")
     }
   }

@@ -54,31 +54,27 @@ struct Formats: ParsableCommand {
   /// Writes the drafted mapping to standard output, and its warnings and counts to standard error.
   private func writeDraft() throws {
     let files = try RereadableFiles(log)
-    do {
-      let known = try log.indices.compactMap { number in try Self.knownFormat(try files.source(number)) }
-      if known.count == log.count, let format = known.first {
-        Console.say(
-          "raft-trace check already reads \(log.count == 1 ? "this log" : "these logs") as \(format), without a mapping"
-        )
-      }
-      // This check runs only so that the redaction learns the names in the logs.
-      if Redaction.isActive, let result = try? TraceChecker.check(sources: files.sources()) {
-        Redaction.apply(to: result.symbols)
-      }
-      let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
-        number throws(ReadingError) in
-        let lines = LineReader(try files.source(number))
-        lines.unwrap(.cautious)
-        return lines
-      }
-      try Console.write(draft.text)
-      for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }
+    let known = try log.indices.compactMap { number in try Self.knownFormat(try files.source(number)) }
+    if known.count == log.count, let format = known.first {
       Console.say(
-        "\(draft.ruleCount) rules are active; \(draft.questionCount) more are commented out, with a question to answer"
+        "raft-trace check already reads \(log.count == 1 ? "this log" : "these logs") as \(format), without a mapping"
       )
-    } catch let error as ReadingError {
-      throw Console.fail(error.description, ExitStatus(error))
     }
+    // This check runs only so that the redaction learns the names in the logs.
+    if Redaction.isActive, let result = try? TraceChecker.check(sources: files.sources()) {
+      Redaction.apply(to: result.symbols)
+    }
+    let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
+      number throws(ReadingError) in
+      let lines = LineReader(try files.source(number))
+      lines.unwrap(.cautious)
+      return lines
+    }
+    try Console.write(draft.text)
+    for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }
+    Console.say(
+      "\(draft.ruleCount) rules are active; \(draft.questionCount) more are commented out, with a question to answer"
+    )
   }
 
   /// The format that is detected for a log without a mapping; nil if none is.

@@ -73,7 +73,7 @@ struct HuntCommand: ParsableCommand {
     try output?.write(producer: "raft-trace hunt", protecting: overwrite.protected)
     var text = HuntText(
       result, model: try arguments.words(model), seed: seed, next: output?.nextCommands ?? [],
-      options: colour.textOptions)
+      options: colour.textOptions())
     text.note = output.flatMap { CounterexampleNote($0.trace) }
     try Console.write(text.text)
     throw result.find == nil ? ExitStatus.undecided.code : ExitStatus.violates.code

@@ -67,8 +67,6 @@ extension Minimize {
   }
 
   private static func names(_ targets: [ViolationTarget], _ report: CheckReport) -> String {
-    var names: [String] = []
-    for name in targets.map({ $0.name(in: report) }) where !names.contains(name) { names.append(name) }
-    return names.joined(separator: ", ")
+    targets.map { $0.name(in: report) }.uniqued.joined(separator: ", ")
   }
 }

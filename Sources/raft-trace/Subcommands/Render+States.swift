@@ -9,9 +9,9 @@ extension Render {
   var isFolded: Bool { each || layout.fold != nil || layout.graphStates != nil }
 
   /// Draws the states of one trace, on one page unless the user has chosen the events.
-  func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws -> (
-    bytes: [UInt8], summary: String
-  ) {
+  func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws
+    -> DrawnFile
+  {
     let fitsPage = !all && max == nil && !filter.isNarrowing
     return try format.graph(layout) { budget in
       fitsPage
@@ -41,7 +41,7 @@ extension Render {
     for paths in each ? self.input.files.map({ [$0] }) : [self.input.files] {
       let trace = each ? try CommandInput(paths, options: input.options, mappings: []) : input
       let files = try RereadableFiles(trace.files.paths)
-      let result = try trace.check(files, statistics: filter.statistics)
+      let result = try trace.check(files, statistics: filter.window.statistics)
       let selector = StorySelector(
         for: .stateGraph, of: result, filter: try filter.resolved(result), extent: extent)
       let selection = try trace.select(selector, files, result.symbols)
@@ -54,11 +54,10 @@ extension Render {
       wasReadToEnd = wasReadToEnd && result.wasReadToEnd
     }
     let fold = try layout.fold(ofServers: graph.serverNames)
-    let (bytes, summary) = try format.graph(layout) {
+    let drawn = try format.graph(layout) {
       graph.drawing(fold: fold, nodeMaximum: layout.graphStates, budget: $0)
     }
-    try OutputFile.write([(output, bytes)], protecting: input.protected)
-    Console.say("\(ReadingError.escape(output)): \(summary)")
+    try drawn.write(to: output, protecting: input.protected)
     if !wasReadToEnd { throw ExitStatus.malformedInput.code }
   }
 }

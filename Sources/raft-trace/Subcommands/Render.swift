@@ -75,17 +75,16 @@ struct Render: ParsableCommand {
     let format = try format
     let input = try input.resolved(output: overwrite.output(output))
     if format == .html {
-      guard try input.writeViewer(to: output, limit: max, filter: filter) else {
-        throw ExitStatus.malformedInput.code
-      }
+      let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter)
+      if !wasReadToEnd { throw ExitStatus.malformedInput.code }
       return
     }
     if isFolded { return try drawFolded(input, as: format) }
     let files = try RereadableFiles(input.files.paths)
-    let result = try input.check(files, statistics: filter.statistics)
+    let result = try input.check(files, statistics: filter.window.statistics)
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
 
-    let drawing: (bytes: [UInt8], summary: String)
+    let drawing: DrawnFile
     // A client history has no servers, and so no states.
     let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty
     switch view ?? (format == .mmd || isHistory ? .sequence : .state) {
@@ -99,11 +98,10 @@ struct Render: ParsableCommand {
         format == .mmd
         ? Array(SequenceDiagram(selection, symbols: result.symbols).mermaid().utf8)
         : try format.bytes(of: SpaceTimeDiagram(selection, symbols: result.symbols).drawing)
-      drawing = (bytes, selection.omission.sentence)
+      drawing = DrawnFile(bytes: bytes, summary: selection.omission.sentence)
     case .timeline: drawing = try timeline(result, as: format)
     }
-    try OutputFile.write([(output, drawing.bytes)], protecting: input.protected)
-    Console.say("\(ReadingError.escape(output)): \(drawing.summary)")
+    try drawing.write(to: output, protecting: input.protected)
     Console.say(ifInconclusive: result)
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
   }
@@ -121,21 +119,17 @@ struct Render: ParsableCommand {
     return selection
   }
 
-  private func timeline(_ result: CheckResult, as format: PictureFile) throws -> (
-    bytes: [UInt8], summary: String
-  ) {
+  private func timeline(_ result: CheckResult, as format: PictureFile) throws -> DrawnFile {
     guard let page = TimelinePage(result, filter: try filter.resolved(result)) else {
       if filter.isNarrowing { throw FilterOptions.noMatch }
       throw Console.fail("there are no roles or terms to draw; try --view sequence", .undecided)
     }
-    return (try format.bytes(of: page.drawing), page.summary)
+    return DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
   }
 
   private var format: PictureFile {
     get throws {
-      if let pictureFile { return pictureFile }
-      let ending = output.split(separator: ".").last.map { $0.lowercased() } ?? ""
-      if let format = PictureFile(rawValue: ending) { return format }
+      if let format = pictureFile ?? PictureFile(path: output) { return format }
       let endings = PictureFile.allCases.map { "." + $0.rawValue }.joined(separator: ", ")
       throw ValidationError(
         "Cannot infer the format of '\(output)'. Use --as, or one of the extensions \(endings).")

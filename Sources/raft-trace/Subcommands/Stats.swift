@@ -72,8 +72,7 @@ struct Stats: ParsableCommand {
     let context = ReportContext(symbols: symbols, inputs: trace.files.map(ReportContext.Input.init))
     switch output {
     case .text:
-      var options = colour.textOptions
-      options.isDetailed = details
+      let options = colour.textOptions(isDetailed: details)
       try Console.write(StatisticsText(report, context: context, options: options).text)
     case .json: try Console.write(StatisticsJSON(report, context: context).text)
     case .markdown: try Console.write(StatisticsMarkdown(report, context: context).text)
@@ -89,9 +88,8 @@ struct Stats: ParsableCommand {
   private func collect(_ input: CommandInput, _ symbols: TraceSymbols) throws -> (
     StatisticsReport, TraceInput
   ) {
-    var options = StatisticsOptions()
+    var options = window.statistics
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
-    options.window = window.window
     var collector = StatisticsCollector(symbols: symbols, options: options)
     let trace = try input.analyze(symbols: symbols) { collector.consider($0, dialect: $1.dialect) }
     return (collector.finish(trace.files, symbols), trace)
