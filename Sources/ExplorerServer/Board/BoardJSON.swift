@@ -8,10 +8,13 @@ struct BoardJSON {
   let board: Board
 
   var bytes: [UInt8] {
-    let parts: [[UInt8]] = [
-      Array(#"{"board":"#.utf8), own, Array(#","trace":"#.utf8), viewer, Array("}".utf8),
-    ]
-    return parts.reduce([], +)
+    var json = JSONWriter()
+    json.object { json in
+      json.object("board", writeBoard)
+      json.key("trace")
+      json.value(json: viewer)
+    }
+    return json.bytes
   }
 
   /// The data of the viewer's diagram and tables.
@@ -22,36 +25,32 @@ struct BoardJSON {
     return ViewerTrace(recording, title: RunTrace.fileName).json
   }
 
-  private var own: [UInt8] {
-    var json = JSONWriter()
-    json.object { json in
-      json.member("base", board.address.base)
-      json.member("title", board.title)
-      json.member("summary", board.summary)
-      json.object("setup") { CatalogueJSON.write(board.address.setup, to: &$0) }
-      json.member("position", board.position)
-      json.objects("steps", board.steps) { json, step in
-        json.member("name", step.name)
-        json.member("sentence", step.sentence)
-        json.member("departure", orNull: step.departure)
-      }
-      json.member("effects", board.accounts.last?.effects ?? [])
-      json.objects("accounts", board.accounts) { json, account in
-        json.member("effects", account.effects)
-        json.member("reason", orNull: account.reason)
-      }
-      json.member("changes", board.changes)
-      json.member("automaticStep", orNull: board.automaticStep)
-      json.member("down", board.faults.down.map(\.modelName))
-      json.member("separated", board.faults.separated.map(\.modelName))
-      json.objects("servers", Array(zip(board.servers, board.controls.rows))) { write($1.0, $1.1, to: &$0) }
-      json.objects("shortcuts", board.controls.shortcuts) { write($1, to: &$0) }
-      json.objects("properties", board.properties) { write($1.status, $1.facts, to: &$0) }
-      json.member("escapesCheck", board.escapesCheck)
-      json.member("lineSteps", board.trace.lineSteps)
-      if let scenario = board.address.scenario { json.object("guide") { write(scenario, to: &$0) } }
+  private func writeBoard(to json: inout JSONWriter) {
+    json.member("base", board.address.base)
+    json.member("title", board.title)
+    json.member("summary", board.summary)
+    json.object("setup") { CatalogueJSON.write(board.address.setup, to: &$0) }
+    json.member("position", board.position)
+    json.objects("steps", board.steps) { json, step in
+      json.member("name", step.name)
+      json.member("sentence", step.sentence)
+      json.member("departure", orNull: step.departure)
     }
-    return json.bytes
+    json.member("effects", board.accounts.last?.effects ?? [])
+    json.objects("accounts", board.accounts) { json, account in
+      json.member("effects", account.effects)
+      json.member("reason", orNull: account.reason)
+    }
+    json.member("changes", board.changes)
+    json.member("automaticStep", orNull: board.automaticStep)
+    json.member("down", board.faults.down.map(\.modelName))
+    json.member("separated", board.faults.separated.map(\.modelName))
+    json.objects("servers", Array(zip(board.servers, board.controls.rows))) { write($1.0, $1.1, to: &$0) }
+    json.objects("shortcuts", board.controls.shortcuts) { write($1, to: &$0) }
+    json.objects("properties", board.properties) { write($1.status, $1.facts, to: &$0) }
+    json.member("escapesCheck", board.escapesCheck)
+    json.member("lineSteps", board.trace.lineSteps)
+    if let scenario = board.address.scenario { json.object("guide") { write(scenario, to: &$0) } }
   }
 
   private func write(_ server: ServerSummary, _ rows: [Controls.Row], to json: inout JSONWriter) {
@@ -112,6 +111,6 @@ struct BoardJSON {
 extension JSONWriter {
   mutating func member(_ key: StaticString, orNull text: String?) {
     self.key(key)
-    if let text { value(text) } else { null() }
+    optional(text)
   }
 }

@@ -40,8 +40,7 @@ struct RaftImport {
   }
 
   func run(mutation: String?) throws(WhiteboardError) -> ImportedRun {
-    var candidates: [String?] = [mutation]
-    if mutation == nil { for type in MutationCatalogue.all { candidates.append(type.name) } }
+    let candidates: [String?] = [mutation] + (mutation == nil ? MutationCatalogue.all.map { $0.name } : [])
     let expected =
       schedule.steps.count > BoardAddress.stepMaximum ? nil : Self.outcome(trace.check(symbols: symbols))
     var found: [(setup: RaftSetup, run: ModelRun<SteppableRaft>, isExact: Bool)] = []
@@ -147,10 +146,10 @@ struct RaftImport {
     let isFull = after.network.count == Network.capacity
     let inFlight = after.network.packets
     if let packet = sent.first(where: { !inFlight.contains(where: $0.resembles) }), !isFull {
-      return "the model does not send “\(PacketWords(packet).title)” (\(PacketWords(packet).detail))"
+      return "the model does not send \(PacketWords(packet).quotation)"
     }
     return inFlight.first { !before.network.contains($0) && !sent.contains(where: $0.resembles) }
-      .map { "the model also sends “\(PacketWords($0).title)” (\(PacketWords($0).detail))" }
+      .map { "the model also sends \(PacketWords($0).quotation)" }
   }
 
   private func remarks(mutations: [String], isExact: Bool) -> [String] {

@@ -1,6 +1,5 @@
 import RaftModel
 import TraceFormat
-import TraceRendering
 
 /// How a mutant's step differs from Raft's, in the words of the whiteboard.
 enum DeviationWords {
@@ -36,21 +35,18 @@ enum DeviationWords {
   }
 
   private static func sending(_ packet: Packet, _ verb: String) -> String {
-    let words = PacketWords(packet)
-    return
-      "\(packet.source.modelName) \(verb) “\(words.title)” (\(words.detail)) to \(packet.destination.modelName)"
+    "\(packet.source.modelName) \(verb) \(PacketWords(packet).quotation) to \(packet.destination.modelName)"
   }
 
   private static func votes(_ voters: ServerSet) -> String {
-    voters.isEmpty ? "no votes" : "votes from \(Numerals.list(voters.map(\.modelName), "and"))"
+    voters.isEmpty ? "no votes" : "votes from \(voters.names)"
   }
 
   /// Describes a pending read as the object of "has".
   static func read(_ read: PendingRead) -> String {
     guard read.isPending else { return "no pending read" }
-    let names: [String] = read.acknowledgedBy.map(\.modelName)
     return
       "a pending read at index \(read.readIndex), which waits for heartbeat round \(read.round) and which "
-      + (names.isEmpty ? "no follower has confirmed" : "\(Numerals.list(names, "and")) confirmed")
+      + (read.acknowledgedBy.isEmpty ? "no follower has confirmed" : "\(read.acknowledgedBy.names) confirmed")
   }
 }

@@ -85,8 +85,7 @@ struct Faults: Equatable {
     case .stop(let i): return "\(i.modelName) crashes and stays down"
     case .resume(let i): return "\(i.modelName) restarts"
     case .partition where !next.separated.isEmpty:
-      return
-        "A partition separates \(Self.names(next.separated)) from \(Self.names(servers.subtracting(next.separated)))"
+      return "A partition separates \(next.separated.names) from \(servers.subtracting(next.separated).names)"
     case .partition, .heal: return "The partition heals"
     }
   }
@@ -104,6 +103,9 @@ struct Faults: Equatable {
       "Messages pass again. A server that sees a higher term adopts it and becomes follower (§5.1)."
     }
   }
+}
 
-  private static func names(_ servers: ServerSet) -> String { Numerals.list(servers.map(\.modelName), "and") }
+extension ServerSet {
+  /// The servers in running text: "n1, n2 and n3".
+  var names: String { Numerals.list(map(\.modelName), "and") }
 }

@@ -43,6 +43,9 @@ struct PacketWords {
     return (["term \(packet.term)"] + fields).joined(separator: ", ")
   }
 
+  /// The title in quotation marks, with the details in parentheses.
+  var quotation: String { "“\(title)” (\(detail))" }
+
   /// The words that identify the message among those between the same two servers.
   var name: [String] {
     let term = "t\(packet.term)"

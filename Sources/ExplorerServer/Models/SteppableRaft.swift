@@ -125,12 +125,8 @@ struct SteppableRaft: SteppableModel {
   {
     let rules = Raft(options: system.rules.options)
     var correct = before
-    guard
-      (try? RaftModel(rules: rules, bounds: system.bounds, initialState: before).take(action, in: &correct))
-        != nil
-    else {
-      return nil
-    }
+    let model = RaftModel(rules: rules, bounds: system.bounds, initialState: before)
+    do { try model.take(action, in: &correct) } catch { return nil }
     let reason = RaftReasons(rules: rules, before: before, after: correct).sentence(action)
     if case .lose(let packet) = action, let fault = obstacle(to: .receive(packet), faults) {
       return "It cannot arrive, because \(fault). \(reason)"
