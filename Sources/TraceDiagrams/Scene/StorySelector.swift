@@ -39,7 +39,7 @@ package struct StorySelector {
     symbols = result.symbols
     marks = StoryMarks(result)
     context = WitnessContext(ReportedViolation.all(in: result.report))
-    isComplete = result.report.conformance?.replayedEvents == result.report.events
+    isComplete = result.report.conformance?.completeEvents == result.report.events
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
     let hasLogs = result.files.contains { if case .mapped = $0.format { true } else { false } }
     histories = hasLogs ? result.diagnosis.statistics?.groups : nil

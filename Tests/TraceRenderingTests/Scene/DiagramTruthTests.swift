@@ -75,6 +75,15 @@ struct DiagramTruthTests {
     #expect(commits == [isOneFile ? "2000" : "≥1499"])
   }
 
+  @Test("In an incomplete trace, a leader whose lines have ended has no role after the next election")
+  func overtakenLeader() throws {
+    let run = try CheckedRun.native([CheckedRun.role("n1", "leader", 1), CheckedRun.role("n2", "leader", 2)])
+    let selection = EventSelection(
+      of: run.events, dialect: run.dialect, checkedAs: run.result, for: .stateGraph)
+    let last = try #require(StatePath(selection, symbols: run.result.symbols).steps.last)
+    #expect(last.servers.map { $0.text(.role) } == [nil, "leader"])
+  }
+
   @Test("A role without a term does not inherit the term before the election")
   func terms() {
     var trace = SampleTrace()
