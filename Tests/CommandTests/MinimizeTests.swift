@@ -108,6 +108,16 @@ struct MinimizeTests {
     #expect(kept > 0)
   }
 
+  @Test(
+    "The report does not take the file of excerpts for a trace", arguments: ["--to logs", "--format logs"])
+  func excerptsAreNoTrace(_ option: String) throws {
+    let outcome = try Sandbox().run(
+      "raft-trace minimize \(option) --output json \(Self.logs) -o excerpts.txt")
+    #expect(outcome.status == 0)
+    #expect(outcome.output.contains(#""file": "trace""#))
+    #expect(!outcome.output.contains("excerpts.txt"))
+  }
+
   @Test("Excerpts come from standard input and compressed files too, in one stream with headings")
   func excerptSources() throws {
     let sandbox = try Sandbox()

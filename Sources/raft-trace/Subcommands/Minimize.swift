@@ -107,8 +107,7 @@ struct Minimize: ParsableCommand {
     let target = minimization.target
 
     let result = ResultTrace(minimization, symbols: symbols)
-    let isTraceFile = counterexample != "-" && to.isReadable
-    let name = isTraceFile ? counterexample : ResultTrace.nameWithoutFile
+    let name = traceFile ?? ResultTrace.nameWithoutFile
     var (report, context) = try result.check(as: name)
     guard minimization.isConfirmed(by: report) else {
       throw Console.fail(
@@ -161,6 +160,11 @@ struct Minimize: ParsableCommand {
 
   /// Whether to write excerpts; `--format logs` means `--to logs`, because no input format has that name.
   private var writesLogs: Bool { to == .logs || input.format == ResultFormat.logsName }
+
+  /// The output file, if it holds the result as a trace that `check` can read.
+  private var traceFile: String? {
+    counterexample != "-" && to.isReadable && !writesLogs ? counterexample : nil
+  }
 
   /// Reads the trace into memory and checks it.
   private func read(
@@ -229,10 +233,7 @@ struct Minimize: ParsableCommand {
     let text =
       switch output {
       case .text:
-        MinimizationText(
-          summary, file: counterexample != "-" && to.isReadable && !writesLogs ? counterexample : nil,
-          options: colour.textOptions(on: descriptor)
-        ).text
+        MinimizationText(summary, file: traceFile, options: colour.textOptions(on: descriptor)).text
       case .json: MinimizationJSON(summary).text
       }
     try Console.write(text, to: descriptor)
