@@ -70,7 +70,7 @@ public struct StateInterpreter {
       before: last.servers, after: next.servers, initial: last.initial, networkBefore: last.network,
       networkAfter: next.network, state: state,
       action: state.action ?? SpecLayout.action(in: state, vocabulary),
-      vocabulary: vocabulary, symbols: symbols, group: group)
+      vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift)
     if forgetOldVotes(&last, &next.servers, step) { step.after = next.servers }
     if step.hidesReception { noteHiddenReception() }
     if tellsMessages, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }

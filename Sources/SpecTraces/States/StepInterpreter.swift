@@ -11,6 +11,8 @@ struct StepInterpreter {
   let vocabulary: SpecVocabulary
   let symbols: TraceSymbols
   let group: GroupID
+  /// What must be added to an index of the specification to get Raft's numbering.
+  let indexShift: Int64
   /// Whether events are emitted for messages.
   var tellsMessages = true
   /// By server, the volatile state that its last event of the step shows.
@@ -247,7 +249,7 @@ struct StepInterpreter {
         answer.success == .known(true),
         let known = server.match(of: symbols[message.source])
       else { return false }
-      return Int64(clamping: match.rawValue) > known
+      return Int64(clamping: match.rawValue) - indexShift > known
     case .requestVoteRequest, .preVoteRequest, .preVoteResponse, .appendEntriesRequest,
       .installSnapshotRequest,
       .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:

@@ -122,6 +122,26 @@ struct StateInterpreterTests {
     #expect(try F.steps([before, after]) == ["n1:2 received RequestVoteResponse"])
   }
 
+  @Test("An acknowledgement was lost only if it is news, wherever indices begin", arguments: [Int64(0), 1])
+  func lostAcknowledgement(first: Int64) throws {
+    let acknowledgement = SpecValue.record([
+      "mtype": .text("AppendEntriesResponse"), "mterm": .integer(1), "msuccess": .boolean(true),
+      "mmatchIndex": .integer(first), "msource": .text("n2"), "mdest": .text("n1"),
+    ])
+    func steps(match: Int64) throws -> [String] {
+      let none = first - 1
+      let matches = SpecValue.byServer([.integer(none), .integer(match)])
+      var before = F.state(terms: [1, 1], roles: ["Leader"], logs: [[1], [1]], commits: [none, none])
+      before.variables["matchIndex"] = .byServer([matches, matches])
+      var after = before
+      before.variables["messages"] = .bag([acknowledgement])
+      after.variables["messages"] = Self.empty
+      return try F.steps([before, after])
+    }
+    #expect(try steps(match: first - 1) == ["n2:2 dropped AppendEntriesResponse"])
+    #expect(try steps(match: first) == ["n1:2 received AppendEntriesResponse"])
+  }
+
   @Test("A message that appears again in an otherwise equal state was doubled by the network")
   func duplicate() throws {
     let one = F.state(terms: [1, 1], messages: .bag([Self.grant]))
