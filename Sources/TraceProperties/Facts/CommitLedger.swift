@@ -81,9 +81,7 @@ struct CommitLedger {
 
   private mutating func note(_ commit: LogIndex?, _ event: TraceEvent, _ context: EventContext) {
     guard let commit, commit > pending[context.slot].highest?.index ?? .zero else { return }
-    pending[context.slot].highest = (
-      commit, .unknown, event.witness(.committed(commit, entryTerm: .unknown))
-    )
+    pending[context.slot].highest = (commit, .unknown, event.witness(ofCommit: commit))
   }
 
   private mutating func note(_ entry: LogEntry?, _ event: TraceEvent, _ context: EventContext) {

@@ -30,7 +30,7 @@ struct DiskState {
   mutating func consider(_ event: TraceEvent) {
     if event.isStart {
       (durableIndex, logEnd, hasOpenWrite) = (nil, event.recoveredIndex, false)
-      limit = event.recoveredIndex.map { ($0, event.witness(.started(Recovered(event.observation)))) }
+      limit = event.recoveredIndex.map { ($0, event.startWitness) }
     }
     if event.observation.moment == .before { noteObservation(event) }
     switch event.kind {

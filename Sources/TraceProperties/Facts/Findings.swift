@@ -5,10 +5,13 @@ struct Findings {
   /// The most violations that are kept for one property.
   static let violationMaximum = 20
 
+  private let property: PropertyName
   private(set) var violations: [Violation] = []
   private(set) var violationCount = 0
   /// The number of checks performed.
   private(set) var facts = 0
+
+  init(of property: PropertyName) { self.property = property }
 
   /// Counts checks that could have found a violation.
   mutating func tested(_ count: Int = 1) { facts += count }
@@ -39,6 +42,15 @@ struct Findings {
     let violation = violation()
     violations.append(violation)
     excuses[violation] = excuse
+  }
+
+  /// Records a violation for which an event's line is to blame.
+  mutating func violate(_ clash: Clash, at event: TraceEvent, witnesses: @autoclosure () -> [Witness]) {
+    let property = property
+    violate(
+      Violation(
+        property: property, group: event.group, clash: clash, witnesses: witnesses(),
+        firstUnexplained: event.position))
   }
 
   /// Retracts checks that turned out to decide nothing, and records the missing evidence.

@@ -145,7 +145,7 @@ package struct PropertySet {
 /// A property and its findings.
 private struct Checked<Property: FactProperty> {
   var property: Property
-  private var findings = Findings()
+  private var findings = Findings(of: Property.name)
 
   init(_ property: Property) { self.property = property }
 

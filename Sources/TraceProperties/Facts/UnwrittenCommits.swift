@@ -136,7 +136,7 @@ struct UnwrittenCommits {
     if event.isStart {
       replica.isWatched = false
       guard lacks(commit.index, at: event, replica) else { return }
-      return replica.proof = event.witness(.started(Recovered(event.observation)))
+      return replica.proof = event.startWitness
     }
     if event.mayWriteOrReplace(commit.index, of: commit.term) { return replica.isWatched = false }
     guard let durable = event.observation.durableIndex.value else { return }

@@ -215,7 +215,7 @@ package struct MessageReplay {
   /// Keeps only those promises of the earlier process that may have been on disk.
   private mutating func restart(_ line: Line) {
     let s = line.slot
-    let restart = line.event.witness(.started(Recovered(line.event.observation)))
+    let restart = line.event.startWitness
     servers[s].restart = restart
     servers[s].promises.entered?.isOfEarlierProcess = true
     if line.dialect.durability != .atOnce { servers[s].promises.entered = nil }

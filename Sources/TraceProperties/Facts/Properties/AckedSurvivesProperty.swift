@@ -29,6 +29,14 @@ struct AckedSurvivesProperty: FactProperty {
     var index: LogIndex
     var operation: ClientOperation
     var position: SourcePosition
+
+    /// Whether this write went into a log that lacked an earlier one.
+    func replaces(_ earlier: Acknowledged) -> Bool {
+      let mayBeRetry =
+        operation.key.agrees(with: earlier.operation.key)
+        && operation.value.agrees(with: earlier.operation.value)
+      return index < earlier.index || index == earlier.index && !mayBeRetry
+    }
   }
 
   /// The highest index that was acknowledged so far, by log.
@@ -45,8 +53,13 @@ struct AckedSurvivesProperty: FactProperty {
       let earlier = before.removeValue(forKey: ClientRequest(operation, in: event))
       guard operation.outcome == .known(.succeeded), let index = operation.index.value else { return }
       let now = Acknowledged(index: index, operation: operation, position: event.position)
-      if let earlier, loses(earlier, now, &findings) {
-        violate(earlier, now, event, &findings)
+      if earlier != nil { findings.tested() }
+      if let earlier, now.replaces(earlier) {
+        let first = Witness(
+          position: earlier.position, server: event.server, statement: .clientAnswered(earlier.operation))
+        findings.violate(
+          .acknowledgedWriteLost(earlier.index, earlier.operation.key.value, laterIndex: index), at: event,
+          witnesses: [first, event.witness(.clientAnswered(operation))])
         // Compare later writes with the current log, so that each loss is reported once.
         highest[log] = now
         before = before.filter { $0.key.file != log.file }
@@ -55,34 +68,5 @@ struct AckedSurvivesProperty: FactProperty {
       }
     default: return
     }
-  }
-
-  private func loses(_ earlier: Acknowledged, _ now: Acknowledged, _ findings: inout Findings) -> Bool {
-    findings.tested()
-    return now.index < earlier.index
-      || now.index == earlier.index && differ(now.operation, earlier.operation)
-  }
-
-  private func violate(
-    _ earlier: Acknowledged, _ now: Acknowledged, _ event: TraceEvent, _ findings: inout Findings
-  ) {
-    let first = Witness(
-      position: earlier.position, server: event.server, statement: .clientAnswered(earlier.operation))
-    findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .acknowledgedWriteLost(earlier.index, earlier.operation.key.value, laterIndex: now.index),
-        witnesses: [first, event.witness(.clientAnswered(now.operation))], firstUnexplained: event.position))
-  }
-
-  private func differ(_ a: ClientOperation, _ b: ClientOperation) -> Bool {
-    Observed.bothKnownAndDifferent(a.key, b.key) || Observed.bothKnownAndDifferent(a.value, b.value)
-  }
-}
-
-extension Observed where Value: Equatable {
-  fileprivate static func bothKnownAndDifferent(_ a: Self, _ b: Self) -> Bool {
-    guard let a = a.value, let b = b.value else { return false }
-    return a != b
   }
 }

@@ -34,7 +34,14 @@ struct AppliedLeCommitProperty: FactProperty {
     }
     if let commit = event.shownCommit, let highest = applied[context.slot].highest {
       findings.tested()
-      if highest.index > commit { violate(highest, commit, event, &findings) }
+      if highest.index > commit {
+        findings.violate(
+          Violation(
+            property: Self.name, group: event.group,
+            clash: .appliedBeyondCommit(event.server, lastApplied: highest.index, commitIndex: commit),
+            witnesses: [highest.witness, event.witness(ofCommit: commit)],
+            firstUnexplained: highest.witness.position))
+      }
     }
     if case .applied(let entry) = event.kind { note(entry.index, .applied(entry), event, context) }
   }
@@ -54,17 +61,5 @@ struct AppliedLeCommitProperty: FactProperty {
   ) {
     guard index > applied[context.slot].highest?.index ?? .zero else { return }
     applied[context.slot].highest = (index, event.witness(statement()))
-  }
-
-  private func violate(
-    _ known: (index: LogIndex, witness: Witness), _ commit: LogIndex, _ event: TraceEvent,
-    _ findings: inout Findings
-  ) {
-    findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .appliedBeyondCommit(event.server, lastApplied: known.index, commitIndex: commit),
-        witnesses: [known.witness, event.witness(.committed(commit, entryTerm: .unknown))],
-        firstUnexplained: known.witness.position))
   }
 }

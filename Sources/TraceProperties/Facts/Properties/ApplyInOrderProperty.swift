@@ -20,25 +20,16 @@ struct ApplyInOrderProperty: FactProperty {
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     switch event.kind {
     case .start, .snapshotInstalled: last[context.slot] = nil
-    case .applied(let entry) where context.dialect.isComplete: judge(entry, event, context, &findings)
+    case .applied(let entry) where context.dialect.isComplete:
+      let witness = event.witness(.applied(entry))
+      defer { last[context.slot] = (entry.index, witness) }
+      guard let known = last[context.slot] else { return }
+      findings.tested()
+      guard entry.index <= known.index else { return }
+      findings.violate(
+        .appliedOutOfOrder(event.server, entry.index, after: known.index), at: event,
+        witnesses: [known.witness, witness])
     default: break
     }
-  }
-
-  private mutating func judge(
-    _ entry: LogEntry, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
-  ) {
-    let witness = event.witness(.applied(entry))
-    if let known = last[context.slot] {
-      findings.tested()
-      if entry.index <= known.index {
-        findings.violate(
-          Violation(
-            property: Self.name, group: event.group,
-            clash: .appliedOutOfOrder(event.server, entry.index, after: known.index),
-            witnesses: [known.witness, witness], firstUnexplained: event.position))
-      }
-    }
-    last[context.slot] = (entry.index, witness)
   }
 }

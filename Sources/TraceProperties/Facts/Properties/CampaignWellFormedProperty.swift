@@ -52,19 +52,22 @@ struct CampaignWellFormedProperty: FactProperty {
 
   private func judge(_ term: Term, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     findings.tested()
+    var now: Witness { witness(ofCampaignIn: term, event) }
     if let earlier = standing[context.slot], earlier.term == term, earlier.role != .preCandidate {
-      violate(.campaignWithoutNewTerm(event.server, term), [earlier.witness], term, event, &findings)
+      findings.violate(
+        .campaignWithoutNewTerm(event.server, term), at: event, witnesses: [earlier.witness, now])
     }
     if case .known(let votedFor?) = event.observation.votedFor, votedFor != event.server,
       event.observation.moment == .after, !context.dialect.divergences.contains(.asksItself)
     {
-      violate(.candidateVotesForOther(event.server, votedFor: votedFor, term), [], term, event, &findings)
+      findings.violate(
+        .candidateVotesForOther(event.server, votedFor: votedFor, term), at: event, witnesses: [now])
     }
     if let lastLogTerm = event.observation.lastLogTerm.value, lastLogTerm >= term,
       !isBootstrapped(event.observation.lastLogIndex, lastLogTerm, context)
     {
-      violate(
-        .logTermNotBelowCampaign(event.server, term, lastLogTerm: lastLogTerm), [], term, event, &findings)
+      findings.violate(
+        .logTermNotBelowCampaign(event.server, term, lastLogTerm: lastLogTerm), at: event, witnesses: [now])
     }
   }
 
@@ -75,8 +78,9 @@ struct CampaignWellFormedProperty: FactProperty {
     else { return }
     findings.tested()
     guard lastLogTerm >= term, !isBootstrapped(request.lastLogIndex, lastLogTerm, context) else { return }
-    violate(
-      .logTermNotBelowCampaign(message.source, term, lastLogTerm: lastLogTerm), [], term, event, &findings)
+    findings.violate(
+      .logTermNotBelowCampaign(message.source, term, lastLogTerm: lastLogTerm), at: event,
+      witnesses: [witness(ofCampaignIn: term, event)])
   }
 
   private func isBootstrapped(_ last: Observed<LogIndex>, _ lastTerm: Term, _ context: EventContext) -> Bool {
@@ -86,18 +90,9 @@ struct CampaignWellFormedProperty: FactProperty {
     return last.value.map { $0 <= bootstrapped[context.slot] } ?? true
   }
 
-  private func violate(
-    _ clash: Clash, _ earlier: [Witness], _ term: Term, _ event: TraceEvent, _ findings: inout Findings
-  ) {
-    let isRequest = event.message != nil
-    let now =
-      isRequest
-      ? event.witness(
-        .candidateLog(candidate: event.server, term, event.candidateLog?.end ?? event.observation.logEnd))
-      : event.witness(.becameCandidate(term))
-    findings.violate(
-      Violation(
-        property: Self.name, group: event.group, clash: clash, witnesses: earlier + [now],
-        firstUnexplained: event.position))
+  private func witness(ofCampaignIn term: Term, _ event: TraceEvent) -> Witness {
+    guard event.message != nil else { return event.witness(.becameCandidate(term)) }
+    let end = event.candidateLog?.end ?? event.observation.logEnd
+    return event.witness(.candidateLog(candidate: event.server, term, end))
   }
 }

@@ -93,11 +93,8 @@ struct CommitCurrentTermProperty: FactProperty {
       entryTerm.value.map { $0 < leadership.term } ?? (leadership.lastOlder.map { commit <= $0 } ?? false)
     guard isOld else { return }
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .commitsOldTerm(leader: event.server, leadership.term, commit, entryTerm: entryTerm),
-        witnesses: [leadership.campaign, leadership.leads].compactMap { $0 }
-          + [event.witness(.committed(commit, entryTerm: entryTerm))],
-        firstUnexplained: event.position))
+      .commitsOldTerm(leader: event.server, leadership.term, commit, entryTerm: entryTerm), at: event,
+      witnesses: [leadership.campaign, leadership.leads].compactMap { $0 }
+        + [event.witness(.committed(commit, entryTerm: entryTerm))])
   }
 }

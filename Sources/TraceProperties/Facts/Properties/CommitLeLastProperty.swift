@@ -21,13 +21,8 @@ struct CommitLeLastProperty: FactProperty {
     findings.tested()
     guard commit > last else { return }
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last),
-        witnesses: [
-          event.witness(.committed(commit, entryTerm: .unknown)),
-          event.witness(.logEnd(event.observation.logEnd)),
-        ], firstUnexplained: event.position))
+      .commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last), at: event,
+      witnesses: [event.witness(ofCommit: commit), event.logEndWitness])
   }
 }
 

@@ -20,18 +20,16 @@ struct CommitMonotonicProperty: FactProperty {
     if event.isStart { highest[context.slot] = nil }
     guard let commit = event.shownCommit else { return }
     guard let known = highest[context.slot] else {
-      highest[context.slot] = (commit, event.witness(.committed(commit, entryTerm: .unknown)))
+      highest[context.slot] = (commit, event.witness(ofCommit: commit))
       return
     }
     findings.tested()
     if commit == known.index { return }
-    let witness = event.witness(.committed(commit, entryTerm: .unknown))
+    let witness = event.witness(ofCommit: commit)
     highest[context.slot] = (commit, witness)
     guard commit < known.index else { return }
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .commitFell(event.server, from: known.index, to: commit), witnesses: [known.witness, witness],
-        firstUnexplained: event.position))
+      .commitFell(event.server, from: known.index, to: commit), at: event,
+      witnesses: [known.witness, witness])
   }
 }

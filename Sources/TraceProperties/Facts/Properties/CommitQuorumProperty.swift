@@ -127,7 +127,7 @@ struct CommitQuorumProperty: FactProperty {
     let holds = { (server: ServerID) in
       server == event.server || acknowledged.maySayYes(server, through: index)
     }
-    let line = event.witness(.committed(index, entryTerm: .unknown))
+    let line = event.witness(ofCommit: index)
     let lists = configuration.lists
     guard let voters = Quorum.votersWithoutMajority(in: lists, by: holds) else {
       let members = lists.voters + lists.outgoingVoters.filter { !lists.voters.contains($0) }

@@ -45,8 +45,9 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
     let slot = context.slot
     switch event.kind {
     case .committed(let commit) where event.shownRole == .leader && !context.dialect.reusesIdentities:
-      let witness = event.witness(.committed(commit.index, entryTerm: .unknown))
-      led[slot] = (Committed(index: commit.index, witness: witness), commit.index)
+      led[slot] = (
+        Committed(index: commit.index, witness: event.witness(ofCommit: commit.index)), commit.index
+      )
     case .start:
       if let last = event.observation.lastLogIndex.value, let kept = led[slot]?.kept {
         led[slot]?.kept = min(kept, last)
@@ -72,9 +73,7 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
     if case .entriesAppended(let batch) = event.kind { judge(batch, event, known, &findings) }
     guard let last = event.observation.lastHeldIndex else { return }
     findings.tested()
-    if last < known.index {
-      violate(last.next, known, event.witness(.logEnd(event.observation.logEnd)), event, &findings)
-    }
+    if last < known.index { violate(last.next, known, event.logEndWitness, event, &findings) }
   }
 
   /// An entry at a committed index, with a higher term than any committed entry, has overwritten one.
@@ -94,10 +93,8 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
     _ index: LogIndex, _ known: Committed, _ witness: Witness, _ event: TraceEvent, _ findings: inout Findings
   ) {
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .committedEntryLost(event.server, commitIndex: known.index, from: index),
-        witnesses: [known.witness, witness], firstUnexplained: event.position))
+      .committedEntryLost(event.server, commitIndex: known.index, from: index), at: event,
+      witnesses: [known.witness, witness])
   }
 
   /// Records a commit index; the server's term bounds the terms of its entries.
@@ -106,8 +103,7 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
   ) {
     guard let index, index > committed[context.slot]?.index ?? .zero else { return }
     committed[context.slot] = Committed(
-      index: index, latestTerm: term,
-      witness: event.witness(.committed(index, entryTerm: .unknown)))
+      index: index, latestTerm: term, witness: event.witness(ofCommit: index))
   }
 
   /// Takes in what the event itself commits, which a state shown before it does not reflect.

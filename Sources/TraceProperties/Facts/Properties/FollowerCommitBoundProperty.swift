@@ -148,7 +148,7 @@ struct FollowerCommitBoundProperty: FactProperty {
     else { return }
     violations.tested(in: event.group)
     guard commit > reach else { return }
-    let proof = event.witness(.committed(commit, entryTerm: .unknown))
+    let proof = event.witness(ofCommit: commit)
     violations.hold(
       Violation(
         property: Self.name, group: event.group,

@@ -44,24 +44,17 @@ struct IdentityStableProperty: FactProperty {
       findings.tested()
       // Only term 0 shows a wiped disk; TermMonotonic reports other lost terms.
       if now < had, now == .zero {
-        violate(.durableTermLost(event.server, had: had, now: now), proof, witness, event, &findings)
+        findings.violate(
+          .durableTermLost(event.server, had: had, now: now), at: event, witnesses: [proof, witness])
       }
     }
     if let (had, proof) = durable[context.slot].committed, let now = recovered.lastHeldIndex {
       findings.tested()
       if now < had {
-        violate(.durableEntriesLost(event.server, had: had, now: now), proof, witness, event, &findings)
+        findings.violate(
+          .durableEntriesLost(event.server, had: had, now: now), at: event, witnesses: [proof, witness])
       }
     }
-  }
-
-  private func violate(
-    _ clash: Clash, _ proof: Witness, _ witness: Witness, _ event: TraceEvent, _ findings: inout Findings
-  ) {
-    findings.violate(
-      Violation(
-        property: Self.name, group: event.group, clash: clash, witnesses: [proof, witness],
-        firstUnexplained: event.position))
   }
 
   private mutating func note(_ event: TraceEvent, _ context: EventContext) {
@@ -69,14 +62,11 @@ struct IdentityStableProperty: FactProperty {
     var hasChanged = event.isStart
     if let term = event.observation.currentTerm.value, term != shownTerm[context.slot]?.0 {
       hasChanged = true
-      let isStart = event.isStart
-      shownTerm[context.slot] = (
-        term, event.witness(isStart ? .started(Recovered(event.observation)) : .inTerm(term))
-      )
+      shownTerm[context.slot] = (term, event.witness(ofTerm: term))
     }
     if let commit = event.shownCommit, commit > shownCommit[context.slot]?.0 ?? .zero {
       hasChanged = true
-      shownCommit[context.slot] = (commit, event.witness(.committed(commit, entryTerm: .unknown)))
+      shownCommit[context.slot] = (commit, event.witness(ofCommit: commit))
     }
     if isDurable, hasChanged || !wasDurable[context.slot] {
       durable[context.slot].term = shownTerm[context.slot]

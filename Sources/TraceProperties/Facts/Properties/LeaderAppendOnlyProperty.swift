@@ -79,12 +79,11 @@ struct LeaderAppendOnlyProperty: FactProperty {
     if let longest = leadership.longest {
       findings.tested()
       if last < longest.index {
-        let witness = event.witness(.logEnd(event.observation.logEnd))
-        violate(leadership, last.next, witness, after: longest.witness, &findings)
+        violate(leadership, last.next, event.logEndWitness, after: longest.witness, &findings)
       }
       if last <= longest.index { return }
     }
-    leaderships[context.slot]?.longest = (last, event.witness(.logEnd(event.observation.logEnd)))
+    leaderships[context.slot]?.longest = (last, event.logEndWitness)
   }
 
   private func violate(

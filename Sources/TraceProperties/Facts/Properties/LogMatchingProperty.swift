@@ -37,6 +37,10 @@ struct LogMatchingProperty: FactProperty {
   private struct Line {
     var position = SourcePosition(file: FileID(0), line: 0)
     var server = ServerID(0)
+
+    func witness(_ statement: Statement) -> Witness {
+      Witness(position: position, server: server, statement: statement)
+    }
   }
 
   private var entries = BoundedTable<Key, Known>(capacity: 1 << 17)
@@ -87,29 +91,21 @@ struct LogMatchingProperty: FactProperty {
       findings.tested()
       if payload != earlier {
         let first = LogEntry(index: entry.index, term: entry.term, payload: .known(earlier))
-        violate(
-          .entriesDiffer(position.index, position.term), known.payloadLine, .appended(first),
-          event.witness(.appended(entry)), event, &findings)
+        findings.violate(
+          Violation(
+            property: Self.name, group: event.group, clash: .entriesDiffer(position.index, position.term),
+            witnesses: [known.payloadLine.witness(.appended(first)), line.witness(.appended(entry))]))
       }
     }
     if let previous, let earlier = known.previousTerm {
       findings.tested()
       if previous != earlier {
-        violate(
-          .predecessorsDiffer(position, earlier, previous), known.previousLine,
-          .entryFollows(entry, prevTerm: earlier), event.witness(.entryFollows(entry, prevTerm: previous)),
-          event,
-          &findings)
+        let first = known.previousLine.witness(.entryFollows(entry, prevTerm: earlier))
+        findings.violate(
+          Violation(
+            property: Self.name, group: event.group, clash: .predecessorsDiffer(position, earlier, previous),
+            witnesses: [first, line.witness(.entryFollows(entry, prevTerm: previous))]))
       }
     }
-  }
-
-  private func violate(
-    _ clash: Clash, _ line: Line, _ statement: Statement, _ now: Witness, _ event: TraceEvent,
-    _ findings: inout Findings
-  ) {
-    let first = Witness(position: line.position, server: line.server, statement: statement)
-    findings.violate(
-      Violation(property: Self.name, group: event.group, clash: clash, witnesses: [first, now]))
   }
 }

@@ -35,10 +35,9 @@ struct LogWellFormedProperty: FactProperty {
     else { return }
     findings.tested()
     guard first.index > last.next else { return }
-    violate(
-      .entryGap(event.server, expected: last.next, found: first.index), [event.witness(.appended(first))],
-      event,
-      &findings)
+    findings.violate(
+      .entryGap(event.server, expected: last.next, found: first.index), at: event,
+      witnesses: [event.witness(.appended(first))])
   }
 
   private func judge(
@@ -49,9 +48,9 @@ struct LogWellFormedProperty: FactProperty {
     var previousIndex: LogIndex?
     for entry in batch.entries {
       if batch.isWhole, let previousIndex, entry.index != previousIndex.next {
-        violate(
-          .entryGap(event.server, expected: previousIndex.next, found: entry.index),
-          [event.witness(.appended(entry))], event, &findings)
+        findings.violate(
+          .entryGap(event.server, expected: previousIndex.next, found: entry.index), at: event,
+          witnesses: [event.witness(.appended(entry))])
       }
       previousIndex = entry.index
       guard let term = entry.term.value else {
@@ -59,34 +58,21 @@ struct LogWellFormedProperty: FactProperty {
         continue
       }
       findings.tested()
-      if let previousTerm, term < previousTerm { violateFall(entry, after: previousTerm, event, &findings) }
+      if let previousTerm, term < previousTerm {
+        findings.violate(
+          .entryTermFalls(event.server, entry, after: previousTerm), at: event,
+          witnesses: [event.witness(.entryFollows(entry, prevTerm: previousTerm))])
+      }
       if let currentTerm, term > currentTerm { violateAhead(term, currentTerm, event, &findings) }
       previousTerm = term
     }
   }
 
-  private func violateFall(
-    _ entry: LogEntry, after term: Term, _ event: TraceEvent, _ findings: inout Findings
-  ) {
-    violate(
-      .entryTermFalls(event.server, entry, after: term),
-      [event.witness(.entryFollows(entry, prevTerm: term))], event, &findings)
-  }
-
   private func violateAhead(_ entryTerm: Term, _ term: Term, _ event: TraceEvent, _ findings: inout Findings)
   {
-    violate(
-      .entryTermAheadOfServer(event.server, entryTerm: entryTerm, currentTerm: term),
-      [event.witness(.inTerm(term))], event, &findings)
-  }
-
-  private func violate(
-    _ clash: Clash, _ witnesses: [Witness], _ event: TraceEvent, _ findings: inout Findings
-  ) {
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group, clash: clash, witnesses: witnesses,
-        firstUnexplained: event.position))
+      .entryTermAheadOfServer(event.server, entryTerm: entryTerm, currentTerm: term), at: event,
+      witnesses: [event.witness(.inTerm(term))])
   }
 }
 

@@ -146,10 +146,7 @@ struct PrevLogConformProperty: FactProperty {
       let highestCommit = event.observation.commitIndex.value ?? follower.log.end, index > highestCommit
     else { return }
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .acknowledgedBehindOther(
-          event.server, index, previous: mismatch.previous, own: mismatch.own),
-        witnesses: [mismatch.witness, event.witness(.acknowledged(index))], firstUnexplained: event.position))
+      .acknowledgedBehindOther(event.server, index, previous: mismatch.previous, own: mismatch.own),
+      at: event, witnesses: [mismatch.witness, event.witness(.acknowledged(index))])
   }
 }

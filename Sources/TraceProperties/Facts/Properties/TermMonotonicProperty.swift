@@ -46,26 +46,18 @@ struct TermMonotonicProperty: FactProperty {
     _ term: Term, with earlier: Mark?, _ event: TraceEvent, _ context: EventContext,
     _ findings: inout Findings
   ) {
+    let witness = event.witness(ofTerm: term)
     if let earlier {
       findings.tested()
-      if term < earlier.term { violate(from: earlier, to: term, event, &findings) }
+      if term < earlier.term {
+        findings.violate(
+          .termFell(event.server, from: earlier.term, to: term), at: event,
+          witnesses: [earlier.witness, witness])
+      }
     }
-    shown[context.slot] = Mark(term: term, witness: event.witness(statement(of: event, term)))
+    shown[context.slot] = Mark(term: term, witness: witness)
     let isDurable = event.isStart || context.dialect.durability == .atOnce
     if isDurable { durable[context.slot] = shown[context.slot] }
-  }
-
-  private func statement(of event: TraceEvent, _ term: Term) -> Statement {
-    event.isStart ? .started(Recovered(event.observation)) : .inTerm(term)
-  }
-
-  private func violate(from earlier: Mark, to term: Term, _ event: TraceEvent, _ findings: inout Findings) {
-    findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .termFell(event.server, from: earlier.term, to: term),
-        witnesses: [earlier.witness, event.witness(statement(of: event, term))],
-        firstUnexplained: event.position))
   }
 
   private mutating func noteDurability(_ event: TraceEvent, _ context: EventContext) {

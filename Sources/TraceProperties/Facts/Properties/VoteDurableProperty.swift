@@ -75,10 +75,7 @@ struct VoteDurableProperty: FactProperty {
     // Within one incarnation, a vote must be kept even if it is not on disk.
     let storage = earlier.incarnation == context.incarnation(of: event) ? nil : earlier.storage
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .voteForgotten(voter: event.server, given: earlier.candidate, now: now, earlier.term),
-        witnesses: [earlier.witness, storage, event.witness(statement)].compactMap { $0 },
-        firstUnexplained: event.position))
+      .voteForgotten(voter: event.server, given: earlier.candidate, now: now, earlier.term), at: event,
+      witnesses: [earlier.witness, storage, event.witness(statement)].compactMap { $0 })
   }
 }

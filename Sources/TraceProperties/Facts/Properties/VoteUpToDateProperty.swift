@@ -85,19 +85,17 @@ struct VoteUpToDateProperty: FactProperty {
     findings.tested()
     guard request.end.isCertainlyBehind(voterLog) else { return }
     findings.violate(
-      Violation(
-        property: Self.name, group: event.group,
-        clash: .voteForStaleLog(
-          voter: event.server, candidate: request.candidate, candidateLog: request.end, voterLog: voterLog),
-        witnesses: [
-          Witness(
-            position: asked.position, server: event.server,
-            statement: .candidateLog(candidate: request.candidate, request.term, request.end)),
-          Witness(
-            position: asked.voterLog == voterLog ? asked.position : event.position, server: event.server,
-            statement: .logEnd(voterLog)),
-          event.witness(.voted(candidate: request.candidate, request.term)),
-        ],
-        firstUnexplained: event.position))
+      .voteForStaleLog(
+        voter: event.server, candidate: request.candidate, candidateLog: request.end, voterLog: voterLog),
+      at: event,
+      witnesses: [
+        Witness(
+          position: asked.position, server: event.server,
+          statement: .candidateLog(candidate: request.candidate, request.term, request.end)),
+        Witness(
+          position: asked.voterLog == voterLog ? asked.position : event.position, server: event.server,
+          statement: .logEnd(voterLog)),
+        event.witness(.voted(candidate: request.candidate, request.term)),
+      ])
   }
 }
