@@ -89,6 +89,14 @@ struct BoundedTable<Key: MixedKey, Value> {
   }
 }
 
+/// The key of a log index in one group.
+struct GroupIndex: MixedKey {
+  var group: Int
+  var index: LogIndex
+
+  var mixed: UInt64 { index.spread(inLog: UInt64(group)) }
+}
+
 extension LogIndex {
   /// The bits of a key in a `BoundedTable`, for this index of one of several logs.
   ///

@@ -86,7 +86,8 @@ struct CommitLedger {
 
   private mutating func note(_ entry: LogEntry?, _ event: TraceEvent, _ context: EventContext) {
     guard let entry else { return }
-    let witness = event.witness(event.commitStatement(entry))
+    let witness = event.witness(
+      event.showsAppliedEntry ? .applied(entry) : .committed(entry.index, entryTerm: entry.term))
     if entry.index >= pending[context.slot].highest?.index ?? .zero {
       pending[context.slot].highest = (entry.index, entry.term, witness)
     }
@@ -133,7 +134,7 @@ extension TraceEvent {
   }
 
   /// The entry that the event itself shows to be committed, with its own term where that is known.
-  fileprivate var committedEntry: LogEntry? {
+  var committedEntry: LogEntry? {
     switch kind {
     case .applied(let entry): entry
     case .committed(let commit): LogEntry(index: commit.index, term: commit.entryTerm)
@@ -143,10 +144,11 @@ extension TraceEvent {
     }
   }
 
-  fileprivate func commitStatement(_ entry: LogEntry) -> Statement {
+  /// Whether the event's `committedEntry` has also reached the state machine.
+  var showsAppliedEntry: Bool {
     switch kind {
-    case .applied, .snapshotTaken, .snapshotInstalled: .applied(entry)
-    default: .committed(entry.index, entryTerm: entry.term)
+    case .applied, .snapshotTaken, .snapshotInstalled: true
+    default: false
     }
   }
 }

@@ -12,27 +12,20 @@ struct StateHashAgreesProperty: FactProperty {
       """,
     needs: ["hashes of two state machines at one index"])
 
-  private struct Key: MixedKey {
-    var group: Int
-    var index: LogIndex
-
-    var mixed: UInt64 { index.spread(inLog: UInt64(group)) }
-  }
-
   private struct Hashed {
     var hash: PayloadHash
     var position: SourcePosition
     var server: ServerID
   }
 
-  private var hashes = BoundedTable<Key, Hashed>(capacity: 1 << 16)
+  private var hashes = BoundedTable<GroupIndex, Hashed>(capacity: 1 << 16)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     guard let hash = event.observation.stateHash.value, let index = event.observation.lastApplied.value else {
       return
     }
     let now = Hashed(hash: hash, position: event.position, server: event.server)
-    let known = hashes.update(Key(group: context.group, index: index), initial: now) { $0 }
+    let known = hashes.update(GroupIndex(group: context.group, index: index), initial: now) { $0 }
     guard known.position != now.position else { return }
     findings.tested()
     guard known.hash != hash else { return }

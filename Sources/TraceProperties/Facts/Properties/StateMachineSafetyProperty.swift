@@ -16,23 +16,23 @@ struct StateMachineSafetyProperty: FactProperty {
       """,
     needs: ["term or payload of a committed entry"])
 
-  private struct Key: MixedKey {
-    var group: Int
-    var index: LogIndex
-
-    var mixed: UInt64 { index.spread(inLog: UInt64(group)) }
-  }
-
   /// What was first shown of the entry at an index: its term and its payload, each with the line that showed it.
-  fileprivate struct Committed {
+  private struct Committed {
     var term: Shown?
     var payload: Shown?
     /// True once a different entry was shown there: each index is reported once.
     var isContested = false
+
+    /// The line that shows another term or another payload than the entry has.
+    func rival(of entry: LogEntry) -> Shown? {
+      if let term, !term.entry.term.agrees(with: entry.term) { return term }
+      if let payload, !payload.entry.payload.agrees(with: entry.payload) { return payload }
+      return nil
+    }
   }
 
   /// A line that shows an entry to be committed; kept small.
-  fileprivate struct Shown {
+  private struct Shown {
     var entry: LogEntry
     var position: SourcePosition
     var server: ServerID
@@ -42,10 +42,7 @@ struct StateMachineSafetyProperty: FactProperty {
       self.entry = entry
       position = event.position
       server = event.server
-      switch event.kind {
-      case .applied, .snapshotTaken, .snapshotInstalled: isApplied = true
-      default: isApplied = false
-      }
+      isApplied = event.showsAppliedEntry
     }
 
     var witness: Witness {
@@ -65,7 +62,7 @@ struct StateMachineSafetyProperty: FactProperty {
     }
   }
 
-  private var committed = BoundedTable<Key, Committed>(capacity: 1 << 17)
+  private var committed = BoundedTable<GroupIndex, Committed>(capacity: 1 << 17)
   /// By group and term, the first and the last entry that is shown to be committed.
   private var extents: [Int: [Term: Extent]] = [:]
   /// The first entry that each server appended as leader of a term; later entries are of that term too.
@@ -85,18 +82,12 @@ struct StateMachineSafetyProperty: FactProperty {
       shownLast[context.slot] = entry
       note(entry, event, context, &findings)
     }
-    switch event.kind {
-    case .applied(let entry): note(entry, event, context, &findings)
-    case .committed(let commit):
-      let term = commit.entryTerm.or(Observed(ownTerm(of: commit.index, event, context)))
-      let entry = LogEntry(index: commit.index, term: term)
-      note(entry, event, context, &findings)
-    case .snapshotTaken(let snapshot), .snapshotInstalled(let snapshot):
-      let entry = LogEntry(index: snapshot.lastIncludedIndex, term: snapshot.lastIncludedTerm)
-      note(entry, event, context, &findings)
-    case .entriesAppended(let batch): noteOwnEntries(batch, event, context)
-    default: break
+    if case .entriesAppended(let batch) = event.kind { return noteOwnEntries(batch, event, context) }
+    guard var entry = event.committedEntry else { return }
+    if case .committed = event.kind {
+      entry.term = entry.term.or(Observed(ownTerm(of: entry.index, event, context)))
     }
+    note(entry, event, context, &findings)
   }
 
   /// Finds a committed entry at or after one of a higher term, in groups without another violation.
@@ -143,7 +134,7 @@ struct StateMachineSafetyProperty: FactProperty {
     if let term = entry.term.value, term > .zero {
       extents[context.group, default: [:]][term, default: Extent(first: now, last: now)].add(now)
     }
-    let key = Key(group: context.group, index: entry.index)
+    let key = GroupIndex(group: context.group, index: entry.index)
     let rival: Shown? = committed.update(key, initial: Committed()) { known in
       let rival = known.rival(of: entry)
       if known.term == nil, entry.term.isKnown { known.term = now }
@@ -158,14 +149,5 @@ struct StateMachineSafetyProperty: FactProperty {
         property: Self.name, group: event.group,
         clash: .differentEntriesCommitted(entry.index, rival.entry, entry),
         witnesses: [rival.witness, now.witness]))
-  }
-}
-
-extension StateMachineSafetyProperty.Committed {
-  /// The line that shows another term or another payload than the entry has.
-  fileprivate func rival(of entry: LogEntry) -> StateMachineSafetyProperty.Shown? {
-    if let term, entry.term.isKnown, term.entry.term != entry.term { return term }
-    if let payload, entry.payload.isKnown, payload.entry.payload != entry.payload { return payload }
-    return nil
   }
 }
