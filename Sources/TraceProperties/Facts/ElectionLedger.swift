@@ -63,11 +63,7 @@ struct ElectionLedger {
       if leadership.leader == event.server, !openTerms[context.slot].isEmpty {
         openTerms[context.slot].removeAll { $0 == leadership.term }
       }
-      if let known = latest[context.group], known.leader == leadership.leader, known.term == leadership.term,
-        known.directness >= leadership.directness
-      {
-        return
-      }
+      if leadership.repeats(latest[context.group]) { return }
       latest[context.group] = leadership
       note(leadership, event, context)
     }
@@ -143,6 +139,12 @@ struct ElectionLedger {
 }
 
 extension Leadership {
+  /// Whether an earlier line showed the same leadership at least as directly.
+  func repeats(_ known: Leadership?) -> Bool {
+    guard let known else { return false }
+    return known.leader == leader && known.term == term && known.directness >= directness
+  }
+
   /// The statement that the line makes about this leadership.
   func statement(on event: TraceEvent) -> Statement {
     guard leader == event.server else { return .followsLeader(leader, term) }

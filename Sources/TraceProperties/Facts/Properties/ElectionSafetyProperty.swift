@@ -15,32 +15,23 @@ struct ElectionSafetyProperty: FactProperty {
       """,
     needs: ["which server leads a term"])
 
-  /// The leaders of one term; more than one only in a violation.
-  private struct TermLeaders {
-    var first: Leader
-    var others: [Leader] = []
-  }
-
   private struct Leader {
     var server: ServerID
     var directness: Leadership.Directness
     var witness: Witness
   }
 
-  private var leaders = SlotArray<[Term: TermLeaders]>([:])
+  /// By group, the leaders of each term; more than one only in a violation.
+  private var leaders = SlotArray<[Term: [Leader]]>([:])
   /// The terms with more than one leader, in the order of their discovery.
   private var contested: [(group: Int, term: Term)] = []
   /// The leadership that was recorded last in each group, which most lines only repeat.
-  private var latest = SlotArray<(term: Term, leader: ServerID, directness: Leadership.Directness)?>(nil)
+  private var latest = SlotArray<Leadership?>(nil)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     event.forEachLeadership { leadership in
-      if let known = latest[context.group], known.term == leadership.term, known.leader == leadership.leader,
-        known.directness >= leadership.directness
-      {
-        return
-      }
-      latest[context.group] = (leadership.term, leadership.leader, leadership.directness)
+      if leadership.repeats(latest[context.group]) { return }
+      latest[context.group] = leadership
       record(leadership, event, context.group, &findings)
     }
   }
@@ -51,29 +42,20 @@ struct ElectionSafetyProperty: FactProperty {
     let leader = Leader(
       server: leadership.leader, directness: leadership.directness,
       witness: event.witness(leadership.statement(on: event)))
-    guard var term = leaders[group][leadership.term] else {
-      leaders[group][leadership.term] = TermLeaders(first: leader)
-      findings.tested()
+    let known = leaders[group][leadership.term] ?? []
+    if let i = known.firstIndex(where: { $0.server == leader.server }) {
+      if leader.directness > known[i].directness { leaders[group][leadership.term]?[i] = leader }
       return
     }
-    if term.first.server == leader.server {
-      guard leader.directness > term.first.directness else { return }
-      term.first = leader
-    } else if let i = term.others.firstIndex(where: { $0.server == leader.server }) {
-      guard leader.directness > term.others[i].directness else { return }
-      term.others[i] = leader
-    } else {
-      if term.others.isEmpty { contested.append((group, leadership.term)) }
-      term.others.append(leader)
-      findings.tested()
-    }
-    leaders[group][leadership.term] = term
+    if known.count == 1 { contested.append((group, leadership.term)) }
+    leaders[group][leadership.term] = known + [leader]
+    findings.tested()
   }
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
     for (group, term) in contested.sorted(by: { ($0.group, $0.term) < ($1.group, $1.term) }) {
       guard let found = leaders[group][term] else { continue }
-      let all = ([found.first] + found.others).sorted { $0.witness.position < $1.witness.position }
+      let all = found.sorted { $0.witness.position < $1.witness.position }
       // If a named and a guessed server each report a win in separate files, they are not merged into one.
       let own = all.filter { $0.witness.server == $0.server }
       if all.count == 2, Set(own.map { names.symbols[$0.witness.position.file] }).count == 2,
