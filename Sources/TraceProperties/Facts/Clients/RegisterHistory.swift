@@ -16,9 +16,7 @@ struct RegisterHistory {
 
   /// Whether any answer shows a value of the register.
   var hasReads: Bool {
-    records.contains {
-      $0.operation.outcome == .known(.succeeded) && $0.operation.effect.map(Self.finds) == true
-    }
+    records.contains { $0.operation.outcome == .known(.succeeded) && $0.operation.effect?.found != nil }
   }
 
   /// The moment of the first call with an unknown effect; nothing that returns later can be checked.
@@ -99,17 +97,10 @@ struct RegisterHistory {
     guard quotations.count == 1 else { return nil }
     func replaced(_ call: ClientCall) -> ClientCall {
       var call = call
-      call.effect = call.effect.map { digests[$0] ?? $0 }
+      call.effect = call.effect.map(values: { digests[$0] ?? $0 }, pieces: { digests[$0] ?? $0 })
       return call
     }
     return (Register(calls.map(replaced), texts: strings), failures.map(replaced))
-  }
-
-  private static func finds(_ effect: ClientCall.Effect) -> Bool {
-    switch effect {
-    case .read, .swap: true
-    case .write, .append: false
-    }
   }
 }
 

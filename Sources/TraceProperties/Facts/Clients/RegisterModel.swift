@@ -5,28 +5,8 @@ import TraceFormat
 /// Values from which no found value can arise are all the one state `unobserved`, because no client can distinguish them.
 struct RegisterModel {
   typealias State = Int
-
-  enum Effect: Hashable {
-    case read(State)
-    case write(State)
-    case swap(from: State, to: State)
-    /// The number of the piece; nil for a piece that is part of no found value.
-    case append(Int?)
-
-    var found: State? {
-      switch self {
-      case .read(let state), .swap(let state, _): state
-      case .write, .append: nil
-      }
-    }
-
-    var written: State? {
-      switch self {
-      case .write(let state), .swap(_, let state): state
-      case .read, .append: nil
-      }
-    }
-  }
+  /// An append has the number of its piece, or nil for a piece that is part of no found value.
+  typealias Effect = RegisterEffect<State, Int?>
 
   struct Operation {
     var effect: Effect
@@ -66,13 +46,7 @@ struct RegisterModel {
       }
     }
     for call in register.calls {
-      let effect: Effect =
-        switch call.effect {
-        case .read(let value): .read(state(of: value))
-        case .write(let value): .write(state(of: value))
-        case .swap(let old, let new): .swap(from: state(of: old), to: state(of: new))
-        case .append(let piece): .append(pieceNumbers[piece])
-        }
+      let effect: Effect = call.effect.map(values: { state(of: $0) }, pieces: { pieceNumbers[$0] })
       let operation = Operation(effect: effect, called: call.called, returned: call.returned)
       if !call.isIndefinite {
         definite.append(operation)
