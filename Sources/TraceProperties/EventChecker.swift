@@ -16,7 +16,7 @@ package struct EventChecker {
   private var separateRuns = SeparateRuns()
   private var slots: ServerSlots
   private var lives = SlotArray<ServerIncarnation>(ServerIncarnation())
-  private var identity = ClusterIdentity()
+  private var identity: ClusterIdentity
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
   private var voteTerms = VoteTerms()
@@ -30,6 +30,7 @@ package struct EventChecker {
   package init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
     self.symbols = symbols
     slots = ServerSlots(symbols: symbols)
+    identity = ClusterIdentity(symbols: symbols)
     messages = MessageReplay(symbols: symbols)
     properties = layers.contains(.facts) ? PropertySet() : nil
     replay = layers.contains(.conformance) ? Replay(symbols: symbols) : nil

@@ -5,10 +5,12 @@ import TraceFormat
 /// Two lines contradict each other only within one cluster, so every violation is checked against the result, `ServerNames`.
 struct ClusterIdentity {
   private var membership = InferredMembership()
-  private var recreations = ClusterRecreations()
+  private var recreations: ClusterRecreations
   private var nameless = NamelessServers()
   private var removedServers = RemovedServers()
   private var reusedGroups = ReusedGroups()
+
+  init(symbols: TraceSymbols) { recreations = ClusterRecreations(symbols: symbols) }
 
   /// Takes in any event as it was read, including diagnostics.
   mutating func consider(asRead event: TraceEvent) {
@@ -25,7 +27,7 @@ struct ClusterIdentity {
 
   mutating func finish(_ symbols: TraceSymbols) -> ServerNames {
     membership.settle(symbols)
-    recreations.settle(symbols, removed: removedServers)
+    recreations.settle(removed: removedServers)
     return ServerNames(
       symbols: symbols, membership: membership, recreations: recreations, nameless: nameless,
       reusedGroups: reusedGroups.groups)

@@ -5,6 +5,26 @@ import TraceFormat
 /// Terms and indices then start again, so lines from before and after prove nothing together. But if a member of the old cluster
 /// survives and the wiped servers talk to it again, the cluster is the same and they have lost persistent state.
 struct ClusterRecreations {
+  /// Which generation of a re-created cluster a line belongs to.
+  private struct Generation: Hashable {
+    /// The number of later generations.
+    var later: Int
+    /// The number of re-creations, or nil for the last generation; earlier generations match only if this number agrees.
+    var count: Int?
+    /// The file, if the server has blank starts in several files, which have no order.
+    var file: FileID?
+
+    init(later: Int, of count: Int, file: FileID? = nil) {
+      self.later = later
+      self.file = file
+      self.count = later == 0 ? nil : count
+    }
+  }
+
+  /// The servers that lines connect with the time before and after a blank start.
+  private typealias Sides = (before: Set<GroupMember>, after: Set<GroupMember>)
+
+  private let symbols: TraceSymbols
   private var histories = SlotArray<DiskLossHistory?>(nil)
   /// Whether a slot has a history; kept separately, because reading the large history for each event is slow.
   private var hasHistory = SlotArray<Bool>(false)
@@ -23,16 +43,17 @@ struct ClusterRecreations {
   private var endsOfService: [GroupMember: [FileID: UInt32]] = [:]
   /// The servers that peers show as a candidate or leader in term 1, and that were therefore not standalone.
   private var known: Set<GroupMember> = []
-  private var symbols: TraceSymbols?
   /// The blank starts in clusters that may have been re-created.
   private(set) var beginnings: Set<SourcePosition> = []
+
+  init(symbols: TraceSymbols) { self.symbols = symbols }
 
   /// Records the blank starts of the event's server, and the peers that it mentions.
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
     // A source that is complete or declares its state durable has no re-created clusters.
     guard context.dialect.durability == .onEvidence, !context.dialect.isComplete else { return }
     let slot = context.slot
-    let line = context.symbols.ordinal(ofLine: event.position.line, in: event.position.file)
+    let line = ordinal(of: event.position)
     if !hasHistory[slot] {
       hasHistory[slot] = true
       histories[slot] = DiskLossHistory(event, at: line, dialect: context.dialect)
@@ -41,14 +62,11 @@ struct ClusterRecreations {
     histories[slot]?.consider(event, at: line)
     event.forEachOther { histories[slot]?.note($0) }
     event.forEachContender(of: Term(1)) { known.insert(GroupMember(group: event.group, server: $0)) }
-    event.forEachConfiguration { configuration in
-      histories[slot]?.note(context.symbols[configuration])
-    }
+    event.forEachConfiguration { histories[slot]?.note(context.symbols[$0]) }
   }
 
   /// Finds the clusters in which no server kept its state.
-  mutating func settle(_ symbols: TraceSymbols, removed: RemovedServers) {
-    self.symbols = symbols
+  mutating func settle(removed: RemovedServers) {
     let histories = besideOtherFiles((0..<slotCount).compactMap { self.histories[$0] })
     let (removed, known) = (Set(removed.members.map(canonical)), Set(known.map(canonical)))
     for history in histories {
@@ -79,12 +97,8 @@ struct ClusterRecreations {
   private mutating func besideOtherFiles(_ histories: [DiskLossHistory]) -> [DiskLossHistory] {
     let byMember = Dictionary(grouping: histories) { canonical($0.member) }
     for (member, parts) in byMember where Set(parts.map(\.file)).count > 1 {
-      let others = parts.reduce(into: Set<ServerID>()) {
-        $0.formUnion($1.others.before.union($1.others.behind))
-      }
-      if others.allSatisfy({ canonical(GroupMember(group: member.group, server: $0)) == member }) {
-        loners.insert(member)
-      }
+      let others = parts.flatMap { $0.others.before.union($0.others.after) }
+      if others.allSatisfy({ canonical($0, in: member.group) == member }) { loners.insert(member) }
     }
     return histories.map { history in
       let blank = byMember[canonical(history.member)]?.filter { $0.beginning != nil } ?? []
@@ -104,86 +118,78 @@ struct ClusterRecreations {
       return false
     }
     for history in members {
-      beginnings.formUnion(
-        history.blankStarts.map { line in
-          SourcePosition(
-            file: history.file, line: symbols?.ordinal(ofLine: line, in: history.file) ?? line)
-        })
+      for start in history.blankStarts {
+        let line = symbols.ordinal(ofLine: start, in: history.file)
+        beginnings.insert(SourcePosition(file: history.file, line: line))
+      }
     }
     for member in joined.before { sides[member] = .some(Generation(later: 1, of: 1)) }
     let isOneOfTwo = members.allSatisfy { $0.blankStarts.count <= 1 }
-    for member in joined.behind { sides[member] = .some(isOneOfTwo ? Generation(later: 0, of: 1) : nil) }
+    for member in joined.after { sides[member] = .some(isOneOfTwo ? Generation(later: 0, of: 1) : nil) }
     return true
   }
 
   /// Whether no server of the old cluster is in the new one or keeps running beside it.
-  private func isFoundedAnew(
-    _ members: [DiskLossHistory], _ joined: (before: Set<GroupMember>, behind: Set<GroupMember>)
-  ) -> Bool {
-    guard joined.before.isDisjoint(with: joined.behind) else { return false }
+  private func isFoundedAnew(_ members: [DiskLossHistory], _ joined: Sides) -> Bool {
+    guard joined.before.isDisjoint(with: joined.after) else { return false }
     // A single blank start is a lost disk, unless the server's peers changed with it or no other server has lines.
     let renewed = Set(members.filter { !$0.blankStarts.isEmpty }.map { canonical($0.member) })
     let isAlone = members.allSatisfy { renewed.contains(canonical($0.member)) && $0.blankStartsAreTold }
     guard renewed.count > 1 || isAlone || haveOtherCompanions(members) else { return false }
     return members.allSatisfy { history in
       let member = canonical(history.member)
-      return renewed.contains(member) || joined.behind.contains(member)
-        || symbols?.filesOfSeveralSources.contains(history.file) != true && history.hasEnded(among: members)
+      return renewed.contains(member) || joined.after.contains(member)
+        || !symbols.filesOfSeveralSources.contains(history.file) && history.hasEnded(among: members)
     }
   }
 
   /// Whether the restarted servers mention peers both before and after their blank starts, and none on both sides.
   private func haveOtherCompanions(_ members: [DiskLossHistory]) -> Bool {
-    var others: (before: Set<GroupMember>, behind: Set<GroupMember>) = ([], [])
+    var others: Sides = ([], [])
     for history in members where !history.blankStarts.isEmpty {
-      func lasting(_ servers: Set<ServerID>) -> [GroupMember] {
-        servers.map { canonical(GroupMember(group: history.member.group, server: $0)) }
-          .filter { !hasBegunAnew($0) }
-      }
-      others.before.formUnion(lasting(history.others.before))
-      others.behind.formUnion(lasting(history.others.behind))
+      others.before.formUnion(withoutBlankStart(history.others.before, in: history.member.group))
+      others.after.formUnion(withoutBlankStart(history.others.after, in: history.member.group))
     }
-    return !others.before.isEmpty && !others.behind.isEmpty && others.before.isDisjoint(with: others.behind)
+    return !others.before.isEmpty && !others.after.isEmpty && others.before.isDisjoint(with: others.after)
   }
 
   /// The servers without a blank start that lines connect with the old cluster, and with the new one.
   ///
   /// A server without a log may have had a blank start too, so it is ignored if the cluster was restored or only one server has
   /// lines. Otherwise it counts as a survivor, because a lost disk is more common than a new cluster.
-  private func joinedOthers(_ histories: [DiskLossHistory]) -> (
-    before: Set<GroupMember>, behind: Set<GroupMember>
-  ) {
+  private func joinedOthers(_ histories: [DiskLossHistory]) -> Sides {
     let telling = Set(histories.map { canonical($0.member) })
     // Whether servers without lines of their own count as survivors.
-    let silentCount = telling.count > 1 && !histories.allSatisfy(\.blankStartsAreRestored)
+    let countsSilent = telling.count > 1 && !histories.allSatisfy(\.blankStartsAreRestored)
     func lasting(_ servers: Set<ServerID>, of history: DiskLossHistory) -> Set<GroupMember> {
-      Set(
-        servers.map { canonical(GroupMember(group: history.member.group, server: $0)) }.filter {
-          (silentCount || telling.contains($0)) && !hasBegunAnew($0)
-        })
+      withoutBlankStart(servers, in: history.member.group).filter { countsSilent || telling.contains($0) }
     }
-    var sides: (before: Set<GroupMember>, behind: Set<GroupMember>) = ([], [])
+    var sides: Sides = ([], [])
     var friends: [Set<GroupMember>] = []
     for history in histories {
       let member = canonical(history.member)
       let before = lasting(history.others.before, of: history)
       if hasBegunAnew(member) {
         sides.before.formUnion(before)
-        sides.behind.formUnion(lasting(history.others.behind, of: history))
+        sides.after.formUnion(lasting(history.others.after, of: history))
       } else {
         friends.append(before.union([member]))
       }
     }
     // Each server without a blank start is on the same side as its peers; repeat until nothing is added.
     var count = -1
-    while count != sides.before.count + sides.behind.count {
-      count = sides.before.count + sides.behind.count
+    while count != sides.before.count + sides.after.count {
+      count = sides.before.count + sides.after.count
       for group in friends {
         if !group.isDisjoint(with: sides.before) { sides.before.formUnion(group) }
-        if !group.isDisjoint(with: sides.behind) { sides.behind.formUnion(group) }
+        if !group.isDisjoint(with: sides.after) { sides.after.formUnion(group) }
       }
     }
     return sides
+  }
+
+  private func withoutBlankStart(_ servers: Set<ServerID>, in group: GroupID) -> Set<GroupMember> {
+    Set(servers.map { canonical($0, in: group) }.filter { !hasBegunAnew($0) })
   }
 
   private func hasBegunAnew(_ member: GroupMember) -> Bool {
@@ -195,7 +201,7 @@ struct ClusterRecreations {
     let alone = endsOfSolitude.isEmpty ? [] : Set(lines.map { place(of: $0, group, before: endsOfSolitude) })
     if alone.count > 1 { return false }
     if !endsOfService.isEmpty {
-      let byServer = Dictionary(grouping: lines) { canonical(GroupMember(group: group, server: $0.server)) }
+      let byServer = Dictionary(grouping: lines) { canonical($0.server, in: group) }
       for lines in byServer.values
       where Set(lines.map { place(of: $0, group, before: endsOfService) }).count > 1 {
         return false
@@ -204,7 +210,7 @@ struct ClusterRecreations {
     guard !blankStarts.isEmpty || !loners.isEmpty else { return true }
     var generations: Set<Generation?> = []
     for line in lines {
-      let member = canonical(GroupMember(group: group, server: line.server))
+      let member = canonical(line.server, in: group)
       if loners.contains(member) {
         generations.insert(Generation(later: 0, of: 0, file: line.position.file))
         continue
@@ -220,10 +226,8 @@ struct ClusterRecreations {
   func maySeparate(_ lines: [Witness], group: GroupID) -> Bool {
     guard !allBlankStarts.isEmpty else { return false }
     let startsBefore = lines.map { line in
-      let member = canonical(GroupMember(group: group, server: line.server))
-      let file = line.position.file
-      let place = symbols?.ordinal(ofLine: line.position.line, in: file) ?? line.position.line
-      return allBlankStarts[member]?[file]?.count { $0 <= place } ?? 0
+      let starts = allBlankStarts[canonical(line.server, in: group)]?[line.position.file] ?? []
+      return starts.count { $0 <= ordinal(of: line.position) }
     }
     return Set(startsBefore).count > 1
   }
@@ -232,10 +236,9 @@ struct ClusterRecreations {
   private func place(
     of line: Witness, _ group: GroupID, before ends: [GroupMember: [FileID: UInt32]]
   ) -> GroupMember? {
-    let member = canonical(GroupMember(group: group, server: line.server))
+    let member = canonical(line.server, in: group)
     guard let end = ends[member]?[line.position.file] else { return nil }
-    let place = symbols?.ordinal(ofLine: line.position.line, in: line.position.file) ?? line.position.line
-    return place < end ? member : nil
+    return ordinal(of: line.position) < end ? member : nil
   }
 
   private func generation(
@@ -244,12 +247,18 @@ struct ClusterRecreations {
     if let side = sides[member] { return side }
     guard let starts = files[position.file], !starts.isEmpty else { return nil }
     let isInSeveral = files.values.count { !$0.isEmpty } > 1
-    let line = symbols?.ordinal(ofLine: position.line, in: position.file) ?? position.line
+    let line = ordinal(of: position)
     return Generation(
       later: starts.count { $0 > line }, of: starts.count, file: isInSeveral ? position.file : nil)
   }
 
-  private func canonical(_ member: GroupMember) -> GroupMember {
-    GroupMember(group: member.group, server: symbols?.canonical(member.server) ?? member.server)
+  private func ordinal(of position: SourcePosition) -> UInt32 {
+    symbols.ordinal(ofLine: position.line, in: position.file)
+  }
+
+  private func canonical(_ member: GroupMember) -> GroupMember { canonical(member.server, in: member.group) }
+
+  private func canonical(_ server: ServerID, in group: GroupID) -> GroupMember {
+    GroupMember(group: group, server: symbols.canonical(server))
   }
 }

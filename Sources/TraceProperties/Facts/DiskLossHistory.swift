@@ -26,7 +26,7 @@ struct DiskLossHistory {
   private var wasAlone = false
   private var hasMet = false
   /// The peers mentioned before and after the first blank start.
-  private(set) var others: (before: Set<ServerID>, behind: Set<ServerID>) = ([], [])
+  private(set) var others: (before: Set<ServerID>, after: Set<ServerID>) = ([], [])
 
   /// The highest term since the last blank start.
   private var highest = Term.zero
@@ -70,8 +70,8 @@ struct DiskLossHistory {
   func besideOtherBeginning(isFirst: Bool) -> Self {
     var history = self
     history.blankStarts.insert(lines.lowerBound, at: 0)
-    let all = others.before.union(others.behind)
-    history.others = isFirst ? (before: all, behind: []) : (before: [], behind: all)
+    let all = others.before.union(others.after)
+    history.others = isFirst ? (before: all, after: []) : (before: [], after: all)
     return history
   }
 
@@ -97,7 +97,7 @@ struct DiskLossHistory {
   }
 
   private mutating func list(_ other: ServerID) {
-    if blankStarts.isEmpty { others.before.insert(other) } else { others.behind.insert(other) }
+    if blankStarts.isEmpty { others.before.insert(other) } else { others.after.insert(other) }
   }
 
   mutating func consider(_ event: TraceEvent, at line: UInt32) {
