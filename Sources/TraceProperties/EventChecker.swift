@@ -92,8 +92,7 @@ package struct EventChecker {
       }
       // Clients are not servers, and nothing about a server follows from their lines.
       if symbols.areClients(event.server) { return suspicions.consider(ofServerOrClient: event) }
-      judge(event, dialect, input)
-      if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
+      checkLayers(event, dialect, input)
     default: takeStep(event, dialect, input)
     }
   }
@@ -194,7 +193,7 @@ package struct EventChecker {
         group: key.group, server: key.server, position: SourcePosition(file: key.file, line: 0), kind: .start)
       take(unseenStart, dialect, input)
     }
-    replay?.noteGap(dialect: dialect, input: input)
+    replay?.noteGap(input: input)
     partialReplay?.noteGap(input: input)
   }
 
@@ -216,7 +215,7 @@ package struct EventChecker {
       }
     }
     let results = findings.map { PropertyResult($0, $1) }
-    let ofCompleteSources = replay?.finish()
+    let ofCompleteSources = replay?.result
     let conformance = ofCompleteSources.map { messages.result(with: partialReplay?.result(with: $0) ?? $0) }
     var report = CheckReport(
       verdict: Verdict(results, conformance), events: events, servers: slots.servers,

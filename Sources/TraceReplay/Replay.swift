@@ -47,7 +47,7 @@ package struct Replay {
 
   /// Takes in the next event of a server whose source is complete; `PartialReplay` takes the others.
   package mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int) {
-    findings.begin(event)
+    findings.countEvent()
     let slot = slot(of: event, input)
     if !dialect.isOrdered || input != servers[0].input { isInOrder = false }
     if lastKinds?.input != input { lastKinds = (input, kinds[input] ?? ShownKinds()) }
@@ -103,7 +103,7 @@ package struct Replay {
   }
 
   /// Forgets the state of every server of an input, because an unreadable line may have been any event.
-  package mutating func noteGap(dialect: SourceDialect, input: Int) {
+  package mutating func noteGap(input: Int) {
     for s in servers.indices where servers[s].input == input {
       servers[s] = ReplayedServer(group: servers[s].group, server: servers[s].server, input: input)
       servers[s].loseTerm()
@@ -111,10 +111,8 @@ package struct Replay {
     }
   }
 
-  /// Ends the replay.
-  package mutating func finish() -> ConformanceResult? {
-    findings.result
-  }
+  /// What the replay has found so far.
+  package var result: ConformanceResult { findings.result }
 
   private mutating func slot(of event: TraceEvent, _ input: Int) -> Int {
     let key = HistoryKey(event, input: input)
@@ -198,7 +196,6 @@ package struct Replay {
     settleCommit(line.shownCommit, line)
     settleApplied(line)
   }
-
 }
 
 /// An event with its source's dialect and its server's slot.

@@ -8,12 +8,6 @@ struct ReplayedServer {
   let server: ServerID
   let input: Int
 
-  init(group: GroupID, server: ServerID, input: Int) {
-    self.group = group
-    self.server = server
-    self.input = input
-  }
-
   // Persistent state.
   var term: Term?
   var vote: Observed<ServerID?> = .unknown
@@ -160,8 +154,6 @@ struct ReplayedElection {
   var isWhole = false
   /// The voters whose votes have arrived, with the lines.
   var votes: [Backing] = []
-  /// The pre-votes that have arrived, which are for the next term.
-  var preVotes: [Backing] = []
 }
 
 /// A leadership of the current term: Raft Figure 2 (Leaders: matchIndex).

@@ -46,7 +46,7 @@ extension CheckReport {
       case .electedWithoutQuorum(let server, _, _, _), .committedWithoutQuorum(let server, _, _, _, _):
         return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
       case .entryTermAheadOfServer(_, _, let term):
-        return terms.mayBeMixed(term: term, from: nil, in: violation.group)
+        return terms.mayBeMixed(term: term, in: violation.group)
       default:
         return violation.witnesses.contains { line in
           switch line.statement {

@@ -185,12 +185,10 @@ package struct MessageReplay {
     _ event: TraceEvent, _ shown: Statement, _ miss: NearMiss, _ causes: [Witness?]
   ) -> Refutation {
     var lines: [Witness] = []
-    for case let cause? in causes where cause.position != event.position {
-      if !lines.contains(where: { $0.position == cause.position }) { lines.append(cause) }
+    for case let cause? in causes where !lines.contains(where: { $0.position == cause.position }) {
+      lines.append(cause)
     }
-    return Refutation(
-      group: event.group, server: event.server, position: event.position, shown: shown, nearMisses: [miss],
-      causes: lines)
+    return Refutation(of: event, shown, [miss], causes: lines)
   }
 
   private mutating func start(_ line: Line) {

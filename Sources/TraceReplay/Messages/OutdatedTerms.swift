@@ -47,9 +47,9 @@ package struct OutdatedTerms {
     }
   }
 
-  /// Whether a request of a term may have been built in a later one; `source` is nil for any sender.
-  package func mayBeMixed(term: Term, from source: ServerID?, in group: GroupID) -> Bool {
-    mixedRequests.keys.contains { $0.group == group && $0.term == term && $0.source == source ?? $0.source }
+  /// Whether a request of a term may have been built in a later one.
+  package func mayBeMixed(term: Term, in group: GroupID) -> Bool {
+    mixedRequests.keys.contains { $0.group == group && $0.term == term }
   }
 
   /// Whether the commit index of a request may have been learned in a later term than the request's.

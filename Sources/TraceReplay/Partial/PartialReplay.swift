@@ -61,10 +61,7 @@ package struct PartialReplay {
     record(check, event, dialect, input)
     guard let term, check.isWhole else { return nil }
     var vote = event
-    vote.kind = .voteDecided(
-      VoteDecision(
-        candidate: candidate, term: .known(term), isGranted: true, isPreVote: false, lastLogIndex: .unknown,
-        lastLogTerm: .unknown))
+    vote.kind = .voteDecided(VoteDecision(candidate: candidate, term: .known(term), isGranted: true))
     return vote
   }
 
@@ -117,9 +114,7 @@ package struct PartialReplay {
   }
 
   private static func refutation(_ rejection: LineCheck.Rejection, of event: TraceEvent) -> Refutation {
-    var refutation = Refutation(
-      group: event.group, server: event.server, position: event.position, shown: rejection.shown,
-      nearMisses: [rejection.nearMiss], causes: rejection.causes.filter { $0.position != event.position })
+    var refutation = Refutation(of: event, rejection.shown, [rejection.nearMiss], causes: rejection.causes)
     refutation.missingStep = rejection.step
     return refutation
   }

@@ -25,6 +25,13 @@ public struct Refutation: Hashable, Sendable {
     self.nearMisses = nearMisses
     self.causes = causes
   }
+
+  /// Refutes an event; causes on the event's own line are left out.
+  init(of event: TraceEvent, _ shown: Statement, _ nearMisses: [NearMiss], causes: [Witness]) {
+    self.init(
+      group: event.group, server: event.server, position: event.position, shown: shown,
+      nearMisses: nearMisses, causes: causes.filter { $0.position != event.position })
+  }
 }
 
 /// A step of Raft that would have explained an event, had its requirement been met.

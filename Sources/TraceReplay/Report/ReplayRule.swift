@@ -2,8 +2,6 @@
 public struct ReplayRule: Hashable, Sendable {
   let entry: RuleTable
 
-  init(entry: RuleTable) { self.entry = entry }
-
   /// Every requirement that the replay tests.
   public static let all = RuleTable.allCases.map { ReplayRule(entry: $0) }
 

@@ -17,11 +17,8 @@ extension Replay {
     servers[s].isToldVaguely = false
     guard let own = servers[s].term else { return receiveUnplaced(message, s) }
     guard let term = message.term.value else { return receiveVaguely(message, line) }
-    if case .preVoteResponse(let response) = message.body, response.voteGranted == .known(true) {
-      servers[s].election.preVotes.append(
-        Backing(server: message.source, position: line.event.position))
-      return
-    }
+    // A granted pre-vote carries the term of the campaign to come.
+    if case .preVoteResponse(let response) = message.body, response.voteGranted == .known(true) { return }
     if term > own { adopt(term, of: message, line) }
     if term <= own, servers[s].adopted != nil { notePendingAdoption(despite: message, term, s) }
     guard term == servers[s].term else { return }

@@ -156,9 +156,7 @@ extension Replay {
     let s = line.slot
     checkCampaign(from: term, to: shown, line)
     leaveLeadership(s)
-    let preVotes = servers[s].election.preVotes
     servers[s].enter(shown, vote: .known(nil), role: nil)
-    servers[s].election.preVotes = preVotes
     servers[s].election.isWhole = true
     guard line.shownRole == .candidate else { return }
     servers[s].role = .candidate
