@@ -84,6 +84,9 @@ struct PendingAppend {
     return accepted
   }
 
+  /// The entry that precedes those of the request, with term 0 if its term is unknown.
+  var previousEntry: LogPosition { LogPosition(term: previousTerm ?? .zero, index: previous) }
+
   /// Whether the log may end at an index during or after the handling of the request.
   func mayEnd(at index: LogIndex) -> Bool { isAcceptable != false && floor <= index && index <= reach }
 

@@ -17,9 +17,7 @@ struct RecentPayloads {
 
   /// Whether an entry of the same index and term certainly has a different payload.
   func differ(from entry: LogEntry) -> Bool {
-    guard let own = entries.last(where: { $0.index == entry.index }), own.term == entry.term else {
-      return false
-    }
-    return own.hasOtherPayload(than: entry)
+    guard let own = entries.last(where: { $0.index == entry.index }) else { return false }
+    return own.term == entry.term && !own.payload.agrees(with: entry.payload)
   }
 }

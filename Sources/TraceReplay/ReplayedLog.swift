@@ -43,6 +43,11 @@ struct ReplayedLog: Hashable {
     return k >= 0 ? runs[k].term : nil
   }
 
+  /// The position of an entry, for a report; nil if its term is unknown.
+  func entry(at index: LogIndex) -> ReplayValue? {
+    term(at: index).map { .position(LogPosition(term: $0, index: index)) }
+  }
+
   var lastTerm: Term? {
     guard let last else { return nil }
     return last == .zero ? .zero : term(at: last)

@@ -217,6 +217,16 @@ struct Backing: Hashable {
   var server: ServerID
   var index = LogIndex.zero
   var position: SourcePosition
+
+  /// The line in which a candidate receives the vote.
+  func vote(for candidate: ServerID, in term: Term) -> Witness {
+    Witness(position: position, server: candidate, statement: .countedVote(voter: server, term))
+  }
+
+  /// The line in which a leader receives the acknowledgement.
+  func acknowledgement(to leader: ServerID) -> Witness {
+    Witness(position: position, server: leader, statement: .hearsAcknowledgement(from: server, index))
+  }
 }
 
 /// The lines that showed a part of a server's state last, as witnesses.

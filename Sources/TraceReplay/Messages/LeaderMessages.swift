@@ -92,12 +92,8 @@ extension MessageReplay {
     tested(.leaderHasVotes, line)
     let hasVoted = { (voter: ServerID) in voter == server || campaign.votes.contains { $0.server == voter } }
     guard let voters = Quorum.votersWithoutMajority(in: symbols[configuration], by: hasVoted) else { return }
-    let miss = NearMiss(
-      of: .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
-      found: .servers(voters.filter(hasVoted)))
-    let votes = campaign.votes.map {
-      Witness(position: $0.position, server: server, statement: .countedVote(voter: $0.server, campaign.term))
-    }
+    let miss = NearMiss(of: .leaderHasVotes, voters: voters, agrees: hasVoted)
+    let votes = campaign.votes.map { $0.vote(for: server, in: campaign.term) }
     var finding = finding(
       line, witness.statement, miss, term: campaign.term, because: [campaign.request] + votes)
     (finding.voterCount, finding.needsFixedMembership) = (voters.count, true)
@@ -244,20 +240,14 @@ extension MessageReplay {
     let campaign = servers[s].campaigns[k]
     let miss =
       if let voters {
-        NearMiss(
-          of: .commitNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
-          found: .servers(voters.filter { holds($0, commit, k, line) }))
+        NearMiss(of: .commitNeedsQuorum, voters: voters) { holds($0, commit, k, line) }
       } else {
         NearMiss(
           of: .commitNeedsCurrentTerm, expected: .term(term),
           found: campaign.lastOlder.flatMap { $0.index == commit ? .term($0.term) : nil })
       }
     guard voters != nil || isOfEarlierTerm(commit, k, line) else { return }
-    let acknowledgements = campaign.acknowledgements.map {
-      Witness(
-        position: $0.position, server: line.event.server,
-        statement: .hearsAcknowledgement(from: $0.server, $0.index))
-    }
+    let acknowledgements = campaign.acknowledgements.map { $0.acknowledgement(to: line.event.server) }
     var finding = finding(line, shown, miss, term: term, because: [campaign.request] + acknowledgements)
     (finding.index, finding.voterCount, finding.needsFixedMembership) = (commit, voters?.count ?? 0, true)
     // Some implementations pass on the commit index in other messages too.

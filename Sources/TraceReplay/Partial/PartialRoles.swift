@@ -81,9 +81,7 @@ extension PartialServer {
   mutating func truncate(from index: LogIndex, _ event: TraceEvent, _ check: inout LineCheck) {
     guard let known = roleThatLogsStepDownFirst else { return }
     check.facts += 1
-    guard known.value == .leader, !check.divergences.contains(.rollsBackAtElection),
-      !check.divergences.contains(.rollsBackAtStepDown)
-    else { return }
+    guard known.value == .leader, !check.divergences.rollsBack else { return }
     reject(
       .truncated(from: index), NearMiss(of: .leaderKeepsLog), lacking: MissingStep(.becomeFollower),
       because: [known.witness], &check)
@@ -163,15 +161,9 @@ extension PartialServer {
     guard let voters = Quorum.votersWithoutMajority(in: symbols[configuration.value], by: hasVoted) else {
       return
     }
-    let counted = votes.map {
-      Witness(
-        position: $0.position, server: server, statement: .countedVote(voter: $0.server, election.value))
-    }
+    let counted = votes.map { $0.vote(for: server, in: election.value) }
     reject(
-      shown,
-      NearMiss(
-        of: .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
-        found: .servers(voters.filter(hasVoted))),
+      shown, NearMiss(of: .leaderHasVotes, voters: voters, agrees: hasVoted),
       lacking: MissingStep(.voteResponse, term: election.value),
       because: [configuration.witness, election.witness] + counted, &check)
   }

@@ -27,7 +27,7 @@ extension PartialServer {
   }
 
   private mutating func enter(_ shown: Term, _ event: TraceEvent) {
-    term = fact(shown, event.isStart ? .started(Recovered(event.observation)) : .inTerm(shown), event)
+    term = Fact(value: shown, witness: event.witness(ofTerm: shown), logged: logged)
   }
 
   /// A follower may adopt any term, a candidate takes the next one, and no other line may be the first to show a term.

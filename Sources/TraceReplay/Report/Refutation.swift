@@ -61,6 +61,12 @@ public struct NearMiss: Hashable, Sendable {
     dialectParameter = row.dialectParameter
   }
 
+  /// A requirement that fails because no majority of these voters agrees.
+  init(of entry: RuleTable, voters: [ServerID], agrees: (ServerID) -> Bool) {
+    self.init(
+      of: entry, expected: .count(Quorum.majority(of: voters.count)), found: .servers(voters.filter(agrees)))
+  }
+
   /// Marks the harmless form of a rule whose other forms can break safety.
   func harmless(if condition: Bool = true) -> NearMiss {
     assert(rule.harmlessness != nil, "RuleTable must say why \(rule.name) can be harmless")

@@ -81,13 +81,11 @@ extension Replay {
       misses.append(NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: .term(entry)))
     }
     if let voters = votersWithoutQuorum(for: shown, line) {
-      misses.append(
-        NearMiss(
-          of: .commitNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
-          found: .servers(voters.filter { holds($0, shown, line) })))
+      misses.append(NearMiss(of: .commitNeedsQuorum, voters: voters) { holds($0, shown, line) })
     }
     guard !misses.isEmpty else { return }
-    refuteCommit(shown, misses, line, acknowledgementWitnesses(line))
+    let received = servers[s].leadership.acknowledgements.map { $0.acknowledgement(to: line.event.server) }
+    refuteCommit(shown, misses, line, received)
   }
 
   /// The set of voters in which no majority can have acknowledged an index; nil if a quorum may have.
@@ -101,10 +99,8 @@ extension Replay {
     findings.tested()
     var failing: [ServerID]?
     for configuration in known {
-      guard
-        let voters = Quorum.votersWithoutMajority(
-          in: symbols[configuration], by: { holds($0, index, line) })
-      else { return nil }
+      let voters = Quorum.votersWithoutMajority(in: symbols[configuration]) { holds($0, index, line) }
+      if voters == nil { return nil }
       failing = voters
     }
     return failing
@@ -122,14 +118,6 @@ extension Replay {
     else { return true }
     // Without messages the peer's log decides, unless a later leader may have replaced the entry.
     return term > own || peer.log.contains(servers[s].log.term(at: index), at: index) != false
-  }
-
-  private func acknowledgementWitnesses(_ line: ReplayLine) -> [Witness] {
-    servers[line.slot].leadership.acknowledgements.map { backing in
-      Witness(
-        position: backing.position, server: line.event.server,
-        statement: .hearsAcknowledgement(from: backing.server, backing.index))
-    }
   }
 
   private mutating func checkFollower(_ shown: LogIndex, _ line: ReplayLine) {
@@ -181,17 +169,11 @@ extension Replay {
 
   /// Checks that lastApplied never decreases, and rises only with an `applied` event if the trace has those.
   private mutating func checkApplied(from before: LogIndex, to applied: LogIndex, _ line: ReplayLine) {
-    let isTold = line.kinds.tellsApplied && line.kinds.tellsLogs
-    let mayRise = !isTold || line.event.kind.installsSnapshot
+    var mayRise = !(line.kinds.tellsApplied && line.kinds.tellsLogs)
+    if case .snapshotInstalled = line.event.kind { mayRise = true }
     guard applied < before || applied > before && !mayRise else { return }
     findings.refute(
       line, .appliedThrough(applied),
       [NearMiss(of: .appliedInOrder, expected: .index(before), found: .index(applied))])
-  }
-}
-
-extension EventKind {
-  fileprivate var installsSnapshot: Bool {
-    if case .snapshotInstalled = self { true } else { false }
   }
 }

@@ -80,10 +80,7 @@ extension Replay {
   ) -> [NearMiss]? {
     if pending.isAcceptable == false {
       return [
-        NearMiss(
-          of: .acceptNeedsPrevious,
-          expected: .position(LogPosition(term: pending.previousTerm ?? .zero, index: pending.previous)),
-          found: .index(last))
+        NearMiss(of: .acceptNeedsPrevious, expected: .position(pending.previousEntry), found: .index(last))
       ]
     }
     if end > pending.reach || !pending.mayEnd(at: end) {
@@ -96,7 +93,7 @@ extension Replay {
       if let sent = pending.accepted.term(at: entry.index), let term = entry.term.value, sent != term {
         return [NearMiss(of: .logAfterAccept, expected: .term(sent), found: .term(term))]
       }
-      if servers[line.slot].cause?.sentEntry(at: entry.index)?.hasOtherPayload(than: entry) == true {
+      if servers[line.slot].cause?.sentEntry(at: entry.index)?.payload.agrees(with: entry.payload) == false {
         return [NearMiss(of: .logAfterAccept, found: .index(entry.index))]
       }
     }
@@ -114,20 +111,17 @@ extension Replay {
       ]
     }
     for entry in batch.entries {
-      guard let shown = entry.term.value, leader.log.contains(shown, at: entry.index) == false else {
-        continue
-      }
-      return [
-        NearMiss(
-          of: .entriesWereSent,
-          expected: leader.log.term(at: entry.index).map {
-            .position(LogPosition(term: $0, index: entry.index))
-          }
-            ?? leader.log.last.map { .index($0) },
-          found: .position(LogPosition(term: shown, index: entry.index)))
-      ]
+      if let miss = missOfEntry(entry.term.value, at: entry.index, leaderLog: leader.log) { return [miss] }
     }
     return nil
+  }
+
+  /// The failed requirement if a follower's new entry is certainly not in its leader's log.
+  func missOfEntry(_ term: Term?, at index: LogIndex, leaderLog: ReplayedLog) -> NearMiss? {
+    guard let term, leaderLog.contains(term, at: index) == false else { return nil }
+    return NearMiss(
+      of: .entriesWereSent, expected: leaderLog.entry(at: index) ?? leaderLog.last.map { .index($0) },
+      found: .position(LogPosition(term: term, index: index)))
   }
 
   /// Whether the trace would show a leader of the server's term: the term and role of every peer are known.
@@ -153,16 +147,11 @@ extension Replay {
 
   private mutating func missesOfTruncation(from index: LogIndex, _ line: ReplayLine) -> [NearMiss]? {
     let s = line.slot
-    if line.has(.rollsBackAtElection) || line.has(.rollsBackAtStepDown), index > servers[s].commitFloor {
-      return nil
-    }
+    if line.dialect.divergences.rollsBack, index > servers[s].commitFloor { return nil }
     findings.tested()
     if servers[s].role == .leader {
-      return [
-        NearMiss(
-          of: .leaderKeepsLog, expected: servers[s].log.last.map { .index($0) }, found: .index(index.previous)
-        )
-      ]
+      let last = servers[s].log.last.map { ReplayValue.index($0) }
+      return [NearMiss(of: .leaderKeepsLog, expected: last, found: .index(index.previous))]
     }
     if index <= servers[s].commitFloor {
       return [
@@ -200,13 +189,5 @@ extension ReceivedMessage {
   fileprivate func sentEntry(at index: LogIndex) -> LogEntry? {
     guard case .appendEntriesRequest(let request) = message.body else { return nil }
     return request.entries.entries.first { $0.index == index }
-  }
-}
-
-extension LogEntry {
-  /// Whether two entries of one index certainly have different content.
-  func hasOtherPayload(than other: LogEntry) -> Bool {
-    guard let own = payload.value, let theirs = other.payload.value else { return false }
-    return own != theirs
   }
 }

@@ -30,10 +30,9 @@ extension Replay {
   /// Checks that a log of unchanged length is unchanged, unless a request or a snapshot replaced its end.
   private mutating func settleSameEnd(_ shown: LogIndex, _ term: Term?, _ line: ReplayLine) {
     let s = line.slot
-    if let own = servers[s].log.term(at: shown), let term, own != term,
-      !mayReplace(own, by: term, at: shown, line)
+    if let own = servers[s].log.term(at: shown), let term, own != term, !mayReplace(at: shown, by: term, line)
     {
-      return refuteLog(line, [NearMiss(of: .entriesWereSent, expected: .term(own), found: .term(term))], term)
+      return refuteLog(line, [NearMiss(of: .entriesWereSent, expected: .term(own), found: .term(term))])
     }
     if let snapshot = servers[s].pendingSnapshot, snapshot.lastIncludedIndex == shown,
       servers[s].log.contains(snapshot.lastIncludedTerm.value, at: shown) != true
@@ -48,12 +47,10 @@ extension Replay {
   }
 
   /// Whether the last entry may have been replaced by one of another term.
-  private func mayReplace(_ own: Term, by term: Term, at index: LogIndex, _ line: ReplayLine) -> Bool {
+  private func mayReplace(at index: LogIndex, by term: Term, _ line: ReplayLine) -> Bool {
     let server = servers[line.slot]
     if server.role == .leader { return false }
-    if line.has(.rollsBackAtElection) || line.has(.rollsBackAtStepDown) {
-      return server.pending != nil || server.pendingSnapshot != nil
-    }
+    if line.dialect.divergences.rollsBack { return server.pending != nil || server.pendingSnapshot != nil }
     if let snapshot = server.pendingSnapshot, snapshot.lastIncludedIndex == index,
       snapshot.lastIncludedTerm.value.map({ $0 == term }) ?? true
     {
@@ -103,12 +100,10 @@ extension Replay {
     let s = line.slot
     if shown < last {
       if mayRollBack(to: shown, line) { return servers[s].log.truncate(to: shown) }
-      return refuteLog(
-        line, [NearMiss(of: .leaderKeepsLog, expected: .index(last), found: .index(shown))], term)
+      return refuteLog(line, [NearMiss(of: .leaderKeepsLog, expected: .index(last), found: .index(shown))])
     }
     if let term, let own = servers[s].term, term != own {
-      return refuteLog(
-        line, [NearMiss(of: .entryOfCurrentTerm, expected: .term(own), found: .term(term))], term)
+      return refuteLog(line, [NearMiss(of: .entryOfCurrentTerm, expected: .term(own), found: .term(term))])
     }
     servers[s].log.append(shown.rawValue - last.rawValue, of: servers[s].term, behind: last)
   }
@@ -119,8 +114,7 @@ extension Replay {
     if let pending = servers[s].pending, pending.mayEnd(at: shown) {
       let log = pending.log(endingAt: shown)
       if let term, let sent = log.lastTerm, sent != term, shown > .zero {
-        return refuteLog(
-          line, [NearMiss(of: .logAfterAccept, expected: .term(sent), found: .term(term))], term)
+        return refuteLog(line, [NearMiss(of: .logAfterAccept, expected: .term(sent), found: .term(term))])
       }
       servers[s].log = log
       if let term { servers[s].log.learn(term, at: shown) }
@@ -130,13 +124,13 @@ extension Replay {
     if let snapshot = servers[s].pendingSnapshot, snapshot.lastIncludedIndex == shown {
       if shown < last, servers[s].log.contains(snapshot.lastIncludedTerm.value, at: shown) == true {
         return refuteLog(
-          line, [NearMiss(of: .installKeepsWhatFollows, expected: .index(last), found: .index(shown))], term)
+          line, [NearMiss(of: .installKeepsWhatFollows, expected: .index(last), found: .index(shown))])
       }
       servers[s].log = ReplayedLog(last: shown, term: term ?? snapshot.lastIncludedTerm.value)
       return
     }
     if mayRollBack(to: shown, line) { return servers[s].log.truncate(to: shown) }
-    if let misses = missesOfChange(shown, last, term, line) { return refuteLog(line, misses, term) }
+    if let misses = missesOfChange(shown, last, term, line) { return refuteLog(line, misses) }
     servers[s].log.forget(behind: min(servers[s].commitFloor, shown))
     servers[s].log.learnEnd(shown, term: term)
   }
@@ -144,11 +138,8 @@ extension Replay {
   /// Whether an implementation that drops uncommitted entries at an election or step-down may have truncated to this index.
   private func mayRollBack(to shown: LogIndex, _ line: ReplayLine) -> Bool {
     let s = line.slot
-    guard line.has(.rollsBackAtElection) || line.has(.rollsBackAtStepDown), let last = servers[s].log.last,
-      shown < last,
-      shown >= servers[s].commitFloor
-    else { return false }
-    return true
+    guard line.dialect.divergences.rollsBack, let last = servers[s].log.last else { return false }
+    return shown < last && shown >= servers[s].commitFloor
   }
 
   /// The requirements that a follower's new log end fails; nil if it is legal or too little is known.
@@ -169,8 +160,7 @@ extension Replay {
       if pending.isAcceptable == false {
         return [
           NearMiss(
-            of: .acceptNeedsPrevious,
-            expected: .position(LogPosition(term: pending.previousTerm ?? .zero, index: pending.previous)),
+            of: .acceptNeedsPrevious, expected: .position(pending.previousEntry),
             found: servers[s].log.term(at: pending.previous).map { .term($0) } ?? .index(last))
         ]
       }
@@ -198,15 +188,7 @@ extension Replay {
         NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: servers[s].role.map { .role($0) })
       ]
     }
-    if let term, shown > last, leader.log.contains(term, at: shown) == false {
-      return [
-        NearMiss(
-          of: .entriesWereSent,
-          expected: leader.log.term(at: shown).map { .position(LogPosition(term: $0, index: shown)) }
-            ?? leader.log.last.map { .index($0) },
-          found: .position(LogPosition(term: term, index: shown)))
-      ]
-    }
+    if shown > last, let miss = missOfEntry(term, at: shown, leaderLog: leader.log) { return [miss] }
     if shown < last, let removed = servers[s].log.term(at: shown.next),
       leader.log.term(at: shown.next) == removed
     {
@@ -215,21 +197,19 @@ extension Replay {
     return nil
   }
 
-  private mutating func refuteLog(_ line: ReplayLine, _ misses: [NearMiss], _ term: Term?) {
-    let s = line.slot
+  /// Rejects the end of the log that a line shows, and continues from that end.
+  private mutating func refuteLog(_ line: ReplayLine, _ misses: [NearMiss]) {
+    let (s, shown) = (line.slot, line.event.observation)
     findings.refute(
-      line, .logEnd(line.event.observation.logEnd), misses,
+      line, .logEnd(shown.logEnd), misses,
       because: [servers[s].lines.log, causeWitness(s), servers[s].lines.role])
-    resyncLog(line)
-  }
-
-  /// Continues from the log that a rejected line shows.
-  private mutating func resyncLog(_ line: ReplayLine) {
-    let s = line.slot
     servers[s].pending = nil
     servers[s].log = .unknown
-    if let shown = line.event.observation.lastHeldIndex {
-      servers[s].log.learnEnd(shown, term: line.event.observation.lastLogTerm.value)
-    }
+    if let last = shown.lastHeldIndex { servers[s].log.learnEnd(last, term: shown.lastLogTerm.value) }
   }
+}
+
+extension DivergenceSet {
+  /// Whether a server may drop its uncommitted entries at an election or a step-down.
+  var rollsBack: Bool { contains(.rollsBackAtElection) || contains(.rollsBackAtStepDown) }
 }

@@ -86,14 +86,10 @@ extension Replay {
     servers[s].configurationEntry = latest.position
     findings.tested()
     guard latest.configuration != shown, !isBeingChanged(line) else { return }
-    findings.refute(
-      line, .configurationIs(shown),
-      [
-        NearMiss(
-          of: .configurationIsLatest, expected: .configuration(latest.configuration),
-          found: .configuration(shown)
-        )
-      ], because: [servers[s].lines.log])
+    let miss = NearMiss(
+      of: .configurationIsLatest, expected: .configuration(latest.configuration), found: .configuration(shown)
+    )
+    findings.refute(line, .configurationIs(shown), [miss], because: [servers[s].lines.log])
     // Forget the known entries, so that later lines do not repeat this refutation.
     configurations = ConfigurationEntries()
   }

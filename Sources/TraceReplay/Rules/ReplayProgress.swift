@@ -90,9 +90,7 @@ extension Replay {
     let backing = servers[line.slot].leadership.acknowledgements.first { $0.server == follower }
     // The largest index stands for an acknowledgement whose index is not shown.
     guard let backing, backing.index < LogIndex(.max) else { return nil }
-    return Witness(
-      position: backing.position, server: line.event.server,
-      statement: .hearsAcknowledgement(from: follower, backing.index))
+    return backing.acknowledgement(to: line.event.server)
   }
 }
 

@@ -85,11 +85,7 @@ extension Replay {
     guard !Quorum.isReached(in: symbols[earlier], by: confirms),
       let voters = Quorum.votersWithoutMajority(in: symbols[current], by: confirms)
     else { return [] }
-    return [
-      NearMiss(
-        of: .readNeedsQuorum, expected: .count(Quorum.majority(of: voters.count)),
-        found: .servers(voters.filter(confirms)))
-    ]
+    return [NearMiss(of: .readNeedsQuorum, voters: voters, agrees: confirms)]
   }
 }
 

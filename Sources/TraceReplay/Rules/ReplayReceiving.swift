@@ -143,11 +143,8 @@ extension Replay {
       terms: { request.entries.run(at: $0, after: previous, leader?.log) })
     servers[s].pending = pending
     if pending.isAcceptable == false {
-      servers[s].following.refuse(
-        ReplayedFollowing.Refusal(
-          reach: pending.reach,
-          previous: LogPosition(term: pending.previousTerm ?? .zero, index: previous),
-          own: servers[s].log.term(at: previous)))
+      let own = servers[s].log.term(at: previous)
+      servers[s].following.refuse(.init(reach: pending.reach, previous: pending.previousEntry, own: own))
     } else {
       servers[s].following.accept(pending.reach)
       servers[s].following.leaderCommit = max(servers[s].following.leaderCommit, leaderCommit)
@@ -156,27 +153,15 @@ extension Replay {
 
   /// A message without a term may belong to the current one, so a reply may count and a request may have been accepted.
   private mutating func receiveVaguely(_ message: Message, _ line: ReplayLine) {
-    switch message.body {
-    case .appendEntriesRequest, .installSnapshotRequest:
-      servers[line.slot].following.isWhole = false
-      receiveUnplaced(message, line.slot)
-    case .requestVoteRequest, .requestVoteResponse, .preVoteRequest, .preVoteResponse, .appendEntriesResponse,
-      .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:
-      take(message, line)
-    }
+    guard message.body.isReplication else { return take(message, line) }
+    servers[line.slot].following.isWhole = false
+    receiveUnplaced(message, line.slot)
   }
 
   /// Handles a message whose term may or may not be the server's, so that a request may have been accepted.
   private mutating func receiveUnplaced(_ message: Message, _ s: Int) {
-    switch message.body {
-    case .appendEntriesRequest: followVaguely(s)
-    case .installSnapshotRequest(let request):
-      expect(request.snapshot, s)
-      followVaguely(s)
-    case .requestVoteRequest, .requestVoteResponse, .preVoteRequest, .preVoteResponse, .appendEntriesResponse,
-      .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:
-      break
-    }
+    if case .installSnapshotRequest(let request) = message.body { expect(request.snapshot, s) }
+    if message.body.isReplication { followVaguely(s) }
   }
 
   /// Follows a request that does not show what it does to the log.
@@ -188,16 +173,7 @@ extension Replay {
 
 extension MessageBody {
   /// Whether the message changes no log and asks for no vote, so that a receiver that ignores its term does no harm.
-  fileprivate var isHarmlessToIgnore: Bool {
-    switch self {
-    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
-      .readIndexResponse, .timeoutNow:
-      true
-    case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest,
-      .readIndexRequest:
-      false
-    }
-  }
+  fileprivate var isHarmlessToIgnore: Bool { isResponse || type == .timeoutNow }
 
   /// Whether the source shows the message only where it arrives.
   fileprivate func isUntraced(by line: ReplayLine) -> Bool {

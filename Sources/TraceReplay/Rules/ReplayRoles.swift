@@ -127,17 +127,9 @@ extension Replay {
     findings.tested()
     let test = { (server: ServerID) in server == line.event.server || mayHaveVoted(server) }
     guard let voters = Quorum.votersWithoutMajority(in: symbols[configuration], by: test) else { return }
-    let votes = servers[s].election.votes.map {
-      Witness(
-        position: $0.position, server: line.event.server, statement: .countedVote(voter: $0.server, term))
-    }
-    findings.refute(
-      line, .becameLeader(term),
-      [
-        NearMiss(
-          of: .leaderHasVotes, expected: .count(Quorum.majority(of: voters.count)),
-          found: .servers(voters.filter(test)))
-      ], because: [servers[s].lines.role] + votes)
+    let votes = servers[s].election.votes.map { $0.vote(for: line.event.server, in: term) }
+    let miss = NearMiss(of: .leaderHasVotes, voters: voters, agrees: test)
+    findings.refute(line, .becameLeader(term), [miss], because: [servers[s].lines.role] + votes)
   }
 
   /// Whether a server may have given its vote of the term to the line's server; nil where nothing is known of votes.

@@ -31,31 +31,17 @@ extension Replay {
     }
     findings.tested()
     guard !misses.isEmpty else { return }
+    let request = message.body.isResponse ? causeWitness(s) : nil
     findings.refute(
-      line, .sent(message), misses,
-      because: [servers[s].lines.role, causeOfAnswer(message, s), servers[s].lines.log])
+      line, .sent(message), misses, because: [servers[s].lines.role, request, servers[s].lines.log])
   }
 
   /// Whether a former leader may have built the message while it still led, and sent it late.
   private func isLeftOver(_ message: Message, _ own: Term, _ s: Int) -> Bool {
-    guard let led = servers[s].ledTerm, message.term == .known(led) else { return false }
-    switch message.body {
-    case .appendEntriesRequest, .installSnapshotRequest, .timeoutNow: break
-    case .requestVoteRequest, .requestVoteResponse, .preVoteRequest, .preVoteResponse, .appendEntriesResponse,
-      .installSnapshotResponse, .readIndexRequest, .readIndexResponse:
+    guard let led = servers[s].ledTerm, message.term == .known(led), message.body.comesFromLeader else {
       return false
     }
     return led < own || servers[s].role.map { $0 != .leader } ?? false
-  }
-
-  /// The request that a reply answers, as a witness; nil for other messages.
-  private func causeOfAnswer(_ message: Message, _ s: Int) -> Witness? {
-    switch message.body {
-    case .appendEntriesResponse, .installSnapshotResponse, .requestVoteResponse: causeWitness(s)
-    case .requestVoteRequest, .preVoteRequest, .preVoteResponse, .appendEntriesRequest,
-      .installSnapshotRequest, .timeoutNow, .readIndexRequest, .readIndexResponse:
-      nil
-    }
   }
 
   /// The failed requirement if the message's term is not the sender's.
@@ -141,11 +127,8 @@ extension Replay {
         return [foreign(entry.index, entry.term.value, s)]
       }
       if servers[s].payloads.differ(from: entry) {
-        return [
-          NearMiss(
-            of: .entriesSentAreOwn,
-            found: .position(LogPosition(term: entry.term.value ?? own, index: entry.index)))
-        ]
+        let sent = LogPosition(term: entry.term.value ?? own, index: entry.index)
+        return [NearMiss(of: .entriesSentAreOwn, found: .position(sent))]
       }
       expected = expected.next
     }
@@ -158,7 +141,7 @@ extension Replay {
   /// The failed requirement for a sent entry that is not in the leader's own log.
   private func foreign(_ index: LogIndex, _ term: Term?, _ s: Int) -> NearMiss {
     let expected: ReplayValue? =
-      servers[s].log.term(at: index).map { .position(LogPosition(term: $0, index: index)) }
+      servers[s].log.entry(at: index)
       ?? servers[s].log.neighbour(contradicting: term, at: index).map { .position($0) }
       ?? servers[s].log.last.map { .index($0) }
     return NearMiss(
@@ -177,10 +160,8 @@ extension Replay {
       return [NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))]
     }
     if let term = request.snapshot.lastIncludedTerm.value, servers[s].log.contains(term, at: index) == false {
-      return [
-        NearMiss(
-          of: .snapshotIsOwn, expected: servers[s].log.term(at: index).map { .term($0) }, found: .term(term))
-      ]
+      let own = servers[s].log.term(at: index).map { ReplayValue.term($0) }
+      return [NearMiss(of: .snapshotIsOwn, expected: own, found: .term(term))]
     }
     return []
   }
@@ -222,22 +203,10 @@ extension Replay {
   /// An acknowledgement claims that the request's entries are in the log.
   private mutating func missesOfAccepted(_ pending: PendingAppend, _ s: Int) -> [NearMiss] {
     if let index = pending.accepted.firstDifference(from: servers[s].log, behind: pending.previous) {
-      return [
-        NearMiss(
-          of: .logAfterAccept, expected: position(index, in: pending.accepted),
-          found: position(index, in: servers[s].log))
-      ]
+      let (sent, stored) = (pending.accepted.entry(at: index), servers[s].log.entry(at: index))
+      return [NearMiss(of: .logAfterAccept, expected: sent, found: stored)]
     }
-    learnAccepted(pending, s)
+    if servers[s].log.last == pending.reach { servers[s].log = pending.log(endingAt: pending.reach) }
     return []
-  }
-
-  private func position(_ index: LogIndex, in log: ReplayedLog) -> ReplayValue {
-    log.term(at: index).map { .position(LogPosition(term: $0, index: index)) } ?? .index(index)
-  }
-
-  private mutating func learnAccepted(_ pending: PendingAppend, _ s: Int) {
-    guard let last = servers[s].log.last, last >= pending.reach else { return }
-    if last == pending.reach { servers[s].log = pending.log(endingAt: pending.reach) }
   }
 }

@@ -29,7 +29,7 @@ extension Replay {
       return
     }
     let snapshot = servers[s].receivedSnapshots.remove(at: k)
-    guard servers[s].pendingSnapshot == nil || servers[s].pendingSnapshot != snapshot else { return }
+    guard servers[s].pendingSnapshot != snapshot else { return }
     servers[s].pendingSnapshot = snapshot
     servers[s].lateSnapshotIndex = max(servers[s].lateSnapshotIndex, snapshot.lastIncludedIndex)
     // If no event marks the installation, it may have preceded the last request.
@@ -53,39 +53,27 @@ extension Replay {
     if line.kinds.tellsLogs, let term = snapshot.lastIncludedTerm.value,
       servers[s].log.contains(term, at: index) == false
     {
-      findings.refute(
-        line, .tookSnapshot(snapshot),
-        [
-          NearMiss(
-            of: .snapshotIsOwn, expected: servers[s].log.term(at: index).map { .term($0) }, found: .term(term)
-          )
-        ], because: [servers[s].lines.log])
+      let own = servers[s].log.term(at: index).map { ReplayValue.term($0) }
+      let miss = NearMiss(of: .snapshotIsOwn, expected: own, found: .term(term))
+      findings.refute(line, .tookSnapshot(snapshot), [miss], because: [servers[s].lines.log])
     }
   }
 
   mutating func install(_ snapshot: Snapshot, _ line: ReplayLine) {
     let s = line.slot
     let index = snapshot.lastIncludedIndex
+    let floor = max(servers[s].commitFloor, servers[s].snapshotFloor)
     findings.tested()
     if line.dialect.showsMessages, servers[s].term != nil, !servers[s].mayFollowUnseenCause,
       servers[s].pendingSnapshot?.lastIncludedIndex != index
     {
+      let sent = servers[s].pendingSnapshot.map { ReplayValue.index($0.lastIncludedIndex) }
+      let miss = NearMiss(of: .installIsExplained, expected: sent, found: .index(index))
+      findings.refute(line, .installedSnapshot(snapshot), [miss], because: [causeWitness(s)])
+    } else if index < floor {
+      let miss = NearMiss(of: .commitDoesNotFall, expected: .index(floor), found: .index(index))
       findings.refute(
-        line, .installedSnapshot(snapshot),
-        [
-          NearMiss(
-            of: .installIsExplained,
-            expected: servers[s].pendingSnapshot.map { .index($0.lastIncludedIndex) },
-            found: .index(index))
-        ], because: [causeWitness(s)])
-    } else {
-      let floor = max(servers[s].commitFloor, servers[s].snapshotFloor)
-      if index < floor {
-        findings.refute(
-          line, .installedSnapshot(snapshot),
-          [NearMiss(of: .commitDoesNotFall, expected: .index(floor), found: .index(index))],
-          because: [servers[s].lines.commit, causeWitness(s)])
-      }
+        line, .installedSnapshot(snapshot), [miss], because: [servers[s].lines.commit, causeWitness(s)])
     }
     servers[s].snapshotFloor = max(servers[s].snapshotFloor, index)
     replaceLog(by: snapshot, line)

@@ -93,7 +93,7 @@ extension Replay {
 
   private mutating func rise(from term: Term, to shown: Term, _ line: ReplayLine) {
     let s = line.slot
-    if keepsRole(shown, line) { return refuteKeptRole(shown, line) }
+    if let role = line.shownRole, keepsRole(shown, line) { return refuteKept(role, in: shown, line) }
     if campaigns(line) { return campaign(from: term, to: shown, line) }
     leaveLeadership(s)
     let isTold = servers[s].cause.map { tells($0.message, shown, line) } ?? false
@@ -125,16 +125,13 @@ extension Replay {
     return line.shownRole == role
   }
 
-  private mutating func refuteKeptRole(_ shown: Term, _ line: ReplayLine) {
+  private mutating func refuteKept(_ role: Role, in shown: Term, _ line: ReplayLine) {
     let s = line.slot
+    let miss = NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(role))
     findings.refute(
-      line, .roleIs(line.shownRole ?? .candidate, .known(shown)),
-      [
-        NearMiss(
-          of: .higherTermIsAdopted, expected: .role(.follower), found: line.shownRole.map { .role($0) })
-      ], because: [servers[s].lines.role, causeWitness(s)])
+      line, .roleIs(role, .known(shown)), [miss], because: [servers[s].lines.role, causeWitness(s)])
     leaveLeadership(s)
-    servers[s].enter(shown, vote: .known(nil), role: line.shownRole)
+    servers[s].enter(shown, vote: .known(nil), role: role)
   }
 
   /// Whether a message can raise its receiver's term to this value; one without a term can cause any.

@@ -29,13 +29,10 @@ extension Replay {
     findings.tested()
     let arrived = Set(servers[s].election.votes.map(\.server) + [line.event.server])
     guard let voter = voters.first(where: { !arrived.contains($0) }) else { return }
+    let miss = NearMiss(
+      of: .countedVotesArrived, expected: .servers(arrived.sorted()), found: .servers(voters))
     findings.refute(
-      line, .countedVote(voter: voter, term),
-      [
-        NearMiss(
-          of: .countedVotesArrived, expected: .servers(arrived.sorted()), found: .servers(voters))
-      ],
-      because: [servers[s].lines.role, causeWitness(s)])
+      line, .countedVote(voter: voter, term), [miss], because: [servers[s].lines.role, causeWitness(s)])
     servers[s].election.isWhole = false
   }
 }

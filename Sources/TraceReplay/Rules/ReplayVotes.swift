@@ -13,9 +13,7 @@ extension Replay {
       return
     }
     guard servers[s].term != nil, case .known(let vote) = servers[s].vote else {
-      servers[s].vote = .known(shown)
-      servers[s].lines.vote = voteWitness(shown, line)
-      return
+      return recordVote(for: shown, line)
     }
     findings.tested()
     if shown == vote { return }
@@ -28,27 +26,18 @@ extension Replay {
     let s = line.slot
     guard decision.isGranted, !decision.isPreVote, let term = servers[s].term, let asked = decision.term.value
     else { return }
-    guard asked == term else {
-      if asked < term { refuteOldVote(decision, asked, line) }
-      return
+    guard asked <= term else { return }
+    if asked < term {
+      return findings.refute(
+        line, .voted(candidate: decision.candidate, asked),
+        [NearMiss(of: .messageOfCurrentTerm, expected: .term(term), found: .term(asked))],
+        because: [servers[s].lines.role, causeWitness(s)])
     }
-    guard case .known(let vote) = servers[s].vote else {
-      servers[s].vote = .known(decision.candidate)
-      servers[s].lines.vote = voteWitness(decision.candidate, line)
-      return
-    }
+    guard case .known(let vote) = servers[s].vote else { return recordVote(for: decision.candidate, line) }
     findings.tested()
     if vote == nil { return giveVote(to: decision.candidate, decision, line) }
     if RaftCondition.mayVote(for: decision.candidate, votedFor: vote) { return }
     refuteChange(of: vote, to: decision.candidate, line)
-  }
-
-  private mutating func refuteOldVote(_ decision: VoteDecision, _ asked: Term, _ line: ReplayLine) {
-    let own = servers[line.slot].term.map { ReplayValue.term($0) }
-    findings.refute(
-      line, .voted(candidate: decision.candidate, asked),
-      [NearMiss(of: .messageOfCurrentTerm, expected: own, found: .term(asked))],
-      because: [servers[line.slot].lines.role, causeWitness(line.slot)])
   }
 
   /// Checks and records a server's first vote in its term.
@@ -59,8 +48,7 @@ extension Replay {
         line, .voted(candidate: candidate, servers[s].term ?? .zero), [miss],
         because: [causeWitness(s), servers[s].lines.log, servers[s].lines.role])
     }
-    servers[s].vote = .known(candidate)
-    servers[s].lines.vote = voteWitness(candidate, line)
+    recordVote(for: candidate, line)
   }
 
   private mutating func refuteChange(of vote: ServerID?, to shown: ServerID?, _ line: ReplayLine) {
@@ -70,13 +58,14 @@ extension Replay {
       line, shown.map { .voted(candidate: $0, term) } ?? .votedForNobody(term),
       [NearMiss(of: .voteIsKept, expected: .server(vote), found: .server(shown))],
       because: [servers[s].lines.vote, causeWitness(s)])
-    servers[s].vote = .known(shown)
-    servers[s].lines.vote = voteWitness(shown, line)
+    recordVote(for: shown, line)
   }
 
-  private func voteWitness(_ candidate: ServerID?, _ line: ReplayLine) -> Witness? {
-    guard let candidate, let term = servers[line.slot].term else { return nil }
-    return line.witness(.voted(candidate: candidate, term))
+  private mutating func recordVote(for candidate: ServerID?, _ line: ReplayLine) {
+    let s = line.slot
+    servers[s].vote = .known(candidate)
+    guard let candidate, let term = servers[s].term else { return servers[s].lines.vote = nil }
+    servers[s].lines.vote = line.witness(.voted(candidate: candidate, term))
   }
 
   private mutating func missOfVote(
@@ -100,18 +89,14 @@ extension Replay {
   private func missOfAskedVote(for candidate: ServerID, _ line: ReplayLine) -> NearMiss? {
     let s = line.slot
     if servers[s].mayFollowUnseenCause { return nil }
-    guard let message = servers[s].cause?.message,
-      case .requestVoteRequest(let request) = message.body, message.source == candidate,
-      message.term.value.map({ $0 == servers[s].term }) ?? true
-    else {
-      let asked = (servers[s].cause?.message).flatMap { message in
-        if case .requestVoteRequest = message.body { message.source } else { nil }
-      }
-      guard asked == candidate, let own = servers[s].term, let term = servers[s].cause?.message.term.value
-      else {
-        return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(asked))
-      }
-      return NearMiss(of: .voteIsAsked, expected: .term(own), found: .term(term))
+    guard let message = servers[s].cause?.message, case .requestVoteRequest(let request) = message.body else {
+      return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(nil))
+    }
+    guard message.source == candidate else {
+      return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(message.source))
+    }
+    if let own = servers[s].term, let asked = message.term.value, asked != own {
+      return NearMiss(of: .voteIsAsked, expected: .term(own), found: .term(asked))
     }
     return missOfLog(request.lastLog.value, line)
   }
