@@ -80,9 +80,8 @@ public struct FizzBeeReader: TraceReader {
   }
 
   private mutating func tell(_ step: FizzBeeLink, _ events: inout [TraceEvent]) throws(ReadingError) {
-    var state = SpecState(
+    let state = SpecState(
       variables: step.state.variables(termNames: termNames), action: step.action, position: step.position)
-    if step.crashesRole { state.parameters = [.text(String(step.name.dropFirst("crash-role ".count)))] }
     try interpreter.append(state, of: lines.name, to: &events)
   }
 

@@ -29,7 +29,7 @@ public struct SpecState: Sendable {
   public var variables: [String: SpecValue]
   /// The action that led here, such as "RequestVote" or "Node#0.ElectionTimeout"; nil if the source names none.
   public var action: String?
-  /// The action's parameters, as far as the source gives them.
+  /// The action's parameters, which do not affect the events.
   public var parameters: [SpecValue] = []
   /// Where the state begins in its file.
   public var position: SourcePosition

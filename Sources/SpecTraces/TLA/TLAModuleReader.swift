@@ -132,10 +132,8 @@ public struct TLAModuleReader: TraceReader {
     guard case .function(let pairs) = value else { return nil }
     var variables: [String: SpecValue] = [:]
     for pair in pairs { if let name = pair.key.name { variables[name] = pair.value } }
-    var state = SpecState(
+    return SpecState(
       variables: variables, action: action?["name"]?.name,
       position: SourcePosition(file: file, line: UInt32(clamping: line), state: UInt32(clamping: number)))
-    if case .function(let context)? = action?["context"] { state.parameters = context.map(\.value) }
-    return state
   }
 }

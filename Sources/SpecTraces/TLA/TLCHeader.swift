@@ -5,7 +5,6 @@ struct TLCHeader: Equatable {
   var number: Int
   /// Nil if the line names no action, as for the first state.
   var action: String?
-  var parameters: [String] = []
   var isInitial = false
 
   /// Nil for any other line.
@@ -34,18 +33,9 @@ struct TLCHeader: Equatable {
     take(line.decoded.dropFirst(4))
   }
 
-  /// Parses the label after `<`: a name, optional parameters in parentheses, and the location in the module.
+  /// Takes the action's name from the label after `<`, in which parameters and a location in the module may follow it.
   private mutating func take(_ label: Substring) {
-    if label.hasPrefix("Initial predicate") || label.hasPrefix("Initial pred") {
-      isInitial = true
-      return
-    }
-    let name = label.prefix { $0 != " " && $0 != "(" && $0 != ">" }
-    action = String(name)
-    let behind = label.dropFirst(name.count)
-    guard behind.hasPrefix("("), let end = behind.firstIndex(of: ")") else { return }
-    parameters = behind[behind.index(after: behind.startIndex)..<end].split(separator: ",").map {
-      String($0.drop { $0 == " " })
-    }
+    isInitial = label.hasPrefix("Initial pred")
+    if !isInitial { action = String(label.prefix { $0 != " " && $0 != "(" && $0 != ">" }) }
   }
 }

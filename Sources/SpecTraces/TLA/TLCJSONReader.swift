@@ -74,7 +74,7 @@ private struct TLCJSONScanner: StateScanner {
     try next(bytes)
     let from = try numberedState(document, bytes)
     try next(bytes)
-    let action = try action(bytes)
+    let action = try SpecValue.scan(&scanner, bytes)
     try next(bytes)
     var to = try numberedState(document, bytes)
     guard try !scanner.nextElement(bytes) else {
@@ -83,8 +83,7 @@ private struct TLCJSONScanner: StateScanner {
     let isFirst = lastNumber == 0
     guard to.number > max(lastNumber, from.number) else { return isFirst ? [from.state] : nil }
     lastNumber = to.number
-    to.state.action = action.name
-    to.state.parameters = action.parameters
+    to.state.action = action["name"]?.name
     return isFirst ? [from.state, to.state] : [to.state]
   }
 
@@ -113,14 +112,5 @@ private struct TLCJSONScanner: StateScanner {
     let position = SourcePosition(
       file: file, line: UInt32(clamping: line), state: UInt32(clamping: number))
     return (number, SpecState(variables: variables, position: position))
-  }
-
-  private mutating func action(_ bytes: Span<UInt8>) throws(JSONError) -> (
-    name: String?, parameters: [SpecValue]
-  ) {
-    let value = try SpecValue.scan(&scanner, bytes)
-    var parameters: [SpecValue] = []
-    if case .function(let pairs)? = value["context"] { parameters = pairs.map { $0.value } }
-    return (value["name"]?.name, parameters)
   }
 }

@@ -80,10 +80,7 @@ public struct TLCTextReader: TraceReader {
     case .state(var new):
       let isWhole = header != nil && !text.isEmpty
       try finishState(&events)
-      if new.action == nil, let announced {
-        new.action = announced.action
-        new.parameters = announced.parameters
-      }
+      new.action = new.action ?? announced?.action
       announced = nil
       header = (new, line.number)
       return isWhole
@@ -130,10 +127,9 @@ public struct TLCTextReader: TraceReader {
     lastNumber = header.number
     do {
       variables.merge(try changedVariables(behind: line)) { $1 }
-      var state = SpecState(
+      let state = SpecState(
         variables: variables, action: header.action,
         position: SourcePosition(file: file, line: UInt32(clamping: line)))
-      state.parameters = header.parameters.map { .text($0) }
       try interpreter.append(state, of: lines.name, to: &events)
     } catch {
       interpreter.forgetState()

@@ -32,10 +32,8 @@ public struct ModelStates {
     variables["log"] = .byServer(servers.map { log($0.log) })
     variables["config"] = .byServer(servers.map { members($0.membership) })
     variables["messages"] = .set((0..<cluster.network.count).map { message(cluster.network[$0]) })
-    var state = SpecState(
+    return SpecState(
       variables: variables, action: action, position: SourcePosition(file: FileID(0), line: UInt32(line)))
-    state.parameters = []
-    return state
   }
 
   private func name(_ server: ServerID) -> SpecValue { .text("n\(server.rawValue + 1)") }

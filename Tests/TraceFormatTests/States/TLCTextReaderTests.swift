@@ -33,13 +33,13 @@ struct TLCTextReaderTests {
     #expect(reading.errors.isEmpty)
   }
 
-  @Test("An action has a name and perhaps parameters")
+  @Test("An action's name ends before its parameters")
   func header() throws {
     func header(_ text: String) -> TLCHeader? { TLCHeader(Array(text.utf8).span) }
     let full = try #require(header("State 3: <Vote(n1,\"a b\") line 2, col 1 to line 3, col 4 of module M>"))
-    #expect(full.action == "Vote" && full.parameters == ["n1", "\"a b\""] && full.number == 3)
+    #expect(full.action == "Vote" && full.number == 3)
     let tool = try #require(header("12: <Next line 2, col 1 to line 3, col 4 of module M>"))
-    #expect(tool.action == "Next" && tool.parameters.isEmpty)
+    #expect(tool.action == "Next")
     #expect(header("State 1: <Initial predicate>")?.isInitial == true)
     #expect(header("STATE_4 ==")?.number == 4)
     #expect(header("State 5: Stuttering") == nil)
