@@ -5,7 +5,7 @@ import SwiftProtobuf
 ///
 /// Nodes are numbered by position, and form a path only if each link leads to the next node. A run without a failure writes its
 /// whole state graph, which is not a trace. The file counts as one line, and states are cited by number.
-struct FizzBeeBundle {
+struct FizzBeeBundle: FizzBeePath {
   private let name: String
   private let file: FileID
   /// The states, in JSON.
@@ -29,8 +29,7 @@ struct FizzBeeBundle {
     }
   }
 
-  /// The next link; nil at the end.
-  mutating func next() throws(ReadingError) -> FizzBeeLink? {
+  mutating func next(_: inout ReadingTally) throws(ReadingError) -> FizzBeeLink? {
     guard number < nodes.count else { return nil }
     defer { number += 1 }
     let node: FizzBeeNode

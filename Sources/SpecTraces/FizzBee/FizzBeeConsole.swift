@@ -2,7 +2,7 @@
 ///
 /// A block is a line of six dashes, the link's name, a line of two dashes, the global variables in JSON, and a line for each
 /// instance of a role.
-struct FizzBeeConsole {
+struct FizzBeeConsole: FizzBeePath {
   private let lines: LineReader
   private let file: FileID
   /// Whether the line of dashes before the next block is consumed.
@@ -18,7 +18,6 @@ struct FizzBeeConsole {
     self.file = file
   }
 
-  /// The next link; nil at the end.
   mutating func next(_ tally: inout ReadingTally) throws(ReadingError) -> FizzBeeLink? {
     while !isAtBlock {
       guard let line = try nextLine(&tally) else { return try end() }
@@ -83,7 +82,7 @@ struct FizzBeeConsole {
     do throws(JSONError) {
       let value = try SpecValue.scan(&scanner, line.text.span)
       try scanner.end(line.text.span)
-      return Self.fields(value.pairs ?? [])
+      return FizzBeeState.fields(of: value)
     } catch {
       throw error.reading(file: lines.name, line: line.number)
     }
@@ -102,7 +101,7 @@ struct FizzBeeConsole {
       repeat {
         guard scanner.name(text) != nil else { throw scanner.error("fields(…)") }
         try scanner.require("(", text)
-        let fields = Self.fields(try scanner.arguments(text))
+        let fields = FizzBeeState.fields(of: .function(try scanner.arguments(text)))
         role.fields = fields + role.fields.filter { old in !fields.contains { $0.name == old.name } }
         _ = scanner.take(",", text)
       } while !scanner.isAtEnd(text)
@@ -110,10 +109,6 @@ struct FizzBeeConsole {
     } catch {
       throw error.reading(file: lines.name, line: line.number, text)
     }
-  }
-
-  private static func fields(_ pairs: [SpecValue.Pair]) -> [FizzBeeState.Field] {
-    pairs.compactMap { pair in pair.key.name.map { FizzBeeState.Field(name: $0, value: pair.value) } }
   }
 
   /// Returns nil if a path was read; otherwise throws the reason why there is none.

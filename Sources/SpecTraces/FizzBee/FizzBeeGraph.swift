@@ -1,5 +1,5 @@
 /// Reads the path in `error-graph.json`: an array of links, each with the state that it leads to.
-struct FizzBeeGraph {
+struct FizzBeeGraph: FizzBeePath {
   private let document: StateDocument
   private let file: FileID
   /// Positioned before the next element.
@@ -17,8 +17,7 @@ struct FizzBeeGraph {
     }
   }
 
-  /// The next link; nil at the end.
-  mutating func next() throws(ReadingError) -> FizzBeeLink? {
+  mutating func next(_: inout ReadingTally) throws(ReadingError) -> FizzBeeLink? {
     let document = document
     let bytes = document.bytes.span
     let start: Int

@@ -8,7 +8,7 @@ struct FizzBeeNode {
     while let key = try scanner.nextKey(bytes) {
       switch key.text(in: bytes) {
       case "roles": state.roles = try Self.elements(&scanner, bytes, Self.role)
-      case "state": state.globals = Self.fields(try SpecValue.scan(&scanner, bytes))
+      case "state": state.globals = FizzBeeState.fields(of: try SpecValue.scan(&scanner, bytes))
       case "threads": threads = try Self.elements(&scanner, bytes, FizzBeeThread.init)
       default: try scanner.skipValue(bytes)
       }
@@ -39,19 +39,13 @@ struct FizzBeeNode {
     while let key = try scanner.nextKey(bytes) {
       switch key.text(in: bytes) {
       case "ref_string": role.reference = try scanner.string(bytes).text(in: bytes)
-      case "fields": role.fields = fields(try SpecValue.scan(&scanner, bytes))
-      case "params": parameters = fields(try SpecValue.scan(&scanner, bytes))
+      case "fields": role.fields = FizzBeeState.fields(of: try SpecValue.scan(&scanner, bytes))
+      case "params": parameters = FizzBeeState.fields(of: try SpecValue.scan(&scanner, bytes))
       default: try scanner.skipValue(bytes)
       }
     }
     role.fields += parameters.filter { role[$0.name] == nil }
     return role
-  }
-
-  private static func fields(_ value: SpecValue) -> [FizzBeeState.Field] {
-    (value.pairs ?? []).compactMap { pair in
-      pair.key.name.map { FizzBeeState.Field(name: $0, value: pair.value) }
-    }
   }
 }
 

@@ -21,6 +21,11 @@ struct FizzBeeState {
   var roles: [Role] = []
   var globals: [Field] = []
 
+  /// The members of a record that have a name.
+  static func fields(of record: SpecValue) -> [Field] {
+    (record.pairs ?? []).compactMap { pair in pair.key.name.map { Field(name: $0, value: pair.value) } }
+  }
+
   /// The state as variables: each field becomes a function from the instances that have it.
   ///
   /// Roles with a term take precedence, so that a client's `state` is not mistaken for a server's. An ID `Node0` and a reference

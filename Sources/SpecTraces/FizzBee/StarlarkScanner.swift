@@ -3,10 +3,8 @@ struct StarlarkScanner {
   /// The maximum nesting depth of values.
   private static let depthMaximum = 64
 
-  private(set) var position: Int
+  private(set) var position = 0
   private var depth = 0
-
-  init(position: Int = 0) { self.position = position }
 
   /// Consumes a value.
   mutating func value(_ text: Span<UInt8>) throws(StarlarkError) -> SpecValue {
@@ -96,9 +94,7 @@ struct StarlarkScanner {
     let start = position
     position += 1
     while let byte = peek(text), Self.isNumberPart(byte) { position += 1 }
-    let digits = text.extracting(start..<position).withUnsafeBufferPointer {
-      String(decoding: $0, as: UTF8.self)
-    }
+    let digits = text.extracting(start..<position).decoded
     if let number = Int64(digits) { return .integer(number) }
     guard Double(digits) != nil else {
       position = start

@@ -5,11 +5,11 @@ public struct ITFReader: TraceReader {
   public var tally: ReadingTally { reader.tally }
   public var dialect: SourceDialect { reader.dialect }
 
-  private var reader: StateDocumentReader<ITFScanner>
+  private var reader: BehaviorReader<DocumentSource<ITFScanner>>
 
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
-    reader = StateDocumentReader(lines, mapping: mapping, symbols: symbols)
+    reader = BehaviorReader(lines, mapping: mapping, symbols: symbols)
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
