@@ -36,9 +36,9 @@ struct SpecCommitHistory {
   }
 
   /// The commits that a state adds, each with the leader that made it.
-  mutating func newCommits(
-    in state: SpecState, _ servers: [(name: String, server: SpecServer)], _ reading: SpecReading
-  ) -> [(name: String, server: SpecServer, entry: LogPosition)] {
+  mutating func newCommits(in state: SpecState, _ servers: SpecServers, _ reading: SpecReading) -> [(
+    name: String, server: SpecServer, entry: LogPosition
+  )] {
     var result: [(name: String, server: SpecServer, entry: LogPosition)] = []
     let elements = commits(in: state, reading).filter { !seen.contains($0.entry) }
     seen.formUnion(elements.map(\.entry))

@@ -43,6 +43,12 @@ struct SpecNetwork {
 
   func count(_ key: [UInt8]) -> Int { packets[key]?.count ?? 0 }
 
+  /// The messages of a term that are in flight to a server, in the order of the state.
+  func messages(to server: ServerID, in term: Observed<Term>) -> [Message] {
+    order.compactMap { count($0) > 0 ? packets[$0]?.message : nil }
+      .filter { $0.destination == .known(server) && $0.term == term }
+  }
+
   /// Adds the messages in a value, which is a message or a nested collection of messages.
   ///
   /// `path` holds the servers by which the enclosing collections are indexed, at most two.

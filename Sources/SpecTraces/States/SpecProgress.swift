@@ -15,8 +15,8 @@ struct SpecProgress {
   /// Infers from the first state how the indices count; nil if a state may be in the middle of a step, as in PlusCal.
   init?(first state: SpecState, _ servers: [SpecServer], _ reading: SpecReading) {
     guard state.variables["pc"] == nil else { return nil }
-    let matches = servers.flatMap { $0.matchIndices?.pairs ?? [] }.compactMap(\.value.integer)
-    let nexts = servers.flatMap { $0.nextIndices?.pairs ?? [] }.compactMap(\.value.integer)
+    let matches = servers.flatMap { $0.volatile.matchIndex?.pairs ?? [] }.compactMap(\.value.integer)
+    let nexts = servers.flatMap { $0.volatile.nextIndex?.pairs ?? [] }.compactMap(\.value.integer)
     countsMatchAsRaft = reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 }
     countsNextAsRaft = !nexts.isEmpty && nexts.allSatisfy { reading.index($0) ?? .zero > .zero }
   }
@@ -27,12 +27,11 @@ struct SpecProgress {
 
   /// The state of each leader that was elected in a step, or whose indices changed in it.
   mutating func changes(
-    from before: [(name: String, server: SpecServer)], to after: [(name: String, server: SpecServer)],
-    _ reading: SpecReading
+    from before: SpecServers, to after: SpecServers, _ reading: SpecReading
   ) -> [String: VolatileState] {
     var changes: [String: VolatileState] = [:]
     for (name, server) in after where countsMatchAsRaft && server.role == .known(.leader) {
-      let earlier = before.first { $0.name == name }?.server
+      let earlier = before[name]
       let isElected = earlier?.role != server.role || earlier?.currentTerm != server.currentTerm
       guard isElected || earlier?.volatile != server.volatile else { continue }
       var progress = Self.progress(of: name, server, reading)
@@ -65,8 +64,8 @@ struct SpecProgress {
   private static func progress(of name: String, _ leader: SpecServer, _ reading: SpecReading)
     -> [FollowerProgress]
   {
-    let nexts = leader.nextIndices?.pairs ?? []
-    return (leader.matchIndices?.pairs ?? []).compactMap { pair in
+    let nexts = leader.volatile.nextIndex?.pairs ?? []
+    return (leader.volatile.matchIndex?.pairs ?? []).compactMap { pair in
       guard pair.key.serverName != name, let follower = reading.serverID(pair.key) else { return nil }
       let next = nexts.first { $0.key == pair.key }?.value.integer
       return FollowerProgress(

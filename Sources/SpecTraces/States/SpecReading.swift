@@ -69,10 +69,10 @@ struct SpecReading {
     server.snapshot = try snapshot(of: name, in: state)
     server.log = try log(of: name, server.snapshot, in: state)
     server.configuration = configuration(of: name, in: state)
-    server.volatile = [
-      layout.value(.votesGranted, of: name, in: state), layout.value(.votesResponded, of: name, in: state),
-      indices(.nextIndex, of: name, in: state), indices(.matchIndex, of: name, in: state),
-    ]
+    server.volatile.votesGranted = layout.value(.votesGranted, of: name, in: state)
+    server.volatile.votesResponded = layout.value(.votesResponded, of: name, in: state)
+    server.volatile.nextIndex = indices(.nextIndex, of: name, in: state)
+    server.volatile.matchIndex = indices(.matchIndex, of: name, in: state)
     return server
   }
 
@@ -183,15 +183,12 @@ struct SpecReading {
       if index == log.offset.rawValue { log.offsetTerm = term(ofEntry: pair.value) }
       return
     }
-    guard LogIndex(index) == log.lastIndex.next else {
-      if log.entries.isEmpty, index > 0 {
-        log.offset = LogIndex(index - 1)
-        log.offsetTerm = .unknown
-        log.entries.append(entry(pair.value, at: LogIndex(index)))
-        return
+    if LogIndex(index) != log.lastIndex.next {
+      guard log.entries.isEmpty else {
+        throw misfit(.log, of: name, .integer(Int64(clamping: index)), "entries with consecutive indices")
       }
-      throw misfit(
-        .log, of: name, .integer(Int64(clamping: index)), "entries with consecutive indices")
+      log.offset = LogIndex(index - 1)
+      log.offsetTerm = .unknown
     }
     log.entries.append(entry(pair.value, at: LogIndex(index)))
   }
@@ -255,6 +252,24 @@ struct SpecReading {
     if let value = layout.value(.configuration, of: name, in: state) { return members(value) }
     guard layout.allServersAreMembers else { return .unknown }
     return .known(symbols.configuration(Configuration(voters: layout.servers.map { symbols.server($0) })))
+  }
+
+  /// Reads a configuration from a set of servers, or from a pair of the new and the old set; unknown for any other shape.
+  private func members(_ value: SpecValue) -> Observed<ConfigurationID> {
+    if let voters = servers(value), !voters.isEmpty {
+      return .known(symbols.configuration(Configuration(voters: voters)))
+    }
+    guard case .sequence(let parts) = value, parts.count == 2, let new = servers(parts[0]), !new.isEmpty,
+      let old = servers(parts[1])
+    else { return .unknown }
+    return .known(symbols.configuration(Configuration(voters: new, outgoingVoters: old)))
+  }
+
+  /// The servers of a set; nil if it has other elements.
+  private func servers(_ value: SpecValue) -> [ServerID]? {
+    guard let elements = value.elements else { return nil }
+    let servers = elements.compactMap { serverID($0) }
+    return servers.count == elements.count ? servers : nil
   }
 
   private func misfit(

@@ -6,10 +6,8 @@ extension SpecServer {
     guard role.value ?? .follower == .follower, currentTerm == earlier.currentTerm,
       votedFor == earlier.votedFor, log == earlier.log, snapshot == earlier.snapshot
     else { return false }
-    if commitIndex == .known(.zero), commitIndex != earlier.commitIndex {
-      return true
-    }
-    return volatile == first.volatile && volatile.contains { $0 != nil } && commitIndex == first.commitIndex
+    if commitIndex == .known(.zero), commitIndex != earlier.commitIndex { return true }
+    return volatile == first.volatile && volatile != Volatile() && commitIndex == first.commitIndex
       && lastApplied == first.lastApplied
       && (earlier.role.value ?? .follower != .follower || commitIndex != earlier.commitIndex)
   }
@@ -17,14 +15,9 @@ extension SpecServer {
   /// Whether the server has counted a new vote or a higher match index of a peer, in the same term and role.
   func counts(more earlier: SpecServer, except own: String) -> Bool {
     guard currentTerm == earlier.currentTerm, role == earlier.role else { return false }
-    if let votes = volatile[0]?.elements, earlier.volatile[0]?.elements != nil {
-      if votes.contains(where: { vote in
-        vote.name.map { $0 != own && !earlier.hasVote(of: $0) } ?? false
-      }) {
-        return true
-      }
-    }
-    guard role == .known(.leader), let matches = volatile[3]?.pairs else { return false }
+    let voters = (volatile.votesGranted?.elements ?? []).compactMap(\.name)
+    if voters.contains(where: { $0 != own && !earlier.hasVote(of: $0) }) { return true }
+    guard role == .known(.leader), let matches = volatile.matchIndex?.pairs else { return false }
     return matches.contains { pair in
       guard let name = pair.key.serverName, name != own, let new = pair.value.integer,
         let old = earlier.match(of: name)
@@ -35,12 +28,12 @@ extension SpecServer {
 
   /// Whether a candidate has counted a vote; true if the state does not show votes.
   func hasVote(of voter: String) -> Bool {
-    guard let elements = volatile[0]?.elements else { return true }
+    guard let elements = volatile.votesGranted?.elements else { return true }
     return elements.contains { $0.name == voter }
   }
 
   /// A leader's match index for a server, in the specification's numbering.
   func match(of server: String) -> Int64? {
-    volatile[3]?.pairs?.first { $0.key.serverName == server }?.value.integer
+    volatile.matchIndex?.pairs?.first { $0.key.serverName == server }?.value.integer
   }
 }

@@ -10,11 +10,18 @@ struct SpecServer: Equatable {
   var lastApplied: Observed<LogIndex> = .unknown
   var snapshot: Observed<LogPosition> = .unknown
   var configuration: Observed<ConfigurationID> = .unknown
-  /// The raw values of `votesGranted`, `votesResponded`, `nextIndex` and `matchIndex`, in that order.
-  var volatile: [SpecValue?] = []
+  var volatile = Volatile()
 
-  var nextIndices: SpecValue? { volatile.count > 3 ? volatile[2] : nil }
-  var matchIndices: SpecValue? { volatile.count > 3 ? volatile[3] : nil }
+  /// The state of a candidate or a leader, as the specification has it.
+  struct Volatile: Equatable {
+    var votesGranted: SpecValue?
+    var votesResponded: SpecValue?
+    var nextIndex: SpecValue?
+    var matchIndex: SpecValue?
+  }
+
+  /// Whether the server's role shows that it campaigned in its term.
+  var hasCampaigned: Bool { role == .known(.candidate) || role == .known(.leader) }
 
   var observation: Observation {
     var observation = Observation()
@@ -33,6 +40,13 @@ struct SpecServer: Equatable {
     observation.configuration = configuration
     return observation
   }
+}
+
+/// The servers of a state, in its order.
+typealias SpecServers = [(name: String, server: SpecServer)]
+
+extension SpecServers {
+  subscript(name: String) -> SpecServer? { first { $0.name == name }?.server }
 }
 
 /// A server's log: the position that its snapshot covers, and the entries after it.

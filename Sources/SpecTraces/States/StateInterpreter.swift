@@ -22,7 +22,7 @@ public struct StateInterpreter {
   private struct Behavior {
     var reading: SpecReading
     var initial: [String: SpecServer] = [:]
-    var servers: [(name: String, server: SpecServer)] = []
+    var servers: SpecServers = []
     var network = SpecNetwork()
     var progress: SpecProgress?
     var commitHistory: SpecCommitHistory?
@@ -96,19 +96,17 @@ public struct StateInterpreter {
     }
   }
 
-  private func progressChanges(
-    _ last: inout Behavior, _ servers: [(name: String, server: SpecServer)], _ network: SpecNetwork
-  ) -> [String: VolatileState] {
-    guard var progress = last.progress else { return [:] }
-    progress.note(last.network)
-    progress.note(network)
-    let changes = progress.changes(from: last.servers, to: servers, last.reading)
-    last.progress = progress
-    return changes
+  private func progressChanges(_ last: inout Behavior, _ servers: SpecServers, _ network: SpecNetwork)
+    -> [String: VolatileState]
+  {
+    let (earlierNetwork, earlierServers, reading) = (last.network, last.servers, last.reading)
+    last.progress?.note(earlierNetwork)
+    last.progress?.note(network)
+    return last.progress?.changes(from: earlierServers, to: servers, reading) ?? [:]
   }
 
   private func tellCommitHistory(
-    _ last: inout Behavior, _ servers: [(name: String, server: SpecServer)], _ state: SpecState,
+    _ last: inout Behavior, _ servers: SpecServers, _ state: SpecState,
     _ events: inout [TraceEvent]
   ) {
     let reading = last.reading
@@ -121,14 +119,14 @@ public struct StateInterpreter {
   /// Marks votes of older terms as unknown, and returns whether there were any.
   ///
   /// Some specifications do not reset `votedFor` when a server adopts a new term.
-  private func forgetOldVotes(
-    _ last: inout Behavior, _ servers: inout [(name: String, server: SpecServer)], _ step: StepInterpreter
-  ) -> Bool {
+  private func forgetOldVotes(_ last: inout Behavior, _ servers: inout SpecServers, _ step: StepInterpreter)
+    -> Bool
+  {
     var isChanged = false
     for (i, (name, server)) in servers.enumerated() {
       if step.keepsOldVote(name, server) { last.oldVotes[name] = server.votedFor }
       guard let vote = last.oldVotes[name] else { continue }
-      if vote == server.votedFor, server.role != .known(.candidate), server.role != .known(.leader) {
+      if vote == server.votedFor, !server.hasCampaigned {
         servers[i].server.votedFor = .unknown
         isChanged = true
       } else {
@@ -139,14 +137,10 @@ public struct StateInterpreter {
   }
 
   /// Marks the trace incomplete if, without messages, a server becomes leader of a new term in one step.
-  private mutating func noteElectionsInOneStep(
-    _ last: Behavior, _ servers: [(name: String, server: SpecServer)]
-  ) {
+  private mutating func noteElectionsInOneStep(_ last: Behavior, _ servers: SpecServers) {
     guard last.reading.layout.messages == nil else { return }
     let isElected = servers.contains { name, server in
-      guard server.role == .known(.leader),
-        let earlier = last.servers.first(where: { $0.name == name })?.server
-      else { return false }
+      guard server.role == .known(.leader), let earlier = last.servers[name] else { return false }
       return server.currentTerm.value ?? .zero > earlier.currentTerm.value ?? .zero
     }
     if isElected { dialect.isComplete = false }
@@ -180,7 +174,7 @@ public struct StateInterpreter {
   /// Marks the trace incomplete if an entry's term or a server's role has a name that the mapping lacks.
   ///
   /// Entries could then not be distinguished by term, or a server could be leader unnoticed.
-  private mutating func noteUnknownWords(_ servers: [(name: String, server: SpecServer)]) {
+  private mutating func noteUnknownWords(_ servers: SpecServers) {
     let roles = servers.count { $0.server.role.isKnown }
     if servers.contains(where: { $0.server.log?.entries.last?.term == .unknown })
       || roles > 0 && roles < servers.count
@@ -208,8 +202,8 @@ public struct StateInterpreter {
 
   private func read(
     _ state: SpecState, _ reading: inout SpecReading, after last: Behavior?
-  ) throws(StateError) -> (servers: [(name: String, server: SpecServer)], network: SpecNetwork) {
-    var servers: [(name: String, server: SpecServer)] = []
+  ) throws(StateError) -> (servers: SpecServers, network: SpecNetwork) {
+    var servers: SpecServers = []
     for name in reading.layout.serverNames(in: state) {
       servers.append((name, try reading.server(name, in: state)))
     }
@@ -224,11 +218,9 @@ public struct StateInterpreter {
   }
 
   /// Whether a snapshot was taken without shortening the log, which shows that the specification does not compact logs.
-  private static func keepsSnapshottedEntries(
-    _ before: [(name: String, server: SpecServer)], _ after: [(name: String, server: SpecServer)]
-  ) -> Bool {
+  private static func keepsSnapshottedEntries(_ before: SpecServers, _ after: SpecServers) -> Bool {
     for (name, server) in after {
-      guard let earlier = before.first(where: { $0.name == name })?.server, let log = server.log,
+      guard let earlier = before[name], let log = server.log,
         let earlierLog = earlier.log, let snapshot = server.snapshot.value, !log.entries.isEmpty,
         snapshot.index > earlier.snapshot.value?.index ?? snapshot.index,
         log.entries.count == earlierLog.entries.count, earlier.commitIndex == server.commitIndex
@@ -257,9 +249,7 @@ public struct StateInterpreter {
   }
 
   /// A configuration of an unknown shape would leave the previous one in force, so the trace becomes incomplete.
-  private mutating func noteConfigurations(
-    _ before: [(name: String, server: SpecServer)], _ after: [(name: String, server: SpecServer)]
-  ) {
+  private mutating func noteConfigurations(_ before: SpecServers, _ after: SpecServers) {
     let isLost = after.contains { name, server in
       !server.configuration.isKnown && before.contains { $0.name == name && $0.server.configuration.isKnown }
     }

@@ -49,7 +49,7 @@ struct StateStory {
     _ after: SpecServer, _ received: [Message], _ events: inout [TraceEvent]
   ) {
     guard after.currentTerm != view.currentTerm else { return }
-    let campaigns = after.campaigns(as: id) && !received.contains { $0.term == after.currentTerm }
+    let campaigns = after.hasCampaigned && !received.contains { $0.term == after.currentTerm }
     if campaigns, after.currentTerm.value ?? .zero > view.currentTerm.value ?? .zero {
       tell(.campaignStarted, &events, .before)
     }
@@ -192,12 +192,5 @@ struct StateStory {
     let shown = view.observation
     view = after
     if view.observation != shown { tell(.observed, &events) }
-  }
-}
-
-extension SpecServer {
-  /// Whether the server's role shows that it campaigned in its term.
-  fileprivate func campaigns(as id: ServerID) -> Bool {
-    role == .known(.candidate) || role == .known(.leader)
   }
 }

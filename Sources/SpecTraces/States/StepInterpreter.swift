@@ -1,7 +1,7 @@
 /// Emits the events of one step of a specification: the servers' changes, and the messages delivered, sent and lost.
 struct StepInterpreter {
-  let before: [(name: String, server: SpecServer)]
-  var after: [(name: String, server: SpecServer)]
+  let before: SpecServers
+  var after: SpecServers
   /// The servers' initial states.
   let initial: [String: SpecServer]
   let networkBefore: SpecNetwork
@@ -35,25 +35,23 @@ struct StepInterpreter {
       tell(.messageDuplicated(message), at: message.destination.value ?? message.source, &events)
     }
     for (name, server) in order { tell(name, server, traffic, &events) }
-    for (name, server) in before where !after.contains(where: { $0.name == name }) {
+    for (name, server) in before where after[name] == nil {
       StateStory(of: symbols.server(name), as: server, group, state.position).tell(.stop, &events)
     }
   }
 
   /// The servers in the order of their events; a new leader is last, because the others enabled its election.
-  private var order: [(name: String, server: SpecServer)] {
+  private var order: SpecServers {
     let becomesLeader = after.map { name, server in
-      server.role == .known(.leader) && earlier(name)?.role != .known(.leader)
+      server.role == .known(.leader) && before[name]?.role != .known(.leader)
     }
     return after.indices.filter { !becomesLeader[$0] }.map { after[$0] }
       + after.indices.filter { becomesLeader[$0] }.map { after[$0] }
   }
 
-  private func earlier(_ name: String) -> SpecServer? { before.first { $0.name == name }?.server }
-
   private func tell(_ name: String, _ server: SpecServer, _ traffic: Traffic, _ events: inout [TraceEvent]) {
     let id = symbols.server(name)
-    guard let earlier = earlier(name) else {
+    guard let earlier = before[name] else {
       return StateStory(of: id, as: server, group, state.position).start(&events)
     }
     var story = StateStory(of: id, as: earlier, group, state.position)
@@ -87,10 +85,7 @@ struct StepInterpreter {
       isNewTerm || server.log != earlier.log || server.role != earlier.role
     else { return nil }
     var best: (message: Message, fit: Int)?
-    for key in networkBefore.order {
-      guard let packet = networkBefore.packets[key], packet.count > 0, let message = packet.message,
-        message.destination == .known(id), message.term == server.currentTerm
-      else { continue }
+    for message in networkBefore.messages(to: id, in: server.currentTerm) {
       let fit = isNewTerm ? message.fitAsTerm : message.fit(changing: earlier.log, into: server.log)
       if fit > best?.fit ?? 0 { best = (message, fit) }
     }
@@ -100,7 +95,7 @@ struct StepInterpreter {
   /// Whether a server handles a message that stays in the network.
   var handlesInSteps: Bool {
     after.contains { name, server in
-      guard let earlier = earlier(name), server != earlier, !vocabulary.restarts(action) else { return false }
+      guard let earlier = before[name], server != earlier, !vocabulary.restarts(action) else { return false }
       let id = symbols.server(name)
       return messageInFlight(explaining: earlier, server, id) != nil
         && !traffic.received.contains { $0.destination == .known(id) }
@@ -108,8 +103,7 @@ struct StepInterpreter {
   }
 
   private func tell(_ kind: EventKind, at server: ServerID, _ events: inout [TraceEvent]) {
-    let name = symbols[server]
-    guard let earlier = earlier(name) else { return }
+    guard let earlier = before[symbols[server]] else { return }
     StateStory(of: server, as: earlier, group, state.position).tell(kind, &events, .before)
   }
 
@@ -130,9 +124,8 @@ struct StepInterpreter {
     }
     // A leader never truncates its log, but a restart may lose entries that were not durable.
     if earlier.role == .known(.leader), server.role == .known(.follower),
-      server.currentTerm == earlier.currentTerm,
-      let (log, before) = server.log.flatMap({ log in earlier.log.map { (log, $0) } }),
-      log.lastIndex < before.lastIndex
+      server.currentTerm == earlier.currentTerm, let log = server.log, let earlierLog = earlier.log,
+      log.lastIndex < earlierLog.lastIndex
     {
       return true
     }
@@ -142,13 +135,8 @@ struct StepInterpreter {
 
   /// Whether an AppendEntries request of the server's term is in flight to it, which may explain a step-down.
   private func isToldToFollow(_ name: String, _ earlier: SpecServer) -> Bool {
-    let id = symbols.server(name)
-    return networkBefore.order.contains { key in
-      guard let packet = networkBefore.packets[key], packet.count > 0, let message = packet.message,
-        message.destination == .known(id), message.term == earlier.currentTerm,
-        case .appendEntriesRequest = message.body
-      else { return false }
-      return true
+    networkBefore.messages(to: symbols.server(name), in: earlier.currentTerm).contains {
+      $0.body.type == .appendEntriesRequest
     }
   }
 
@@ -177,10 +165,9 @@ struct StepInterpreter {
 
   /// Whether a server's vote is left over from an older term, because neither its role nor a message shows a new vote.
   func keepsOldVote(_ name: String, _ server: SpecServer) -> Bool {
-    guard let earlier = earlier(name), case .known(let candidate?) = server.votedFor,
+    guard let earlier = before[name], case .known(let candidate?) = server.votedFor,
       earlier.votedFor == server.votedFor, let term = server.currentTerm.value,
-      term > earlier.currentTerm.value ?? term, server.role != .known(.candidate),
-      server.role != .known(.leader)
+      term > earlier.currentTerm.value ?? term, !server.hasCampaigned
     else { return false }
     let id = symbols.server(name)
     return !traffic.sent.contains { message in
@@ -196,7 +183,7 @@ struct StepInterpreter {
     let traffic = traffic
     return after.contains { name, server in
       let id = symbols.server(name)
-      guard let earlier = earlier(name), server.counts(more: earlier, except: name) else { return false }
+      guard let earlier = before[name], server.counts(more: earlier, except: name) else { return false }
       return !traffic.received.contains { $0.destination == .known(id) }
     }
   }
@@ -217,7 +204,7 @@ struct StepInterpreter {
   }
 
   private func isUnchanged(_ server: ServerID) -> Bool {
-    earlier(symbols[server]) == after.first { $0.name == symbols[server] }?.server
+    before[symbols[server]] == after[symbols[server]]
   }
 
   /// Whether the network lost a message, because its removal had no effect on the destination.
@@ -226,13 +213,10 @@ struct StepInterpreter {
   /// step rather than a loss, the message was handled.
   private func isLoss(_ message: Message, _ sent: [Message]) -> Bool {
     guard let destination = message.destination.value else { return true }
-    let name = symbols[destination]
-    let isUnchanged = isUnchanged(destination)
-    let isSilent = !sent.contains { $0.source == destination }
-    guard isUnchanged, isSilent else { return false }
+    guard isUnchanged(destination), !sent.contains(where: { $0.source == destination }) else { return false }
     if vocabulary.loses(action) { return true }
     if vocabulary.isTelling(action) { return false }
-    return !message.body.isResponse || leavesTrace(message, earlier(name))
+    return !message.body.isResponse || leavesTrace(message, before[symbols[destination]])
   }
 
   /// Whether a response would have changed its destination: a higher term, a new vote or a higher match index.
