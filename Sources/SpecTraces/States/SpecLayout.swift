@@ -38,7 +38,7 @@ struct SpecLayout {
     let candidates = Self.candidates(in: state)
     try findTerms(candidates, vocabulary)
     findRest(candidates, vocabulary)
-    messages = Self.named(.messages, candidates, vocabulary)
+    messages = Self.first(vocabulary.variables[.messages] ?? [], in: candidates)?.path
     let isKnown = [SpecConcept.role, .votedFor, .log].contains { places[$0] != nil }
     try checkNames(candidates, vocabulary.mapping)
     guard isKnown else { throw Self.unrecognized(candidates) }
@@ -118,20 +118,14 @@ struct SpecLayout {
     _ candidates: [Candidate], _ vocabulary: SpecVocabulary
   ) throws(StateError) {
     let words = vocabulary.variables[.currentTerm] ?? []
-    for word in words {
-      if let found = candidates.first(where: { $0.isCalled(word) && $0.path.count == 1 && $0.hasNumbers }) {
-        return take(variable: found)
-      }
+    if let found = Self.first(words, in: candidates, where: { $0.path.count == 1 && $0.hasNumbers }) {
+      return take(variable: found)
     }
     for depth in 1...2 {
       let fit = candidates.first { $0.path.count == depth && $0.holdsServers(words) }
       if let fit { return take(container: fit, words) }
     }
-    for word in words {
-      if let found = candidates.first(where: { $0.isCalled(word) && $0.hasNumbers }) {
-        return take(variable: found)
-      }
-    }
+    if let found = Self.first(words, in: candidates, where: \.hasNumbers) { return take(variable: found) }
     let misshapen = candidates.first { $0.word == words.first && $0.path.count == 1 }
     if let misshapen {
       throw StateError(
@@ -161,31 +155,21 @@ struct SpecLayout {
   }
 
   private mutating func findRest(_ candidates: [Candidate], _ vocabulary: SpecVocabulary) {
-    for concept in SpecConcept.allCases {
-      switch concept {
-      case .currentTerm, .messages, .action: continue
-      case .role, .votedFor, .leader, .log, .commitIndex, .lastApplied, .snapshotIndex, .snapshotTerm,
-        .logOffset,
-        .configuration, .votesGranted, .votesResponded, .nextIndex, .matchIndex:
-        let words = vocabulary.variables[concept] ?? []
-        places[concept] =
-          container.isEmpty ? variable(concept, words, candidates) : field(concept, words, candidates)
-      }
+    for concept in SpecConcept.allCases where ![.currentTerm, .messages, .action].contains(concept) {
+      let words = vocabulary.variables[concept] ?? []
+      places[concept] =
+        container.isEmpty ? variable(concept, words, candidates) : field(concept, words, candidates)
     }
   }
 
   private func variable(
     _ concept: SpecConcept, _ words: [SpecWord], _ candidates: [Candidate]
   ) -> Place? {
-    let depth = termPath.count
-    for word in words {
-      let found = candidates.first {
-        $0.isCalled(word) && $0.path.count == depth && $0.path.dropLast() == termPath.dropLast()
-          && covers($0.value) && concept.mayHold($0.value.pairs?.first?.value)
-      }
-      if let found { return .variable(found.path) }
+    let found = Self.first(words, in: candidates) {
+      $0.path.dropLast() == termPath.dropLast() && covers($0.value)
+        && concept.mayHold($0.value.pairs?.first?.value)
     }
-    return nil
+    return found.map { .variable($0.path) }
   }
 
   private func field(_ concept: SpecConcept, _ words: [SpecWord], _ candidates: [Candidate]) -> Place? {
@@ -205,11 +189,12 @@ struct SpecLayout {
     return servers.allSatisfy { keys.contains($0) }
   }
 
-  private static func named(
-    _ concept: SpecConcept, _ candidates: [Candidate], _ vocabulary: SpecVocabulary
-  ) -> [String]? {
-    for word in vocabulary.variables[concept] ?? [] {
-      if let found = candidates.first(where: { $0.isCalled(word) }) { return found.path }
+  /// The first fitting candidate that has the earliest of these names.
+  private static func first(
+    _ words: [SpecWord], in candidates: [Candidate], where fits: (Candidate) -> Bool = { _ in true }
+  ) -> Candidate? {
+    for word in words {
+      if let found = candidates.first(where: { $0.isCalled(word) && fits($0) }) { return found }
     }
     return nil
   }
@@ -222,9 +207,7 @@ struct SpecLayout {
         switch concept {
         case .messages: messages != nil
         case .action: candidates.contains { $0.isCalled(SpecWord(name)) }
-        case .currentTerm, .role, .votedFor, .leader, .log, .commitIndex, .lastApplied, .snapshotIndex,
-          .snapshotTerm, .logOffset, .configuration, .votesGranted, .votesResponded, .nextIndex, .matchIndex:
-          places[concept] != nil
+        default: places[concept] != nil
         }
       if isFound { continue }
       let value = candidates.first { $0.isCalled(SpecWord(name)) }?.value

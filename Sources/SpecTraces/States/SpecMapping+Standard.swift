@@ -13,7 +13,7 @@ extension SpecMapping {
       .index: ["idx", "index", "logIndex", "entryIndex"],
     ]
     mapping.messageFields = standardMessageFields
-    mapping.messageTypes = standardMessageTypes
+    mapping.messageTypes = standardMessageTypes.flatMap { type, words in words.map { ($0, type) } }
     mapping.restartActions = ["restart", "crash", "reboot", "recover", "nodeFail"]
     mapping.lossActions = ["drop", "lose", "loss", "discard", "partition", "disconnect"]
     mapping.duplicationActions = ["duplicate", "dup"]
@@ -106,52 +106,36 @@ extension SpecMapping {
     .lastIncludedTerm: ["lastIncludedTerm", "snapshotTerm", "lastTerm", "snapshotLastTerm"],
   ]
 
-  private static let standardMessageTypes: [(word: String, type: MessageType)] =
-    words(
-      .requestVoteRequest,
-      [
-        "RequestVoteRequest", "RequestVote", "RequestVoteReq", "VoteRequest", "VoteReq", "RV", "RVReq",
-        "MsgVote",
-      ])
-    + words(
-      .requestVoteResponse,
-      [
-        "RequestVoteResponse", "RequestVoteResp", "RequestVoteReply", "VoteResponse", "VoteResp", "VoteReply",
-        "RVR",
-        "RVResp", "MsgVoteResp",
-      ])
-    + words(
-      .preVoteRequest,
-      [
-        "PreVoteRequest", "RequestPreVoteRequest", "PreVote", "RequestPreVote", "PreVoteReq", "MsgPreVote",
-        "PV",
-      ])
-    + words(
-      .preVoteResponse,
-      ["PreVoteResponse", "RequestPreVoteResponse", "PreVoteResp", "PreVoteReply", "MsgPreVoteResp", "PVR"])
-    + words(
-      .appendEntriesRequest,
-      [
-        "AppendEntriesRequest", "AppendEntries", "AppendEntriesReq", "AppendRequest", "AppendReq", "AE",
-        "AEReq",
-        "MsgApp", "Heartbeat", "MsgHeartbeat", "HeartbeatRequest",
-      ])
-    + words(
-      .appendEntriesResponse,
-      [
-        "AppendEntriesResponse", "AppendEntriesResp", "AppendEntriesReply", "AppendResponse", "AppendResp",
-        "AER",
-        "AEResp", "MsgAppResp", "NNI", "HeartbeatResponse", "MsgHeartbeatResp",
-      ])
-    + words(
-      .installSnapshotRequest,
-      ["InstallSnapshotRequest", "InstallSnapshot", "InstallSnapshotReq", "SnapshotRequest", "MsgSnap"])
-    + words(
-      .installSnapshotResponse,
-      ["InstallSnapshotResponse", "InstallSnapshotResp", "InstallSnapshotReply", "SnapshotResponse"])
-    + words(.timeoutNow, ["TimeoutNow", "TimeoutNowRequest", "MsgTimeoutNow", "ProposeVoteRequest"])
-
-  private static func words(_ type: MessageType, _ words: [String]) -> [(word: String, type: MessageType)] {
-    words.map { ($0, type) }
-  }
+  private static let standardMessageTypes: KeyValuePairs<MessageType, [String]> = [
+    .requestVoteRequest: [
+      "RequestVoteRequest", "RequestVote", "RequestVoteReq", "VoteRequest", "VoteReq", "RV", "RVReq",
+      "MsgVote",
+    ],
+    .requestVoteResponse: [
+      "RequestVoteResponse", "RequestVoteResp", "RequestVoteReply", "VoteResponse", "VoteResp", "VoteReply",
+      "RVR", "RVResp", "MsgVoteResp",
+    ],
+    .preVoteRequest: [
+      "PreVoteRequest", "RequestPreVoteRequest", "PreVote", "RequestPreVote", "PreVoteReq", "MsgPreVote",
+      "PV",
+    ],
+    .preVoteResponse: [
+      "PreVoteResponse", "RequestPreVoteResponse", "PreVoteResp", "PreVoteReply", "MsgPreVoteResp", "PVR",
+    ],
+    .appendEntriesRequest: [
+      "AppendEntriesRequest", "AppendEntries", "AppendEntriesReq", "AppendRequest", "AppendReq", "AE",
+      "AEReq", "MsgApp", "Heartbeat", "MsgHeartbeat", "HeartbeatRequest",
+    ],
+    .appendEntriesResponse: [
+      "AppendEntriesResponse", "AppendEntriesResp", "AppendEntriesReply", "AppendResponse", "AppendResp",
+      "AER", "AEResp", "MsgAppResp", "NNI", "HeartbeatResponse", "MsgHeartbeatResp",
+    ],
+    .installSnapshotRequest: [
+      "InstallSnapshotRequest", "InstallSnapshot", "InstallSnapshotReq", "SnapshotRequest", "MsgSnap",
+    ],
+    .installSnapshotResponse: [
+      "InstallSnapshotResponse", "InstallSnapshotResp", "InstallSnapshotReply", "SnapshotResponse",
+    ],
+    .timeoutNow: ["TimeoutNow", "TimeoutNowRequest", "MsgTimeoutNow", "ProposeVoteRequest"],
+  ]
 }

@@ -22,8 +22,7 @@ package enum StateFormatRecognition {
 
   /// Whether the bytes begin a JSON document with TLC's counterexample.
   package static func isTLCJSON(_ prefix: Span<UInt8>) -> Bool {
-    var search = KeySearch()
-    search.run(prefix)
+    let search = KeySearch(prefix)
     return search.keys.contains("counterexample")
       || search.keys.contains("action") && search.firstStepIsNumbered
       || search.keys.contains("state") && search.firstStepIsNumbered
@@ -31,8 +30,7 @@ package enum StateFormatRecognition {
 
   /// Whether the bytes begin a document in the Informal Trace Format.
   package static func isITF(_ prefix: Span<UInt8>) -> Bool {
-    var search = KeySearch()
-    search.run(prefix)
+    let search = KeySearch(prefix)
     return search.keys.contains("states") && (search.keys.contains("vars") || search.keys.contains("#meta"))
       || search.keys.contains("#meta") && search.keys.contains("vars")
   }
@@ -51,7 +49,7 @@ private struct KeySearch {
   /// Whether the array of steps or states begins with a state and its number.
   var firstStepIsNumbered = false
 
-  mutating func run(_ prefix: Span<UInt8>) {
+  init(_ prefix: Span<UInt8>) {
     var scanner = JSONScanner()
     do {
       if try scanner.kind(prefix) == .array {

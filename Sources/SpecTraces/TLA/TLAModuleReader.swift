@@ -39,21 +39,18 @@ public struct TLAModuleReader: TraceReader {
     let countBefore = events.count
     defer { tally.events += events.count - countBefore }
     let document = try StateDocument(lines, tally: &tally)
-    for state in try states(document) {
-      do {
-        try interpreter.append(state, to: &events)
-      } catch {
-        tally.badLines += 1
-        throw error.reading(file: lines.name, line: Int(state.position.line))
-      }
+    do throws(ReadingError) {
+      for state in try states(document) { try interpreter.append(state, of: lines.name, to: &events) }
+    } catch {
+      tally.badLines += 1
+      throw error
     }
     return false
   }
 
-  private mutating func states(_ document: StateDocument) throws(ReadingError) -> [SpecState] {
+  private func states(_ document: StateDocument) throws(ReadingError) -> [SpecState] {
     let bytes = document.bytes.span
     guard let start = Self.definition(in: bytes) ?? ToolboxExport.start(in: bytes) else {
-      tally.badLines += 1
       throw ReadingError(
         file: lines.name,
         kind: .malformed(found: "no counterexample", expected: "trace == <<…>> or CounterExample == […]"))
@@ -63,7 +60,6 @@ public struct TLAModuleReader: TraceReader {
     do {
       value = try scanner.value(bytes)
     } catch {
-      tally.badLines += 1
       throw ReadingError(file: lines.name, line: document.line(at: error.offset), kind: error.kind)
     }
     var states = numbered(value, line: document.line(at: start))
