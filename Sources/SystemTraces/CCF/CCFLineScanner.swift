@@ -6,10 +6,6 @@ struct CCFLineScanner: TaggedLineScanner {
   let symbols: TraceSymbols
   let keys = CCFKeys()
 
-  init(symbols: TraceSymbols) {
-    self.symbols = symbols
-  }
-
   /// A line without a message only logs a driver command.
   func finish(_ line: inout CCFLine, hasEvent: Bool) -> Bool { hasEvent }
 
@@ -17,8 +13,7 @@ struct CCFLineScanner: TaggedLineScanner {
   func time(_ json: inout JSONScanner, _ bytes: Span<UInt8>, _ line: inout CCFLine) throws(JSONError) {
     switch try json.kind(bytes) {
     case .string: line.time = UInt64(try json.string(bytes).text(in: bytes))
-    case .number:
-      line.time = UInt64(String(decoding: try json.number(bytes).map { bytes[$0] }, as: UTF8.self))
+    case .number: line.time = UInt64(bytes.extracting(try json.number(bytes)).decoded)
     case .object, .array, .boolean, .null:
       try json.skipValue(bytes)
       line.time = nil

@@ -21,29 +21,15 @@ struct CCFPacket: Equatable {
   /// - Parameter entries: a request's entries, as far as they are known.
   func message(from source: ServerID, to destination: ServerID?, entries: EntryBatch) -> Message? {
     guard let body = body(entries) else { return nil }
-    return Message(source: source, destination: Observed(destination), term: messageTerm, body: body)
+    // A pre-vote proposes the term after the one that CCF writes.
+    let term = body.type == .preVoteRequest ? self.term.map(\.next) : self.term
+    return Message(source: source, destination: Observed(destination), term: term, body: body)
   }
 
   /// The number of entries; 0 if the last index is not beyond the previous one.
   var count: Observed<UInt64> {
     guard let last = index.value, let previous = previousIndex.value else { return .unknown }
     return .known(last > previous ? last.rawValue - previous.rawValue : 0)
-  }
-
-  /// A pre-vote proposes the term after the one that CCF writes.
-  private var messageTerm: Observed<Term> {
-    guard isRequestForPreVote, let term = term.value, term.rawValue < .max else { return term }
-    return .known(Term(term.rawValue + 1))
-  }
-
-  private var isRequestForPreVote: Bool {
-    switch type {
-    case .requestPreVote: true
-    case .requestVote: isPreVote
-    case .appendEntries, .appendEntriesResponse, .requestVoteResponse, .requestPreVoteResponse,
-      .proposeRequestVote, .other:
-      false
-    }
   }
 
   private func body(_ entries: EntryBatch) -> MessageBody? {

@@ -1,9 +1,7 @@
 /// Extracts the fields of a record of a Jepsen history, and skips unknown keys.
 struct ClientEDNFields {
-  private let symbols: TraceSymbols
+  let symbols: TraceSymbols
   private let words = ClientVocabulary()
-
-  init(symbols: TraceSymbols) { self.symbols = symbols }
 
   /// The fields of a map; nil if the value is not a map or has no type.
   func fields(of value: EDNScanner.Value, _ bytes: Span<UInt8>) -> ClientFields? {

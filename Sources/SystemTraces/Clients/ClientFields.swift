@@ -32,13 +32,9 @@ struct ClientFields {
   func record(at position: SourcePosition) throws(MissingField) -> ClientRecord? {
     guard !isNoClient, hasFunction else { return nil }
     let client = try require(Observed(client), "process")
-    var record = ClientRecord(part: .call, client: client, position: position)
-    record.action = action
-    record.isAppend = isAppend
-    record.key = key
-    record.value = value
-    record.expected = expected
-    record.group = group
+    var record = ClientRecord(
+      part: .call, client: client, action: action, isAppend: isAppend, key: key, value: value,
+      expected: expected, group: group, position: position)
     guard let type else { return try whole(record) }
     // `index` is not copied, because in a record with a type it numbers the history, not the Raft log.
     record.part = type.part

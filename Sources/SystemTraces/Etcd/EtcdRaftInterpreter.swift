@@ -50,26 +50,17 @@ struct EtcdRaftInterpreter {
     observation.votedFor = line.vote
     observation.role = line.role
     observation.lastLogIndex = growth == nil ? line.log : view.log
-    if let snapshot = view.installation(in: line) {
+    func emit(_ kind: EventKind) {
       events.append(
-        TraceEvent(
-          server: server, position: position, kind: .snapshotInstalled(snapshot), observation: observation,
-          time: line.time))
+        TraceEvent(server: server, position: position, kind: kind, observation: observation, time: line.time))
     }
+    if let snapshot = view.installation(in: line) { emit(.snapshotInstalled(snapshot)) }
     if let configuration = view.configurationChange(in: line) {
-      let change = ConfigurationChange(configuration: configuration)
-      events.append(
-        TraceEvent(
-          server: server, position: position, kind: .configurationInUse(change), observation: observation,
-          time: line.time))
+      emit(.configurationInUse(ConfigurationChange(configuration: configuration)))
     }
     if let growth {
       observation.lastLogIndex = line.log
-      let batch = Self.entries(from: growth.first, count: growth.count, term: line.term)
-      events.append(
-        TraceEvent(
-          server: server, position: position, kind: .entriesAppended(batch), observation: observation,
-          time: line.time))
+      emit(.entriesAppended(Self.entries(from: growth.first, count: growth.count, term: line.term)))
     }
   }
 

@@ -4,13 +4,8 @@
 /// main goroutine's lines are trusted for state, because the replication and heartbeat goroutines read the
 /// state while it changes, and log late.
 struct SpeculaInterpreter {
-  /// The state of a server that is needed to detect its restart.
-  private struct View {
-    var commit = LogIndex.zero
-  }
-
-  /// Indexed by server number.
-  private var views: [View] = []
+  /// The latest commit index of each server, by its number, which is needed to detect a restart.
+  private var commits: [LogIndex] = []
 
   /// Appends the events of a line; throws if a required field is missing.
   mutating func append(
@@ -37,7 +32,7 @@ struct SpeculaInterpreter {
 
   /// Forgets what the servers have shown, because a line was lost that may have been about any of them.
   mutating func forgetServers() {
-    views = []
+    commits = []
   }
 
   /// The line's events in order; the last one carries the state.
@@ -66,24 +61,19 @@ struct SpeculaInterpreter {
     guard let candidate = message.source else { return [.observed] }
     let request = RequestVoteRequest(
       lastLogIndex: .known(message.lastLogIndex), lastLogTerm: .known(message.lastLogTerm))
-    let received = Message(
-      source: candidate, destination: .known(server), term: message.term, body: .requestVoteRequest(request))
     let decision = VoteDecision(
       candidate: candidate, term: message.term, isGranted: message.isVoteGranted,
       lastLogIndex: request.lastLogIndex, lastLogTerm: request.lastLogTerm)
-    return [.messageReceived(received), .voteDecided(decision)]
+    return [
+      message.received(.requestVoteRequest(request), from: candidate, by: server), .voteDecided(decision),
+    ]
   }
 
   /// A candidate's response to itself is the vote that it cast when it became candidate.
   private func voteResponse(_ message: SpeculaMessage, _ server: ServerID) -> [EventKind] {
     guard let voter = message.source, voter != server else { return [.observed] }
     let response = RequestVoteResponse(voteGranted: .known(message.isVoteGranted))
-    return [
-      .messageReceived(
-        Message(
-          source: voter, destination: .known(server), term: message.term, body: .requestVoteResponse(response)
-        ))
-    ]
+    return [message.received(.requestVoteResponse(response), from: voter, by: server)]
   }
 
   private func appendRequest(
@@ -92,14 +82,10 @@ struct SpeculaInterpreter {
     guard let leader = message.source else { return [.observed] }
     let response = AppendEntriesResponse(
       success: .known(message.isSuccess), matchIndex: message.isSuccess ? message.reach : .unknown)
+    let reply = Message(
+      source: server, destination: .known(leader), term: term, body: .appendEntriesResponse(response))
     return [
-      .messageReceived(
-        Message(
-          source: leader, destination: .known(server), term: message.term,
-          body: .appendEntriesRequest(message.request))),
-      .messageSent(
-        Message(
-          source: server, destination: .known(leader), term: term, body: .appendEntriesResponse(response))),
+      message.received(.appendEntriesRequest(message.request), from: leader, by: server), .messageSent(reply),
     ]
   }
 
@@ -118,12 +104,7 @@ struct SpeculaInterpreter {
     let hasIndex = message.isSuccess && !message.isHeartbeat && message.matchIndex > .zero
     let response = AppendEntriesResponse(
       success: .known(message.isSuccess), matchIndex: hasIndex ? .known(message.matchIndex) : .unknown)
-    return [
-      .messageReceived(
-        Message(
-          source: follower, destination: .known(server), term: message.term,
-          body: .appendEntriesResponse(response)))
-    ]
+    return [message.received(.appendEntriesResponse(response), from: follower, by: server)]
   }
 
   /// Whether the line comes from the main goroutine; heartbeats may be handled outside it.
@@ -140,10 +121,10 @@ struct SpeculaInterpreter {
   /// Whether the commit index has dropped to 0, which implies a restart; starts have no line of their own.
   private mutating func hasBegunAnew(_ line: SpeculaLine, _ server: ServerID) -> Bool {
     let number = Int(server.rawValue)
-    while views.count <= number { views.append(View()) }
+    while commits.count <= number { commits.append(.zero) }
     guard let commit = line.commit.value else { return false }
-    defer { views[number].commit = commit }
-    return commit == .zero && views[number].commit > .zero && line.role == .known(.follower)
+    defer { commits[number] = commit }
+    return commit == .zero && commits[number] > .zero && line.role == .known(.follower)
   }
 
   /// The vote is shown only when it is cast, because the traced state has none after a step-down within the term.

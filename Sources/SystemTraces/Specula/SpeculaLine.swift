@@ -39,6 +39,11 @@ struct SpeculaMessage {
       leaderCommit: isAboutLog ? .known(commit) : .unknown)
   }
 
+  /// The arrival of this message with a body.
+  func received(_ body: MessageBody, from sender: ServerID, by server: ServerID) -> EventKind {
+    .messageReceived(Message(source: sender, destination: .known(server), term: term, body: body))
+  }
+
   /// The index that a successful response acknowledges; unknown for a heartbeat.
   var reach: Observed<LogIndex> {
     guard isAboutLog else { return .unknown }

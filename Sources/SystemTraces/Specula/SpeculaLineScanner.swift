@@ -5,10 +5,6 @@ struct SpeculaLineScanner: TaggedLineScanner {
   let symbols: TraceSymbols
   private let keys = SpeculaKeys()
 
-  init(symbols: TraceSymbols) {
-    self.symbols = symbols
-  }
-
   func time(_ json: inout JSONScanner, _ bytes: Span<UInt8>, _ line: inout SpeculaLine) throws(JSONError) {
     line.time = .unknown
     guard try json.kind(bytes) == .string else { return try json.skipValue(bytes) }
