@@ -10,19 +10,16 @@ struct DurableLog {
   /// The last entry known to be committed and all after it, with consecutive indexes.
   private var entries: [LogEntry] = []
 
-  init(server: ServerID, group: GroupID = TraceSymbols.defaultGroup) {
+  init(server: ServerID, group: GroupID) {
     self.server = server
     self.group = group
   }
 
   private var last: LogEntry? { entries.last }
 
-  /// Emits the server's start and, if there is one, the snapshot that precedes its first entry.
-  mutating func begin(
-    behind snapshot: LogEntry?, _ position: SourcePosition, _ events: inout [TraceEvent]
-  ) {
+  /// Emits the server's start.
+  func begin(_ position: SourcePosition, _ events: inout [TraceEvent]) {
     events.append(event(.start, position))
-    if let snapshot { note(snapshot: snapshot, position, &events) }
   }
 
   /// Records a snapshot; a log that ends before its last included entry restarts from there.
@@ -33,7 +30,7 @@ struct DurableLog {
     guard snapshot.index > .zero else { return }
     let told = Snapshot(
       lastIncludedIndex: snapshot.index, lastIncludedTerm: snapshot.term,
-      configuration: configuration.map { .known($0) } ?? .unknown)
+      configuration: Observed(configuration))
     let reachesFurther = (last?.index ?? .zero) < snapshot.index
     events.append(untermed(reachesFurther ? .snapshotInstalled(told) : .snapshotTaken(told), position))
     if reachesFurther { entries = [snapshot] }

@@ -82,7 +82,7 @@ public struct EtcdWALDumpReader: TraceReader {
       case .term: term = try json.unsignedInteger(bytes)
       case .index: index = try json.unsignedInteger(bytes)
       case .commit: commit = try json.unsignedInteger(bytes)
-      case .digest: digest = EtcdWALRecord.payload(bytes.extracting(try json.string(bytes).range))
+      case .digest: digest = PayloadHash(of: bytes.extracting(try json.string(bytes).range))
       case nil: try json.skipValue(bytes)
       }
     }

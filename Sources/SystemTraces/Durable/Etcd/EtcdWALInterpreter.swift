@@ -17,9 +17,8 @@ struct EtcdWALInterpreter {
   ) -> Bool {
     if case .metadata(let node, let cluster) = record {
       if log == nil {
-        var log = emptyLog(of: node, in: cluster)
-        log.begin(behind: nil, position, &events)
-        self.log = log
+        log = emptyLog(of: node, in: cluster)
+        log?.begin(position, &events)
       }
       return true
     }

@@ -68,26 +68,19 @@ public struct EtcdWALReader: TraceReader {
   private mutating func verifyEnd(_ bytes: Span<UInt8>) throws(ReadingError) {
     let neighbours = EtcdWALNeighbours(of: lines.name)
     let place = "at byte \(frames.offset + 1)"
-    let error: ReadingError
     if !neighbours.isLast, !frames.isAtEnd(of: bytes) {
-      error = ReadingError(
-        file: lines.name, line: frames.count + 1,
-        kind: .malformed(
-          found: "a truncated or zeroed record \(place)",
-          expected: "a complete record, because only the last segment can have a torn write"))
-    } else if let expected = neighbours.finalCheckSum, expected != frames.checkSum {
-      error = ReadingError(
-        file: lines.name, line: frames.count + 1,
-        kind: .malformed(
-          found: "the end of the segment \(place)",
-          expected: "more records, because the next segment starts with a different checksum"))
-    } else if let damage = neighbours.damagedPredecessor {
-      error = damage
-    } else {
-      return
+      throw malformed(
+        record: frames.count + 1, "a truncated or zeroed record \(place)",
+        expected: "a complete record, because only the last segment can have a torn write")
     }
+    if let expected = neighbours.finalCheckSum, expected != frames.checkSum {
+      throw malformed(
+        record: frames.count + 1, "the end of the segment \(place)",
+        expected: "more records, because the next segment starts with a different checksum")
+    }
+    guard let damage = neighbours.damagedPredecessor else { return }
     tally.badLines += 1
-    throw error
+    throw damage
   }
 
   private mutating func opened() throws(ReadingError) -> [UInt8] {
@@ -105,35 +98,35 @@ public struct EtcdWALReader: TraceReader {
   private mutating func readRecord(
     _ bytes: Span<UInt8>, _ events: inout [TraceEvent]
   ) throws(ReadingError) -> Bool {
-    let offset: Int
-    let expected: String
-    let found: String
-    let number = frames.count + 1
+    let (number, start) = (frames.count + 1, frames.offset)
+    let frame: WALRecord?
     do throws(EtcdWALFrames.Fault) {
-      let start = frames.offset
-      guard let frame = try frames.next(bytes) else { return false }
-      tally.lines += 1
-      let position = SourcePosition(file: file, line: UInt32(clamping: frames.count))
-      switch EtcdWALRecord.Reading(frame) {
-      case .nothingOfRaft:
-        tally.linesWithoutEvents += 1
-        return true
-      case .malformed:
-        (offset, found, expected) = (start, "undecodable data", "protobuf-encoded record contents")
-      case .record(let record):
-        if telling.tell(record, position, &events) { return true }
-        (offset, found, expected) = (
-          frames.offset, "no metadata", "an initial metadata record that identifies the server"
-        )
-      }
+      frame = try frames.next(bytes)
     } catch {
-      guard case .malformed(let place, let what, let wanted) = error else { return false }
-      (offset, found, expected) = (place, what, wanted)
+      guard case .malformed(let offset, let found, let expected) = error else { return false }
+      throw malformed(record: number, "\(found) at byte \(offset + 1)", expected: expected)
     }
+    guard let frame else { return false }
+    tally.lines += 1
+    switch EtcdWALRecord.Reading(frame) {
+    case .nothingOfRaft: tally.linesWithoutEvents += 1
+    case .malformed:
+      throw malformed(
+        record: number, "undecodable data at byte \(start + 1)", expected: "protobuf-encoded record contents")
+    case .record(let record):
+      guard telling.tell(record, SourcePosition(file: file, line: UInt32(clamping: number)), &events) else {
+        throw malformed(
+          record: number, "no metadata at byte \(frames.offset + 1)",
+          expected: "an initial metadata record that identifies the server")
+      }
+    }
+    return true
+  }
+
+  /// Ends the reading at a record, and counts it as unreadable.
+  private mutating func malformed(record: Int, _ found: String, expected: String) -> ReadingError {
     hasEnded = true
     tally.badLines += 1
-    throw ReadingError(
-      file: lines.name, line: number,
-      kind: .malformed(found: "\(found) at byte \(offset + 1)", expected: expected))
+    return ReadingError(file: lines.name, line: record, kind: .malformed(found: found, expected: expected))
   }
 }

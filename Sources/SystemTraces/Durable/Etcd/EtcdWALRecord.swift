@@ -11,9 +11,6 @@ enum EtcdWALRecord {
   case state(term: Term, vote: UInt64, commit: LogIndex)
   /// The membership is recorded since etcd 3.5, and nil before.
   case snapshot(index: LogIndex, term: Term, WALMembership? = nil)
-
-  /// The payload hash of an entry, from the digest that dumps also use.
-  static func payload(_ digest: Span<UInt8>) -> PayloadHash { PayloadHash(of: digest) }
 }
 
 extension EtcdWALRecord {
@@ -33,9 +30,10 @@ extension EtcdWALRecord {
         }
       case 2:
         self = Self.read(frame) { (entry: WALEntry) in
+          // Dumps identify an entry's content by the same digest.
           let digest = SHA1.prefix(of: [UInt8](entry.data).span)
           return .entry(
-            index: LogIndex(entry.index), term: Term(entry.term), payload: payload(digest.span),
+            index: LogIndex(entry.index), term: Term(entry.term), payload: PayloadHash(of: digest.span),
             EtcdMemberChange(entry))
         }
       case 3:

@@ -4,35 +4,23 @@ enum SHA1 {
   static func prefix(of bytes: Span<UInt8>) -> [UInt8] {
     let state = digest(bytes)
     let word = UInt64(state[0]) << 8 | UInt64(state[1] >> 24)
-    let digits = Array("0123456789abcdef".utf8)
-    return (0..<10).map { digits[Int(word >> UInt64(4 * (9 - $0)) & 15)] }
+    return (0..<10).map { UInt8(word >> UInt64(4 * (9 - $0)) & 15).hexadecimalDigit }
   }
 
   private static func digest(_ bytes: Span<UInt8>) -> [UInt32] {
+    // The padding is a 1 bit, zeros up to the last eight bytes of a block, and the length in bits.
+    var padded = bytes.copied + [0x80]
+    while padded.count % 64 != 56 { padded.append(0) }
+    withUnsafeBytes(of: (UInt64(bytes.count) * 8).bigEndian) { padded += $0 }
     var state: [UInt32] = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476, 0xc3d2_e1f0]
-    var block = [UInt8](repeating: 0, count: 64)
-    let length = bytes.count
-    let padded = (length + 8) / 64 * 64 + 64
-    for start in stride(from: 0, to: padded, by: 64) {
-      for i in 0..<64 {
-        let offset = start + i
-        if offset < length {
-          block[i] = bytes[offset]
-        } else if offset == length {
-          block[i] = 0x80
-        } else if offset >= padded - 8 {
-          block[i] = UInt8(truncatingIfNeeded: (UInt64(length) * 8) >> UInt64(8 * (padded - 1 - offset)))
-        } else {
-          block[i] = 0
-        }
-      }
-      mix(block, into: &state)
-    }
+    for start in stride(from: 0, to: padded.count, by: 64) { mix(padded[start..<start + 64], into: &state) }
     return state
   }
 
-  private static func mix(_ block: [UInt8], into state: inout [UInt32]) {
-    var words = (0..<16).map { i in (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[4 * i + $1]) } }
+  private static func mix(_ block: ArraySlice<UInt8>, into state: inout [UInt32]) {
+    var words = (0..<16).map { i in
+      (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[block.startIndex + 4 * i + $1]) }
+    }
     for i in 16..<80 {
       words.append(rotated(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1))
     }

@@ -26,7 +26,11 @@ public struct OVSDBFileReader: TraceReader {
   }
 
   /// Whether the file begins with the magic of a clustered database.
-  public static func recognizes(_ prefix: Span<UInt8>) -> Bool { begins(prefix) }
+  public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
+    guard prefix.count >= magic.utf8.count else { return false }
+    for (i, byte) in magic.utf8.enumerated() where prefix[i] != byte { return false }
+    return true
+  }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     if hasEnded { return false }
@@ -44,8 +48,12 @@ public struct OVSDBFileReader: TraceReader {
   private mutating func readRecord(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     guard let header = try lines.next() else { return false }
     tally.lines += 1
-    let length = try length(of: header)
-    guard let length else { return try endsTorn(header) }
+    guard let length = length(of: header) else {
+      // A truncated last line ends the file; any other invalid header is an error.
+      if !header.isTerminated { return false }
+      let found = lines.withBytes(of: header) { ReadingError.quote($0) }
+      throw fault(header, found, "OVSDB CLUSTER, a length and a digest")
+    }
     guard let line = try lines.next() else { return false }
     tally.lines += 1
     // The length counts the newline.
@@ -58,16 +66,9 @@ public struct OVSDBFileReader: TraceReader {
     return true
   }
 
-  /// A truncated last line ends the file; any other invalid header is an error.
-  private mutating func endsTorn(_ header: LineReader.Line) throws(ReadingError) -> Bool {
-    if !header.isTerminated { return false }
-    throw fault(
-      header, lines.withBytes(of: header) { ReadingError.quote($0) }, "OVSDB CLUSTER, a length and a digest")
-  }
-
-  private func length(of header: LineReader.Line) throws(ReadingError) -> Int? {
+  private func length(of header: LineReader.Line) -> Int? {
     lines.withBytes(of: header) { bytes in
-      guard Self.begins(bytes) else { return nil }
+      guard Self.recognizes(bytes) else { return nil }
       let words = bytes.extracting(Self.magic.utf8.count..<bytes.count).decoded.split(
         separator: " ")
       return words.count == 2 ? Int(words[0]) : nil
@@ -83,28 +84,18 @@ public struct OVSDBFileReader: TraceReader {
       throw error.reading(file: lines.name, line: line.number)
     }
     let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
-    if log == nil {
-      guard let server = record.server else {
-        throw fault(line, "no server_id", "this field in the first record")
-      }
-      if let cluster = record.cluster { names.put(server, into: cluster) }
-      let group = names.group(nil, of: server)
-      begin(DurableLog(server: server, group: group), record, position, &events)
-    } else {
-      tell(record, position, &events)
+    guard log == nil else { return tell(record, position, &events) }
+    guard let server = record.server else {
+      throw fault(line, "no server_id", "this field in the first record")
     }
-  }
-
-  private mutating func begin(
-    _ log: DurableLog, _ record: OVSDBRecord, _ position: SourcePosition, _ events: inout [TraceEvent]
-  ) {
-    var log = log
-    let snapshot = record.previousIndex.map { LogEntry(index: $0, term: record.previousTerm) }
-    log.begin(behind: snapshot, position, &events)
-    if let servers = record.previousServers, let index = record.previousIndex {
-      log.note(configuration: servers, at: index, position, &events)
+    if let cluster = record.cluster { names.put(server, into: cluster) }
+    log = DurableLog(server: server, group: names.group(nil, of: server))
+    log?.begin(position, &events)
+    guard let index = record.previousIndex else { return }
+    log?.note(snapshot: LogEntry(index: index, term: record.previousTerm), position, &events)
+    if let servers = record.previousServers {
+      log?.note(configuration: servers, at: index, position, &events)
     }
-    self.log = log
   }
 
   private mutating func tell(
@@ -125,12 +116,6 @@ public struct OVSDBFileReader: TraceReader {
     }
     if events.count == countBefore { tally.linesWithoutEvents += 1 }
     self.log = log
-  }
-
-  private static func begins(_ bytes: Span<UInt8>) -> Bool {
-    guard bytes.count >= magic.utf8.count else { return false }
-    for (i, byte) in magic.utf8.enumerated() where bytes[i] != byte { return false }
-    return true
   }
 
   private mutating func fault(_ line: LineReader.Line, _ found: String, _ expected: String) -> ReadingError {
