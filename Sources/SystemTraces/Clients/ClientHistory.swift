@@ -19,7 +19,7 @@ struct ClientHistory {
   /// Separate call and return records keep the file's order. Records of whole operations are sorted by time; a call and a return
   /// at the same time overlap.
   func events(_ symbols: TraceSymbols) -> [TraceEvent] {
-    let telling = ClientEventBuilder(symbols: symbols, valuesHoldKeys: valuesHoldKeys)
+    let builder = ClientEventBuilder(symbols: symbols, valuesHoldKeys: valuesHoldKeys)
     var moments: [Moment] = []
     var open: [NameID: Int] = [:]
     for i in records.indices {
@@ -38,8 +38,8 @@ struct ClientHistory {
     }
     return moments.sorted().map { moment in
       moment.isReturn
-        ? telling.answer(records[moment.record], to: records[moment.operation], number: moment.operation)
-        : telling.call(records[moment.operation], number: moment.operation)
+        ? builder.answer(records[moment.record], to: records[moment.operation], number: moment.operation)
+        : builder.call(records[moment.operation], number: moment.operation)
     }
   }
 

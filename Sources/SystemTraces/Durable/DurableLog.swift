@@ -28,11 +28,12 @@ struct DurableLog {
     _ events: inout [TraceEvent]
   ) {
     guard snapshot.index > .zero else { return }
-    let told = Snapshot(
+    let stored = Snapshot(
       lastIncludedIndex: snapshot.index, lastIncludedTerm: snapshot.term,
       configuration: Observed(configuration))
     let reachesFurther = (last?.index ?? .zero) < snapshot.index
-    events.append(untermed(reachesFurther ? .snapshotInstalled(told) : .snapshotTaken(told), position))
+    events.append(
+      eventWithoutTerm(reachesFurther ? .snapshotInstalled(stored) : .snapshotTaken(stored), position))
     if reachesFurther { entries = [snapshot] }
     if snapshot.index > commit { commit = snapshot.index }
   }
@@ -61,18 +62,18 @@ struct DurableLog {
     if let last, entry.index <= last.index {
       // Rewriting a committed entry unchanged does not truncate the entries after it.
       if entries.contains(entry), entry.index <= commit { return }
-      events.append(untermed(.logTruncated(from: entry.index), position))
+      events.append(eventWithoutTerm(.logTruncated(from: entry.index), position))
       entries.removeAll { $0.index >= entry.index }
     }
     if let last, last.index.next != entry.index { entries = [] }
-    var told = untermed(.entriesAppended(EntryBatch([entry])), position)
+    var appended = eventWithoutTerm(.entriesAppended(EntryBatch([entry])), position)
     if let last {
       // Show the state before the append, which identifies the preceding entry.
-      told.observation.moment = .before
-      told.observation.lastLogIndex = .known(last.index)
-      told.observation.lastLogTerm = last.term
+      appended.observation.moment = .before
+      appended.observation.lastLogIndex = .known(last.index)
+      appended.observation.lastLogTerm = last.term
     }
-    events.append(told)
+    events.append(appended)
     entries.append(entry)
   }
 
@@ -97,22 +98,24 @@ struct DurableLog {
     _ events: inout [TraceEvent]
   ) {
     let change = ConfigurationChange(configuration: configuration, index: .known(index))
-    events.append(untermed(.configurationInUse(change), position))
+    events.append(eventWithoutTerm(.configurationInUse(change), position))
   }
 
   /// Records a diagnostic, which only statistics use.
   func note(_ report: TroubleReport, _ position: SourcePosition, _ events: inout [TraceEvent]) {
-    events.append(untermed(.troubleReported(report), position))
+    events.append(eventWithoutTerm(.troubleReported(report), position))
   }
 
   /// Records a snapshot from a separate file, which does not show where the log ends.
   func note(stored snapshot: Snapshot, _ position: SourcePosition, _ events: inout [TraceEvent]) {
     let commit = CommitAdvance(index: snapshot.lastIncludedIndex, entryTerm: snapshot.lastIncludedTerm)
-    events += [untermed(.committed(commit), position), untermed(.snapshotTaken(snapshot), position)]
+    events += [
+      eventWithoutTerm(.committed(commit), position), eventWithoutTerm(.snapshotTaken(snapshot), position),
+    ]
   }
 
   /// An event without the current term, because entries and snapshots may be written before the term in which they arrived.
-  private func untermed(_ kind: EventKind, _ position: SourcePosition) -> TraceEvent {
+  private func eventWithoutTerm(_ kind: EventKind, _ position: SourcePosition) -> TraceEvent {
     TraceEvent(group: group, server: server, position: position, kind: kind)
   }
 

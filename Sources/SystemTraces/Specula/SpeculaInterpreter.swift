@@ -16,7 +16,7 @@ struct SpeculaInterpreter {
     let kinds = try kinds(of: line, name, server)
     var shown = Observation()
     if Self.showsState(line, name) {
-      if hasBegunAnew(line, server) {
+      if hasRestarted(line, server) {
         events.append(TraceEvent(server: server, position: position, kind: .start, time: line.time))
       }
       shown = observation(in: line, name, server)
@@ -119,7 +119,7 @@ struct SpeculaInterpreter {
   }
 
   /// Whether the commit index has dropped to 0, which implies a restart; starts have no line of their own.
-  private mutating func hasBegunAnew(_ line: SpeculaLine, _ server: ServerID) -> Bool {
+  private mutating func hasRestarted(_ line: SpeculaLine, _ server: ServerID) -> Bool {
     let number = Int(server.rawValue)
     while commits.count <= number { commits.append(.zero) }
     guard let commit = line.commit.value else { return false }

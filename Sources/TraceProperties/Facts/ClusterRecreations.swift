@@ -113,7 +113,7 @@ struct ClusterRecreations {
       blankStarts[canonical(history.member), default: [:]][history.file, default: []] += history.blankStarts
     }
     let joined = joinedOthers(members)
-    guard isFoundedAnew(members, joined) else {
+    guard isRecreated(members, joined) else {
       for history in members { blankStarts[canonical(history.member)] = nil }
       return false
     }
@@ -130,12 +130,12 @@ struct ClusterRecreations {
   }
 
   /// Whether no server of the old cluster is in the new one or keeps running beside it.
-  private func isFoundedAnew(_ members: [DiskLossHistory], _ joined: Sides) -> Bool {
+  private func isRecreated(_ members: [DiskLossHistory], _ joined: Sides) -> Bool {
     guard joined.before.isDisjoint(with: joined.after) else { return false }
     // A single blank start is a lost disk, unless the server's peers changed with it or no other server has lines.
     let renewed = Set(members.filter { !$0.blankStarts.isEmpty }.map { canonical($0.member) })
     let isAlone = members.allSatisfy { renewed.contains(canonical($0.member)) && $0.blankStartsAreTold }
-    guard renewed.count > 1 || isAlone || haveOtherCompanions(members) else { return false }
+    guard renewed.count > 1 || isAlone || haveDifferentPeers(members) else { return false }
     return members.allSatisfy { history in
       let member = canonical(history.member)
       return renewed.contains(member) || joined.after.contains(member)
@@ -144,7 +144,7 @@ struct ClusterRecreations {
   }
 
   /// Whether the restarted servers mention peers both before and after their blank starts, and none on both sides.
-  private func haveOtherCompanions(_ members: [DiskLossHistory]) -> Bool {
+  private func haveDifferentPeers(_ members: [DiskLossHistory]) -> Bool {
     var others: Sides = ([], [])
     for history in members where !history.blankStarts.isEmpty {
       others.before.formUnion(withoutBlankStart(history.others.before, in: history.member.group))
@@ -158,18 +158,18 @@ struct ClusterRecreations {
   /// A server without a log may have had a blank start too, so it is ignored if the cluster was restored or only one server has
   /// lines. Otherwise it counts as a survivor, because a lost disk is more common than a new cluster.
   private func joinedOthers(_ histories: [DiskLossHistory]) -> Sides {
-    let telling = Set(histories.map { canonical($0.member) })
+    let withLines = Set(histories.map { canonical($0.member) })
     // Whether servers without lines of their own count as survivors.
-    let countsSilent = telling.count > 1 && !histories.allSatisfy(\.blankStartsAreRestored)
+    let countsSilent = withLines.count > 1 && !histories.allSatisfy(\.blankStartsAreRestored)
     func lasting(_ servers: Set<ServerID>, of history: DiskLossHistory) -> Set<GroupMember> {
-      withoutBlankStart(servers, in: history.member.group).filter { countsSilent || telling.contains($0) }
+      withoutBlankStart(servers, in: history.member.group).filter { countsSilent || withLines.contains($0) }
     }
     var sides: Sides = ([], [])
     var friends: [Set<GroupMember>] = []
     for history in histories {
       let member = canonical(history.member)
       let before = lasting(history.others.before, of: history)
-      if hasBegunAnew(member) {
+      if hasBlankStart(member) {
         sides.before.formUnion(before)
         sides.after.formUnion(lasting(history.others.after, of: history))
       } else {
@@ -189,10 +189,10 @@ struct ClusterRecreations {
   }
 
   private func withoutBlankStart(_ servers: Set<ServerID>, in group: GroupID) -> Set<GroupMember> {
-    Set(servers.map { canonical($0, in: group) }.filter { !hasBegunAnew($0) })
+    Set(servers.map { canonical($0, in: group) }.filter { !hasBlankStart($0) })
   }
 
-  private func hasBegunAnew(_ member: GroupMember) -> Bool {
+  private func hasBlankStart(_ member: GroupMember) -> Bool {
     blankStarts[member]?.values.contains { !$0.isEmpty } ?? false
   }
 
@@ -216,7 +216,7 @@ struct ClusterRecreations {
         continue
       }
       // A server without a blank start fits any generation, unless lines connect it with only one.
-      guard let files = blankStarts[member], hasBegunAnew(member) || sides[member] != nil else { continue }
+      guard let files = blankStarts[member], hasBlankStart(member) || sides[member] != nil else { continue }
       generations.insert(generation(of: line.position, member, files))
     }
     return generations.count < 2 && generations != [nil]

@@ -15,13 +15,13 @@ public struct EtcdSnapshotReader: TraceReader {
 
   private let lines: LineReader
   private let position: SourcePosition
-  private let telling: EtcdWALInterpreter
+  private let interpreter: EtcdWALInterpreter
 
   /// Reads the file as one record, line 1; `names` is shared by the readers of one input.
   public init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases? = nil) {
     self.lines = lines
     position = SourcePosition(file: symbols.file(lines.name), line: 1)
-    telling = EtcdWALInterpreter(symbols: symbols, names: names)
+    interpreter = EtcdWALInterpreter(symbols: symbols, names: names)
   }
 
   /// Whether the bytes begin with the tags of a checksum, a snapshot and its state machine, which is JSON.
@@ -45,7 +45,7 @@ public struct EtcdSnapshotReader: TraceReader {
     }
     let snapshot = Snapshot(
       lastIncludedIndex: LogIndex(end.index), lastIncludedTerm: .known(Term(end.term)),
-      configuration: Observed(telling.configuration(end.membership)))
+      configuration: Observed(interpreter.configuration(end.membership)))
     let countBefore = events.count
     log.note(stored: snapshot, position, &events)
     tally.events = events.count - countBefore
@@ -79,7 +79,7 @@ public struct EtcdSnapshotReader: TraceReader {
       var frames = EtcdWALFrames()
       while let frame = try? frames.next(prefix.span) {
         if case .record(.metadata(let node, let cluster)) = EtcdWALRecord.Reading(frame) {
-          return telling.emptyLog(of: node, in: cluster)
+          return interpreter.emptyLog(of: node, in: cluster)
         }
       }
     }

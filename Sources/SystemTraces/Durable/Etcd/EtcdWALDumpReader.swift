@@ -11,7 +11,7 @@ public struct EtcdWALDumpReader: TraceReader {
 
   private let lines: LineReader
   private let file: FileID
-  private var telling: EtcdWALInterpreter
+  private var interpreter: EtcdWALInterpreter
   private static let keys = ByteKeyTable<Key>([
     "rec": .record, "node": .node, "term": .term, "vote": .vote, "commit": .commit, "index": .index,
     "sha1": .digest,
@@ -24,7 +24,7 @@ public struct EtcdWALDumpReader: TraceReader {
   public init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases? = nil) {
     self.lines = lines
     file = symbols.file(lines.name)
-    telling = EtcdWALInterpreter(symbols: symbols, names: names)
+    interpreter = EtcdWALInterpreter(symbols: symbols, names: names)
   }
 
   /// Whether the first line is a metadata record.
@@ -46,7 +46,7 @@ public struct EtcdWALDumpReader: TraceReader {
         continue
       }
       let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
-      guard telling.tell(record, position, &events) else {
+      guard interpreter.tell(record, position, &events) else {
         tally.badLines += 1
         throw ReadingError(
           file: lines.name, line: line.number,

@@ -10,7 +10,7 @@ public struct EtcdWALReader: TraceReader {
 
   private let lines: LineReader
   private let file: FileID
-  private var telling: EtcdWALInterpreter
+  private var interpreter: EtcdWALInterpreter
   private var bytes: [UInt8]?
   private var frames = EtcdWALFrames()
   private var hasEnded = false
@@ -19,7 +19,7 @@ public struct EtcdWALReader: TraceReader {
   public init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases? = nil) {
     self.lines = lines
     file = symbols.file(lines.name)
-    telling = EtcdWALInterpreter(symbols: symbols, names: names)
+    interpreter = EtcdWALInterpreter(symbols: symbols, names: names)
   }
 
   /// Whether the bytes begin with a checksum record and a metadata record, as every segment does.
@@ -114,7 +114,8 @@ public struct EtcdWALReader: TraceReader {
       throw malformed(
         record: number, "undecodable data at byte \(start + 1)", expected: "protobuf-encoded record contents")
     case .record(let record):
-      guard telling.tell(record, SourcePosition(file: file, line: UInt32(clamping: number)), &events) else {
+      guard interpreter.tell(record, SourcePosition(file: file, line: UInt32(clamping: number)), &events)
+      else {
         throw malformed(
           record: number, "no metadata at byte \(frames.offset + 1)",
           expected: "an initial metadata record that identifies the server")

@@ -51,9 +51,9 @@ extension EtcdWALRecord {
     }
 
     private static func read<Data: SwiftProtobuf.Message>(
-      _ frame: WALRecord, _ told: (Data) -> EtcdWALRecord
+      _ frame: WALRecord, _ convert: (Data) -> EtcdWALRecord
     ) -> Reading {
-      Data(protobuf: [UInt8](frame.data).span).map { .record(told($0)) } ?? .malformed
+      Data(protobuf: [UInt8](frame.data).span).map { .record(convert($0)) } ?? .malformed
     }
   }
 }

@@ -1,4 +1,5 @@
 import RaftExploration
+
 /// The calls and returns of the definite operations that a search has not ordered yet, as a linked list in the order of time.
 ///
 /// Operation `i` has the entries `2 * i` (its call) and `2 * i + 1` (its return).
