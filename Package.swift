@@ -106,6 +106,7 @@ let package = Package(
   ],
   // In the order of Documentation/Architecture.md: a target depends only on those before it.
   targets: [
+    .systemLibrary(name: "CAllocator"),
     .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
     .systemLibrary(name: "CGraphviz", providers: [.apt(["libgraphviz-dev"])]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
@@ -116,7 +117,7 @@ let package = Package(
     library("TraceCore", settings: inlinable, linking: allowsCopies),
     library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
-    library("TraceIO", ["TraceCore", "CArchive", "CZlib", "CZstd"], settings: inlinable),
+    library("TraceIO", ["TraceCore", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
     library("RaftModel", ["TraceCore"]),
     library("TraceEvidence", ["TraceCore"], settings: inlinable),
     library("MappingSyntax", ["TraceCore", "TraceIO", .product(name: "Yams", package: "Yams")]),

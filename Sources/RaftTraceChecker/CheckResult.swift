@@ -79,6 +79,7 @@ extension CheckPass {
     let whole = checker.finish()
     // Replacing the checker frees its memory, just before the statistics need the most.
     (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
+    Allocator.releaseFreeMemory()
     let report = options.properties.map(whole.restricted(to:)) ?? whole
     let assumedStarts = input.files.flatMap { file in
       file.tally.assumedStarts.map {

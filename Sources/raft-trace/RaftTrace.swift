@@ -41,6 +41,7 @@ struct RaftTrace: ParsableCommand {
     guard !CommandLine.arguments.isEmpty else {
       exit(withError: Console.fail("cannot read the command line; mount /proc and try again", .internalError))
     }
+    Allocator.returnLargeBlocks()
     do {
       var command = try parseAsRoot()
       try command.run()
