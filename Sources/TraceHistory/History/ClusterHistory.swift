@@ -31,10 +31,7 @@ public struct ClusterHistory: Sendable {
   /// The time without a leader before each leadership and after the last one.
   public var outages: [Outage] { leaderships.map(\.outageBefore) + finalOutage.asList }
 
-  package var ends: [LeadershipEnd] { leaderships.compactMap(\.end) }
-
-  /// The ends of leaderships that have a successor.
-  package var changes: [LeadershipEnd] { leaderships.compactMap { $0.end?.successor == nil ? nil : $0.end } }
+  package var ends: some Sequence<LeadershipEnd> { leaderships.lazy.compactMap(\.end) }
 
   /// The end of the predecessor of the leadership at an index.
   package func change(before index: Int) -> LeadershipEnd? {

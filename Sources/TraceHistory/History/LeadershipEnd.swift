@@ -27,7 +27,7 @@ extension ClusterHistory {
     package internal(set) var isReelectionOfOnlyVoter = false
     /// Whether only the peers' lost connections show that its process ended.
     var isShownByPeers = false
-    package internal(set) var precursor: Precursor?
+    @OutOfLine package internal(set) var precursor: Precursor?
   }
 }
 

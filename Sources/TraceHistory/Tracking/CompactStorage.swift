@@ -54,3 +54,14 @@ package struct OutOfLine<Value> {
     }
   }
 }
+
+// A box is changed only while it has one owner.
+extension OutOfLine: @unchecked Sendable where Value: Sendable {}
+
+extension OutOfLine: Equatable where Value: Equatable {
+  package static func == (a: Self, b: Self) -> Bool { a.wrappedValue == b.wrappedValue }
+}
+
+extension OutOfLine: Hashable where Value: Hashable {
+  package func hash(into hasher: inout Hasher) { hasher.combine(wrappedValue) }
+}

@@ -8,7 +8,7 @@ package struct Milestone {
     case stop
     case crash
     /// `in` is the new term if the line shows it; `next` is set if the line shows the previous term instead.
-    case campaign(in: Term?, next: Term?)
+    indirect case campaign(in: Term?, next: Term?)
     case role(Role)
     /// The server's term rose; `by` is the sender if the previous line shows a message.
     case termRaised(by: ServerID?, isFromCandidate: Bool)
@@ -23,7 +23,7 @@ package struct Milestone {
     indirect case decided(VoteDecision, VoterState)
     case transferSent(to: ServerID?)
     case transferReceived(from: ServerID)
-    case configuration(ConfigurationID, index: LogIndex?)
+    indirect case configuration(ConfigurationID, index: LogIndex?)
   }
 
   @Compact package var stamp: Stamp

@@ -10,20 +10,20 @@ package struct Segment {
   package var leaderTermIsShown = false
   /// Whether that line comes from a program that only assumes the leader and may be wrong.
   var leaderIsAssumed = false
+  /// Whether a line of this segment shows the term; otherwise the term is inherited from the previous segment.
+  var termIsShown = false
+  /// Whether its first line reports that the server was elected, and not only that it leads.
+  var showsElection = false
+  /// Whether the segment may have ended long before `end`, which reports a state and not a change.
+  var endIsLate = false
   @Compact package var begin: Stamp
   @Compact package private(set) var last: Stamp
   /// The line before the last one.
   @CompactOptional private var beforeLast: Stamp?
   /// The last diagnostic line, which shows that the server was alive.
   @OutOfLine var lastTrouble: Stamp?
-  /// Whether a line of this segment shows the term; otherwise the term is inherited from the previous segment.
-  var termIsShown = false
-  /// Whether its first line reports that the server was elected, and not only that it leads.
-  var showsElection = false
   /// The last line in which the server, as the leader, did what only a leader does.
   @OutOfLine var lastWork: Stamp?
-  /// Whether the segment may have ended long before `end`, which reports a state and not a change.
-  var endIsLate = false
   /// The first line that says that the server knows no leader.
   @OutOfLine var leaderDenied: Stamp?
   /// The line that ended it; nil at the end of the server's lines.

@@ -4,6 +4,18 @@ import TraceCore
 ///
 /// Dissertation §3.10. Transfers, shutdowns and removals count as planned, not as faults.
 struct Churn {
+  /// The end of a leadership that has a successor.
+  struct Change {
+    var reason: EndReason
+    /// The line of the successor's election.
+    var election: SourcePosition
+
+    init?(_ end: ClusterHistory.LeadershipEnd) {
+      guard end.successor != nil, let election = end.lines.last else { return nil }
+      (reason, self.election) = (end.reason, election)
+    }
+  }
+
   private static let day: Int64 = 86_400_000_000_000
 
   private let group: GroupRecord
@@ -16,19 +28,21 @@ struct Churn {
 
   var answer: StatisticsAnswer {
     let facts = [any Fact](
-      joining: group.troubles([.transferFailed]), challengedLeaders.asList, Self.counts(of: history.changes),
+      joining: group.troubles([.transferFailed]), challengedLeaders.asList, Self.counts(of: changes),
       days)
     guard !facts.isEmpty || !history.leaderships.isEmpty else { return .notObservable(.churn, [.leaders]) }
     return StatisticsAnswer(.churn, facts, missing: group.missingLogs)
   }
 
+  private var changes: [Change] { history.ends.compactMap(Change.init) }
+
   /// The changes by reason, the most frequent first.
-  static func counts(of changes: [ClusterHistory.LeadershipEnd]) -> [LeaderChangeCount] {
+  static func counts(of changes: [Change]) -> [LeaderChangeCount] {
     changes.map(\.reason).uniqued.map { reason in
       let own = changes.filter { $0.reason == reason }
       return LeaderChangeCount(
         reason: reason, count: own.count, total: changes.count,
-        lines: [own.first, own.last].compactMap { $0?.lines.last }.uniqued)
+        lines: [own.first, own.last].compactMap { $0?.election }.uniqued)
     }.sorted { $0.count > $1.count }
   }
 
@@ -39,11 +53,11 @@ struct Churn {
     }
     guard spans.max() ?? 0 > Self.day else { return [] }
     var days: [Int64: DailyLeaderChanges] = [:]
-    for change in history.changes {
-      guard let election = change.lines.last, let time = election.time?.nanoseconds else { continue }
+    for change in changes {
+      guard let time = change.election.time?.nanoseconds else { continue }
       var day =
         days[time / Self.day]
-        ?? DailyLeaderChanges(day: WallTime(nanoseconds: time - time % Self.day), lines: [election])
+        ?? DailyLeaderChanges(day: WallTime(nanoseconds: time - time % Self.day), lines: [change.election])
       day.total += 1
       if !change.reason.isPlanned { day.unplanned += 1 }
       days[time / Self.day] = day
@@ -54,14 +68,14 @@ struct Churn {
   /// Leaders whose followers timed out soon after the election, if there are several and nothing else explains their end.
   private var challengedLeaders: ChallengedLeaders? {
     let explained = Set(
-      history.ends.filter { ![.silent, .stalled, .higherTerm, .unknown].contains($0.reason) }.map(
+      history.ends.lazy.filter { ![.silent, .stalled, .higherTerm, .unknown].contains($0.reason) }.map(
         \.leadership.term))
     let unexplained = Set(
-      group.leaderTerms.filter {
+      group.leaderTerms.lazy.filter {
         $0.transfer == nil && [nil, .higherTerm].contains($0.endReason) && $0.firstCommit == nil
           && !explained.contains($0.term)
       }.map(\.term))
-    let timeouts = Set(group.campaigns.filter { $0.transferredBy == nil }.map(\.begin))
+    let timeouts = Set(group.campaigns.lazy.filter { $0.transferredBy == nil }.map(\.begin))
     var waits: [Term: (duration: Int64, follower: ServerID, lines: [SourcePosition])] = [:]
     for history in group.servers {
       // Find followers that heard from the leader at most once before their own timer fired.

@@ -9,16 +9,20 @@ struct WarningEvidence {
   /// The pairs of guessed events that apply different commands at one index.
   let divergences: [Contradiction]
   let incidents: [Incident]
-  private var facts: [ObjectIdentifier: [any Fact]] = [:]
+  private let answers: [StatisticsAnswer]
+  /// Where the facts of each type are in `answers`.
+  private var places: [ObjectIdentifier: [(answer: Int, fact: Int)]] = [:]
 
   init(
     _ group: GroupRecord, _ history: ClusterHistory, _ answers: [StatisticsAnswer],
     incidents: [Incident], divergences: [Contradiction]
   ) {
-    self.incidents = incidents
+    (self.answers, self.incidents) = (answers, incidents)
     (self.group, self.history, self.divergences) = (group, history, divergences)
-    for fact in answers.lazy.flatMap(\.facts) {
-      facts[ObjectIdentifier(type(of: fact)), default: []].append(fact)
+    for (i, answer) in answers.enumerated() {
+      for (j, fact) in answer.facts.enumerated() {
+        places[ObjectIdentifier(type(of: fact)), default: []].append((i, j))
+      }
     }
   }
 
@@ -34,17 +38,21 @@ struct WarningEvidence {
   var isGuess: Bool { group.symbols.hasGuesses }
 
   /// The facts of one kind, each once.
-  func all<Kind: Fact>(_ kind: Kind.Type) -> [Kind] { facts[ObjectIdentifier(kind)]?.all(kind).uniqued ?? [] }
+  func all<Kind: Fact>(_ kind: Kind.Type) -> [Kind] { Array(facts(kind)).uniqued }
+
+  private func facts<Kind: Fact>(_ kind: Kind.Type) -> some Sequence<Kind> {
+    (places[ObjectIdentifier(kind)] ?? []).lazy.compactMap { [answers] in
+      answers[$0.answer].facts[$0.fact] as? Kind
+    }
+  }
 
   func reports(_ troubles: TroubleReport.Trouble...) -> [ReportedProblem] {
     let all = all(ReportedProblem.self)
     return troubles.flatMap { trouble in all.filter { $0.trouble == trouble } }
   }
 
-  func ends(_ reasons: EndReason...) -> [ClusterHistory.LeadershipEnd] {
-    (facts[ObjectIdentifier(ClusterHistory.LeadershipEnd.self)] ?? []).compactMap { fact in
-      (fact as? ClusterHistory.LeadershipEnd).flatMap { reasons.contains($0.reason) ? $0 : nil }
-    }
+  func ends(_ reasons: EndReason...) -> some Sequence<ClusterHistory.LeadershipEnd> {
+    facts(ClusterHistory.LeadershipEnd.self).lazy.filter { reasons.contains($0.reason) }
   }
 
   func unplacedLeaders(_ reason: EndReason) -> [UnplacedLeader] {

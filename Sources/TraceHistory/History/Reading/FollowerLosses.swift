@@ -15,7 +15,7 @@ struct FollowerLosses {
 
   private enum Change {
     case follows
-    case loses(timeouts: Int?, lastSign: Stamp?, isChangeOfLeader: Bool = false)
+    indirect case loses(timeouts: Int?, lastSign: Stamp?, isChangeOfLeader: Bool = false)
     /// It restarted or gave up a campaign, and may follow the leader without naming it.
     case mayFollow
   }
@@ -74,7 +74,7 @@ struct FollowerLosses {
         }
       }
     }
-    changes = changes.mapValues { $0.sorted { $0.at.time ?? 0 < $1.at.time ?? 0 } }
+    for leader in Array(changes.keys) { changes[leader]?.sort { $0.at.time ?? 0 < $1.at.time ?? 0 } }
   }
 
   /// The shortest time for which an election timer is shown to have run: from the start of a new cluster, or between two rounds.

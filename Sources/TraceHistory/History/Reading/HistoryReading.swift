@@ -36,6 +36,7 @@ package struct HistoryReading {
     let all = group.leaderTerms.isEmpty ? group.termlessLeaders : group.leaderTerms
     var earlier: [(led: LeaderTerm, end: EndReading)] = []
     var rest = all[...]
+    history.leaderships.reserveCapacity(all.count)
     while let rank = rest.first?.rank {
       let rivals = Self.inOrderOfTime(Array(rest.prefix { $0.rank == rank }))
       rest = rest.dropFirst(rivals.count)

@@ -31,10 +31,11 @@ struct LeaderTerms {
     for history in servers { leaderTerms.addHeard(by: history) }
     leaderTerms.addAssumed(by: servers)
     if falls.contains(where: { $0.last ?? 0 > 0 }) { leaderTerms.order(by: servers, falls) }
-    return leaderTerms.all.sorted {
+    leaderTerms.all.sort {
       $0.rank != $1.rank
         ? $0.rank < $1.rank : NaturalOrder.isBefore(symbols[$0.leader], symbols[$1.leader])
     }
+    return leaderTerms.all
   }
 
   private mutating func addOwn(of history: ServerRecord, _ falls: [Int]) {
@@ -65,15 +66,18 @@ struct LeaderTerms {
 
   /// Adds the leaders that servers only assume, unless another leader is shown or assumed for the same term.
   private mutating func addAssumed(by servers: [ServerRecord]) {
-    let assumptions = servers.flatMap { history in
-      history.segments.filter(\.leaderIsAssumed).map { (history, $0) }
-    }
     var leaders: [Term?: Set<ServerID?>] = [:]
     for leaderTerm in all { leaders[leaderTerm.term, default: []].insert(leaderTerm.leader) }
-    for (_, segment) in assumptions { leaders[segment.term, default: []].insert(segment.leader) }
-    for (history, segment) in assumptions {
-      guard let leader = segment.leader, let term = segment.term, leaders[term]?.count == 1 else { continue }
-      add(leader, term, segment.begin, history)
+    for segment in servers.lazy.flatMap(\.segments) where segment.leaderIsAssumed {
+      leaders[segment.term, default: []].insert(segment.leader)
+    }
+    for history in servers {
+      for segment in history.segments where segment.leaderIsAssumed {
+        guard let leader = segment.leader, let term = segment.term, leaders[term]?.count == 1 else {
+          continue
+        }
+        add(leader, term, segment.begin, history)
+      }
     }
   }
 

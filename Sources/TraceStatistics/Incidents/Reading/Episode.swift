@@ -156,7 +156,7 @@ struct EpisodeReading {
   }
 
   private var ofLeaderships: [Episode] {
-    history.ends.filter { !$0.reason.isPlanned && !$0.isReelectionOfOnlyVoter }.map { ending in
+    history.ends.lazy.filter { !$0.reason.isPlanned && !$0.isReelectionOfOnlyVoter }.map { ending in
       let until = ending.successor == nil ? end : time(ending.lines.last)
       return Episode(
         party: .server(ending.server), interval: Interval(ending.moment.latest?.nanoseconds ?? until, until),

@@ -24,7 +24,7 @@ extension WarningKind {
       let unplaced = evidence.unplacedLeaders(.higherTerm).filter { $0.disruptor != nil }
       // A leader that had been in office for a second was not merely the loser of a close race.
       let established = Set(
-        evidence.group.leaderTerms.filter { led in
+        evidence.group.leaderTerms.lazy.filter { led in
           led.end.flatMap { led.begin.duration(to: $0).value } ?? 0 >= 1_000_000_000
         }.map(\.reference))
       return [any Fact](

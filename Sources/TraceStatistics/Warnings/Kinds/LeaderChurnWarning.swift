@@ -10,11 +10,10 @@ extension WarningKind {
     causes: "Usually heartbeats are lost or delayed by the network, the disk or an overloaded host.",
     remedy: "Compare the times of the changes with the metrics of hosts and network.",
     rule: { evidence in
-      let unplanned = evidence.ends(.silent, .stalled, .steppedDown, .unknown).filter {
-        $0.successor != nil && !$0.isReelectionOfOnlyVoter
-      }
-      .sorted { $0.lines.last?.time?.nanoseconds ?? 0 < $1.lines.last?.time?.nanoseconds ?? 0 }
-      let times = unplanned.compactMap(\.lines.last?.time?.nanoseconds)
+      let unplanned = evidence.ends(.silent, .stalled, .steppedDown, .unknown)
+        .compactMap { $0.isReelectionOfOnlyVoter ? nil : Churn.Change($0) }
+        .sorted { $0.election.time?.nanoseconds ?? 0 < $1.election.time?.nanoseconds ?? 0 }
+      let times = unplanned.compactMap(\.election.time?.nanoseconds)
       let isDense = zip(times, times.dropFirst(2)).contains { $1 &- $0 <= 3_600_000_000_000 }
       return isDense || unplanned.count >= 10 ? Churn.counts(of: unplanned) : []
     })

@@ -10,7 +10,7 @@ extension WarningKind {
     remedy: "Look for the cause in the kernel's or the supervisor's log.",
     rule: { evidence in
       // A single crash with a failover is normal operation.
-      let crashes = [any Fact](joining: evidence.ends(.killed), evidence.unplacedLeaders(.killed))
+      let crashes = [any Fact](joining: Array(evidence.ends(.killed)), evidence.unplacedLeaders(.killed))
       return crashes.count > 1 ? crashes : []
     })
 }
