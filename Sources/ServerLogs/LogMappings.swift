@@ -1,5 +1,4 @@
 import BuiltInMappings
-import Synchronization
 
 /// The built-in mappings.
 public enum LogMappings {
@@ -16,16 +15,12 @@ public enum LogMappings {
   /// The names of the mappings; each is named after its file, so none has to be parsed for this.
   static let names = files.map { String($0.name.dropLast(".yaml".count)) }
 
-  /// Holds a mapping once it has been parsed.
-  private final class Slot: Sendable {
-    let mapping = Mutex<LogMapping?>(nil)
-  }
-
-  private static let slots = files.map { _ in Slot() }
+  /// Each file's mapping, once it has been parsed.
+  private static let slots = files.map { _ in Locked<LogMapping?>(nil) }
 
   /// The mapping of one of the files, which is parsed on first use.
   static func mapping(at number: Int) -> LogMapping {
-    slots[number].mapping.withLock { slot in
+    slots[number].withLock { slot in
       let mapping = slot ?? load(files[number].yaml, files[number].name)
       slot = mapping
       return mapping

@@ -57,7 +57,7 @@ struct CheckOfEach {
 
   /// The results in the order of the paths, whichever worker checked them.
   private static func check(_ paths: [String], _ job: Job, jobs: Int) -> [Outcome] {
-    let rows = Mutex([Outcome?](repeating: nil, count: paths.count))
+    let rows = Locked([Outcome?](repeating: nil, count: paths.count))
     let next = Atomic(0)
     let done = Atomic(0)
     ProgressMeter.showing { bytes in

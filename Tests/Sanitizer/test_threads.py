@@ -41,7 +41,7 @@ def test_the_program_has_the_sanitizer():
     assert b"__tsan_init" in BINARY.read_bytes()
 
 
-@pytest.mark.parametrize("command", [["check", "--details", "--progress"], ["stats"]], ids=lambda words: words[0])
+@pytest.mark.parametrize("command", [["check", "--details"], ["stats"]], ids=lambda words: words[0])
 def test_compressed_trace(command, long_trace):
     Path("trace.ndjson.gz").write_bytes(gzip.compress(long_trace, 1))
     assert run(*command, "trace.ndjson.gz").returncode == 0

@@ -1,5 +1,4 @@
 import RaftModel
-import Synchronization
 import TraceFormat
 import TraceRendering
 
@@ -19,7 +18,7 @@ final class Search: Sendable {
 
   static let secondsRange = 1...120
 
-  private let state = Mutex(Status())
+  private let state = Locked(Status())
   private let start = ContinuousClock.now
   private let limit: Duration
   private let work: @Sendable (Search) -> Status

@@ -1,5 +1,5 @@
 import Dispatch
-import Synchronization
+import TraceFormat
 
 /// Runs a limited number of searches in the background, and keeps the latest results.
 final class SearchRegistry: Sendable {
@@ -15,7 +15,7 @@ final class SearchRegistry: Sendable {
     var lastID = 0
   }
 
-  private let state = Mutex(State())
+  private let state = Locked(State())
 
   /// Starts a search and returns its number.
   func start(_ search: Search) throws(WhiteboardError) -> Int {

@@ -7,7 +7,7 @@ import Synchronization
 package final class Redaction: Pseudonyms, Sendable {
   private static let shared = Redaction()
   private static let hasBegun = Atomic(false)
-  private let table = Mutex(PseudonymTable())
+  private let table = Locked(PseudonymTable())
 
   package static var isActive: Bool { hasBegun.load(ordering: .relaxed) }
 

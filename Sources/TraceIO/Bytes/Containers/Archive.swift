@@ -31,7 +31,7 @@ package final class Archive: @unchecked Sendable {
   /// The names in each folder, by the folder's path.
   private var children: [String: Set<String>] = [:]
   private var packedLength = 0
-  private let idleCursors = Mutex<[IdleCursor]>([])
+  private let idleCursors = Locked<[IdleCursor]>([])
 
   private static let totalPackedLength = Atomic(0)
 

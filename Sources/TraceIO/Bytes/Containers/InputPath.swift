@@ -1,5 +1,3 @@
-import Synchronization
-
 /// Resolves the path of an input, which may lead through an archive as through a folder: `bundle.tgz/n1/etcd.log`.
 package enum InputPath {
   private struct Listed {
@@ -10,7 +8,7 @@ package enum InputPath {
   }
 
   /// The live archives by name, so that opening a member does not read its archive again.
-  private static let listed = Mutex<[String: Listed]>([:])
+  private static let listed = Locked<[String: Listed]>([:])
 
   /// The name of a path in messages.
   package static func name(of path: String) -> String { path == "-" ? ByteSource.standardInputName : path }

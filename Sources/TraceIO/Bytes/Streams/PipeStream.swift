@@ -1,5 +1,3 @@
-import Synchronization
-
 /// A pipe or standard input, whose first bytes can be examined and then read again.
 ///
 /// The listing of the inputs must look into a pipe to see whether it carries an archive. It then parks the stream, and the
@@ -14,7 +12,7 @@ final class PipeStream: ByteStream, @unchecked Sendable {
   /// Compressed data that yield nothing within this many bytes are not examined further.
   private static let recordedMaximum = 16 << 20
   /// A parked stream has no owner, so it is never used by two threads.
-  private static let parked = Mutex<[String: PipeStream]>([:])
+  private static let parked = Locked<[String: PipeStream]>([:])
 
   private init(_ upstream: DescriptorStream) { self.upstream = upstream }
 
