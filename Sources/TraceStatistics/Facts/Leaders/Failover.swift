@@ -16,7 +16,8 @@ package struct Failover: ServerFact {
   package func sentence(_ words: any Wording) -> String {
     guard let successor = end.successor else { return end.sentence(words) }
     let term = successor.term.map { " in term \($0)" } ?? ""
-    let length = outage?.briefLength(words).map { " There was no leader for \($0)." } ?? ""
+    let lead = outage?.endsWithCommit == true ? "Commits resumed after" : "There was no leader for"
+    let length = outage?.briefLength(words).map { " \(lead) \($0)." } ?? ""
     let (old, new) = (words.name(server), words.name(successor.leader))
     let isTelling = [.silent, .stalled, .quorumLost].contains(end.reason)
     let change =
