@@ -38,6 +38,8 @@ package struct CommonClock {
 
   let offsets: ClockOffsets
   private var shifts: [ServerID: Int64] = [:]
+  /// The shift of each file's lines; 0 for a file whose servers have different shifts.
+  private var shiftsOfFiles: [FileID: Int64] = [:]
 
   init(_ group: GroupRecord) {
     offsets = group.offsets
@@ -58,6 +60,9 @@ package struct CommonClock {
       let ahead = min(max(0, min(lower, upper)), max(lower, upper))
       if ahead.magnitude >= Self.shiftMinimum { shifts[server] = 0 &- ahead }
     }
+    guard !shifts.isEmpty else { return }
+    let files = group.servers.flatMap { record in record.files.map { ($0, shift(of: record.server)) } }
+    shiftsOfFiles = Dictionary(files) { $0 == $1 ? $0 : 0 }
   }
 
   /// The shortest time from a leader's election to a follower's line about it, each by its own clock.
@@ -88,6 +93,18 @@ package struct CommonClock {
 
   package func sighting(_ stamp: Stamp, of server: ServerID) -> Sighting {
     Sighting(server: server, stamp: stamp, time: stamp.time.value.map { $0.nanoseconds &+ shift(of: server) })
+  }
+
+  /// The common time of a line, in nanoseconds; nil if it has no timestamp.
+  package func time(of line: SourcePosition?) -> Int64? { common(line?.time, in: line?.file) }
+
+  /// The common time by which a moment had passed, in nanoseconds.
+  package func latestTime(of moment: ClusterHistory.Moment) -> Int64? {
+    common(moment.latest, in: moment.lines.last?.file)
+  }
+
+  private func common(_ time: WallTime?, in file: FileID?) -> Int64? {
+    time.map { $0.nanoseconds &+ (file.flatMap { shiftsOfFiles[$0] } ?? 0) }
   }
 
   /// The duration between two sightings that holds however much their clocks differ.

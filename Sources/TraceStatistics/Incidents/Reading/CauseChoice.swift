@@ -41,8 +41,8 @@ struct CauseChoice {
       let restart = episode.downtimes.compactMap(\.restart?.time).first,
       problem.interval.end >= restart &- Interval.second
     else { return false }
-    let elected = history.leaderships.first?.start.time?.nanoseconds
-    let led = record.segments.first { $0.leader != nil }?.begin.time.value?.nanoseconds
+    let elected = evidence.clock.time(of: history.leaderships.first?.start)
+    let led = evidence.clock.time(of: record.segments.first { $0.leader != nil }?.begin.position)
     return (led ?? (evidence.hasAllLogs ? elected : nil)).map { $0 < restart } ?? false
   }
 
@@ -98,9 +98,8 @@ struct CauseChoice {
   private var campaignTimes: [Int64] {
     guard let server, let record = evidence.group.history(of: server) else { return [] }
     let times = record.segments.map { evidence.clock.sighting($0.begin, of: server).time ?? .min }
-    let elected = history.leaderships.last { $0.start.time?.nanoseconds ?? .max < episode.interval.begin }?
-      .start.time
-    guard let since = elected?.nanoseconds else { return [] }
+    let elections = history.leaderships.reversed().lazy.compactMap { evidence.clock.time(of: $0.start) }
+    guard let since = elections.first(where: { $0 < episode.interval.begin }) else { return [] }
     return times.indices.filter { record.segments[$0].isCampaigning && times[$0] > since }.map { times[$0] }
   }
 
@@ -153,7 +152,7 @@ struct CauseChoice {
     // If a server failed well before its removal, the failure is the cause and the removal only its effect.
     if let removal = episode.removal?.lines.first {
       let failure = significant.filter { $0.cause != Cause.memberRemoved }.map(\.interval.begin).min() ?? .max
-      if failure &+ 5 * Interval.second > removal.time?.nanoseconds ?? .min || failure == .max {
+      if failure &+ 5 * Interval.second > evidence.clock.time(of: removal) ?? .min || failure == .max {
         candidates += Cause.memberRemoved.asList
       }
     }

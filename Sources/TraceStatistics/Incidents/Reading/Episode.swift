@@ -6,6 +6,8 @@ struct Episode {
   /// A time in which a server's process was not running.
   struct Downtime {
     var stop: ProcessStop
+    /// The time of the line of `stop` on the common clock.
+    var stopTime: Int64?
     /// The start that ended it; nil if it lasts until the logs end.
     var restart: Sighting?
     /// From the line that shows the end to the restart, in nanoseconds.
@@ -26,9 +28,9 @@ struct Episode {
 
   /// Whether the server still logs errors long after Raft stopped, so that a process runs which never started Raft.
   var runsWithoutRaft: Bool {
-    guard let downtime = downtimes.last, downtime.restart == nil,
-      let stop = downtime.stop.lines.compactMap(\.time?.nanoseconds).max()
-    else { return false }
+    guard let downtime = downtimes.last, downtime.restart == nil, let stop = downtime.stopTime else {
+      return false
+    }
     return problems.contains {
       $0.reporter == party && $0.status == .ongoing && $0.effect == .excludes && $0.level != .fatal
         && $0.interval.length > EpisodeReading.slack && $0.interval.begin > stop
@@ -75,7 +77,7 @@ struct EpisodeReading {
     return episodes
   }
 
-  private func time(_ line: SourcePosition?) -> Int64 { line?.time?.nanoseconds ?? end }
+  private func time(_ line: SourcePosition?) -> Int64 { evidence.clock.time(of: line) ?? end }
 
   private var ofProblems: [Episode] {
     let links = problems.filter { $0.isOfCluster && $0.effect == .silent }
@@ -148,9 +150,10 @@ struct EpisodeReading {
           restart.map { loss.lines.contains($0.stamp.position) } == true
             && (loss as? LogLoss)?.isSignificant != false
         }
-        return Episode(
-          party: .server(record.server), interval: interval,
-          downtimes: [Episode.Downtime(stop: stop, restart: restart, atLeast: interval.length)], losses: lost)
+        let downtime = Episode.Downtime(
+          stop: stop, stopTime: evidence.clock.time(of: shown.stamp.position), restart: restart,
+          atLeast: interval.length)
+        return Episode(party: .server(record.server), interval: interval, downtimes: [downtime], losses: lost)
       }
     }
   }
@@ -159,7 +162,8 @@ struct EpisodeReading {
     history.ends.lazy.filter { !$0.reason.isPlanned && !$0.isReelectionOfOnlyVoter }.map { ending in
       let until = ending.successor == nil ? end : time(ending.lines.last)
       return Episode(
-        party: .server(ending.server), interval: Interval(ending.moment.latest?.nanoseconds ?? until, until),
+        party: .server(ending.server),
+        interval: Interval(evidence.clock.latestTime(of: ending.moment) ?? until, until),
         leadershipEnds: [ending])
     }
   }
@@ -173,7 +177,8 @@ struct EpisodeReading {
       else { return [] }
       let middle = interval.begin + interval.length / 2
       let isLed = history.leaderships.last { time($0.start) <= middle }.map {
-        $0.leader != isolation.server && $0.end?.moment.latest?.nanoseconds ?? .max > middle
+        $0.leader != isolation.server
+          && ($0.end?.moment).flatMap(evidence.clock.latestTime) ?? .max > middle
       }
       return (isLed == true ? [isolation.server] : isolation.asked).map {
         Episode(party: .server($0), interval: interval, isolations: [isolation])

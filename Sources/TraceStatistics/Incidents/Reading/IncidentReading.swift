@@ -160,7 +160,7 @@ struct IncidentReading {
   }
 
   private func overlaps(_ fact: any Fact, _ interval: Interval) -> Bool {
-    let times = fact.lines.compactMap(\.time?.nanoseconds)
+    let times = fact.lines.compactMap(evidence.clock.time)
     guard let first = times.min(), let last = times.max() else { return true }
     return interval.overlaps(Interval(first, last), slack: EpisodeReading.slack)
   }
@@ -310,7 +310,7 @@ struct IncidentReading {
 
   /// The servers that still report that they have no leader long after the others have elected one.
   private func leftWithoutLeader(besides drafts: [Draft]) -> [Draft] {
-    guard let elected = history.leaderships.last?.start.time?.nanoseconds else { return [] }
+    guard let elected = evidence.clock.time(of: history.leaderships.last?.start) else { return [] }
     let reports = errors.problems.filter { problem in
       problem.effect == .noLeader && problem.status == .ongoing
         && (problem.cause == Cause.noLeader || problem.count > 2)

@@ -31,7 +31,7 @@ struct SituationReading {
     situation.otherErrors = errors.otherErrors.filter { group.period.overlaps($0.lines) }
     situation.droppedCount = files.reduce(0) { $0 + $1.droppedCount }
     readRates(files)
-    forgetOldFailures(before: errors.end)
+    forgetOldFailures(before: errors.end, reading.evidence.clock)
     correctFinalState()
     situation.incidents.removeAll { incident in
       let period = Interval(group.period.since?.nanoseconds ?? .min, group.period.until?.nanoseconds ?? .max)
@@ -87,7 +87,7 @@ struct SituationReading {
   }
 
   /// Discards outdated failures: the history sees only lines that yield events, so it may miss a later recovery.
-  private mutating func forgetOldFailures(before end: Int64) {
+  private mutating func forgetOldFailures(before end: Int64, _ clock: CommonClock) {
     for i in history.servers.indices {
       let server = history.servers[i]
       if server.id == history.finalState.leader?.leader, server.state == .down,
@@ -95,8 +95,8 @@ struct SituationReading {
       {
         (history.servers[i].state, history.servers[i].stateLine) = (.up, nil)
       }
-      guard server.state == .unreachable, let time = server.stateLine?.time,
-        end &- time.nanoseconds > Self.silenceMaximum
+      guard server.state == .unreachable, let time = clock.time(of: server.stateLine),
+        end &- time > Self.silenceMaximum
       else { continue }
       (history.servers[i].state, history.servers[i].stateLine, history.finalState.toleratedFailures) = (
         .unknown, nil, nil
