@@ -41,22 +41,22 @@ struct GroupAnalysis {
     case .restarts: HistoryAnswers(reading: reading).restarts
     case .elections: Elections(group, reading.history, options).answer
     case .campaigns: Campaigns(group).answer
-    case .electable: Electable(group).answer
+    case .electable: Electable(group: group).answer
     case .disturbance: Disturbance(group, reading.history).answer
-    case .reachability: Reachability(group).answer
-    case .stalls: Stalls(group).answer
-    case .disk: Disk(group).answer
-    case .clock: Clock(group).answer
-    case .applyLag: ApplyLag(group).answer
-    case .requests: Requests(group).answer
-    case .commitLatency: CommitLatency(group).answer
-    case .replicationLag: ReplicationLag(group).answer
+    case .reachability: Reachability(group: group).answer
+    case .stalls: Stalls(group: group).answer
+    case .disk: Disk(group: group).answer
+    case .clock: Clock(group: group).answer
+    case .applyLag: ApplyLag(group: group).answer
+    case .requests: Requests(group: group).answer
+    case .commitLatency: CommitLatency(group: group).answer
+    case .replicationLag: ReplicationLag(group: group).answer
     case .quorumMargin: QuorumMargin(group, reading.history).answer
     case .lostEntries: LostEntries(group, missingEntries).answer
     case .membership: MembershipTimeline(group, reading.history).answer
-    case .timers: Timers(group).answer
+    case .timers: Timers(group: group).answer
     case .churn: Churn(group, reading.history, options).answer
-    case .panics: Panics(group).answer
+    case .panics: Panics(group: group).answer
     case .missingEvidence: MissingEvidence(group, gaps).answer
     }
   }

@@ -8,9 +8,7 @@ struct ApplyLag {
   private static let reportMinimum = 3
   private static let durationMinimum: Int64 = 1_000_000_000
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     var stuck: [ApplyStall] = []

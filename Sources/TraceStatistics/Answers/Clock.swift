@@ -4,9 +4,7 @@ import TraceCore
 ///
 /// Raft does not need synchronized clocks, but leases and the comparison of logs do.
 struct Clock {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let reports = group.troubles([.clockDifference])

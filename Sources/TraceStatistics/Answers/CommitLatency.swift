@@ -2,9 +2,7 @@ import TraceCore
 
 /// Reports the time from append to commit, by the leader's own clock.
 struct CommitLatency {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let findings = group.servers.compactMap { history -> CommitTimes? in

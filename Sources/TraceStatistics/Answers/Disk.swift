@@ -4,9 +4,7 @@ import TraceCore
 ///
 /// This relies on the servers' warnings: each implementation has its own threshold, and many never warn.
 struct Disk {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let findings = group.troubles([.diskFailed, .slowDisk])

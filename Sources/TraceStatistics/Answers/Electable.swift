@@ -5,9 +5,7 @@ import TraceCore
 /// Raft §5.4.1. Uses the last log end that each server showed. That end is out of date if the server later led or heard from a
 /// leader, unless the source shows every append.
 struct Electable {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let voters = group.voters

@@ -6,9 +6,7 @@ import TraceCore
 /// higher than the follower acknowledged (Raft §5.3, matchIndex). If they were missing at startup, the disk was wiped or
 /// restored. Otherwise the disk lost them or a leader without them truncated them; the line does not show which.
 struct Panics {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let facts = group.servers.flatMap { history in

@@ -8,9 +8,7 @@ struct Reachability {
   /// With more servers than this, pairs of which no line shows a message are left out.
   private static let matrixMaximum = 32
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let members = Set(group.members)

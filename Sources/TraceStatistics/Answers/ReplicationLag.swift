@@ -8,9 +8,7 @@ struct ReplicationLag {
   private static let loopMinimum = 3
   private static let loopInterval: Int64 = 600_000_000_000
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     var findings: [FollowerLag] = []

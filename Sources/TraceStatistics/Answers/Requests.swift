@@ -4,9 +4,7 @@ import TraceCore
 ///
 /// Dissertation §6.4 (reads): a server that knows no leader cannot serve them.
 struct Requests {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let findings = group.troubles([

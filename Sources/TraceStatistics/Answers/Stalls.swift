@@ -11,9 +11,7 @@ struct Stalls {
   /// A silence is reported if it is this many times as long as the leader's mean interval.
   private static let factor: Int64 = 20
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let reports = [any Fact](

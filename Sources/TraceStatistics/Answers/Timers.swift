@@ -15,9 +15,7 @@ struct Timers {
   /// Timeouts that differ by less than a twentieth are not drawn from a useful range.
   private static let spreadDivisor: Int64 = 20
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   var answer: StatisticsAnswer {
     let settings = group.servers.compactMap(setting)

@@ -72,11 +72,6 @@ public struct Finding: Hashable, Sendable {
     func hash(into hasher: inout Hasher) {}
   }
 
-  init(_ kind: FlatFindingKind, _ change: (inout Finding) -> Void = { _ in }) {
-    self.kind = kind
-    change(&self)
-  }
-
   /// Uses only the fields that usually distinguish findings.
   public func hash(into hasher: inout Hasher) {
     hasher.combine(kind)

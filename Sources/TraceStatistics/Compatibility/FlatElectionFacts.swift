@@ -2,146 +2,101 @@ import TraceCore
 
 extension ElectionCount: FlatFact {
   var flat: Finding {
-    Finding(.electionsWon) {
-      $0.count = leaders
-      $0.total = elections
-      // The released format stores this count in `index`.
-      $0.index = LogIndex(UInt64(preVoteRounds))
-    }
+    // The released format stores the number of pre-vote rounds in `index`.
+    Finding(kind: .electionsWon, index: LogIndex(UInt64(preVoteRounds)), count: leaders, total: elections)
   }
 }
 
 extension LeaderlessTerms: FlatFact {
   var flat: Finding {
-    Finding(.termsBurnt) {
-      $0.count = count
-      $0.total = total
-      $0.earlierTerm = first
-      $0.term = last
-      $0.rate = termsPerMinute
-      $0.duration = duration
-    }
+    Finding(
+      kind: .termsBurnt, term: last, earlierTerm: first, count: count, total: total, duration: duration,
+      rate: termsPerMinute)
   }
 }
 
 extension ElectionStorm: FlatFact {
   var flat: Finding {
-    Finding(.storm) {
-      $0.count = count
-      $0.earlierTerm = first
-      $0.term = last
-      $0.duration = duration
-      $0.by = onlyCandidate
-    }
+    Finding(kind: .storm, term: last, earlierTerm: first, count: count, duration: duration, by: onlyCandidate)
   }
 }
 
 extension ElectionWins: FlatFact {
   var flat: Finding {
-    Finding(.reigns) { $0.count = count }
+    Finding(kind: .reigns, count: count)
   }
 }
 
 extension ElectionAttempts: FlatFact {
   var flat: Finding {
-    Finding(.attempts) { $0.count = count }
+    Finding(kind: .attempts, count: count)
   }
 }
 
 extension RepeatedTerm: FlatFact {
   var flat: Finding {
-    Finding(.termRepeated) { $0.term = term }
+    Finding(kind: .termRepeated, term: term)
   }
 }
 
 extension SlowLogGrowth: FlatFact {
   var flat: Finding {
-    Finding(.noProgress) {
-      $0.earlierTerm = first
-      $0.term = last
-      $0.earlierIndex = firstIndex
-      $0.index = lastIndex
-      $0.count = growth
-    }
+    Finding(
+      kind: .noProgress, term: last, earlierTerm: first, index: lastIndex, earlierIndex: firstIndex,
+      count: growth)
   }
 }
 
 extension TermsWithoutEntries: FlatFact {
   var flat: Finding {
-    Finding(.termsWithoutEntries) {
-      $0.others = servers
-      $0.earlierTerm = first
-      $0.term = last
-      $0.count = count
-    }
+    Finding(kind: .termsWithoutEntries, others: servers, term: last, earlierTerm: first, count: count)
   }
 }
 
 extension SplitVotes: FlatFact {
   var flat: Finding {
-    Finding(.splitVotes) {
-      $0.count = count
-      $0.earlierTerm = first
-      $0.term = last
-      $0.reason = showsRejections ? nil : .rival
-    }
+    Finding(
+      kind: .splitVotes, term: last, earlierTerm: first, count: count, reason: showsRejections ? nil : .rival)
   }
 }
 
 extension LaggingCandidate: FlatFact {
   var flat: Finding {
-    Finding(.candidateFallsBehind) {
-      $0.others = [voter]
-      $0.earlierIndex = index
-      $0.index = voterIndex
-      $0.count = requests
-    }
+    Finding(
+      kind: .candidateFallsBehind, others: [voter], index: voterIndex, earlierIndex: index, count: requests)
   }
 }
 
 extension Electability: FlatFact {
   var flat: Finding {
-    Finding(betterLogs.isEmpty ? .electable : .notElectable) {
-      $0.index = lastIndex
-      $0.term = lastTerm
-      $0.others = betterLogs
-    }
+    Finding(
+      kind: betterLogs.isEmpty ? .electable : .notElectable, others: betterLogs, term: lastTerm,
+      index: lastIndex)
   }
 }
 
 extension IdleElectableServer: FlatFact {
   var flat: Finding {
-    Finding(.electableNeverCampaigned)
+    Finding(kind: .electableNeverCampaigned)
   }
 }
 
 extension CandidateActivity: FlatFact {
   var flat: Finding {
-    Finding(.disturbs) {
-      $0.count = elections
-      $0.total = wins
-      $0.index = LogIndex(UInt64(rejections))
-      $0.earlierIndex = LogIndex(UInt64(preVoteRounds))
-    }
+    Finding(
+      kind: .disturbs, index: LogIndex(UInt64(rejections)), earlierIndex: LogIndex(UInt64(preVoteRounds)),
+      count: elections, total: wins)
   }
 }
 
 extension FailedCampaign: FlatFact {
   var flat: Finding {
     Finding(
-      isPreVote ? (isOpen ? .preVoteOpen : .preVoteFailed) : isOpen ? .campaignOpen : .campaignFailed
-    ) {
-      $0.term = term
-      $0.others = others
-      $0.votes = votes
-      $0.asked = asked
-      $0.reason = FindingReason(rawValue: cause.rawValue)
-      $0.count = isPreVote ? repetitions : staleLog?.deficit
-      $0.total = staleLog?.rejections ?? (isPreVote ? nil : repetitions)
-      $0.index = staleLog?.voterIndex
-      $0.entryTerm = staleLog?.voterTerm
-      $0.earlierIndex = staleLog?.index
-      $0.earlierEntryTerm = staleLog?.term
-    }
+      kind: isPreVote ? (isOpen ? .preVoteOpen : .preVoteFailed) : isOpen ? .campaignOpen : .campaignFailed,
+      others: others, term: term, index: staleLog?.voterIndex, earlierIndex: staleLog?.index,
+      entryTerm: staleLog?.voterTerm, earlierEntryTerm: staleLog?.term,
+      count: isPreVote ? repetitions : staleLog?.deficit,
+      total: staleLog?.rejections ?? (isPreVote ? nil : repetitions), votes: votes, asked: asked,
+      reason: FindingReason(rawValue: cause.rawValue))
   }
 }

@@ -8,7 +8,7 @@ protocol FlatFact: Fact {
 
 extension Finding {
   package init(_ fact: any Fact) {
-    self = (fact as? any FlatFact)?.flat ?? Finding(.troubled)
+    self = (fact as? any FlatFact)?.flat ?? Finding(kind: .troubled)
     (server, evidence) = (fact.subject, fact.lines)
     if !(fact is Finding) { origin.fact = fact }
   }

@@ -22,28 +22,28 @@ extension ClusterHistory.EndReason {
 
 extension ClusterHistory.LeadershipEnd: FlatFact {
   var flat: Finding {
-    Finding(successor == nil ? .leadershipEnded : .deposed) {
-      $0.reason = isInOwnTerm ? .steppedDownAlone : reason.flat
-      // Without a successor, `term` is the term that ended. With one, `term` is the successor's.
-      guard let successor else { return ($0.term, $0.others) = (leadership.term, rivals) }
-      ($0.earlierTerm, $0.term, $0.turn) = (
-        leadership.term, successor.term, successor.resets > 0 ? successor.resets : nil
-      )
-      ($0.by, $0.detail) = (disruptor?.server ?? transferee, disruptor?.suffrage)
-      $0.others = ([successor.leader] + (firstCandidate ?? $0.by).asList).uniqued
+    let reason = isInOwnTerm ? .steppedDownAlone : reason.flat
+    guard let successor else {
+      return Finding(kind: .leadershipEnded, others: rivals, term: leadership.term, reason: reason)
     }
+    let by = disruptor?.server ?? transferee
+    return Finding(
+      kind: .deposed, others: ([successor.leader] + (firstCandidate ?? by).asList).uniqued,
+      term: successor.term, earlierTerm: leadership.term, turn: successor.resets > 0 ? successor.resets : nil,
+      reason: reason, by: by, detail: disruptor?.suffrage)
   }
 }
 
 extension ClusterHistory.Outage: FlatFact {
   var flat: Finding {
-    Finding(next == nil ? .noLeaderSince : .noLeaderUntil) {
-      $0.duration = proven
-      // If the outage lasts until the logs end, `term` is the last leader's. Otherwise it is the next leader's.
-      guard let next else { return ($0.term, $0.others, $0.reason) = (previous?.term, rivals, reason?.flat) }
-      ($0.term, $0.earlierTerm, $0.turn) = (next.term, previous?.term, next.resets > 0 ? next.resets : nil)
-      ($0.others, $0.unaware, $0.estimate) = (previous.asList.map(\.leader), unaware, assumedMaximum)
-      $0.reason = endsWithCommit ? .firstCommit : .firstSign
+    guard let next else {
+      return Finding(
+        kind: .noLeaderSince, others: rivals, term: previous?.term, reason: reason?.flat, duration: proven)
     }
+    return Finding(
+      kind: .noLeaderUntil, others: previous.asList.map(\.leader), term: next.term,
+      earlierTerm: previous?.term, turn: next.resets > 0 ? next.resets : nil,
+      reason: endsWithCommit ? .firstCommit : .firstSign, duration: proven, unaware: unaware,
+      estimate: assumedMaximum)
   }
 }

@@ -3,92 +3,59 @@ import TraceEvidence
 
 extension UnplacedLeader: FlatFact {
   var flat: Finding {
-    Finding(.ledBefore) {
-      $0.others = witness.map { [$0] } ?? []
-      $0.term = witnessTerm
-      $0.earlierTerm = term
-      $0.possibleTerms = possibleTerms
-      $0.reason = isLost ? reason?.flat : .followed
-      $0.by = disruptor?.server
-      $0.detail = disruptor?.suffrage
-      $0.longest = silence
-      $0.duration = timeWithoutLeader
-    }
+    Finding(
+      kind: .ledBefore, others: witness.map { [$0] } ?? [], term: witnessTerm, earlierTerm: term,
+      possibleTerms: possibleTerms, reason: isLost ? reason?.flat : .followed, duration: timeWithoutLeader,
+      longest: silence, by: disruptor?.server, detail: disruptor?.suffrage)
   }
 }
 
 extension UnnamedLeader: FlatFact {
   var flat: Finding {
-    Finding(.unnamedLeader) {
-      $0.term = term
-      $0.others = candidate.map { [$0] } ?? []
-      $0.reason = campaignedNext ? .timeoutAfterSilence : nil
-      $0.duration = sinceLastEntry
-    }
+    Finding(
+      kind: .unnamedLeader, others: candidate.map { [$0] } ?? [], term: term,
+      reason: campaignedNext ? .timeoutAfterSilence : nil, duration: sinceLastEntry)
   }
 }
 
 extension LeaderlessReports: FlatFact {
   var flat: Finding {
-    Finding(.knewNoLeader) {
-      $0.count = count
-      $0.duration = duration
-    }
+    Finding(kind: .knewNoLeader, count: count, duration: duration)
   }
 }
 
 extension OngoingElection: FlatFact {
   var flat: Finding {
-    Finding(.noLeaderAtEnd) {
-      $0.term = term
-      $0.count = attempts
-      $0.duration = duration
-      $0.reason = isWholeCluster ? .quorumLost : nil
-    }
+    Finding(
+      kind: .noLeaderAtEnd, term: term, count: attempts, reason: isWholeCluster ? .quorumLost : nil,
+      duration: duration)
   }
 }
 
 extension LeaderChangeCount: FlatFact {
   var flat: Finding {
-    Finding(.leaderChanges) {
-      $0.reason = reason.flat
-      $0.count = count
-      $0.total = total
-    }
+    Finding(kind: .leaderChanges, count: count, total: total, reason: reason.flat)
   }
 }
 
 extension DailyLeaderChanges: FlatFact {
   var flat: Finding {
-    Finding(.leaderChangesOfDay) {
-      $0.day = day
-      $0.total = total
-      $0.count = unplanned
-    }
+    Finding(kind: .leaderChangesOfDay, count: unplanned, total: total, day: day)
   }
 }
 
 extension ChallengedLeaders: FlatFact {
   var flat: Finding {
-    Finding(.leadersFellSilent) {
-      $0.count = count
-      $0.total = total
-      $0.duration = duration
-    }
+    Finding(kind: .leadersFellSilent, count: count, total: total, duration: duration)
   }
 }
 
 extension Precursor: FlatFact {
   var flat: Finding {
-    Finding(.troubleBefore) {
-      $0.trouble = problem.trouble
-      $0.others = problem.peers
-      $0.count = problem.reports
-      $0.longest = problem.longest
-      $0.detail = problem.detail
-      $0.earlierTerm = endedTerm
-      $0.term = nextTerm
-      $0.duration = distance.map { DurationBounds(exactly: .known($0), clock: problem.server) }
-    }
+    Finding(
+      kind: .troubleBefore, others: problem.peers, term: nextTerm, earlierTerm: endedTerm,
+      count: problem.reports,
+      duration: distance.map { DurationBounds(exactly: .known($0), clock: problem.server) },
+      trouble: problem.trouble, longest: problem.longest, detail: problem.detail)
   }
 }

@@ -2,46 +2,32 @@ import TraceCore
 
 extension MessageFlow: FlatFact {
   var flat: Finding {
-    Finding(arrived == nil ? .reachUnknown : arrived == 0 ? .neverArrives : .reaches) {
-      $0.others = [destination]
-      $0.count = arrived ?? 0
-      $0.total = sent
-    }
+    Finding(
+      kind: arrived == nil ? .reachUnknown : arrived == 0 ? .neverArrives : .reaches, others: [destination],
+      count: arrived ?? 0, total: sent)
   }
 }
 
 extension Isolation: FlatFact {
   var flat: Finding {
-    Finding(.isolated) {
-      $0.count = attempts
-      $0.others = asked
-      $0.duration = duration
-    }
+    Finding(kind: .isolated, others: asked, count: attempts, duration: duration)
   }
 }
 
 extension SelfRejection: FlatFact {
   var flat: Finding {
-    Finding(.refusesItself) { $0.count = count }
+    Finding(kind: .refusesItself, count: count)
   }
 }
 
 extension SilentLeader: FlatFact {
   var flat: Finding {
-    Finding(.silentToAll) {
-      $0.term = term
-      $0.count = messages
-      $0.duration = duration
-    }
+    Finding(kind: .silentToAll, term: term, count: messages, duration: duration)
   }
 }
 
 extension ProblemWithAllPeers: FlatFact {
   var flat: Finding {
-    Finding(.troubledWithAll) {
-      $0.trouble = trouble
-      $0.others = peers
-      $0.count = count
-    }
+    Finding(kind: .troubledWithAll, others: peers, count: count, trouble: trouble)
   }
 }

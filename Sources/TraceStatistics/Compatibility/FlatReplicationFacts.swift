@@ -3,126 +3,79 @@ import TraceEvidence
 
 extension CommitTimes: FlatFact {
   var flat: Finding {
-    Finding(.commitLatency) {
-      $0.count = count
-      $0.index = slowestIndex
-      $0.quantile99 = quantile99
-      $0.duration = DurationBounds(lower: .known(median), upper: .known(maximum), clock: server)
-    }
+    Finding(
+      kind: .commitLatency, index: slowestIndex, count: count,
+      duration: DurationBounds(lower: .known(median), upper: .known(maximum), clock: server),
+      quantile99: quantile99)
   }
 }
 
 extension CommitStall: FlatFact {
   var flat: Finding {
-    Finding(.commitStalled) {
-      $0.term = term
-      $0.earlierIndex = commitIndex
-      $0.others = followers
-      $0.index = acknowledged
-      $0.count = count
-      $0.duration = duration
-    }
+    Finding(
+      kind: .commitStalled, others: followers, term: term, index: acknowledged, earlierIndex: commitIndex,
+      count: count, duration: duration)
   }
 }
 
 extension QuorumCompletion: FlatFact {
   var flat: Finding {
-    Finding(.quorumMaker) {
-      $0.others = [completer]
-      $0.count = count
-      $0.total = total
-    }
+    Finding(kind: .quorumMaker, others: [completer], count: count, total: total)
   }
 }
 
 extension FollowerLag: FlatFact {
   var flat: Finding {
-    Finding(.replicationLag) {
-      $0.others = [follower]
-      $0.count = largest
-      $0.total = last
-    }
+    Finding(kind: .replicationLag, others: [follower], count: largest, total: last)
   }
 }
 
 extension StuckFollower: FlatFact {
   var flat: Finding {
-    Finding(.followerStuck) {
-      $0.others = [leader]
-      $0.term = term
-      $0.index = lowestPrevious
-      $0.earlierIndex = lastIndex
-      $0.count = count
-      $0.duration = duration
-    }
+    Finding(
+      kind: .followerStuck, others: [leader], term: term, index: lowestPrevious, earlierIndex: lastIndex,
+      count: count, duration: duration)
   }
 }
 
 extension SnapshotSeries: FlatFact {
   var flat: Finding {
-    Finding(isLoop ? .snapshotLoop : .snapshotsSent) {
-      $0.count = count
-      $0.index = lastIndex
-      $0.duration = duration
-    }
+    Finding(kind: isLoop ? .snapshotLoop : .snapshotsSent, index: lastIndex, count: count, duration: duration)
   }
 }
 
 extension TermParticipation: FlatFact {
   var flat: Finding {
-    Finding(.quorumMargin) {
-      $0.term = term
-      $0.count = count
-      $0.total = voters
-      $0.others = absent
-    }
+    Finding(kind: .quorumMargin, others: absent, term: term, count: count, total: voters)
   }
 }
 
 extension Truncation: FlatFact {
   var flat: Finding {
-    Finding(.entriesCut) {
-      $0.term = term
-      $0.earlierIndex = first
-      $0.index = last
-      $0.count = count
-      $0.reason = wasCommitted ? .wasCommitted : nil
-    }
+    Finding(
+      kind: .entriesCut, term: term, index: last, earlierIndex: first, count: count,
+      reason: wasCommitted ? .wasCommitted : nil)
   }
 }
 
 extension ElectionWithoutEntries: FlatFact {
   var flat: Finding {
-    Finding(.entriesAbandoned) {
-      $0.term = term
-      $0.others = [holder]
-      $0.earlierIndex = leaderEnd.index.next
-      $0.index = holderIndex
-      $0.entryTerm = leaderEnd.term
-      $0.count = count
-      $0.total = acknowledgements
-      $0.reason = wereCommitted ? .wasCommitted : nil
-    }
+    Finding(
+      kind: .entriesAbandoned, others: [holder], term: term, index: holderIndex,
+      earlierIndex: leaderEnd.index.next, entryTerm: leaderEnd.term, count: count, total: acknowledgements,
+      reason: wereCommitted ? .wasCommitted : nil)
   }
 }
 
 extension StateMachineLag: FlatFact {
   var flat: Finding {
-    Finding(.applyLag) {
-      $0.count = largest
-      $0.index = commitIndex
-      $0.total = last
-    }
+    Finding(kind: .applyLag, index: commitIndex, count: largest, total: last)
   }
 }
 
 extension ApplyStall: FlatFact {
   var flat: Finding {
-    Finding(.applyStuck) {
-      $0.earlierIndex = lastApplied
-      $0.index = commitIndex
-      $0.count = reports
-      $0.duration = duration
-    }
+    Finding(
+      kind: .applyStuck, index: commitIndex, earlierIndex: lastApplied, count: reports, duration: duration)
   }
 }

@@ -3,91 +3,64 @@ import TraceEvidence
 
 extension ReportedProblem: FlatFact {
   var flat: Finding {
-    Finding(.troubled) {
-      $0.trouble = trouble
-      $0.others = peers
-      $0.count = reports
-      $0.total = total
-      $0.longest = longest
-      $0.index = index
-      $0.detail = detail
-    }
+    Finding(
+      kind: .troubled, others: peers, index: index, count: reports, total: total, trouble: trouble,
+      longest: longest, detail: detail)
   }
 }
 
 extension ServerPanic: FlatFact {
   var flat: Finding {
-    Finding(.panicked) {
-      $0.detail = detail
-      $0.index = missing?.upperBound
-      $0.earlierIndex = missing?.lowerBound.previous
-      $0.count = missingCount
-      $0.reason = wereMissingAtStart ? .lostBeforeStart : nil
-    }
+    Finding(
+      kind: .panicked, index: missing?.upperBound, earlierIndex: missing?.lowerBound.previous,
+      count: missingCount, reason: wereMissingAtStart ? .lostBeforeStart : nil, detail: detail)
   }
 }
 
 extension ServerRestart: FlatFact {
   var flat: Finding {
-    Finding(.restarted) {
-      $0.earlierTerm = earlierTerm
-      $0.term = term
-      $0.index = lastIndex
-      $0.duration = timeToRejoin
-      $0.reason = earlierEnd.map { $0 == .shutdown ? .stopped : $0 == .fatalError ? .panicked : .died }
-    }
+    Finding(
+      kind: .restarted, term: term, earlierTerm: earlierTerm, index: lastIndex,
+      reason: earlierEnd.map { $0 == .shutdown ? .stopped : $0 == .fatalError ? .panicked : .died },
+      duration: timeToRejoin)
   }
 }
 
 extension TermLoss: FlatFact {
   var flat: Finding {
-    Finding(.termWentBack) {
-      $0.earlierTerm = before
-      $0.term = after
-    }
+    Finding(kind: .termWentBack, term: after, earlierTerm: before)
   }
 }
 
 extension LogLoss: FlatFact {
   var flat: Finding {
-    Finding(.logWentBack) {
-      $0.earlierIndex = before
-      $0.index = after
-    }
+    Finding(kind: .logWentBack, index: after, earlierIndex: before)
   }
 }
 
 extension ConfigurationUse: FlatFact {
   var flat: Finding {
-    Finding(.configuration) {
-      $0.configuration = configuration
-      $0.term = term
-      $0.index = index
-    }
+    Finding(kind: .configuration, term: term, index: index, configuration: configuration)
   }
 }
 
 extension Outsider: FlatFact {
   var flat: Finding {
-    Finding(.outsideConfiguration)
+    Finding(kind: .outsideConfiguration)
   }
 }
 
 extension LoopbackAddress: FlatFact {
   var flat: Finding {
-    Finding(.loopbackName) {
-      $0.detail = address
-      $0.total = voters
-    }
+    Finding(kind: .loopbackName, total: voters, detail: address)
   }
 }
 
 extension ClockOffset: FlatFact {
   var flat: Finding {
-    Finding(.clockOffset) {
-      $0.others = [reference]
-      $0.duration = DurationBounds(
-        lower: .known(bounds.lowerBound), upper: .known(bounds.upperBound), clock: reference)
-    }
+    Finding(
+      kind: .clockOffset, others: [reference],
+      duration: DurationBounds(
+        lower: .known(bounds.lowerBound), upper: .known(bounds.upperBound), clock: reference))
   }
 }

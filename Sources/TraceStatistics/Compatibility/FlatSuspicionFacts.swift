@@ -2,48 +2,39 @@ import TraceCore
 
 extension RivalClaims: FlatFact {
   var flat: Finding {
-    Finding(.possibleRivals) {
-      $0.others = leaders
-      $0.term = term
-    }
+    Finding(kind: .possibleRivals, others: leaders, term: term)
   }
 }
 
 extension PossibleSecondVote: FlatFact {
   var flat: Finding {
-    Finding(.troubled) { $0.trouble = .secondVote }
+    Finding(kind: .troubled, trouble: .secondVote)
   }
 }
 
 extension Contradiction: FlatFact {
   var flat: Finding {
-    Finding(isOfLeaders ? .possibleRivals : .troubled) {
-      $0.term = term
-      $0.contradiction = witnesses
-      $0.others = isOfLeaders ? [firstServer, secondServer] : []
-      $0.trouble = subject == nil ? nil : .secondVote
-    }
+    Finding(
+      kind: isOfLeaders ? .possibleRivals : .troubled,
+      others: isOfLeaders ? [firstServer, secondServer] : [], term: term,
+      trouble: subject == nil ? nil : .secondVote, contradiction: witnesses)
   }
 }
 
 extension UnloggedStep: FlatFact {
   var flat: Finding {
-    Finding(.troubled) {
-      $0.trouble = .linesDropped
-      $0.missingStep = step
-      $0.statement = shown
-    }
+    Finding(kind: .troubled, trouble: .linesDropped, missingStep: step, statement: shown)
   }
 }
 
 extension AssumedRestart: FlatFact {
   var flat: Finding {
-    Finding(.restartAssumed)
+    Finding(kind: .restartAssumed)
   }
 }
 
 extension TestFailure: FlatFact {
   var flat: Finding {
-    Finding(.troubled) { $0.failedTest = test }
+    Finding(kind: .troubled, failedTest: test)
   }
 }

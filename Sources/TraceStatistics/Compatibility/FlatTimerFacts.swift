@@ -3,65 +3,46 @@ import TraceEvidence
 
 extension TimerSetting: FlatFact {
   var flat: Finding {
-    Finding(.timerSetting) { $0.timeout = timeout }
+    Finding(kind: .timerSetting, timeout: timeout)
   }
 }
 
 extension ElectionTimeouts: FlatFact {
   var flat: Finding {
-    Finding(.electionTimer) {
-      $0.count = count
-      $0.duration = duration
-    }
+    Finding(kind: .electionTimer, count: count, duration: duration)
   }
 }
 
 extension IdenticalTimeouts: FlatFact {
   var flat: Finding {
-    Finding(.identicalTimeouts) {
-      $0.others = servers
-      $0.count = count
-      $0.duration = duration
-    }
+    Finding(kind: .identicalTimeouts, others: servers, count: count, duration: duration)
   }
 }
 
 extension EarlyElections: FlatFact {
   var flat: Finding {
-    Finding(.timerNotReset) {
-      $0.count = count
-      $0.total = total
-      $0.duration = silence
-    }
+    Finding(kind: .timerNotReset, count: count, total: total, duration: silence)
   }
 }
 
 extension HeartbeatInterval: FlatFact {
   var flat: Finding {
-    Finding(.heartbeatTimer) {
-      $0.count = count
-      $0.timeout = tooShortTimeout
-      $0.duration = DurationBounds(exactly: .known(median), clock: server)
-    }
+    Finding(
+      kind: .heartbeatTimer, count: count, duration: DurationBounds(exactly: .known(median), clock: server),
+      timeout: tooShortTimeout)
   }
 }
 
 extension VoteRoundTrip: FlatFact {
   var flat: Finding {
-    Finding(.roundTrip) {
-      $0.count = count
-      $0.timeout = tooShortTimeout
-      $0.duration = DurationBounds(exactly: .known(median), clock: server)
-    }
+    Finding(
+      kind: .roundTrip, count: count, duration: DurationBounds(exactly: .known(median), clock: server),
+      timeout: tooShortTimeout)
   }
 }
 
 extension LongDelay: FlatFact {
   var flat: Finding {
-    Finding(.slowerThanTimer) {
-      $0.trouble = trouble
-      $0.longest = length
-      $0.timeout = timeout
-    }
+    Finding(kind: .slowerThanTimer, timeout: timeout, trouble: trouble, longest: length)
   }
 }

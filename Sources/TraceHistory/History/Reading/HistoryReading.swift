@@ -18,10 +18,10 @@ package struct HistoryReading {
     history.initialMembers = evidence.membership.initialMembers
     history.membershipChanges = evidence.membership.changes.map(\.change)
     history.shortages = ShortageReading(evidence).shortages
-    history.ongoingElections = OngoingElections(group).all
+    history.ongoingElections = OngoingElections(group: group).all
     let last = readLeaderships()
     if history.leaderships.isEmpty, history.unplacedLeaders.isEmpty {
-      history.unnamedLeaders = UnnamedLeaders(group).all
+      history.unnamedLeaders = UnnamedLeaders(group: group).all
     }
     history.leaderlessReports = group.servers.compactMap(leaderlessReports)
     readFinalState(after: last)

@@ -10,9 +10,7 @@ struct OngoingElections {
   private static let durationMinimum: Int64 = 2_000_000_000
   private static let attemptMinimum = 4
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   /// One election per campaigning server; empty unless some server has tried long or often enough.
   var all: [OngoingElection] {

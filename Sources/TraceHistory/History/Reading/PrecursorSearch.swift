@@ -11,9 +11,7 @@ struct PrecursorSearch {
     .panic, .diskFailed, .slowDisk, .stalled, .lateHeartbeat, .peerUnreachable,
   ]
 
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   /// The leader's own report, or else its successor's report of lost contact; nil if the end was planned.
   func precursor(

@@ -4,9 +4,7 @@ import TraceCore
 ///
 /// Dissertation §4.2.3. A vote for itself does not make the server that leader; if it campaigns next, it was a follower.
 struct UnnamedLeaders {
-  private let group: GroupRecord
-
-  init(_ group: GroupRecord) { self.group = group }
+  let group: GroupRecord
 
   /// The last such leader that each server shows, at most one per term.
   var all: [UnnamedLeader] {
