@@ -88,7 +88,7 @@ struct ErrorLog {
 
   /// Erlang's logger repeats the header on each line of a crash report, and indents or decorates the text.
   private static func continuesReport(_ line: Span<UInt8>, after levelEnd: Int) -> Bool {
-    guard LineEnvelope.has("] <", line, at: levelEnd),
+    guard line.matches("] <", at: levelEnd),
       let end = line.firstIndex(of: UInt8(ascii: ">"), before: levelEnd + 24)
     else { return false }
     return end + 2 >= line.count || " *=".utf8.contains(line[end + 2])

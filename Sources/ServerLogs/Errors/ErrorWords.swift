@@ -156,7 +156,7 @@ enum ErrorWords {
         duration.end == text.count || !text[duration.end].isWordByte
       {
         longest = max(longest ?? 0, duration.number)
-      } else if digitsEnd - position <= 9, LineEnvelope.has(" ms", text, at: digitsEnd) {
+      } else if digitsEnd - position <= 9, text.matches(" ms", at: digitsEnd) {
         let milliseconds = (position..<digitsEnd).reduce(UInt64(0)) { $0 * 10 + UInt64(text[$1] & 0xf) }
         longest = max(longest ?? 0, milliseconds * 1_000_000)
       }

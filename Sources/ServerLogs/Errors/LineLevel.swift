@@ -77,7 +77,7 @@ struct LineLevel {
     default: return nil
     }
     guard offset == 0 || !line[offset - 1].isWordByte else { return nil }
-    if LineEnvelope.has(" | ", line, at: offset + 1) { return level }
+    if line.matches(" | ", at: offset + 1) { return level }
     if byte(line, offset - 1) == "[", byte(line, offset + 1) == "]" { return level == .fatal ? nil : level }
     let end = line.endOfDigits(from: offset + 1)
     // In glog, the letter is followed by a date of 4, 6 or 8 digits, a space and the hour.
@@ -110,9 +110,9 @@ struct LineLevel {
   private static func followsLevelKey(_ start: Int, in line: Span<UInt8>) -> Bool {
     var end = start
     while end > 0, start - end < 6, !line[end - 1].isLetter { end -= 1 }
-    return LineEnvelope.has("evel", line, at: end - 4) || LineEnvelope.has("lvl", line, at: end - 3)
-      || LineEnvelope.has("everity", line, at: end - 7) || LineEnvelope.has("levelname", line, at: end - 9)
-      || LineEnvelope.has("\"L", line, at: end - 2)
+    return line.matches("evel", at: end - 4) || line.matches("lvl", at: end - 3)
+      || line.matches("everity", at: end - 7) || line.matches("levelname", at: end - 9)
+      || line.matches("\"L", at: end - 2)
   }
 
   /// The level of what a runtime or a program's main function prints without a logger.
@@ -120,18 +120,18 @@ struct LineLevel {
     let (start, end) = (word.lowerBound, word.upperBound)
     guard word.count >= 4 else { return nil }
     if byte(line, end) == ":" || end == line.count, word.count > 9,
-      LineEnvelope.has("Exception", line, at: end - 9)
-        || LineEnvelope.has("Error", line, at: end - 5) && byte(line, start - 1) == "."
+      line.matches("Exception", at: end - 9)
+        || line.matches("Error", at: end - 5) && byte(line, start - 1) == "."
     {
       return .error
     }
     let beginsMessage = start == 0 || ":>|".unicodeScalars.contains(byte(line, start - 2))
     guard beginsMessage, byte(line, start - 1) == " " else { return nil }
     switch byte(line, start) {
-    case "p": return LineEnvelope.has("panic: ", line, at: start) ? .fatal : nil
-    case "f": return LineEnvelope.has("fatal error: ", line, at: start) ? .fatal : nil
-    case "B": return LineEnvelope.has("BOOT FAILED", line, at: start) ? .fatal : nil
-    case "E": return word.count == 5 && LineEnvelope.has("Error", line, at: start) ? .error : nil
+    case "p": return line.matches("panic: ", at: start) ? .fatal : nil
+    case "f": return line.matches("fatal error: ", at: start) ? .fatal : nil
+    case "B": return line.matches("BOOT FAILED", at: start) ? .fatal : nil
+    case "E": return word.count == 5 && line.matches("Error", at: start) ? .error : nil
     default: return nil
     }
   }

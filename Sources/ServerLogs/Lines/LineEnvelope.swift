@@ -36,11 +36,11 @@ enum LineEnvelope {
   /// The offset after a leading `(name) (digits): `.
   static func behindParentheses(_ line: Span<UInt8>) -> Int? {
     guard line.count > 1, line[0] == UInt8(ascii: "("),
-      let name = line.firstIndex(of: UInt8(ascii: ")"), before: lengthMaximum), has(") (", line, at: name)
+      let name = line.firstIndex(of: UInt8(ascii: ")"), before: lengthMaximum), line.matches(") (", at: name)
     else { return nil }
     var end = name + 3
     while end < line.count, line[end].isDigit { end += 1 }
-    return end > name + 3 && has("): ", line, at: end) ? end + 3 : nil
+    return end > name + 3 && line.matches("): ", at: end) ? end + 3 : nil
   }
 
   /// The offset of the next word after `start` whose first byte is in `openings`.
@@ -88,7 +88,7 @@ enum LineEnvelope {
     for i in 0..<min(line.count, lengthMaximum) where line[i] == UInt8(ascii: "[") {
       var end = i + 1
       while end < line.count, line[end].isDigit { end += 1 }
-      guard end > i + 1, has("]: ", line, at: end) else { continue }
+      guard end > i + 1, line.matches("]: ", at: end) else { continue }
       return end + 3
     }
     return nil
@@ -109,7 +109,7 @@ enum LineEnvelope {
   /// The offset after a leading `[…] `.
   static func behindBrackets(_ line: Span<UInt8>) -> Int? {
     guard line.count > 1, line[0] == UInt8(ascii: "["),
-      let end = line.firstIndex(of: UInt8(ascii: "]"), before: lengthMaximum), has("] ", line, at: end)
+      let end = line.firstIndex(of: UInt8(ascii: "]"), before: lengthMaximum), line.matches("] ", at: end)
     else { return nil }
     return end + 2
   }
@@ -117,16 +117,11 @@ enum LineEnvelope {
   /// The offset after one word, spaces, `|` and an optional space.
   static func behindBar(_ line: Span<UInt8>) -> Int? {
     guard let bar = line.firstIndex(of: UInt8(ascii: "|"), before: lengthMaximum),
-      has(" |", line, at: bar - 1),
+      line.matches(" |", at: bar - 1),
       let end = line.firstIndex(of: UInt8(ascii: " "), before: bar), end > 0
     else { return nil }
     for i in end..<bar where line[i] != UInt8(ascii: " ") { return nil }
-    return has("| ", line, at: bar) ? bar + 2 : bar + 1
-  }
-
-  static func has(_ text: StaticString, _ line: Span<UInt8>, at start: Int) -> Bool {
-    guard start >= 0, start + text.utf8CodeUnitCount <= line.count else { return false }
-    return text.withUTF8Buffer { text in text.indices.allSatisfy { text[$0] == line[start + $0] } }
+    return line.matches("| ", at: bar) ? bar + 2 : bar + 1
   }
 }
 

@@ -52,7 +52,7 @@ package enum PageText {
       switch line[end - 1] {
       case UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\r"): end -= 1
       case UInt8(ascii: ">"):
-        guard let tag = lineBreaks.first(where: { has($0, line, at: end - $0.utf8CodeUnitCount) }) else {
+        guard let tag = lineBreaks.first(where: { line.matches($0, at: end - $0.utf8CodeUnitCount) }) else {
           return end
         }
         end -= tag.utf8CodeUnitCount
@@ -87,15 +87,10 @@ package enum PageText {
   private static func residue(in line: Span<UInt8>, at i: Int) -> Residue? {
     switch line[i] {
     case UInt8(ascii: "&"), 0xc2, 0xe2:
-      known.first { has($0.text, line, at: i) }.map {
+      known.first { line.matches($0.text, at: i) }.map {
         Residue(byte: $0.byte, length: $0.text.utf8CodeUnitCount, isMark: $0.isMark)
       }
     default: nil
     }
-  }
-
-  private static func has(_ text: StaticString, _ line: Span<UInt8>, at start: Int) -> Bool {
-    guard start >= 0, start + text.utf8CodeUnitCount <= line.count else { return false }
-    return text.withUTF8Buffer { text in text.indices.allSatisfy { text[$0] == line[start + $0] } }
   }
 }

@@ -11,7 +11,7 @@ extension LineEnvelope {
       return process(line, before: end)
     } else if let match = LinePrefix.labels.match(line) {
       return match.origin.source
-    } else if behindBrackets(line) != nil, has("[pod/", line, at: 0) {
+    } else if behindBrackets(line) != nil, line.matches("[pod/", at: 0) {
       name = line.firstIndex(of: UInt8(ascii: "]"), before: lengthMaximum).map { 1..<$0 }
     } else if behindBar(line) != nil {
       name = line.firstIndex(of: UInt8(ascii: " "), before: lengthMaximum).map { 0..<$0 }
@@ -37,8 +37,8 @@ extension LineEnvelope {
   /// The file named by a heading such as `==> n1.log <==`, which `head` and `tail` print between files.
   static func heading(_ line: Span<UInt8>) -> LineSource? {
     let mark = 4
-    guard line.count > 2 * mark, line.count <= lengthMaximum, has("==> ", line, at: 0),
-      has(" <==", line, at: line.count - mark)
+    guard line.count > 2 * mark, line.count <= lengthMaximum, line.matches("==> ", at: 0),
+      line.matches(" <==", at: line.count - mark)
     else { return nil }
     return LineSource(name: line.extracting(mark..<line.count - mark).copied, kind: .collector)
   }
