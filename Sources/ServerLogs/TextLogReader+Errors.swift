@@ -2,7 +2,8 @@
 extension TextLogReader: ErrorKeepingReader {
   package var loggedErrors: FileErrors {
     var errors = errorLog.errors
-    errors.end = time(ofError: errorLog.lastHeader.span)
+    let header = errorLog.lastHeader
+    errors.end = time(ofError: header.span)
     return errors
   }
 

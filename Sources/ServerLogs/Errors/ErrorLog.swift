@@ -49,7 +49,10 @@ struct ErrorLog {
   /// The number of lines without a level that may still continue the last error.
   private var continuationsLeft = 0
   /// The start of the last line that stated a level; its time is taken as the end of the log.
-  private(set) var lastHeader: [UInt8] = []
+  var lastHeader: [UInt8] { Array(header.prefix(headerCount)) }
+  /// The storage of `lastHeader`, which is overwritten for almost every line and so keeps its length.
+  private var header = [UInt8](repeating: 0, count: headerLength)
+  private var headerCount = 0
   /// The time of the latest line that had one, in nanoseconds since 1970.
   var latestTime: Int64?
 
@@ -61,8 +64,9 @@ struct ErrorLog {
     linesSeen += 1
     let stated = LineLevel(line)
     if stated != nil {
-      line.extracting(first: Self.headerLength).withUnsafeBufferPointer {
-        lastHeader.replaceSubrange(lastHeader.indices, with: $0)
+      headerCount = min(line.count, Self.headerLength)
+      line.extracting(first: headerCount).withUnsafeBytes { start in
+        header.withUnsafeMutableBytes { $0.copyMemory(from: start) }
       }
     }
     let level = stated.map { Self.continuesReport(line, after: $0.end) ? .routine : $0.level } ?? .routine

@@ -17,7 +17,7 @@ struct LineLevel {
     let limit = min(line.count, Self.reach)
     while position < limit {
       guard line[position].isLetter else {
-        position += 1
+        position += Self.lacksLetters(line, from: position) ? 8 : 1
         continue
       }
       let start = position
@@ -42,6 +42,14 @@ struct LineLevel {
 
   private static func byte(_ line: Span<UInt8>, _ offset: Int) -> Unicode.Scalar {
     offset >= 0 && offset < line.count ? Unicode.Scalar(line[offset]) : " "
+  }
+
+  /// A quick test that the next eight bytes are digits, punctuation or blanks, as most of a timestamp is.
+  @inline(__always)
+  private static func lacksLetters(_ line: Span<UInt8>, from start: Int) -> Bool {
+    // Every letter has bit 6 set.
+    start + 8 <= line.count
+      && line.bytes.unsafeLoadUnaligned(fromByteOffset: start, as: UInt64.self) & 0x4040_4040_4040_4040 == 0
   }
 
   /// The level that a word names, if it appears where loggers put one.

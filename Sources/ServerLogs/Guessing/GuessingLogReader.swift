@@ -25,7 +25,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   package var loggedErrors: FileErrors {
     var errors = errorLog.errors
-    errors.end = ErrorLog.timestamp(of: errorLog.lastHeader.span).map { symbols.calendar.nanoseconds(of: $0) }
+    let header = errorLog.lastHeader
+    errors.end = ErrorLog.timestamp(of: header.span).map { symbols.calendar.nanoseconds(of: $0) }
     return errors
   }
 

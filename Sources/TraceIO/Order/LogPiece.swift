@@ -35,13 +35,10 @@ struct LogPiece {
     }
   }
 
-  /// Cuts the lines of a log where their times start again, and reverses the pieces that are newest first.
-  static func pieces(of indices: [Int], _ all: [TimedLines.Line]) -> [LogPiece] {
-    let finder = PieceFinder(indices, all)
-    return finder.pieces().map { range, isReversed in
-      let own = isReversed ? indices[range].reversed() : Array(indices[range])
-      return LogPiece(own, all) { finder.strays.contains($0) ? nil : all[$0].time }
-    }
+  /// One of the pieces that a finder has found, oldest first.
+  init(_ range: Range<Int>, isReversed: Bool, of finder: PieceFinder) {
+    let own = isReversed ? finder.indices[range].reversed() : Array(finder.indices[range])
+    self.init(own, finder.all) { finder.strays.contains($0) ? nil : finder.all[$0].time }
   }
 
   /// Puts pieces together by their times, with each overlap once.

@@ -77,21 +77,18 @@ struct OrderPlan {
   private mutating func joinPieces(_ timed: TimedLines, _ entries: [CollectedEntry]) {
     var logs = [[Int]](repeating: [], count: timed.logCount)
     for index in indices { logs[Int(timed.lines[index].log)].append(index) }
-    var all: [LogPiece.Line] = []
-    for (log, own) in logs.enumerated() {
-      let pieces = LogPiece.pieces(of: own, timed.lines)
+    let joined = logs.indices.map { log -> LogPiece? in
+      let finder = PieceFinder(logs[log], timed.lines)
       let hasFileNames = timed.rotatedLogs[Int32(log)] != nil
-      let needsJoin = pieces.count > 1 || hasFileNames
-      if needsJoin, let joined = LogPiece(joining: pieces),
-        entries.isEmpty || hasFileNames || joined.agreesWithTerms(entries)
-      {
-        joinedLogs.insert(Int32(log))
-        all += joined.lines
-      } else {
-        all += LogPiece(unchanged: own, timed.lines).lines
-      }
+      guard case let cuts = finder.pieces(), cuts.count > 1 || hasFileNames,
+        let whole = LogPiece(joining: cuts.map { LogPiece($0.range, isReversed: $0.isReversed, of: finder) }),
+        entries.isEmpty || hasFileNames || whole.agreesWithTerms(entries)
+      else { return nil }
+      return whole
     }
+    joinedLogs = Set(logs.indices.filter { joined[$0] != nil }.map { Int32($0) })
     guard !joinedLogs.isEmpty else { return }
+    var all = logs.indices.flatMap { (joined[$0] ?? LogPiece(unchanged: logs[$0], timed.lines)).lines }
     // The times of each log never fall here, so a stable sort only interleaves the logs.
     if logs.count > 1 { all.sort { $0.time < $1.time } }
     indices = all.map(\.index)

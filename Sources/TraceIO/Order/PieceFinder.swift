@@ -17,8 +17,8 @@ struct PieceFinder {
   /// The indices of single lines whose time does not fit between those of their neighbours.
   private(set) var strays: Set<Int> = []
 
-  private let indices: [Int]
-  private let all: [TimedLines.Line]
+  let indices: [Int]
+  let all: [TimedLines.Line]
   private var anchors: [Anchor] = []
 
   /// - Parameter indices: the lines of one log.

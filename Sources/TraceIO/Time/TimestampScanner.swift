@@ -416,7 +416,10 @@ struct TimestampScanner {
   private mutating func scaledDigits(to length: Int) -> Int {
     let (start, count) = (position, digitCount)
     position += count
-    return (0..<length).reduce(0) { $0 * 10 + ($1 < count ? Int(text[start + $1] - UInt8(ascii: "0")) : 0) }
+    // At most 18 digits are read, so nothing overflows.
+    return (0..<length).reduce(0) {
+      $0 &* 10 &+ ($1 < count ? Int(text[start &+ $1] &- UInt8(ascii: "0")) : 0)
+    }
   }
 
   /// What may appear between a date and a clock.
