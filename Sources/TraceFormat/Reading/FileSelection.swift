@@ -88,7 +88,7 @@ struct FileSelection {
   private static func looksLikeRaftLog(_ prefix: [UInt8]) -> Bool {
     guard !BinaryContent.begins(prefix[...]) else { return false }
     let lines = prefix.split(separator: UInt8(ascii: "\n"))
-    let reportWords = ["VIOLATES", "CONFORMS", "UNDECIDED", "Next: raft-trace", "$ raft-trace"]
+    let reportWords = ["VIOLATES", "CONFORMS", "INCONCLUSIVE", "Next: raft-trace", "$ raft-trace"]
     guard !lines.contains(where: { line in reportWords.contains { line.starts(with: $0.utf8) } }) else {
       return false
     }
