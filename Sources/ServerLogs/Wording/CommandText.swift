@@ -19,12 +19,17 @@ enum CommandText {
     var position = 0
     while position < text.count {
       let end = text[position...].firstIndex { !$0.isWordByte } ?? text.count
+      // Every label has 2 to 7 bytes, so other words need no lookup.
       if 2...7 ~= end - position, let range = range(in: text, afterWord: position..<end) { return range }
       position = end + 1
     }
     return nil
   }
 
+  /// The range of the command after a word; nil unless the word is a label that introduces a command.
+  ///
+  /// Any label counts before `=` or `:`. A plain label also counts before a space or an opening bracket,
+  /// unless the message resumes there: `cmd x=1` has a command, but `command at index 2` has none.
   private static func range(in text: [UInt8], afterWord word: Range<Int>) -> Range<Int>? {
     let label = String(decoding: text[word], as: UTF8.self).lowercased()
     guard labels.contains(label),
@@ -36,10 +41,16 @@ enum CommandText {
       isAssigned || !resumesMessage(text, at: start)
     else { return nil }
     let end = end(in: text, from: start)
-    // An address differs from server to server, although the command is the same.
+    // A memory address (`0x...`) differs from server to server, although the command is the same.
     return end > start && !text[start...].starts(with: "0x".utf8) ? start..<end : nil
   }
 
+  /// The offset after the last byte of the command that begins at `start`.
+  ///
+  /// Outside double quotes and the command's own brackets, the command ends before the first of these:
+  ///
+  /// - a closing bracket, a comma, a semicolon, or the escape byte of a color code
+  /// - a space before an opening bracket, before a word in `endings`, or at the end of the text
   private static func end(in text: [UInt8], from start: Int) -> Int {
     var depth = 0
     var isQuoted = false
@@ -62,6 +73,7 @@ enum CommandText {
     return text.count
   }
 
+  /// Whether the name at `start` contains a word in `endings`, as `commitIndex` does.
   private static func resumesMessage(_ text: [UInt8], at start: Int) -> Bool {
     let word = text[start...].prefix { $0.isLetter || $0 == UInt8(ascii: "_") }
     return Phrase(text: String(decoding: word, as: UTF8.self)).has(endings)

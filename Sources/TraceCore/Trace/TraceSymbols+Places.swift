@@ -9,9 +9,18 @@ package protocol EntryLocator: AnyObject {
 
 /// Maps the line numbers in events back to the lines of the user's files.
 ///
-/// An event's number rises in the order of its log, also across rotated files and after sorting.
+/// A reader gives each entry of a log a number, which events store in `SourcePosition.line`. An entry is
+/// usually a line, but one line can hold several entries. The numbers rise in the order of the log, also
+/// across rotated files and after sorting. A place is where the user finds an entry: a file, a line and, in
+/// `SourcePosition.state`, the entry within that line.
+///
+/// `located` maps a number to a place in two steps:
+///
+/// - `sequels` gives the file of the log, and the number within that file.
+/// - `exports` gives the line, if the file was unwrapped or sorted.
 extension TraceSymbols {
-  /// Consecutive numbers of a log that belong to consecutive lines of one file, or to consecutive entries of one line.
+  /// A range of a log's numbers that maps to consecutive lines of one file, or to consecutive entries of one
+  /// line.
   package struct Sequel {
     package let file: FileID
     /// The first number, and the highest that is known to belong here.
@@ -50,10 +59,13 @@ extension TraceSymbols {
 
   /// Records the place of one number of a log, as a converted trace gives it.
   ///
+  /// A converted trace gives places only for its events, so the log's ranges are rebuilt one number at a
+  /// time.
+  ///
   /// - Parameter lastOwnLine: the highest number that is known to be a line of the log's first file.
   package func note(_ position: SourcePosition, isAt place: SourcePosition, lastOwnLine: UInt32) {
     let (name, number) = (path(of: position.file), position.line)
-    // A trace that is read back beside its own logs has nothing to add.
+    // If the original log was read too, its locator already maps the number to this place.
     let known = located(position)
     if known != position,
       (path(of: known.file), known.line, known.state) == (path(of: place.file), place.line, place.state),
@@ -63,11 +75,13 @@ extension TraceSymbols {
     }
     var place = place
     let isOwnFile = path(of: place.file) == name
+    // The place has the same path as the number, so it needs the second ID to avoid being mapped again.
     if isOwnFile { place.file = locatedFile(position.file) }
     var list = sequels.removeValue(forKey: name) ?? []
     defer { sequels[name] = list }
     let next = list.partitioningIndex { $0.first > number }
     var sequel = Sequel(number: number, at: place)
+    // The preceding range already maps the number to this place, so it only has to cover the number.
     if next > 0, list[next - 1].place(of: number, state: 0) == place {
       return list[next - 1].last = max(list[next - 1].last, number)
     }

@@ -1,8 +1,16 @@
 import TraceFormat
 
-/// Places the bars, pins and words of one row of a timeline.
+/// Places the shapes and text of one row of a timeline.
 ///
-/// Words that do not fit on their bar go above the row, on as many levels as they need up to a maximum.
+/// - A bar shows a period, such as a leadership or an outage.
+/// - A pin is a symbol above the bars that shows one moment, such as the end of a process.
+/// - A mark is a symbol at the top of the row that points to a line that the report cites.
+/// - A label is text on a bar.
+/// - A caption is text above the bars, for a pin or for a bar that is too narrow for its label. Captions are
+///   stacked on up to `levelMaximum` levels.
+/// - The strip below the bars shows the rates of errors and slow operations.
+///
+/// Each bar and pin offers alternative texts in its `labels`, the longest first. Lengths are in pixels.
 struct TimelineRowLayout {
   private struct PlacedBar {
     var bar: TimelineScene.Bar
@@ -43,6 +51,7 @@ struct TimelineRowLayout {
     mergeBars()
     placePins()
     for (i, (pin, x)) in pins.enumerated() {
+      // If a later pin with text is close by, this caption tries the left side first.
       let isFollowed = pins[(i + 1)...].prefix { $0.x - x < 28 }.contains { !$0.pin.labels.isEmpty }
       addCaption(pin.labels, at: x, TextStyle(size: 11), indent: 9, prefersLeft: isFollowed)
     }
@@ -123,9 +132,11 @@ struct TimelineRowLayout {
     }
   }
 
+  /// Puts a text on a bar if one fits, and otherwise adds a caption if the bar needs one.
   private mutating func label(_ placed: PlacedBar) {
     let (bar, room) = (placed.bar, placed.right - placed.left - 4)
-    // A server's lane has pins that state its durations, and the other rows have only these words.
+    // A server's row may use a shorter text, because its pins state durations. Other rows have no pins, so
+    // they accept only the longest text.
     let choices = row.server == nil ? Array(bar.labels.prefix(1)) : bar.labels
     // `TextStyle.width` is an upper bound, so a tenth is taken off.
     if let text = choices.first(where: { Self.barStyle.width(of: $0) * 0.9 < room }) {
@@ -135,14 +146,18 @@ struct TimelineRowLayout {
     let isNamed = bars.contains {
       $0.bar.style.leads && $0.bar.term == bar.term && $0.right - $0.left > room + 4
     }
+    // In a server's row, only leaderships and pauses get captions.
     guard bar.style.leads ? !isNamed : row.server == nil || bar.style == .paused else { return }
     let colour =
       bar.style.leads || bar.style == .paused ? Palette.text : bar.style.look.border ?? Palette.proof
+    // A leadership's caption is its second text, such as "term 3".
     let texts = bar.style.leads ? Array(bar.labels.dropFirst().prefix(1)) : bar.labels
     addCaption(texts, at: placed.left, Self.barStyle.coloured(colour), indent: 2)
   }
 
-  /// Puts the longest of some texts that has room to the right or left of a moment.
+  /// Adds the first of `texts` that fits to the right or left of `x`, on the lowest free level.
+  ///
+  /// The caption is omitted if no text fits, or if the row already has 60 captions.
   private mutating func addCaption(
     _ texts: [String], at x: Double, _ style: TextStyle, indent: Double, prefersLeft: Bool = false
   ) {
@@ -150,12 +165,13 @@ struct TimelineRowLayout {
     let pins = self.pins.map(\.x)
     for text in texts {
       let width = style.width(of: text) * 0.9
-      // Pins that nearly coincide share the place of their words.
+      // The caption goes beside the whole group of pins near `x`.
       let near = pins.filter { abs($0 - x) < 28 } + [x]
       let sides = [(near.max() ?? x) + indent, (near.min() ?? x) - indent - width]
       for level in 0..<Self.levelMaximum {
         for left in prefersLeft ? sides.reversed() : sides
         where left >= axis.left - 8 && left + width <= TimelineSVG.pageWidth - 4 {
+          // A caption keeps 8 pixels from others on its level. Level 0 also holds the pins.
           let isFree =
             !captions.contains { $0.level == level && $0.left < left + width + 8 && left < $0.right + 8 }
             && (level > 0 || !pins.contains { $0 + 6 > left + 1 && $0 - 6 < left + width - 1 })

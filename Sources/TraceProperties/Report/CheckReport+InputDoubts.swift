@@ -44,13 +44,20 @@ extension CheckReport {
     if verdict == .conforms, reservation != nil { verdict = .inconclusive }
   }
 
-  /// Withdraws the findings that rely on line order across a backward step of the timestamps, and returns the first such step.
+  /// Withdraws the findings that rely on a doubtful line order, and returns the first position that caused
+  /// this.
+  ///
+  /// A step is a line at which a server's timestamps go back. A violation that depends on order is withdrawn
+  /// if its witnesses span a step or contain a tie. The replay's whole result is withdrawn if it rejects an
+  /// event in a file with any doubt about order.
   private mutating func withdrawAcrossSteps(_ symbols: TraceSymbols) -> SourcePosition? {
     let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
     guard verdict == .violates, !orderDoubts.isEmpty else { return nil }
     let order = lineOrder
     // Only the first backward steps are recorded, so another may lie between any two lines after the last.
     let lastKnown = steps.count >= OrderDoubts.placeMaximum ? steps.last : nil
+    // Finds a step whose server has witnesses both before it and at or after it, in the step's file. For
+    // `lastKnown`, two witnesses at or after the step also count.
     func step(within witnesses: [Witness]) -> SourcePosition? {
       steps.first { step in
         let lines = witnesses.filter {
@@ -64,6 +71,7 @@ extension CheckReport {
     // In a log that is known to be out of order, two lines of one instant may have been written in either order.
     let disordered = Set(
       orderDoubts.filter { $0.cause != .filesNotAdjacent }.map { symbols.path(of: $0.position.file) })
+    // Finds a tie: two witnesses of one server with the same timestamp, one of them in such a log.
     func tie(within witnesses: [Witness]) -> SourcePosition? {
       witnesses.first { a in
         a.position.time != nil && disordered.contains(symbols.path(of: a.position.file))

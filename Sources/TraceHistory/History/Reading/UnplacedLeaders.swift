@@ -2,7 +2,12 @@ import TraceCore
 
 /// Finds leaderships without a logged term: in programs that log no terms, or at the beginning of an excerpt.
 ///
-/// They cannot be ordered against other servers' leaderships, and only their witness's lines describe them.
+/// They cannot be ordered against other servers' leaderships. Each is described by the lines of one server,
+/// its witness, which is the leader itself or a follower.
+///
+/// The evidence is a `ServerRecord`. Its segments are runs of lines with one role, term and leader. Its
+/// milestones are events such as campaigns and restarts. Its troubles are runs of reports of one problem,
+/// called spells.
 struct UnplacedLeaders {
   private let group: GroupRecord
   private(set) var all: [UnplacedLeader] = []
@@ -25,7 +30,9 @@ struct UnplacedLeaders {
     all = all.indices.sorted { (times[$0], $0) < (times[$1], $1) }.map { all[$0] }
   }
 
+  /// Adds the leaderships that a server's own lines show.
   private mutating func addOwn(of history: ServerRecord) {
+    // The server leads in an unknown term. This case is skipped if `termlessLeaders` lists the leaders.
     for i in history.segments.indices
     where history.segments[i].role == .leader && group.termlessLeaders.isEmpty {
       let segment = history.segments[i]
@@ -35,6 +42,7 @@ struct UnplacedLeaders {
       let reason = next.map { lost?.endReason ?? history.reason(ofEndOf: segment, at: $0) }
       add(history.server, witness: history, segment.end ?? segment.last, reason, by: lost?.peer)
     }
+    // The server reports that it steps down, although no segment shows it leading at that line.
     for spell in history.troubles where spell.endsLeadership {
       let isKnown = history.segments.contains {
         $0.leads && $0.begin.position.file == spell.first.position.file
@@ -50,11 +58,14 @@ struct UnplacedLeaders {
     }
   }
 
-  /// Adds the leaders that followers report as lost.
+  /// Adds the leaders that a server reports as lost, which may include the server itself.
+  ///
+  /// - Parameter own: the servers to skip, because they are already listed as leaders.
   private mutating func addLost(by history: ServerRecord, besides own: Set<ServerID>) {
     for spell in history.troubles where spell.trouble == .leaderLost {
       guard let leader = spell.peer, !own.contains(leader) else { continue }
       let term = history.certainTerm(at: spell.first)
+      // A known leadership explains the report, unless its term is certainly later than the witness's.
       let isKnown = group.leaderTerms(of: leader).contains { led in term.map { led.term <= $0 } ?? true }
       if isKnown || hasFailed(leader, before: term, history) { continue }
       if all.contains(where: { $0.server == leader && $0.witnessTerm == term }) { continue }
@@ -66,7 +77,10 @@ struct UnplacedLeaders {
     }
   }
 
-  /// Whether a server raised the witness's term in an election that it lost; old versions of etcd treat it as the leader.
+  /// Whether a server raised the witness's term in an election that it did not win.
+  ///
+  /// Old versions of etcd treat such a candidate as the leader. The election must be for `term` or the term
+  /// before it, and an election without a known outcome does not count.
   private func hasFailed(_ server: ServerID, before term: Term?, _ witness: ServerRecord) -> Bool {
     witness.milestones.contains { rise in
       guard case .termRaised(server, _) = rise.kind, let brought = rise.term, let term,
@@ -93,6 +107,9 @@ struct UnplacedLeaders {
     }
   }
 
+  /// Adds a leadership that the witness shows up to the line `end`.
+  ///
+  /// `peer` is the server named in the report of the step-down. `led` is the term that was led, if known.
   private mutating func add(
     _ leader: ServerID, witness: ServerRecord, _ end: Stamp, _ reason: EndReason?,
     by peer: ServerID? = nil, led: Term? = nil
@@ -109,9 +126,9 @@ struct UnplacedLeaders {
         lines: [end.position]))
   }
 
-  /// The time from a line to the first leader that any server shows.
+  /// A lower bound on the time for which the witness had no leader after a line, in nanoseconds.
   ///
-  /// Unknown if another server shows a leader that may have led before the witness heard from one.
+  /// It is unknown if the logs show another leader that may have led during that time.
   private func withoutLeader(after stamp: Stamp, _ witness: ServerRecord) -> Observed<Int64> {
     let later = witness.segments.filter {
       $0.begin.position.file == stamp.position.file && $0.begin.position > stamp.position
@@ -122,6 +139,8 @@ struct UnplacedLeaders {
     func isOther(_ leader: ServerID, _ term: Term?) -> Bool {
       !(leader == witness.server && next?.leads == true && (term == nil || term == next?.term))
     }
+    // Such a leader has a term of at least `lost`, or appears without a term in another server's lines. The
+    // leadership that begins at `next` does not count.
     let mayHaveLed =
       group.leaderTerms.contains { $0.term >= lost && isOther($0.leader, $0.term) && $0.begin != next?.begin }
       || group.servers.contains { other in
