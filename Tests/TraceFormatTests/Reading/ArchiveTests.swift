@@ -69,6 +69,12 @@ import Testing
     #expect(listing.omissions == ["b.zip: skipped 7 files in no known format, such as conf/0.txt"])
   }
 
+  @Test(arguments: ["VIOLATES", "CONFORMS", "INCONCLUSIVE"])
+  func `A saved report is not taken for a log`(verdict: String) throws {
+    let report = StoredFile("check.out", text: "\(verdict)\n<<Vote>> term=4 ::\n<<Vote>> term=5 ::\n")
+    #expect(try Listing(StoredFile("b.zip", .zip, of: [Self.trace("n1"), report])).paths == ["b.zip/n1"])
+  }
+
   @Test func `Links neither loop nor repeat a log`() throws {
     let folder = try ScratchFolder([Self.trace("a/b/t")])
     try folder.link("a/b/up", to: "../..")
