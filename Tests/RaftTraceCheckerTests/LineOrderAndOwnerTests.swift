@@ -95,6 +95,20 @@ struct LineOrderAndOwnerTests {
     #expect(result.report.orderDoubts.map { "\($0.cause) \($0.position.line)" } == ["timeGoesBack 4"])
   }
 
+  @Test(arguments: [2, 70])
+  func `A proof across a backward step is withheld, however many steps came before`(steps: Int) throws {
+    let others = (0..<4 * steps).map { i in
+      "2031-03-07 \(i % 4 < 2 ? 12 : 10):00:1\(i % 2).\(100_000 + i) I | raft: a1 became follower at term \(i + 2)"
+    }
+    func vote(at hour: Int, for candidate: String) -> String {
+      "2031-03-07 \(hour):00:00.250000 I | raft: b2 [logterm: 1, index: 3, vote: 0] cast MsgVote for \(candidate) "
+        + "[logterm: 1, index: 3] at term 500"
+    }
+    let first = others + [vote(at: 14, for: "c3")]
+    #expect(try check(["all.log": first + [vote(at: 15, for: "d4")]]).verdict == .violates)
+    #expect(try check(["all.log": first + [vote(at: 13, for: "d4")]]).verdict == .inconclusive)
+  }
+
   @Test func `The logs of two servers in one file are not interleaved`() throws {
     let trace = try TestTrace(sources: sources(["all.log": log(5...6, of: "a1") + log(2...3, of: "b2")]))
     let inOrder = trace.lines.map(\.event).sorted { $0.position < $1.position }

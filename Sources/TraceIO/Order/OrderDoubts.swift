@@ -16,10 +16,12 @@ package struct OrderDoubts: Hashable, Sendable {
     package let cause: Cause
     package let position: SourcePosition
     package let server: ServerID
+    /// Whether later places of this cause, server and file are not kept, so that one may lie between any two later lines.
+    package let standsForLaterOnes: Bool
   }
 
-  /// The most places that are kept for each cause.
-  package static let placeMaximum = 64
+  /// Beyond this many places of a cause, only one more is kept for each server and file.
+  private static let placeMaximum = 64
 
   package private(set) var places: [Place] = []
 
@@ -28,7 +30,12 @@ package struct OrderDoubts: Hashable, Sendable {
   package var isEmpty: Bool { places.isEmpty }
 
   mutating func add(_ cause: Cause, at position: SourcePosition, of server: ServerID) {
-    guard places.count(where: { $0.cause == cause }) < Self.placeMaximum else { return }
-    places.append(Place(cause: cause, position: position, server: server))
+    let isCovered = places.contains {
+      $0.standsForLaterOnes && $0.cause == cause && $0.server == server && $0.position.file == position.file
+    }
+    guard !isCovered else { return }
+    let isBeyondLimit = places.count { $0.cause == cause } >= Self.placeMaximum
+    places.append(
+      Place(cause: cause, position: position, server: server, standsForLaterOnes: isBeyondLimit))
   }
 }

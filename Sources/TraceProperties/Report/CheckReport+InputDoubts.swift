@@ -54,10 +54,8 @@ extension CheckReport {
     let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
     guard verdict == .violates, !orderDoubts.isEmpty else { return nil }
     let order = lineOrder
-    // Only the first backward steps are recorded, so another may lie between any two lines after the last.
-    let lastKnown = steps.count >= OrderDoubts.placeMaximum ? steps.last : nil
-    // Finds a step whose server has witnesses both before it and at or after it, in the step's file. For
-    // `lastKnown`, two witnesses at or after the step also count.
+    // Finds a step whose server has witnesses both before it and at or after it, in the step's file. If
+    // the step stands for later ones, two witnesses at or after it also count.
     func step(within witnesses: [Witness]) -> SourcePosition? {
       steps.first { step in
         let lines = witnesses.filter {
@@ -65,7 +63,7 @@ extension CheckReport {
             && symbols.canonical($0.server) == symbols.canonical(step.server)
         }
         let later = lines.count { order.rank($0.position) >= order.rank(step.position) }
-        return later > 0 && (later < lines.count || later > 1 && step == lastKnown)
+        return later > 0 && (later < lines.count || later > 1 && step.standsForLaterOnes)
       }?.position
     }
     // In a log that is known to be out of order, two lines of one instant may have been written in either order.
@@ -76,7 +74,8 @@ extension CheckReport {
       witnesses.first { a in
         a.position.time != nil && disordered.contains(symbols.path(of: a.position.file))
           && witnesses.contains {
-            $0.server == a.server && $0.position != a.position && $0.position.time == a.position.time
+            symbols.canonical($0.server) == symbols.canonical(a.server) && $0.position != a.position
+              && $0.position.time == a.position.time
           }
       }?.position
     }
