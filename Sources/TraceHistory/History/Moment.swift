@@ -9,12 +9,15 @@ extension ClusterHistory {
     public internal(set) var latest: WallTime?
     /// The lines that give the two bounds.
     public internal(set) var lines: [SourcePosition] = []
+    /// The later bound on the group's common clock, in nanoseconds.
+    package private(set) var commonLatest: Int64?
 
     init(earliest: Sighting? = nil, latest: Sighting? = nil) {
       self.earliest = earliest?.stamp.time.value
       self.latest = latest?.stamp.time.value.map {
         WallTime(nanoseconds: $0.nanoseconds &+ (latest?.stamp.delayMaximum ?? 0))
       }
+      commonLatest = latest?.time.map { max($0 &+ (latest?.stamp.delayMaximum ?? 0), earliest?.time ?? .min) }
       // The two clocks may differ a little.
       if let first = self.earliest, let last = self.latest, first > last {
         (self.earliest, self.latest) = (last, first)

@@ -47,6 +47,8 @@ package struct Incident: Sendable {
   /// The earliest line of the evidence.
   package internal(set) var start: SourcePosition?
   var interval = Interval(0, 0)
+  /// How far the servers' own timestamps may be from the common clock of `interval`, in nanoseconds.
+  var clockShift: Int64 = 0
 
   /// From its first sign to its last, in nanoseconds on the group's common clock.
   package var period: ClosedRange<Int64> { interval.begin...interval.end }
@@ -78,7 +80,7 @@ package struct Incident: Sendable {
     guard warning.kind.isSymptom || cause.warnings.contains(warning.kind.name) else { return false }
     let times = warning.evidence.compactMap(\.time?.nanoseconds)
     return times.isEmpty
-      || times.contains { interval.overlaps(Interval($0, $0), slack: 15 * Interval.second) }
+      || times.contains { interval.overlaps(Interval($0, $0), slack: 15 * Interval.second &+ clockShift) }
   }
 
   /// What happened to the cluster, as a clause; nil if the logs show no effect.

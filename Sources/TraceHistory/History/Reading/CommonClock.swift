@@ -96,16 +96,12 @@ package struct CommonClock {
   }
 
   /// The common time of a line, in nanoseconds; nil if it has no timestamp.
-  package func time(of line: SourcePosition?) -> Int64? { common(line?.time, in: line?.file) }
-
-  /// The common time by which a moment had passed, in nanoseconds.
-  package func latestTime(of moment: ClusterHistory.Moment) -> Int64? {
-    common(moment.latest, in: moment.lines.last?.file)
+  package func time(of line: SourcePosition?) -> Int64? {
+    line.flatMap { line in line.time.map { $0.nanoseconds &+ (shiftsOfFiles[line.file] ?? 0) } }
   }
 
-  private func common(_ time: WallTime?, in file: FileID?) -> Int64? {
-    time.map { $0.nanoseconds &+ (file.flatMap { shiftsOfFiles[$0] } ?? 0) }
-  }
+  /// How far any timestamp may be from the common time, in nanoseconds.
+  package var largestShift: Int64 { Int64(clamping: shifts.values.map(\.magnitude).max() ?? 0) }
 
   /// The duration between two sightings that holds however much their clocks differ.
   func provenDuration(from begin: Sighting, to end: Sighting) -> DurationBounds {

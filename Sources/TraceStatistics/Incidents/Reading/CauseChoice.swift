@@ -42,7 +42,9 @@ struct CauseChoice {
       problem.interval.end >= restart &- Interval.second
     else { return false }
     let elected = evidence.clock.time(of: history.leaderships.first?.start)
-    let led = evidence.clock.time(of: record.segments.first { $0.leader != nil }?.begin.position)
+    let led = record.segments.first { $0.leader != nil }.flatMap {
+      evidence.clock.sighting($0.begin, of: server).time
+    }
     return (led ?? (evidence.hasAllLogs ? elected : nil)).map { $0 < restart } ?? false
   }
 

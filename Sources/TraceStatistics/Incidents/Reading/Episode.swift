@@ -151,7 +151,7 @@ struct EpisodeReading {
             && (loss as? LogLoss)?.isSignificant != false
         }
         let downtime = Episode.Downtime(
-          stop: stop, stopTime: evidence.clock.time(of: shown.stamp.position), restart: restart,
+          stop: stop, stopTime: shown.time, restart: restart,
           atLeast: interval.length)
         return Episode(party: .server(record.server), interval: interval, downtimes: [downtime], losses: lost)
       }
@@ -162,8 +162,7 @@ struct EpisodeReading {
     history.ends.lazy.filter { !$0.reason.isPlanned && !$0.isReelectionOfOnlyVoter }.map { ending in
       let until = ending.successor == nil ? end : time(ending.lines.last)
       return Episode(
-        party: .server(ending.server),
-        interval: Interval(evidence.clock.latestTime(of: ending.moment) ?? until, until),
+        party: .server(ending.server), interval: Interval(ending.moment.commonLatest ?? until, until),
         leadershipEnds: [ending])
     }
   }
@@ -177,8 +176,7 @@ struct EpisodeReading {
       else { return [] }
       let middle = interval.begin + interval.length / 2
       let isLed = history.leaderships.last { time($0.start) <= middle }.map {
-        $0.leader != isolation.server
-          && ($0.end?.moment).flatMap(evidence.clock.latestTime) ?? .max > middle
+        $0.leader != isolation.server && $0.end?.moment.commonLatest ?? .max > middle
       }
       return (isLed == true ? [isolation.server] : isolation.asked).map {
         Episode(party: .server($0), interval: interval, isolations: [isolation])

@@ -353,6 +353,7 @@ struct IncidentReading {
 
   private func finish(_ draft: Draft) -> Incident {
     var incident = draft.incident
+    incident.clockShift = evidence.clock.largestShift
     // Once a server's own error explains its end, its peers' failed connections add nothing.
     let isOwnError =
       incident.cause?.effect.isOfLink == false && draft.problems.contains { $0.cause == incident.cause }

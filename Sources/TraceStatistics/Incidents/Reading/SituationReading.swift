@@ -36,7 +36,8 @@ struct SituationReading {
     situation.incidents.removeAll { incident in
       let period = Interval(group.period.since?.nanoseconds ?? .min, group.period.until?.nanoseconds ?? .max)
       return !period.overlaps(
-        Interval(incident.interval.begin, incident.isOngoing ? .max : incident.interval.end))
+        Interval(incident.interval.begin, incident.isOngoing ? .max : incident.interval.end),
+        slack: incident.clockShift)
     }
     readWhatIsNeeded()
   }
