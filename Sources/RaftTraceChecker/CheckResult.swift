@@ -79,7 +79,8 @@ extension CheckPass {
     let whole = checker.finish()
     // Replacing the checker frees its memory, just before the statistics need the most.
     (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
-    Allocator.releaseFreeMemory()
+    // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
+    if whole.events > 10_000 { Allocator.releaseFreeMemory() }
     let report = options.properties.map(whole.restricted(to:)) ?? whole
     let assumedStarts = input.files.flatMap { file in
       file.tally.assumedStarts.map {

@@ -95,7 +95,8 @@ struct ClusterRecreations {
 
   /// Fills `loners`, and adds a blank start to the histories of servers that begin blank in several files.
   private mutating func besideOtherFiles(_ histories: [DiskLossHistory]) -> [DiskLossHistory] {
-    guard Set(histories.lazy.map(\.file)).count > 1 else { return histories }
+    // Usually each server has one history, and grouping them would only copy them.
+    guard Set(histories.map { canonical($0.member) }).count < histories.count else { return histories }
     let byMember = Dictionary(grouping: histories) { canonical($0.member) }
     for (member, parts) in byMember where Set(parts.map(\.file)).count > 1 {
       let others = parts.flatMap { $0.others.before.union($0.others.after) }
