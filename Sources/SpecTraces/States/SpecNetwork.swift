@@ -45,8 +45,12 @@ struct SpecNetwork {
 
   /// The messages of a term that are in flight to a server, in the order of the state.
   func messages(to server: ServerID, in term: Observed<Term>) -> [Message] {
-    order.compactMap { count($0) > 0 ? packets[$0]?.message : nil }
-      .filter { $0.destination == .known(server) && $0.term == term }
+    order.compactMap { key in
+      guard let packet = packets[key], packet.count > 0, packet.message?.destination == .known(server) else {
+        return nil
+      }
+      return packet.message?.term == term ? packet.message : nil
+    }
   }
 
   /// Adds the messages in a value, which is a message or a nested collection of messages.
