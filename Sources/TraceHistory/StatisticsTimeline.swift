@@ -92,7 +92,7 @@ extension StatisticsTimeline {
     let (group, clock) = (reading.evidence.group, reading.evidence.clock)
     return reading.history.leaderships.filter { $0.leader == leader }.flatMap { leadership in
       group.servers.compactMap { record -> Span? in
-        guard let first = record.segmentPlaces[leadership.start],
+        guard let first = record.firstSegment(at: leadership.start),
           let place = (first..<record.segments.count).prefix(while: {
             record.segments[$0].begin.position == leadership.start
           })

@@ -118,10 +118,10 @@ public struct StatisticsCollector {
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {
-    let stamps = tracks.flatMap {
+    let stamps = tracks.lazy.flatMap {
       [$0.first, $0.last, $0.troubles.spells.first?.first, $0.troubles.spells.last?.last]
     }
-    var times = stamps.compactMap { $0?.time.value }
+    var times = Array(stamps.compactMap { $0?.time.value })
     if times.isEmpty {
       times = errors.values.flatMap(\.groups).flatMap { [$0.first, $0.last] }.compactMap(\.position.time)
     }

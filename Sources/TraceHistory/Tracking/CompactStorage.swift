@@ -15,18 +15,37 @@ package struct Compact {
   }
 }
 
-/// Stores the stamp of an event, or nil, in the space of a position.
+/// What identifies a line; it omits the context and the caller of a position, which only the witnesses of a proof show.
+struct LineKey: Hashable {
+  private let file: FileID
+  private let line: UInt32
+  private let state: UInt32
+
+  init(_ position: SourcePosition) { (file, line, state) = (position.file, position.line, position.state) }
+
+  var position: SourcePosition { SourcePosition(file: file, line: line, state: state) }
+}
+
+/// Stores the stamp of an event, or nil, as its `LineKey` and its time.
 @propertyWrapper
 package struct CompactOptional {
-  private static var absent: SourcePosition { SourcePosition(file: FileID(.max), line: 0) }
-
-  private var position = Self.absent
+  /// The smallest value stands for no timestamp, because an optional would take twice the space.
+  private var nanoseconds = Int64.min
+  private var key: LineKey?
 
   package init(wrappedValue: Stamp?) { self.wrappedValue = wrappedValue }
 
   package var wrappedValue: Stamp? {
-    get { position.file == Self.absent.file ? nil : Stamp(at: position) }
-    set { position = newValue?.position ?? Self.absent }
+    get {
+      guard var position = key?.position else { return nil }
+      if nanoseconds != .min { position.time = WallTime(nanoseconds: nanoseconds) }
+      return Stamp(at: position)
+    }
+    set {
+      (nanoseconds, key) = (
+        newValue?.position.time?.nanoseconds ?? .min, newValue.map { LineKey($0.position) }
+      )
+    }
   }
 }
 

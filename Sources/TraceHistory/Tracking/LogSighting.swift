@@ -6,7 +6,7 @@ package struct LogSighting {
   package var end: LogPosition
   /// The term of the election.
   package var term: Term
-  package var stamp: Stamp
+  package var line: SourcePosition
 
   /// The sightings in elections, by term; pre-votes are left out, because their terms may never begin.
   package static func all(_ servers: [ServerRecord]) -> [LogSighting] {
@@ -18,7 +18,8 @@ package struct LogSighting {
           else { return }
           all.append(
             LogSighting(
-              server: server, end: LogPosition(term: last, index: index), term: term, stamp: milestone.stamp))
+              server: server, end: LogPosition(term: last, index: index), term: term,
+              line: milestone.stamp.position))
         }
         if case .asked(_, _, _, let log) = milestone.kind { add(history.server, log) }
         guard let comparison = milestone.comparison else { continue }
@@ -26,7 +27,8 @@ package struct LogSighting {
         add(history.server, comparison.ownLog)
       }
     }
-    return all.sorted { $0.term < $1.term }
+    all.sort { $0.term < $1.term }
+    return all
   }
 }
 

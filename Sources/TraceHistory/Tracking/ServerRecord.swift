@@ -18,7 +18,7 @@ package struct ServerRecord {
   package var memberships: [Milestone] = []
   package var segments: [Segment] = []
   /// The index of the first segment that begins at each line.
-  var segmentPlaces: [SourcePosition: Int] = [:]
+  private var segmentPlaces: [LineKey: Int32] = [:]
   /// For each leader and term, the index of the last segment that shows that leader at work.
   var signPlaces: [FollowedLeader: Int] = [:]
   package var contacts = Contacts()
@@ -87,7 +87,8 @@ package struct ServerRecord {
       segments += track.segments.map { $0.renamed(canonical, offset) }
     }
     for i in segments.count - track.segments.count..<segments.count {
-      if segmentPlaces[segments[i].begin.position] == nil { segmentPlaces[segments[i].begin.position] = i }
+      let line = LineKey(segments[i].begin.position)
+      if segmentPlaces[line] == nil { segmentPlaces[line] = Int32(i) }
       if let leader = segments[i].leader, segments[i].leaderSign != nil {
         signPlaces[FollowedLeader(leader: leader, term: segments[i].term)] = i
       }
@@ -166,6 +167,9 @@ package struct ServerRecord {
 }
 
 extension ServerRecord {
+  /// The index of the first segment that begins at a line.
+  func firstSegment(at line: SourcePosition) -> Int? { segmentPlaces[LineKey(line)].map(Int.init) }
+
   /// Whether a segment begins with a process start.
   package func startsLife(_ place: Int) -> Bool {
     let segment = segments[place]

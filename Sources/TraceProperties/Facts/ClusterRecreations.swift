@@ -67,7 +67,13 @@ struct ClusterRecreations {
 
   /// Finds the clusters in which no server kept its state.
   mutating func settle(removed: RemovedServers) {
-    let histories = besideOtherFiles((0..<slotCount).compactMap { self.histories[$0] })
+    let all = (0..<slotCount).lazy.compactMap { [histories] in histories[$0] }
+    let members = Array(all.map(\.member)).map(canonical)
+    // Usually each server has one history without a blank start, and then there is nothing to find.
+    guard all.contains(where: { !$0.blankStarts.isEmpty }) || Set(members).count < members.count else {
+      return
+    }
+    let histories = besideOtherFiles(Array(all))
     let (removed, known) = (Set(removed.members.map(canonical)), Set(known.map(canonical)))
     for history in histories {
       let member = canonical(history.member)
@@ -95,8 +101,6 @@ struct ClusterRecreations {
 
   /// Fills `loners`, and adds a blank start to the histories of servers that begin blank in several files.
   private mutating func besideOtherFiles(_ histories: [DiskLossHistory]) -> [DiskLossHistory] {
-    // Usually each server has one history, and grouping them would only copy them.
-    guard Set(histories.map { canonical($0.member) }).count < histories.count else { return histories }
     let byMember = Dictionary(grouping: histories) { canonical($0.member) }
     for (member, parts) in byMember where Set(parts.map(\.file)).count > 1 {
       let others = parts.flatMap { $0.others.before.union($0.others.after) }

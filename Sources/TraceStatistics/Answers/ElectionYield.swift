@@ -9,35 +9,40 @@ struct ElectionYield {
 
   private let group: GroupRecord
   private let sightings: [LogSighting]
+  /// The terms from which some log has an entry.
+  let termsOfEntries: Set<Term>
 
   init(_ group: GroupRecord) {
     self.group = group
+    let all = LogSighting.all(group.servers)
+    termsOfEntries = Set(all.lazy.map(\.end.term))
     // After a term regression, which `turn` counts, term numbers are ambiguous.
-    sightings = group.leaderTerms.last?.turn ?? 0 > 0 ? [] : LogSighting.all(group.servers)
+    sightings = group.leaderTerms.last?.turn ?? 0 > 0 ? [] : all
   }
 
   /// Detects a series of leaders, from `term` on, that appended no more than their no-op entries.
   func progress(since term: Term) -> SlowLogGrowth? {
-    let later = sightings.filter { $0.term >= term }
+    let later = sightings.drop { $0.term < term }
     // Compare the newest log in the first election with the newest log in any. Growth of at most one entry per term is
     // explained by the no-op entries alone.
-    guard let first = later.prefix(while: { $0.term == later[0].term }).max(by: { $0.end < $1.end }),
+    guard let first = later.prefix(while: { $0.term == later.first?.term }).max(by: { $0.end < $1.end }),
       let last = later.max(by: { $0.end < $1.end }), last.end.index > first.end.index,
       case let terms = last.end.term.rawValue - first.end.term.rawValue, terms >= Self.termMinimum,
       case let growth = last.end.index.rawValue - first.end.index.rawValue, growth <= terms
     else { return nil }
     return SlowLogGrowth(
       first: first.term, last: last.term, firstIndex: first.end.index, lastIndex: last.end.index,
-      lines: [first.stamp.position, last.stamp.position])
+      lines: [first.line, last.line])
   }
 
   /// The longest run of terms, ending at an election, from which several servers have no entries.
   var emptyTerms: TermsWithoutEntries? {
-    let elections = Dictionary(grouping: sightings, by: \.term).sorted { $0.key < $1.key }
+    let elections = Set(sightings.lazy.map(\.term)).sorted()
     let led = Set(group.leaderTerms.map(\.term))
     var earlierLed = led.sorted()[...]
     var lastLed = Term.zero
-    return elections.compactMap { term, logs -> TermsWithoutEntries? in
+    return elections.compactMap { term -> TermsWithoutEntries? in
+      let logs = sightings[sightings.partitioningIndex { $0.term >= term }...].prefix { $0.term == term }
       while let next = earlierLed.first, next < term { lastLed = earlierLed.removeFirst() }
       let servers = logs.map(\.server).uniqued
       guard servers.count > 1, let newest = logs.max(by: { $0.end < $1.end }), newest.end.term < term
@@ -49,7 +54,7 @@ struct ElectionYield {
       guard last - before >= Self.termMinimum else { return nil }
       return TermsWithoutEntries(
         servers: servers.sorted(by: group.isBefore), first: Term(before + 1), last: Term(last),
-        lines: [newest.stamp.position])
+        lines: [newest.line])
     }.max { $0.count < $1.count }
   }
 }

@@ -47,13 +47,13 @@ struct Elections {
       wins[server].map { ElectionWins(server: server, count: $0.count, lines: $0[0].line.asList) }
     }
     return StatisticsAnswer(
-      .elections, [count], leaderlessTerms(elections: count.elections ?? 0).asList, storm.asList,
+      .elections, [count], leaderlessTerms(elections: count.elections ?? 0, logs).asList, storm.asList,
       storm.flatMap { logs.progress(since: $0.first) }.asList, logs.emptyTerms.asList, winners, attempts,
       missing: (group.hasTimes ? [] : [.times]) + group.missingLogs)
   }
 
   /// The terms of the trace that had no leader, and how fast the term rose.
-  private func leaderlessTerms(elections: Int) -> LeaderlessTerms? {
+  private func leaderlessTerms(elections: Int, _ logs: ElectionYield) -> LeaderlessTerms? {
     let rises = group.servers.compactMap { termRises(of: $0) }
     guard var lowest = rises.map(\.first.term).min(), let highest = rises.map(\.last.term).max() else {
       return nil
@@ -66,7 +66,7 @@ struct Elections {
     }
     guard highest > lowest else { return nil }
     // An entry of a term shows that it had a leader.
-    let led = Set(group.leaderTerms.map(\.term) + LogSighting.all(group.servers).map(\.end.term)).filter {
+    let led = logs.termsOfEntries.union(group.leaderTerms.map(\.term)).filter {
       $0 > lowest && $0 <= highest
     }.count
     let total = Int(clamping: highest.rawValue - lowest.rawValue)

@@ -95,7 +95,7 @@ package struct StatisticsSentences {
   package func summary(of groups: [StatisticsReport.Group], besides shown: [StatisticsReport.Group]) -> String
   {
     let headings = Set(shown.map(heading))
-    let rest = groups.filter { !headings.contains(heading(of: $0)) }
+    let rest = groups.indices.filter { !headings.contains(heading(of: groups[$0])) }.lazy.map { groups[$0] }
     let changed = rest.count { $0.shownLeaderships.count > 1 }
     let names = rest.prefix(3).map { $0.isOneOfSeveral ? heading(of: $0) : sentences.name($0.group) }
     return "\(Numerals.count(rest.count, "more group")) (--details), "

@@ -20,6 +20,13 @@ struct FollowerLosses {
     case mayFollow
   }
 
+  /// A change at one of a follower's lines.
+  private struct Entry {
+    let change: Change
+    let follower: ServerID
+    @Compact var stamp: Stamp
+  }
+
   /// A candidate may give up this long before the winner logs its election, in nanoseconds.
   private static let electionMaximum: Int64 = 1_000_000_000
   /// The shortest election timeout in use, in nanoseconds (Raft §9.3).
@@ -28,7 +35,7 @@ struct FollowerLosses {
 
   private let clock: CommonClock
   /// By leader, in the order of the common clock.
-  private var changes: [ServerID: [(change: Change, at: Sighting)]] = [:]
+  private var changes: [ServerID: [Entry]] = [:]
   /// The election timeout is no longer than this, in nanoseconds.
   let timeoutMaximum: Int64?
 
@@ -70,11 +77,17 @@ struct FollowerLosses {
       for (leader, change, stamp) in own {
         last = leader ?? last
         if let last, last != record.server {
-          changes[last, default: []].append((change, clock.sighting(stamp, of: record.server)))
+          changes[last, default: []].append(Entry(change: change, follower: record.server, stamp: stamp))
         }
       }
     }
-    for leader in Array(changes.keys) { changes[leader]?.sort { $0.at.time ?? 0 < $1.at.time ?? 0 } }
+    for leader in Array(changes.keys) {
+      changes[leader]?.sort { Self.time(of: $0, clock) < Self.time(of: $1, clock) }
+    }
+  }
+
+  private static func time(of entry: Entry, _ clock: CommonClock) -> Int64 {
+    clock.sighting(entry.stamp, of: entry.follower).time ?? 0
   }
 
   /// The shortest time for which an election timer is shown to have run: from the start of a new cluster, or between two rounds.
@@ -94,10 +107,11 @@ struct FollowerLosses {
   func losses(of leader: ServerID, from begin: Int64?, until end: Int64?) -> [Loss] {
     guard let all = changes[leader], let begin else { return [] }
     var losses: [Loss] = []
-    for (change, sighting) in all[all.partitioningIndex { $0.at.time ?? 0 >= begin }...] {
+    for entry in all[all.partitioningIndex { Self.time(of: $0, clock) >= begin }...] {
+      let sighting = clock.sighting(entry.stamp, of: entry.follower)
       guard let time = sighting.time, time <= end ?? .max else { break }
       let known = losses.firstIndex { $0.at.server == sighting.server }
-      switch change {
+      switch entry.change {
       case .mayFollow where end.map({ $0 &- time <= Self.electionMaximum }) ?? false: break
       case .follows, .mayFollow: if let known { losses.remove(at: known) }
       case .loses(let timeouts, let sign, let isChange):

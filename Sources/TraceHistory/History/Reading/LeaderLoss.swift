@@ -14,7 +14,7 @@ extension ServerRecord {
   ///
   /// - Parameter mayBeLed: whether a term may have had a leader that this server's lines do not name.
   func loss(before stamp: Stamp, mayBeLed: (Term) -> Bool) -> LeaderLoss? {
-    guard var i = segmentPlaces[stamp.position] else { return nil }
+    guard var i = firstSegment(at: stamp.position) else { return nil }
     // The line from which the server certainly had no leader.
     var leaderless = segments[i].begin
     var isCertain = true
@@ -81,7 +81,7 @@ extension ServerRecord {
 
   /// The time from a line to the server's last line, if it shows no leader in between.
   func leaderless(behind stamp: Stamp) -> (lower: Observed<Int64>, upper: Observed<Int64>)? {
-    guard let i = segmentPlaces[stamp.position], let last = segments.last,
+    guard let i = firstSegment(at: stamp.position), let last = segments.last,
       segments[i...].allSatisfy({ $0.leader == nil })
     else { return nil }
     return stamp.bounds(to: last.last)

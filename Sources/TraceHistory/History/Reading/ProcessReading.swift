@@ -173,7 +173,7 @@ struct ProcessReading {
 
   private mutating func restart(_ earlier: Lifetime, at start: Stamp, place: Int, _ recovered: Observation) {
     let segments = record.segments
-    let first = record.segmentPlaces[start.position] ?? 0
+    let first = record.firstSegment(at: start.position) ?? 0
     let sameLine = (first..<segments.count).prefix { segments[$0].begin == start }.count
     // The last segment of the previous process.
     let before = (0..<(sameLine > 0 ? first + sameLine : segments.count)).last { segments[$0].end == start }
@@ -227,7 +227,7 @@ extension ServerRecord {
     guard place + 1 < milestones.count, case .start(let state) = milestones[place + 1].kind,
       !memberRestarts.contains(milestones[place + 1].stamp.position), !state.currentTerm.isKnown,
       !state.lastLogIndex.isKnown,
-      let first = segmentPlaces[milestones[place].stamp.position],
+      let first = firstSegment(at: milestones[place].stamp.position),
       let segment = segments[first...].prefix(while: { $0.firstMilestone <= place }).first(where: {
         $0.firstMilestone == place && $0.begin == milestones[place].stamp
       }),

@@ -61,9 +61,8 @@ struct EpisodeReading {
   let end: Int64
 
   var episodes: [Episode] {
-    let seeds = (ofProblems + ofProcesses + ofLeaderships + ofIsolations + ofRemovals).sorted {
-      $0.interval.begin < $1.interval.begin
-    }
+    var seeds = ofProblems + ofProcesses + ofLeaderships + ofIsolations + ofRemovals
+    seeds.sort { $0.interval.begin < $1.interval.begin }
     var episodes: [Episode] = []
     var latest: [Party?: Int] = [:]
     for seed in seeds {

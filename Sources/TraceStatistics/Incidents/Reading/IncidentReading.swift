@@ -12,6 +12,9 @@ struct IncidentReading {
     var isForeign = false
   }
 
+  /// Only this many of the latest episodes without a cause become incidents.
+  private static let unexplainedMaximum = 1000
+
   private let evidence: GroupEvidence
   private let history: ClusterHistory
   private let errors: ProblemReading
@@ -39,12 +42,14 @@ struct IncidentReading {
       evidence: evidence, history: history, problems: errors.problems,
       isolations: campaigns.all(Isolation.self), end: errors.end
     ).episodes
-    var drafts = episodes.compactMap { episode in
+    let choices = episodes.indices.compactMap { i in
       CauseChoice(
-        episode: episode, evidence: evidence, history: history, delays: delays, isExcerpt: isExcerpt
-      ).choice.map {
-        draft(episode, cause: $0.cause, problems: $0.problems)
-      }
+        episode: episodes[i], evidence: evidence, history: history, delays: delays, isExcerpt: isExcerpt
+      ).choice.map { (episode: i, cause: $0.cause, problems: $0.problems) }
+    }
+    let unexplained = choices.filter { $0.cause == nil }.suffix(Self.unexplainedMaximum)
+    var drafts = (choices.filter { $0.cause != nil } + unexplained).map {
+      draft(episodes[$0.episode], cause: $0.cause, problems: $0.problems)
     }
     if history.hasShutDown { drafts.removeAll { $0.incident.isOngoing && $0.incident.isPlanned } }
     drafts = joinedByCause(drafts)
@@ -196,8 +201,7 @@ struct IncidentReading {
         joined.append(draft)
       }
     }
-    let unexplained = drafts.filter { $0.incident.cause == nil }
-    for draft in unexplained.suffix(1000) {
+    for draft in drafts where draft.incident.cause == nil {
       if let i = joined.lastIndex(where: {
         $0.incident.cause != nil
           && $0.incident.interval.overlaps(draft.incident.interval, slack: EpisodeReading.slack)
