@@ -25,6 +25,12 @@ import TraceFormat
     #expect(run.ends(history).isEmpty)
   }
 
+  /// n2 was frozen, and later got a certificate from another authority; the clock of n1 is 90 s ahead.
+  @Test func aShiftedClockAddsNoIncident() throws {
+    let incidents = try Incident("etcd-clock-ahead").result.diagnosis.incidents
+    #expect(incidents.map(\.cause?.name) == ["CertificateAuthority", "Paused"])
+  }
+
   @Test func everyRestartIsInTheHistory() throws {
     let run = try Incident("etcd-two-restarts")
     #expect(try run.ends(run.history()).keys.sorted() == ["n2", "n3"])
