@@ -16,9 +16,8 @@ struct Elections {
   }
 
   var answer: StatisticsAnswer {
-    let own = group.campaigns.filter { !$0.isPreVote }
-    let campaigns = own + group.heardCampaigns
-    let preVotes = group.campaigns.count - own.count
+    let preVotes = group.campaigns.count(where: \.isPreVote)
+    let elections = group.campaigns.count - preVotes + group.heardCampaigns.count
     let rises = group.servers.compactMap { termRises(of: $0) }
     // Followers that lose the same leader twice do not show that it was elected twice.
     var lost: Set<ServerID> = []
@@ -26,7 +25,7 @@ struct Elections {
     let leaders: [(leader: ServerID, line: SourcePosition?)] =
       history.leaderships.map { ($0.leader, $0.start) } + unplaced.map { ($0.server, $0.lines.first) }
     guard
-      !campaigns.isEmpty || !leaders.isEmpty || !rises.isEmpty
+      elections > 0 || !leaders.isEmpty || !rises.isEmpty
         || preVotes > 0
         || !group.attempts.isEmpty
     else {
@@ -34,7 +33,7 @@ struct Elections {
     }
     // If only attempts are known, they are reported by themselves.
     let count = ElectionCount(
-      leaders: leaders.count, elections: campaigns.isEmpty && !group.attempts.isEmpty ? nil : campaigns.count,
+      leaders: leaders.count, elections: elections == 0 && !group.attempts.isEmpty ? nil : elections,
       preVoteRounds: preVotes)
     let (storm, logs) = (storm(), ElectionYield(group))
     let attempts = group.attempts.map { attempts in
@@ -97,7 +96,8 @@ struct Elections {
   }
 
   private func termRises(of history: ServerRecord) -> Rises? {
-    let terms = history.segments.compactMap { segment in segment.term.map { (term: $0, stamp: segment.begin) }
+    let terms = history.segments.lazy.filter { $0.term != nil }.map {
+      (term: $0.term ?? .zero, stamp: $0.begin)
     }
     guard let first = terms.first, let last = terms.max(by: { $0.term < $1.term }), let end = history.last
     else {
@@ -133,9 +133,9 @@ struct Elections {
 
   private func storm() -> ElectionStorm? {
     let excused = excused.sorted()
-    let lasting = group.leaderTerms.filter {
-      $0.begin.duration(to: $0.last ?? $0.begin).value ?? 0 > options.stormWindow / 3
-    }.map(\.term).sorted()
+    let lasting = group.leaderTerms.compactMap {
+      $0.begin.duration(to: $0.last ?? $0.begin).value ?? 0 > options.stormWindow / 3 ? $0.term : nil
+    }.sorted()
     return group.servers.compactMap { longestStorm(of: $0, excused, lasting: lasting) }.max {
       $0.count < $1.count
     }
@@ -205,15 +205,15 @@ struct Elections {
     }
     guard let best else { return nil }
     let terms = rises[best.from].term...rises[best.to].term
-    let campaigns = (group.campaigns + group.heardCampaigns).filter {
-      !$0.isPreVote && $0.term.map(terms.contains) == true
+    let candidates = [group.campaigns, group.heardCampaigns].joined().compactMap {
+      !$0.isPreVote && $0.term.map(terms.contains) == true ? $0.server : nil
     }
     let (first, last) = (rises[best.from], rises[best.to])
-    let isAlone = campaigns.count >= best.count && Set(campaigns.map(\.server)).count == 1
+    let isAlone = candidates.count >= best.count && Set(candidates).count == 1
     return ElectionStorm(
       server: history.server, count: best.count, first: first.term, last: last.term,
       duration: DurationBounds(exactly: first.stamp.duration(to: last.stamp), clock: history.server),
-      onlyCandidate: isAlone ? campaigns[0].server : nil, lines: [first.stamp.position, last.stamp.position])
+      onlyCandidate: isAlone ? candidates[0] : nil, lines: [first.stamp.position, last.stamp.position])
   }
 }
 

@@ -24,19 +24,19 @@ package struct LeaderTerm {
   package var begin: Stamp
   /// The server that logged `begin`.
   package var witness: ServerID
-  package var firstCommit: Stamp?
+  @CompactOptional package var firstCommit: Stamp?
   /// The leader's last line in this term, not counting diagnostics.
-  package var last: Stamp?
-  var lastTrouble: Stamp?
+  @CompactOptional package var last: Stamp?
+  @CompactOptional var lastTrouble: Stamp?
   var ending = Ending.notShown
   /// Whether it reported the loss of its quorum before the end.
   var lostQuorum = false
   /// The line that ended it.
-  package var end: Stamp?
+  @CompactOptional package var end: Stamp?
   /// Whether the leadership may have ended long before `end`, which reports a state and not a change.
   var endIsLate = false
   /// The last line in which the server acted as leader; used if `end` may be much later than the real end.
-  var lastLed: Stamp?
+  @CompactOptional var lastLed: Stamp?
   package var transfer: (to: ServerID?, at: Stamp)?
   /// The stall that the leader reported as its leadership ended.
   var standstill: Standstill?

@@ -61,19 +61,22 @@ struct EpisodeReading {
   let end: Int64
 
   var episodes: [Episode] {
-    var seeds = ofProblems + ofProcesses + ofLeaderships + ofIsolations + ofRemovals
-    seeds.sort { $0.interval.begin < $1.interval.begin }
-    var episodes: [Episode] = []
+    var all = ofProblems + ofProcesses + ofLeaderships + ofIsolations + ofRemovals
+    all.sort { $0.interval.begin < $1.interval.begin }
+    // The merged episodes overwrite the start of the array, because a storm has one for each term.
+    var count = 0
     var latest: [Party?: Int] = [:]
-    for seed in seeds {
-      if let i = latest[seed.party], episodes[i].interval.overlaps(seed.interval, slack: Self.slack) {
-        episodes[i].absorb(seed)
+    for next in all.indices {
+      let seed = all[next]
+      if let i = latest[seed.party], all[i].interval.overlaps(seed.interval, slack: Self.slack) {
+        all[i].absorb(seed)
       } else {
-        latest[seed.party] = episodes.count
-        episodes.append(seed)
+        (all[count], latest[seed.party]) = (seed, count)
+        count += 1
       }
     }
-    return episodes
+    all.removeSubrange(count...)
+    return all
   }
 
   private func time(_ line: SourcePosition?) -> Int64 { evidence.clock.time(of: line) ?? end }

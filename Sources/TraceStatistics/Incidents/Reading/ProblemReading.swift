@@ -48,7 +48,7 @@ struct ProblemReading {
       error.last.time.map { $0 &+ (directory.reporter(of: error).server.map(evidence.clock.shift) ?? 0) }
     }
     end = (times + files.map(\.end) + [evidence.lastLine?.time]).compactMap { $0 }.max() ?? 0
-    readSigns(errors)
+    if !errors.isEmpty { readSigns(errors) }
     var bursts: [Key: [Problem]] = [:]
     var keys: [Key] = []
     for error in errors where error.match?.side != .ending && error.match?.cause.isProblem != false {

@@ -13,7 +13,8 @@ struct SituationReading {
   init(_ files: [FileErrors], _ reading: HistoryReading, _ answers: [StatisticsAnswer]) {
     (history, group) = (reading.history, reading.evidence.group)
     let errors = ProblemReading(files, reading.evidence)
-    let facts = answers.flatMap(\.facts)
+    // The outages and the ends of leaderships are read from the history.
+    let facts = answers.filter { ![.noLeader, .depositions].contains($0.question) }.flatMap(\.facts)
     let failed = facts.all(FailedCampaign.self).reversed().filter { $0.namesCause || $0.votes != nil }
     let campaigns = [any Fact](
       joining: failed.filter { [.staleLog, .leaderKnown, .notInConfiguration].contains($0.cause) },
