@@ -23,7 +23,11 @@ public struct InputFiles: Sendable {
   /// - Throws: `unreadable` for a folder or an archive that holds no trace; `malformed` if its sub-folders may be
   ///   separate runs.
   public init(_ paths: [String], options: ReadingOptions = ReadingOptions()) throws(ReadingError) {
-    try self.init(paths, options: options) { $0 }
+    try self.init(paths, options: options, limits: InputLimits())
+  }
+
+  package init(_ paths: [String], options: ReadingOptions, limits: InputLimits) throws(ReadingError) {
+    try self.init(paths, options: options, limits: limits) { $0 }
   }
 
   /// - Parameter candidates: chooses the files of a folder or an archive that may be read.

@@ -21,7 +21,7 @@ import Testing
 
     init(_ folder: ScratchFolder, _ path: String = "", limits: InputLimits = InputLimits()) throws {
       func local(_ text: String) -> String { text.replacing(folder.path + "/", with: "") }
-      let files = try InputFiles(["\(folder.path)/\(path)"], options: ReadingOptions(), limits: limits) { $0 }
+      let files = try InputFiles(["\(folder.path)/\(path)"], options: ReadingOptions(), limits: limits)
       defer { withExtendedLifetime(files) {} }
       omissions = files.omissions.map { local($0.description) }
       let sources = try files.open()
