@@ -94,13 +94,14 @@ struct DraftRevision {
 
 extension DraftRule {
   /// Disables the rule, or drops the field, whose value decreases.
+  ///
+  /// A rule that does not capture the field itself is disabled. Every revision thus removes something, and the revising ends.
   fileprivate mutating func give(up fall: DraftTrial.Fall) {
     let place = "from \(fall.from) to \(fall.to) at \(DraftText.shortName(of: fall.file)):\(fall.line)"
-    switch event {
-    case .observed, .committed, .applied:
+    if [.observed, .committed, .applied].contains(event) || !holes.values.contains("{\(fall.field)}") {
       question =
         "{\(fall.field)} decreases \(place). Is it the logging server's own value, and is there a rule with event: start for restarts?"
-    default:
+    } else {
       drop(fall.field, because: "{\(fall.field)} is omitted because it would decrease \(place).")
     }
   }

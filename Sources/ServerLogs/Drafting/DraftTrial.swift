@@ -33,6 +33,8 @@ struct DraftTrial {
   ) {
     var reader = TextLogReader(lines, mapping: mapping, symbols: symbols, names: names)
     var events: [TraceEvent] = []
+    // The reader may hold an event back until a later line, so the rule is looked up by the event's own line.
+    var rulesByLine: [Int: Int] = [:]
     var count = 0
     while count < Self.lineCountMaximum, falls.count < Self.fallCountMaximum {
       count += 1
@@ -42,16 +44,16 @@ struct DraftTrial {
         guard error.linesBehindAreReadable else { break }
         continue
       }
-      if case .rule(let line?) = reader.lastReading {
-        for event in events { consider(event, rule: line, lines.name) }
-      }
+      if case .rule(let rule?) = reader.lastReading { rulesByLine[reader.latestLine] = rule }
+      for event in events { consider(event, rule: rulesByLine[Int(event.position.line)], lines.name) }
       events.removeAll(keepingCapacity: true)
     }
   }
 
-  private mutating func consider(_ event: TraceEvent, rule: Int, _ file: String) {
+  private mutating func consider(_ event: TraceEvent, rule: Int?, _ file: String) {
     let owner = LineOwner(server: event.server, group: event.group)
     if event.kind == .start { shown[owner] = nil }
+    guard let rule else { return }
     func note(_ field: String, _ value: UInt64?, isStrict: Bool = false) {
       guard let value else { return }
       if let before = shown[owner]?[field], value < before.value || (isStrict && value == before.value) {

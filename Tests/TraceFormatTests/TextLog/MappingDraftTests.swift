@@ -230,6 +230,14 @@ struct MappingDraftTests {
     #expect(text.contains("it would decrease from 7 to 5 at k.log:2"))
   }
 
+  /// The reader holds the second line until the third, because 7 may be what is left of 75.
+  @Test("A decrease is not blamed on the rule of a later line", .timeLimit(.minutes(1)))
+  func fallInHeldLine() throws {
+    let messages = ["follower in term 75", "follower in term 7", "leader in term 80", "follower in term 81"]
+    let log = messages.map { "2026-03-04 05:06:07 INFO k7 became \($0)\n" }.joined()
+    #expect(try events([log]).contains { $0.contains("after.currentTerm=80 role=leader") })
+  }
+
   @Test("A server behind other values is found by the word before its number")
   func labelledServer() throws {
     let log = [1, 2, 1, 2].map { "2026/12/19 18:31:51 [0xc\($0)f] Term \($0): {Node \($0)} becomes Leader\n" }
