@@ -52,6 +52,17 @@ struct DiagnosisTests {
     #expect(strict.status == 1 && strict.output.contains(failing), "\(strict)")
   }
 
+  /// Only the first run logs its commits. Between the election and the first commit, it had a leader.
+  @Test(arguments: [
+    ("dqlite", "Commits resumed after 3.37 s to 3.75 s."),
+    ("hashicorp-1.7", "There was no leader for at most 3.42 s."),
+  ])
+  func aFailoverSaysWhatItsDurationMeasures(system: String, sentence: String) throws {
+    let logs = "Tests/Fixtures/RealClusters/\(system)/s2-kill9-leader"
+    let text = try Sandbox().run("raft-trace stats --output json \(logs)").output
+    #expect(text.contains("as leader in term 3. \(sentence)"), "\(text)")
+  }
+
   @Test func aServerCanBeSelectedByTheNameThatTheReportUses() throws {
     let logs = "Tests/Fixtures/Reports/two-rounds-told-as-one-outage/*.log"
     let outcome = try Sandbox().run("raft-trace render --server m1 --as mmd -o - \(logs)")
