@@ -18,6 +18,7 @@ struct CauseSearch {
   private let events: [Witness]
   /// The restarts, losses of state and operator actions of that group.
   private let discontinuities: [any Fact]
+  private let restartLines: Set<SourcePosition>
 
   init(proof: [Witness], in group: GroupID, _ report: CheckReport, _ statistics: StatisticsReport?) {
     self.proof = proof
@@ -29,6 +30,7 @@ struct CauseSearch {
     }
     events = own.flatMap(\.keyEvents)
     discontinuities = own.flatMap(\.discontinuities)
+    restartLines = Set(discontinuities.all(ServerRestart.self).compactMap { $0.lines.first })
   }
 
   func cause(of violation: Violation) -> ViolationStory.Cause {
@@ -145,9 +147,7 @@ struct CauseSearch {
     return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
   }
 
-  private func isRestart(_ line: SourcePosition) -> Bool {
-    discontinuities.contains { $0 is ServerRestart && $0.lines.first == line }
-  }
+  private func isRestart(_ line: SourcePosition) -> Bool { restartLines.contains(line) }
 
   private func step(_ witness: Witness, _ part: ViolationStory.Step.Part) -> ViolationStory.Step {
     var content = ViolationStory.Step.Content.statement(witness.statement)

@@ -115,7 +115,8 @@ struct ErrorMessage {
     {
       return end
     }
-    return [".go:", ".rs:", ".cc:", ".cpp:", ".java:"].contains { tag.contains($0.utf8) } ? end : nil
+    let extensions: [StaticString] = [".go:", ".rs:", ".cc:", ".cpp:", ".java:"]
+    return extensions.contains { Platform.firstOffset(of: $0, in: tag.span) != nil } ? end : nil
   }
 
   /// Log4j's usual pattern ends with the logger's name, such as ` (org.apache.kafka.raft.KafkaRaftClient)`.

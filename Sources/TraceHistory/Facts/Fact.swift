@@ -49,8 +49,10 @@ extension [any Fact] {
   /// The facts of several lists, in order.
   package init(joining parts: [any Fact]...) { self = parts.flatMap { $0 } }
 
-  /// The facts of one kind.
-  package func all<Kind: Fact>(_: Kind.Type) -> [Kind] { compactMap { $0 as? Kind } }
+  /// The facts of one kind; comparing types is much faster than a cast that fails.
+  package func all<Kind: Fact>(_: Kind.Type) -> [Kind] {
+    indices.compactMap { type(of: self[$0]) == Kind.self ? self[$0] as? Kind : nil }
+  }
 
   package func contains(sameAs fact: any Fact) -> Bool { contains { $0.isSame(as: fact) } }
 }

@@ -16,6 +16,8 @@ package struct TroubleSpell {
   package var index: LogIndex?
   /// The program's own words in the latest report.
   package var detail: NameID?
+  /// What `detail` says about a connection; `ServerRecord` sets it for an unreachable peer or a late heartbeat.
+  package var symptom: LinkSymptom?
 
   init(_ report: TroubleReport, _ stamp: Stamp) {
     trouble = report.trouble

@@ -1,4 +1,5 @@
 import LoggedErrors
+import TraceCore
 
 /// How a connection to a peer failed, by the words of the operating system or the runtime.
 package enum LinkSymptom {
@@ -25,5 +26,17 @@ package enum LinkSymptom {
       self =
         ["timeout", "timed out", "deadline"].contains(where: error.lowercased().contains) ? .silent : .other
     }
+  }
+}
+
+/// Remembers the symptom of each error, because a log repeats its errors and classifying one searches all causes.
+struct LinkSymptoms {
+  private var known: [NameID: LinkSymptom] = [:]
+
+  mutating func symptom(of error: NameID, _ symbols: TraceSymbols) -> LinkSymptom {
+    if let symptom = known[error] { return symptom }
+    let symptom = LinkSymptom(error: symbols[error])
+    known[error] = symptom
+    return symptom
   }
 }

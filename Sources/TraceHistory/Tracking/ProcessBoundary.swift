@@ -32,7 +32,7 @@ extension GroupRecord {
   /// Whether a server reported a lost peer as its own process ended, or closed the connection itself.
   package func isOfEnd(_ spell: TroubleSpell, _ ends: [ProcessBoundary]) -> Bool {
     guard spell.trouble == .peerUnreachable || spell.trouble == .lateHeartbeat else { return false }
-    if let detail = spell.detail, LinkSymptom(error: symbols[detail]) == .unknown { return true }
+    if spell.symptom == .unknown { return true }
     let place = spell.first.position
     return ends.first { $0.next.file == place.file && $0.next > place }?.closelyFollows(spell) ?? false
   }

@@ -38,7 +38,7 @@ package struct ServerRecord {
   /// The panics that have no timestamp of their own.
   var undatedPanics: Set<SourcePosition> = []
   /// The reports that the server or a peer has no vote.
-  var votelessReports: [TroubleSpell] = []
+  package var votelessReports: [TroubleSpell] = []
   package var linkFailures: [LinkFailure] = []
   /// For each line that ends a process, the request to stop before it.
   var stopRequests: [SourcePosition: Stamp] = [:]
@@ -102,9 +102,13 @@ package struct ServerRecord {
     applies.append(track.applies)
     snapshots.append(track.snapshots)
     cuts += track.cuts
+    var symptoms = LinkSymptoms()
     troubles += track.troubles.spells.map { spell in
       var spell = spell
       spell.peer = spell.peer.map(canonical)
+      if spell.trouble == .peerUnreachable || spell.trouble == .lateHeartbeat {
+        spell.symptom = spell.detail.map { symptoms.symptom(of: $0, symbols) }
+      }
       return spell
     }
     panics += track.troubles.spells.filter { $0.trouble == .panic }.map(\.first.position)

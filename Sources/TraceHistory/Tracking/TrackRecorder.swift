@@ -9,7 +9,7 @@ package struct TrackRecorder {
   private var placesInFile: [FileGroup: [Int]] = [:]
   private var lastPlace: (key: HistoryKey, place: Int)?
   private var commands = AppliedCommands()
-  private var symptoms: [NameID: LinkSymptom] = [:]
+  private var symptoms = LinkSymptoms()
   /// The files in which processes log their starts outside of their groups.
   private var filesWithProcessStarts: Set<FileID> = []
 
@@ -34,7 +34,8 @@ package struct TrackRecorder {
     }
     switch event.kind {
     case .troubleReported(let report) where report.trouble == .peerUnreachable:
-      tracks[place].note(report, symptom: symptom(of: report), Stamp(event))
+      let symptom = report.detail.value.map { symptoms.symptom(of: $0, symbols) }
+      tracks[place].note(report, symptom: symptom ?? .unknown, Stamp(event))
     case .troubleReported(let report) where report.trouble == .stopRequested: passToGroups(event, from: place)
     case .start, .stop: if !dialect.isComplete { passToGroups(event, from: place) }
     default: break
@@ -44,12 +45,6 @@ package struct TrackRecorder {
         !$0.isEmpty
       }
     }
-  }
-
-  private mutating func symptom(of report: TroubleReport) -> LinkSymptom {
-    guard let error = report.detail.value else { return .unknown }
-    if symptoms[error] == nil { symptoms[error] = LinkSymptom(error: symbols[error]) }
-    return symptoms[error] ?? .unknown
   }
 
   /// Passes a start or an end that a process logs outside of its groups to each of them.

@@ -47,10 +47,9 @@ extension Campaigns {
 
   /// Whether the server reports during the campaign that it is not a voter.
   func saysThatItHasNoVote(in campaign: Campaign) -> Bool {
-    let troubles = group.history(of: campaign.server)?.troubles ?? []
-    return troubles.contains { spell in
-      [.notVoter, .memberRemoved].contains(spell.trouble) && spell.peer == nil
-        && spell.last.position.file == campaign.begin.position.file
+    let reports = group.history(of: campaign.server)?.votelessReports ?? []
+    return reports.contains { spell in
+      spell.peer == nil && spell.last.position.file == campaign.begin.position.file
         && spell.last.position >= campaign.begin.position
         && (campaign.end.map { spell.first.position <= $0.position } ?? true)
     }

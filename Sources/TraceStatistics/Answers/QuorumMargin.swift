@@ -72,7 +72,7 @@ struct QuorumMargin {
     -> Set<ServerID>?
   {
     // Prefer the leader's own last configuration up to the end of its leadership.
-    var known: Set<ServerID>?
+    var latest: ConfigurationID?
     for milestone in group.history(of: leaderTerm.leader)?.memberships ?? [] {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       if let term = milestone.term, term > leaderTerm.term { break }
@@ -81,12 +81,11 @@ struct QuorumMargin {
       {
         break
       }
-      let voters = voters(of: id)
-      if milestone.term == leaderTerm.term, let known, known != voters { return nil }
-      known = voters
+      if milestone.term == leaderTerm.term, let latest, voters(of: latest) != voters(of: id) { return nil }
+      latest = id
     }
     // A start may show the membership of a snapshot, from before the leader was added.
-    if let known {
+    if let known = latest.map(voters(of:)) {
       return known.contains(leaderTerm.leader) || group.symbols.isNamedByFile(leaderTerm.leader) ? known : nil
     }
     if let only = all.first { return all.count == 1 ? only : nil }

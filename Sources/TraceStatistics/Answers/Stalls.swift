@@ -75,7 +75,7 @@ struct Stalls {
 
   /// Whether the logged error, if there is one, is a timeout or a broken connection.
   private func isOfSilence(_ spell: TroubleSpell) -> Bool {
-    spell.detail.map { [.closed, .silent].contains(LinkSymptom(error: group.symbols[$0])) } ?? true
+    [nil, .closed, .silent].contains(spell.symptom)
   }
 
   /// Whether two runs of reports overlap, or are a second apart at most.

@@ -85,7 +85,7 @@ struct EndReading {
       (lines + [firstAttempt?.begin]).compactMap { $0?.position }.filter { $0 != next?.begin.position }
       .uniqued
       + next.asList.map(\.begin.position)
-    end.precursor = PrecursorSearch(group: group).precursor(
+    end.precursor = evidence.precursors.precursor(
       of: led, until: next, campaign: firstAttempt?.begin, for: reason)
     return end
   }

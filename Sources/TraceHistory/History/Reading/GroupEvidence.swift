@@ -7,6 +7,7 @@ package struct GroupEvidence {
   let peers: PeerReports
   let followers: FollowerLosses
   let membership: MembershipReading
+  let precursors: PrecursorSearch
   /// The processes of each server that has a log, in order.
   package let lifetimes: [ServerID: [Lifetime]]
   let restarts: [any Fact]
@@ -24,6 +25,7 @@ package struct GroupEvidence {
     (self.group, self.clock, self.peers) = (group, clock, peers)
     followers = FollowerLosses(group, clock)
     membership = MembershipReading(group, clock)
+    precursors = PrecursorSearch(group)
     lifetimes = Dictionary(uniqueKeysWithValues: zip(group.servers.map(\.server), processes.map(\.lifetimes)))
     restarts = processes.flatMap(\.restarts)
     lastLines = Dictionary(

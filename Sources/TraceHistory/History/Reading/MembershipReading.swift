@@ -22,6 +22,8 @@ struct MembershipReading {
   /// The configuration that `statuses` holds, once one is known.
   private var current: ConfigurationID?
   private var seen: Set<ConfigurationID> = []
+  /// Every server that may have had a vote, sorted once because comparing names is slow.
+  private var sortedServers: [ServerID] = []
   private(set) var initialMembers: [ServerID]?
   private(set) var changes: [(change: ClusterHistory.MembershipChange, at: Sighting)] = []
 
@@ -51,6 +53,8 @@ struct MembershipReading {
         }
       }
     }
+    sortedServers = Set(group.participants + statuses.keys + changes.map(\.change.server)).sorted(
+      by: group.isBefore)
   }
 
   func isRemoved(_ server: ServerID) -> Bool { statuses[server] == .removed }
@@ -72,7 +76,7 @@ struct MembershipReading {
     // One or two servers are more often a part of a cluster than all of it.
     guard current != nil || group.participants.count > 2 && group.withoutLog.allSatisfy(isCertainMember)
     else { return nil }
-    return voters.sorted(by: group.isBefore)
+    return sortedServers.filter(voters.contains)
   }
 
   /// A peer without a log may be a file's server under another name, unless all files name their servers.

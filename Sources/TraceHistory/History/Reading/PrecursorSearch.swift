@@ -6,12 +6,23 @@ import TraceCore
 struct PrecursorSearch {
   /// An older report cannot explain the loss, because no election timeout in use is much longer; in nanoseconds.
   private static let window: Int64 = 5_000_000_000
-  /// The problems that can keep a leader from reaching its followers, most significant first.
+  /// Besides a panic, the problems that can keep a leader from reaching its followers, most significant first.
   private static let tellingOfLeader: [TroubleReport.Trouble] = [
-    .panic, .diskFailed, .slowDisk, .stalled, .lateHeartbeat, .peerUnreachable,
+    .diskFailed, .slowDisk, .stalled, .lateHeartbeat, .peerUnreachable,
   ]
 
-  let group: GroupRecord
+  private let group: GroupRecord
+  /// For each server, the periods of its `troubles`.
+  private var periods: [ServerID: IntervalIndex] = [:]
+
+  init(_ group: GroupRecord) {
+    self.group = group
+    for history in group.servers where !history.troubles.isEmpty {
+      periods[history.server] = IntervalIndex(history.troubles.indices) { number in
+        Self.times(of: history.troubles[number]).map { Interval($0.begin, $0.last) }
+      }
+    }
+  }
 
   /// The leader's own report, or else its successor's report of lost contact; nil if the end was planned.
   func precursor(
@@ -23,8 +34,9 @@ struct PrecursorSearch {
     if precursor == nil, reason != .killed, reason != .fatalError, let next, let campaign,
       let history = group.history(of: next.leader)
     {
-      let spells = history.troubles.filter { $0.trouble == .peerUnreachable && $0.peer == leaderTerm.leader }
-      precursor = self.precursor(spells, of: history, before: campaign)
+      precursor = self.precursor(of: history, before: campaign) {
+        $0.trouble == .peerUnreachable && $0.peer == leaderTerm.leader
+      }
     }
     precursor?.endedTerm = leaderTerm.knownTerm
     precursor?.nextTerm = next?.knownTerm
@@ -33,25 +45,24 @@ struct PrecursorSearch {
 
   private func ofLeader(_ leaderTerm: LeaderTerm, _ end: Stamp) -> Precursor? {
     guard let history = group.history(of: leaderTerm.leader) else { return nil }
+    if let line = history.panics.last(where: { isWithin(leaderTerm, $0, end) }),
+      let panic = history.troubles.last(where: { $0.trouble == .panic && $0.first.position == line })
+    {
+      return told([panic], of: history)
+    }
     for trouble in Self.tellingOfLeader {
-      let spells = history.troubles.filter { $0.trouble == trouble }
-      if trouble == .panic {
-        if let panic = spells.last(where: { isWithin(leaderTerm, $0.first, end) }) {
-          return told([panic], of: history)
-        }
-      } else if let precursor = precursor(spells, of: history, before: deathOrEnd(leaderTerm, end)) {
-        // Unreachable peers explain nothing if the leader still had a quorum without them.
-        let isQuorumLeft = group.voters.count - precursor.problem.peers.count >= group.majority
-        if trouble != .peerUnreachable || !isQuorumLeft { return precursor }
-      }
+      let found = precursor(of: history, before: deathOrEnd(leaderTerm, end)) { $0.trouble == trouble }
+      guard let found else { continue }
+      // Unreachable peers explain nothing if the leader still had a quorum without them.
+      let isQuorumLeft = group.voters.count - found.problem.peers.count >= group.majority
+      if trouble != .peerUnreachable || !isQuorumLeft { return found }
     }
     return nil
   }
 
   /// Compares positions in the file, because a panic message may have no timestamp.
-  private func isWithin(_ leaderTerm: LeaderTerm, _ stamp: Stamp, _ end: Stamp) -> Bool {
-    stamp.position.file == end.position.file && stamp.position < end.position
-      && stamp.position > leaderTerm.begin.position
+  private func isWithin(_ leaderTerm: LeaderTerm, _ line: SourcePosition, _ end: Stamp) -> Bool {
+    line.file == end.position.file && line < end.position && line > leaderTerm.begin.position
   }
 
   /// The leader's last line if its process crashed, otherwise `end`.
@@ -62,9 +73,12 @@ struct PrecursorSearch {
     }
   }
 
-  private func precursor(_ spells: [TroubleSpell], of history: ServerRecord, before end: Stamp) -> Precursor?
-  {
-    let near = spells.filter { distance(of: $0, to: end) != nil }
+  private func precursor(
+    of history: ServerRecord, before end: Stamp, where isTelling: (TroubleSpell) -> Bool
+  ) -> Precursor? {
+    guard let time = end.time.value?.nanoseconds, let periods = periods[history.server] else { return nil }
+    let near = periods.numbers(overlapping: Interval(time, time), slack: Self.window)
+      .map { history.troubles[$0] }.filter { isTelling($0) && distance(of: $0, to: end) != nil }
     guard let last = near.last, let distance = distance(of: last, to: end) else { return nil }
     var precursor = told(near, of: history)
     precursor.distance = distance
@@ -74,14 +88,18 @@ struct PrecursorSearch {
 
   /// Nanoseconds from the problem to `end`, 0 if it lasted until then; nil if they are too far apart or have no timestamps.
   private func distance(of spell: TroubleSpell, to end: Stamp) -> Int64? {
-    guard let end = end.time.value?.nanoseconds, let last = spell.last.time.value?.nanoseconds,
-      let first = spell.first.time.value?.nanoseconds
-    else { return nil }
-    let begin = min(first, (spell.longestAt.time.value?.nanoseconds ?? first) &- (spell.longest ?? 0))
+    guard let end = end.time.value?.nanoseconds, let (begin, last) = Self.times(of: spell) else { return nil }
     guard begin <= end, case let distance = end.subtractingReportingOverflow(last), !distance.overflow,
       distance.partialValue <= Self.window
     else { return nil }
     return max(0, distance.partialValue)
+  }
+
+  /// When a problem began, which a reported duration may put before its first line, and the time of its last line.
+  private static func times(of spell: TroubleSpell) -> (begin: Int64, last: Int64)? {
+    guard let first = spell.first.time.value?.nanoseconds, let last = spell.last.time.value?.nanoseconds
+    else { return nil }
+    return (min(first, (spell.longestAt.time.value?.nanoseconds ?? first) &- (spell.longest ?? 0)), last)
   }
 
   private func told(_ spells: [TroubleSpell], of history: ServerRecord) -> Precursor {

@@ -80,7 +80,7 @@ struct HistoryNotes {
       }
     }
     guard !all.isEmpty else { return [] }
-    let when = all.compactMap(\.lines[0].time).max().map { ", the last at \(rows.clock.time($0))" } ?? ""
+    let when = all.compactMap { $0.lines[0].time }.max().map { ", the last at \(rows.clock.time($0))" } ?? ""
     return [
       [
         TextSpan(
@@ -91,7 +91,8 @@ struct HistoryNotes {
   }
 
   private var ending: [TextSpan]? {
-    guard let outage = group.facts(.noLeader, ClusterHistory.Outage.self).last, outage.next == nil,
+    let lastOutage = group.answer(.noLeader)?.facts.last { $0 is ClusterHistory.Outage }
+    guard let outage = lastOutage as? ClusterHistory.Outage, outage.next == nil,
       let line = outage.mainLine,
       let last = history.leaderships.last, last.rivals.isEmpty, let end = last.end
     else { return nil }

@@ -20,16 +20,10 @@ struct IncidentReading {
   private let errors: ProblemReading
   /// What the candidates' own lines show about their elections.
   private let campaigns: [any Fact]
-  /// All restarts in order; `restartAtLine` maps the line of a start to the index of its last restart.
-  private let restarts: [ServerRestart]
-  private let restartAtLine: [SourcePosition: Int]
 
   init(_ evidence: GroupEvidence, _ history: ClusterHistory, _ errors: ProblemReading, campaigns: [any Fact])
   {
     (self.evidence, self.history, self.errors, self.campaigns) = (evidence, history, errors, campaigns)
-    let restarts = history.restarts.all(ServerRestart.self)
-    self.restarts = restarts
-    restartAtLine = Dictionary(restarts.indices.map { (restarts[$0].lines[0], $0) }, uniquingKeysWith: max)
   }
 
   private var hasLeader: Bool { history.finalState.hasLeader == true }
@@ -48,8 +42,9 @@ struct IncidentReading {
       ).choice.map { (episode: i, cause: $0.cause, problems: $0.problems) }
     }
     let unexplained = choices.filter { $0.cause == nil }.suffix(Self.unexplainedMaximum)
+    let effects = EffectReading(history, campaigns: campaigns, clock: evidence.clock)
     var drafts = (choices.filter { $0.cause != nil } + unexplained).map {
-      draft(episodes[$0.episode], cause: $0.cause, problems: $0.problems)
+      draft(episodes[$0.episode], cause: $0.cause, problems: $0.problems, effects)
     }
     if history.hasShutDown { drafts.removeAll { $0.incident.isOngoing && $0.incident.isPlanned } }
     drafts = joinedByCause(drafts)
@@ -62,7 +57,9 @@ struct IncidentReading {
 
   // MARK: - One server
 
-  private func draft(_ episode: Episode, cause: Cause?, problems: [Problem]) -> Draft {
+  private func draft(_ episode: Episode, cause: Cause?, problems: [Problem], _ reading: EffectReading)
+    -> Draft
+  {
     let own = problems.filter {
       $0.cause == cause || $0.effect == .empty && cause == Cause.emptyDataDirectory
     }
@@ -108,7 +105,8 @@ struct IncidentReading {
       !incident.isOngoing && (cause == nil || cause == Cause.killed || cause == Cause.shutDown)
     let isForeign = !own.isEmpty && own.allSatisfy { !$0.isOfCluster && $0.effect.isNetworkFailure }
     return Draft(
-      incident: incident, problems: problems, effects: effects(of: episode, own), isForeign: isForeign)
+      incident: incident, problems: problems, effects: reading.effects(of: episode, own), isForeign: isForeign
+    )
   }
 
   private func impact(of episode: Episode, _ cause: Cause?, _ problems: [Problem], isDown: Bool)
@@ -139,35 +137,8 @@ struct IncidentReading {
       && !episode.problems.contains { $0.level == .fatal || $0.effect.isNetworkFailure }
   }
 
-  /// The episode's effects on Raft, the most informative first.
-  private func effects(of episode: Episode, _ own: [Problem]) -> [any Fact] {
-    let starts = episode.downtimes.compactMap(\.restart?.stamp.position)
-    let lastRestart = starts.compactMap { restartAtLine[$0] }.max().map { restarts[$0] }
-    let stops = episode.downtimes.map(\.stop).filter {
-      ($0.manner != .fatalError || own.isEmpty) && ($0.manner != .shutdown || own.isEmpty)
-    }
-    let attempts =
-      episode.isolations
-      + campaigns.filter { fact in
-        fact.subject != nil && fact.subject == episode.party?.server && overlaps(fact, episode.interval)
-      }
-    let cleared = own.first { $0.cause?.isLatched == true }.flatMap { _ in own.last?.recovery }
-    let failovers = episode.leadershipEnds.suffix(1).map { end in
-      Failover(
-        end: end,
-        outage: history.leaderships.last { $0.reference == end.successor && $0.start == end.lines.last }?
-          .outageBefore)
-    }
-    return [any Fact](
-      joining: episode.removal.asList, Array(episode.losses.prefix(1)),
-      cleared.map { Recovery(lines: [$0]) }.asList,
-      failovers, Array(stops.suffix(1)), Array(attempts.prefix(1)), lastRestart.asList)
-  }
-
   private func overlaps(_ fact: any Fact, _ interval: Interval) -> Bool {
-    let times = fact.lines.compactMap(evidence.clock.time)
-    guard let first = times.min(), let last = times.max() else { return true }
-    return interval.overlaps(Interval(first, last), slack: EpisodeReading.slack)
+    interval.overlaps(evidence.clock.period(of: fact), slack: EpisodeReading.slack)
   }
 
   /// One incident for each kind of slowness that cost no leader its leadership, if it is more than a brief delay.
