@@ -52,7 +52,7 @@ struct DiagnosisTests {
     #expect(strict.status == 1 && strict.output.contains(failing), "\(strict)")
   }
 
-  /// Only the first run logs its commits. Between the election and the first commit, it had a leader.
+  /// The first run logs its commits, and had a leader between the election and the first of them.
   @Test(arguments: [
     ("dqlite", "Commits resumed after 3.37 s to 3.75 s."),
     ("hashicorp-1.7", "There was no leader for at most 3.42 s."),

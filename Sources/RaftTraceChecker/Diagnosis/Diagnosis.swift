@@ -42,7 +42,7 @@ public struct Diagnosis: Sendable {
   /// The warnings that no incident explains.
   package var unexplainedWarnings: [ClusterWarning] {
     let incidents = incidents.filter { !$0.isRoutine }
-    return warnings.filter { warning in !incidents.contains { $0.explains(warning) } }
+    return warnings.filter { !$0.isExplained(by: incidents) }
   }
 
   /// Adds the tests that failed according to the files themselves.

@@ -51,7 +51,11 @@ extension [any Fact] {
 
   /// The facts of one kind; comparing types is much faster than a cast that fails.
   package func all<Kind: Fact>(_: Kind.Type) -> [Kind] {
-    indices.compactMap { type(of: self[$0]) == Kind.self ? self[$0] as? Kind : nil }
+    var found: [Kind] = []
+    for fact in self where type(of: fact) == Kind.self {
+      if let fact = fact as? Kind { found.append(fact) }
+    }
+    return found
   }
 
   package func contains(sameAs fact: any Fact) -> Bool { contains { $0.isSame(as: fact) } }

@@ -9,6 +9,8 @@ struct Campaigns {
   let refusals: [RefusalKey: [Refusal]]
   /// The candidates of each term, without pre-votes.
   let rivals: [Term: [ServerID]]
+  /// Whether the logs show whom a candidate asks for votes.
+  private let showsRequests: Bool
 
   struct RefusalKey: Hashable {
     var candidate: ServerID
@@ -47,6 +49,7 @@ struct Campaigns {
       if let term = campaign.term { rivals[term, default: []].append(campaign.server) }
     }
     self.rivals = rivals
+    showsRequests = group.campaigns.contains { !$0.asked.isEmpty }
   }
 
   var answer: StatisticsAnswer {
@@ -207,9 +210,7 @@ struct Campaigns {
       failure.others = silent
       return
     }
-    if campaign.asked.isEmpty, campaign.answered.isEmpty, decisions.isEmpty,
-      group.campaigns.contains(where: { !$0.asked.isEmpty })
-    {
+    if campaign.asked.isEmpty, campaign.answered.isEmpty, decisions.isEmpty, showsRequests {
       failure.cause = .noAnswer
       return
     }

@@ -73,16 +73,6 @@ package struct Incident: Sendable {
     return incident
   }
 
-  /// Whether the incident says all that a warning would, and more.
-  package func explains(_ warning: ClusterWarning) -> Bool {
-    guard let cause, !isRoutine else { return false }
-    if warning.facts.contains(where: { $0 is Incident }) { return warning.facts.contains(sameAs: self) }
-    guard warning.kind.isSymptom || cause.warnings.contains(warning.kind.name) else { return false }
-    let times = warning.evidence.compactMap(\.time?.nanoseconds)
-    return times.isEmpty
-      || times.contains { interval.overlaps(Interval($0, $0), slack: 15 * Interval.second &+ clockShift) }
-  }
-
   /// What happened to the cluster, as a clause; nil if the logs show no effect.
   package func effect(_ words: any Wording) -> String? {
     let (who, isPlural) = (words.names(victims), victims.count > 1)
@@ -170,4 +160,19 @@ extension Incident: Fact {
   }
 
   package func hash(into hasher: inout Hasher) { hasher.combine(start) }
+}
+
+extension ClusterWarning {
+  /// Whether one of some incidents says all that the warning would, and more.
+  package func isExplained(by incidents: [Incident]) -> Bool {
+    let own = Set(facts.all(Incident.self))
+    lazy var times = evidence.compactMap { $0.time?.nanoseconds }
+    return incidents.contains { incident in
+      guard let cause = incident.cause, !incident.isRoutine else { return false }
+      guard own.isEmpty else { return own.contains(incident) }
+      guard kind.isSymptom || cause.warnings.contains(kind.name) else { return false }
+      let slack = 15 * Interval.second &+ incident.clockShift
+      return times.isEmpty || times.contains { incident.interval.overlaps(Interval($0, $0), slack: slack) }
+    }
+  }
 }

@@ -46,7 +46,7 @@ struct ViewerOverview {
       incidents += group.incidents.prefix(Self.incidentMaximum).map { incident($0, of: group.history, clock) }
       omittedIncidents += max(group.incidents.count - Self.incidentMaximum, 0)
       explainedWarnings += Dictionary(grouping: group.warnings, by: \.kind.name).filter { _, warnings in
-        warnings.allSatisfy { warning in group.incidents.contains { $0.explains(warning) } }
+        warnings.allSatisfy { $0.isExplained(by: group.incidents) }
       }.keys.sorted()
     }
   }

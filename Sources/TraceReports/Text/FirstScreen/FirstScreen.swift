@@ -17,6 +17,8 @@ package struct FirstScreen {
   ///
   /// Below the headline of an incident, the short report omits those that an incident explains.
   private let shownWarnings: [ClusterWarning]
+  /// Whether a warning suspects a violation, other than one that an incident explains below its headline.
+  private let isSuspected: Bool
 
   var report: CheckReport { whole.report }
   var context: ReportContext { whole.context }
@@ -27,9 +29,9 @@ package struct FirstScreen {
     self.room = room
     diagnosis = whole.context.diagnosis(of: whole.report)
     (incident, cluster) = (diagnosis.leadingIncident, diagnosis.cluster)
-    shownWarnings =
-      incident == nil || room.warnings == .max
-      ? diagnosis.warnings.withoutIncidents : diagnosis.unexplainedWarnings
+    let open = incident == nil ? diagnosis.warnings : diagnosis.unexplainedWarnings
+    shownWarnings = incident == nil || room.warnings == .max ? diagnosis.warnings.withoutIncidents : open
+    isSuspected = open.contains { $0.kind.category == .suspectedViolation }
     words = StatisticsSentences(whole.context)
     rows = EventRows(whole.context.symbols)
   }
@@ -150,9 +152,6 @@ package struct FirstScreen {
       let count = report.properties.count
       let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
       let scope = report.isRestricted && count > 0 ? "no violation of \(chosen)" : "no safety violation"
-      let isSuspected = (incident == nil ? diagnosis.warnings : diagnosis.unexplainedWarnings).contains {
-        $0.kind.category == .suspectedViolation
-      }
       let claim = isSuspected ? scope.replacing("no ", with: "no proven ", maxReplacements: 1) : scope
       heading = [TextSpan("CONFORMS", .held), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))")]
     case .inconclusive:

@@ -20,7 +20,7 @@ struct IncidentSections {
 
   /// The cause, the lines that show it and its effects, and the action.
   func write(_ incident: Incident, to page: inout TextPage) {
-    let explained = group.warnings.filter(incident.explains).map(\.kind.name)
+    let explained = group.warnings.filter { $0.isExplained(by: [incident]) }.map(\.kind.name)
     let tags = ((incident.cause?.name).asList + explained).uniqued.prefix(3).map {
       TextSpan("[\($0)]", .remark)
     }
