@@ -62,6 +62,7 @@ extension TextLogReader {
     ofRule number: Int, _ line: Int, to events: inout [TraceEvent]
   ) throws(LineFault) {
     lastReading = .rule(line: matcher.mapping.rules[number].line)
+    rulesByLine?[line] = matcher.mapping.rules[number].line
     if recordsEvents { followedRules.insert(number) }
     if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }
     let answer = owners.assign(facts, rule: number, line: line)

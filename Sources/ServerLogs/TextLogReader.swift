@@ -33,6 +33,8 @@ public struct TextLogReader: TraceReader {
   var keyThatDiffers: (key: String, rule: Int?)?
   /// The numbers of the rules that have matched.
   var followedRules: Set<Int> = []
+  /// For each line that matched a rule, the rule's line in the mapping; recorded only if this is not nil.
+  var rulesByLine: [Int: Int]?
   /// The number of the latest line; it decreases in a file that is read in reverse.
   private(set) var latestLine = 0
   let recordsEvents: Bool

@@ -163,7 +163,7 @@ extension Incident: Fact {
 }
 
 extension ClusterWarning {
-  /// Whether one of some incidents says all that the warning would, and more.
+  /// Whether any of the incidents says all that the warning would, and more.
   package func isExplained(by incidents: [Incident]) -> Bool {
     let own = Set(facts.all(Incident.self))
     lazy var times = evidence.compactMap { $0.time?.nanoseconds }

@@ -231,11 +231,12 @@ struct MappingDraftTests {
   }
 
   /// The reader holds the second line until the third, because 7 may be what is left of 75.
-  @Test("A decrease is not blamed on the rule of a later line", .timeLimit(.minutes(1)))
+  @Test("A decrease is blamed on the rule of its own line", .timeLimit(.minutes(1)))
   func fallInHeldLine() throws {
     let messages = ["follower in term 75", "follower in term 7", "leader in term 80", "follower in term 81"]
     let log = messages.map { "2026-03-04 05:06:07 INFO k7 became \($0)\n" }.joined()
     #expect(try events([log]).contains { $0.contains("after.currentTerm=80 role=leader") })
+    #expect(try draft([log]).text.contains("it would decrease from 75 to 7 at k.log:2"))
   }
 
   @Test("A server behind other values is found by the word before its number")

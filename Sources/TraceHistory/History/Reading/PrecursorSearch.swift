@@ -74,11 +74,11 @@ struct PrecursorSearch {
   }
 
   private func precursor(
-    of history: ServerRecord, before end: Stamp, where isTelling: (TroubleSpell) -> Bool
+    of history: ServerRecord, before end: Stamp, where isRelevant: (TroubleSpell) -> Bool
   ) -> Precursor? {
     guard let time = end.time.value?.nanoseconds, let periods = periods[history.server] else { return nil }
     let near = periods.numbers(overlapping: Interval(time, time), slack: Self.window)
-      .map { history.troubles[$0] }.filter { isTelling($0) && distance(of: $0, to: end) != nil }
+      .map { history.troubles[$0] }.filter { isRelevant($0) && distance(of: $0, to: end) != nil }
     guard let last = near.last, let distance = distance(of: last, to: end) else { return nil }
     var precursor = told(near, of: history)
     precursor.distance = distance

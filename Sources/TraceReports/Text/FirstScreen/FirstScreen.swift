@@ -17,7 +17,7 @@ package struct FirstScreen {
   ///
   /// Below the headline of an incident, the short report omits those that an incident explains.
   private let shownWarnings: [ClusterWarning]
-  /// Whether a warning suspects a violation, other than one that an incident explains below its headline.
+  /// Whether a warning suspects a violation; with a leading incident, only unexplained warnings count.
   private let isSuspected: Bool
 
   var report: CheckReport { whole.report }

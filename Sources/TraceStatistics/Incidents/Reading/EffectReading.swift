@@ -3,7 +3,7 @@ import TraceCore
 
 /// Finds what Raft did during an episode.
 ///
-/// A long run has tens of thousands of episodes, restarts, leaderships and campaigns, so each kind is looked up in an index.
+/// A long run has tens of thousands of episodes, so their restarts, leaderships and campaigns are looked up in indices.
 struct EffectReading {
   private let history: ClusterHistory
   /// All restarts in order; `restartAtLine` maps the line of a start to the index of its last restart.
