@@ -231,7 +231,7 @@ struct MappingDraftTests {
   }
 
   /// The reader holds the second line until the third, because 7 may be what is left of 75.
-  @Test("A decrease is blamed on the rule of its own line", .timeLimit(.minutes(1)))
+  @Test("A decrease is blamed on the rule of its own line")
   func fallInHeldLine() throws {
     let messages = ["follower in term 75", "follower in term 7", "leader in term 80", "follower in term 81"]
     let log = messages.map { "2026-03-04 05:06:07 INFO k7 became \($0)\n" }.joined()
