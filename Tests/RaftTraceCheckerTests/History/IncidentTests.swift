@@ -31,6 +31,15 @@ import TraceFormat
     #expect(incidents.map(\.cause?.name) == ["CertificateAuthority", "Paused"])
   }
 
+  /// n2 turned from n3 to n1 as n3 was elected again, and followed n3 after a restart without naming it.
+  @Test func aRestartedFollowerMayFollowAnEarlierLeader() throws {
+    let run = try Incident("nomad-leader-returns")
+    let history = try run.history()
+    #expect(run.leaders(history) == ["n3", "n1", "n3"])
+    #expect(history.leaderships.last?.end == nil)
+    #expect(history.finalState.hasLeader == true)
+  }
+
   @Test func everyRestartIsInTheHistory() throws {
     let run = try Incident("etcd-two-restarts")
     #expect(try run.ends(run.history()).keys.sorted() == ["n2", "n3"])

@@ -73,11 +73,12 @@ struct FollowerLosses {
         }
         own.sort { $0.stamp.isBeforeInLog($1.stamp) }
       }
-      var last: ServerID?
+      // A change that names no leader applies to every leader that the server has named, not only to the last one.
+      var named: Set<ServerID> = []
       for (leader, change, stamp) in own {
-        last = leader ?? last
-        if let last, last != record.server {
-          changes[last, default: []].append(Entry(change: change, follower: record.server, stamp: stamp))
+        if let leader { named.insert(leader) }
+        for leader in leader.map({ [$0] }) ?? Array(named) where leader != record.server {
+          changes[leader, default: []].append(Entry(change: change, follower: record.server, stamp: stamp))
         }
       }
     }
