@@ -242,6 +242,13 @@
   action: Compare the listen address of {subject} with the host's interfaces. If the host's address changed, restore it, or update the configuration and the member's peer address.
   words: ["bind: cannot assign requested address", "bindexception: cannot assign requested address", eaddrnotavail]
 
+- name: SplitCluster
+  effect: excludes
+  summary: two clusters run at the same time
+  says: "{subject} began a new cluster, while {reporter} continued the earlier one. Writes to one cluster do not reach the other."
+  action: Direct all clients to one of the two clusters, and back up the data of both before you change either. Compare what each has accepted since the split.
+  warnings: [ClusterMismatch, ForcedNewCluster, ForcedMembership, RestoredFromBackup]
+
 - name: ClusterIDMismatch
   effect: cuts
   summary: cluster ID mismatch

@@ -86,6 +86,15 @@ package struct ErrorGroup: Sendable {
     }
   }
 
+  /// The group in parts, each with the bursts whose first lines have one key.
+  package func divided(by key: (Line) -> Int) -> [Int: ErrorGroup] {
+    Dictionary(grouping: bursts) { key($0.first) }.mapValues { own in
+      var part = self
+      part.bursts = own
+      return part
+    }
+  }
+
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     for i in bursts.indices {
       bursts[i].first.position = move(bursts[i].first.position)

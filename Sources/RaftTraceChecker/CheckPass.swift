@@ -22,6 +22,23 @@ struct CheckPass {
     collector?.consider(halfSteps.filter(events, in: batch), dialect: batch.dialect)
   }
 
+  /// Takes in the batches that have their lifetimes by now.
+  mutating func consider(releasedBy stage: inout LifetimeStage) {
+    var events: [TraceEvent] = []
+    while let batch = stage.next(into: &events) {
+      consider(events, in: batch)
+      events.removeAll(keepingCapacity: true)
+    }
+  }
+
+  /// Takes in the events that wait in a stage, with the lifetimes that they have if the input ends here.
+  mutating func consider(restOf stage: LifetimeStage) {
+    var stage = stage
+    stage.finish()
+    symbols.lifetimes = stage.lifetimes
+    consider(releasedBy: &stage)
+  }
+
   /// Takes in a whole input; the checker and the statistics each get a thread if the options allow it.
   mutating func consider(_ input: inout TraceInput) {
     let (checker, collector, halfSteps) = (Separate(checker), Separate(collector), Separate(halfSteps))

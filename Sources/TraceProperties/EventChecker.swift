@@ -1,249 +1,98 @@
 package import TraceFormat
 
-/// Passes each event to the properties and to the replay, and combines their results into a report.
+/// Checks the events of each lifetime of a cluster, and combines the results into a report.
+///
+/// Only events of one scope prove a violation together. If a lifetime has several scopes, a second check treats them as one, to
+/// find out whether the doubt matters.
 package struct EventChecker {
   private let symbols: TraceSymbols
-  /// The properties are one layer and the two replays the other; a layer is nil if it was not requested.
-  private var properties: PropertySet?
-  private var replay: Replay?
-  private var partialReplay: PartialReplay?
-  /// Serves both layers.
-  private var messages: MessageReplay
-  private var joiner = StepJoiner()
-  private var killedInstances = KilledInstances()
-  /// Whether the events name their processes, so that the reader has already dropped those of killed ones.
-  private var batchNamesProcesses = false
-  private var separateRuns = SeparateRuns()
-  private var slots: ServerSlots
-  private var lives = SlotArray<ServerIncarnation>(ServerIncarnation())
-  private var identity: ClusterIdentity
-  private var suspicions = Suspicions()
-  private var clients = ClientEvents()
-  private var voteTerms = VoteTerms()
+  /// Compares all events of a lifetime.
+  private var joined: LayerChecker
+  /// Compares only the events of one scope; nil as long as that is the same.
+  private var proven: LayerChecker?
+  /// For the events that do not come from a `TraceInput`, which has a stage of its own.
+  private var stage: LifetimeStage
+  private var usesStage = false
+  private var buffer: [TraceEvent] = []
   package var doubts = InputDoubts()
-  private var events = 0
-  private var hasGuessedEvents = false
   /// After `finish()`, the violations that further lines could explain.
   package private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
   /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
   package init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
     self.symbols = symbols
-    slots = ServerSlots(symbols: symbols)
-    identity = ClusterIdentity(symbols: symbols)
-    messages = MessageReplay(symbols: symbols)
-    properties = layers.contains(.facts) ? PropertySet() : nil
-    replay = layers.contains(.conformance) ? Replay(symbols: symbols) : nil
-    partialReplay = layers.contains(.conformance) ? PartialReplay(symbols: symbols) : nil
+    joined = LayerChecker(symbols: symbols, layers: layers)
+    stage = LifetimeStage(symbols: symbols)
   }
 
-  /// Takes in the events of a batch, with its gaps and assumed restarts.
+  /// Takes in the events of a batch, which have their lifetimes, with its gaps and assumed restarts.
   package mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
-    let events = events.span
-    batchNamesProcesses = batch.namesProcesses
-    for i in events.indices { consider(events[i], dialect: batch.dialect, input: batch.source) }
     doubts.add(batch.doubts)
-    for (source, note) in batch.notes {
-      switch note {
-      case .gap: noteGap(dialect: batch.dialect, input: source)
-      case .assumedStart: suspicions.hasAssumedStarts = true
-      case .unread, .unreadElection: break
-      }
-    }
-    if properties?.hasViolationWithPayloads == true { symbols.gate.keepsOldCommands = true }
+    if proven == nil, events.contains(where: { $0.scope != nil }) { proven = joined }
+    joined.consider(events, in: batch)
+    proven?.consider(events.compactMap(\.inOwnScope), in: batch)
   }
 
   /// Takes in the next event of a source with this dialect.
   ///
   /// - Parameter input: distinguishes the sources of one trace, as `TraceInput.Batch.source` does.
   package mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int = 0) {
-    guard event.position.time == event.time.value else {
-      var stamped = event
-      stamped.position.time = event.time.value
-      return consider(stamped: stamped, dialect, input)
+    guard usesStage || stage.surveys(dialect) else {
+      return joined.consider(event, dialect: dialect, input: input)
     }
-    consider(stamped: event, dialect, input)
-  }
-
-  /// Takes in an event whose `position.time` has been set to the event's time.
-  private mutating func consider(stamped event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    events += 1
-    guard !dialect.isGuess else {
-      _ = slots.slot(of: event, input: input)
-      hasGuessedEvents = true
-      return
-    }
-    identity.consider(asRead: event)
-    suspicions.consider(asRead: event)
-    switch event.kind {
-    case .troubleReported:
-      messages.consider(diagnostic: event)
-      if event.observation.isEmpty { return takeDiagnostic(event, dialect, input) }
-      // A verdict may rest only on the state that a diagnostic shows.
-      var state = event
-      state.kind = .observed
-      judge(state, dialect, input)
-      // The replay gets the original event, because a diagnostic may be logged in the middle of a step.
-      if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
-    case .clientCalled, .clientReturned:
-      var event = event
-      if clients.accepts(&event, dialect: dialect, input: input, symbols) {
-        takeClients(event, dialect, input)
-      }
-      // Clients are not servers, and nothing about a server follows from their lines.
-      if symbols.areClients(event.server) { return suspicions.consider(ofServerOrClient: event) }
-      checkLayers(event, dialect, input)
-    default: takeStep(event, dialect, input)
-    }
-  }
-
-  /// Takes in a step of a server, allowing for the ways in which implementations record their steps.
-  private mutating func takeStep(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    let slot = slots.slot(of: event, input: input)
-    if !batchNamesProcesses { killedInstances.consider(event, slot: slot, dialect: dialect) }
-    separateRuns.consider(event, slot: slot, dialect: dialect)
-    var released: [StepJoiner.Held] = []
-    let isHeld = joiner.holds(event, slot: slot, dialect: dialect, input: input, released: &released)
-    for line in released { check(line.event, slot: slot, line.dialect, line.input) }
-    if !isHeld { check(event, slot: slot, dialect, input) }
-  }
-
-  private mutating func check(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
-    if let corrected = messages.consider(event, slot: slot, dialect: dialect, input: input) {
-      checkLayers(corrected, dialect, input)
-    } else {
-      checkLayers(event, dialect, input)
-    }
-  }
-
-  private mutating func checkLayers(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    judge(event, dialect, input)
-    if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
-  }
-
-  /// Checks the lines that are held back, because nothing will complete their step.
-  private mutating func releaseHeldLines() {
-    for line in joiner.releaseAll() {
-      check(line.event, slot: slots.slot(of: line.event, input: line.input), line.dialect, line.input)
-    }
-  }
-
-  /// Passes an event of a server to everything except the replay of complete sources.
-  private mutating func judge(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    suspicions.consider(ofServerOrClient: event)
-    let slot = take(event, dialect, input)
-    if !dialect.isComplete { partialReplay?.consider(event, slot: slot, dialect: dialect, input: input) }
-  }
-
-  /// Takes in a diagnostic without state; it can prove a suspected second vote if no line is missing.
-  private mutating func takeDiagnostic(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    guard !dialect.isComplete else { return }
-    let slot = slots.knownSlot(of: event, input: input)
-    guard let vote = partialReplay?.consider(diagnostic: event, slot: slot, dialect: dialect, input: input)
-    else { return }
-    take(vote, dialect, input)
-  }
-
-  private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    let context = EventContext(
-      slot: 0, life: ServerIncarnation(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols
-    )
-    properties?.considerClients(event, context, followsGap: clients.hasGap(input: input))
-  }
-
-  /// Passes an event to the properties, and returns the slot of its server.
-  @discardableResult
-  private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) -> Int {
-    let slot = slots.slot(of: event, input: input)
-    // A server that logs after its end has restarted, whether or not a line says so.
-    if lives[slot].hasEnded, !event.isStart {
-      take(
-        TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start), dialect,
-        input)
-    }
-    show(event, slot: slot, dialect)
-    lives[slot].advance(past: event)
-    if event.isStart { partialReplay?.restart(slot: slot) }
-    return slot
-  }
-
-  /// Passes an event with its context to the properties and their helpers.
-  ///
-  /// The context shares storage with `lives`, so it must be released before the caller changes them.
-  @inline(never)
-  private mutating func show(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
-    let context = EventContext(
-      slot: slot, life: lives[slot], dialect: dialect, group: Int(event.group.rawValue), symbols: symbols)
-    identity.consider(event, context)
-    suspicions.consider(event, context)
-    if let vote = voteTerms.confirmed(by: event, slot) { properties?.consider(vote.event, context) }
-    properties?.consider(event, context)
+    buffer.append(event)
+    pass(TraceInput.Batch(source: input, dialect: dialect))
   }
 
   /// Records that a line of an input could not be read, so that any of its servers may have restarted there.
   ///
   /// What was proven before stays proven; facts that hold only within one incarnation are no longer compared.
   package mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
-    guard !dialect.isGuess else { return }
-    releaseHeldLines()
-    clients.noteGap(input: input)
-    messages.noteGap(input: input)
-    for key in slots.keys(ofInput: input) {
-      let unseenStart = TraceEvent(
-        group: key.group, server: key.server, position: SourcePosition(file: key.file, line: 0), kind: .start)
-      take(unseenStart, dialect, input)
+    guard usesStage else { return joined.noteGap(dialect: dialect, input: input) }
+    pass(TraceInput.Batch(source: input, dialect: dialect, endsInGap: true))
+  }
+
+  /// Passes the buffered events through the stage, and checks those that leave it.
+  private mutating func pass(_ batch: TraceInput.Batch) {
+    usesStage = true
+    if stage.add(&buffer, from: 0, in: batch) { consider(buffer, in: batch) }
+    checkReleased()
+  }
+
+  private mutating func checkReleased() {
+    buffer.removeAll(keepingCapacity: true)
+    while let batch = stage.next(into: &buffer) {
+      consider(buffer, in: batch)
+      buffer.removeAll(keepingCapacity: true)
     }
-    replay?.noteGap(input: input)
-    partialReplay?.noteGap(input: input)
   }
 
   /// Ends the check and draws the conclusions.
   package mutating func finish() -> CheckReport {
-    var report = conclusions()
-    if hasGuessedEvents || symbols.hasGuesses { report.markAsGuess() }
-    return report
-  }
-
-  private mutating func conclusions() -> CheckReport {
-    releaseHeldLines()
-    let names = identity.finish(symbols)
-    let findings = properties?.finish(names, adding: MessageProperties(messages)) ?? []
-    for (_, found) in findings {
-      for violation in found.violations {
-        let isSeparated = names.recreations.maySeparate(violation.witnesses, group: violation.group)
-        excuses[violation] = isSeparated ? .clusterRecreated : found.excuses[violation]
-      }
+    if usesStage {
+      stage.finish()
+      checkReleased()
     }
-    let results = findings.map { PropertyResult($0, $1) }
-    let ofCompleteSources = replay?.result
-    let conformance = ofCompleteSources.map { messages.result(with: partialReplay?.result(with: $0) ?? $0) }
-    var report = CheckReport(
-      verdict: Verdict(results, conformance), events: events, servers: slots.servers,
-      groups: slots.groupCount,
-      properties: results, violations: findings.flatMap { $1.violations }, conformance: conformance)
-    report.lineOrder = LineOrder(symbols)
-    report.excuse(messages.outdatedTerms)
-    report.excuse(killedInstances.found)
-    if let files = separateRuns.files(symbols) { report.separate(runs: files) }
-    if replay?.isInOrder == false || conformance?.partial != nil { report.leadWithLowestTerm() }
-    if report.conformance?.refutations.isEmpty ?? true { report.leadWithLoss() }
-    report.doubtfulServers = report.servers.filter(symbols.isDoubtful)
-    report.serversInSeveralFiles = slots.serversInSeveralFiles
-    report.serversInParts = slots.serversInParts
-    suspicions.complete(&report, names)
-    report.limit(by: doubts, symbols)
+    let lifetimes = usesStage ? stage.lifetimes : symbols.lifetimes
+    var report = joined.findings()
+    excuses = joined.excuses
+    if report.verdict == .violates, proven != nil || !lifetimes.groupsDecidedLate.isEmpty {
+      report.keep(provenBy: proven?.findings() ?? report, lifetimes, symbols)
+    }
+    for violation in report.violations where lifetimes.groupsWithAssumedSurvivor.contains(violation.group) {
+      excuses[violation] = .clusterRecreated
+    }
+    joined.complete(&report, lifetimes, doubts)
     return report
   }
 }
 
-extension PropertyResult {
-  fileprivate init(_ description: PropertyDescription, _ findings: Findings) {
-    let status: PropertyStatus =
-      findings.violationCount > 0 ? .violated : findings.facts > 0 ? .held : .notObservable
-    self.init(
-      name: description.name, status: status, facts: findings.facts, violationCount: findings.violationCount,
-      missing: status != .notObservable
-        ? [] : findings.lacking.isEmpty ? description.needs : findings.lacking)
-    if status == .notObservable { gaveUp = findings.abandonment }
+extension TraceEvent {
+  /// The event with its scope as its group; nil if it can be compared with no other.
+  fileprivate var inOwnScope: TraceEvent? {
+    guard let scope else { return self }
+    var event = self
+    event.group = scope
+    return scope == Self.noScope ? nil : event
   }
 }

@@ -9,7 +9,6 @@ public struct StatisticsCollector {
   private let symbols: TraceSymbols
   private let options: StatisticsOptions
   private var recorder: TrackRecorder
-  private var clusters = MixedClusters()
   private var missingEntries: [GroupID: MissingEntries] = [:]
   private var events = 0
   /// The files with client events, which no answer uses.
@@ -27,7 +26,6 @@ public struct StatisticsCollector {
       filesOfClients.insert(event.position.file)
       return
     }
-    if dialect.mixesClusters { clusters.consider(event, dialect, symbols) }
     let numbers = LineNumbers(symbols: symbols)
     if numbers.keeps(event) { follow(event, dialect) } else { follow(numbers.turned(event), dialect) }
   }
@@ -61,26 +59,18 @@ public struct StatisticsCollector {
   package mutating func finish(
     files: [FileID], linesWithoutServer: [FileID: Int], errors: [FileID: FileErrors]
   ) -> StatisticsReport {
-    clusters.settle(symbols)
     recorder.settleStops()
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
     let period = options.window.period(in: timeRange(besides: errors))
-    let groups = byGroup.keys.sorted { a, b in
-      NaturalOrder.isBefore(symbols[a], symbols[b])
-    }
+    let groups = byGroup.keys.sorted(by: symbols.isListedBefore)
+    let clusterCounts = Dictionary(grouping: groups, by: symbols.source(of:)).mapValues(\.count)
     let shown = filesOfClients.union(tracks.map(\.file))
     let gaps = FileGaps(
       empty: files.filter { !shown.contains($0) && !symbols.isSequel($0) },
       linesWithoutServer: linesWithoutServer)
     var hosts: HostEvidence?
-    let parts = groups.flatMap { group in
-      let split = clusters.split(byGroup[group] ?? [], of: tracks)
-      return split.indices.map {
-        (group: group, places: split[$0], isFirst: $0 == 0, isOnly: split.count == 1)
-      }
-    }.filter { !$0.places.isEmpty }
-    let assigned = ClusterErrors(errors, groups: parts.map(\.places), of: tracks, symbols)
+    let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0] ?? [] }, of: tracks, symbols)
     func analyze(
       _ record: GroupRecord, _ place: Int, missing: MissingEntries?, _ divergences: [Contradiction]
     )
@@ -92,23 +82,23 @@ public struct StatisticsCollector {
           missingEntries: missing, divergences: divergences, errors: assigned[place]
         ).report)
     }
-    let answered = parts.enumerated().map { place, part in
-      let record = record(
-        of: part.places.map { tracks[$0] }, part.group, processes: processes, period, &hosts)
+    let answered = groups.enumerated().map { place, group in
+      let places = byGroup[group] ?? []
+      let record = record(of: places.map { tracks[$0] }, group, processes: processes, period, &hosts)
       var answers = analyze(
-        record, place, missing: part.isOnly ? missingEntries[part.group] : nil,
-        part.isFirst ? recorder.contradictions[part.group] ?? [] : [])
-      answers.isOneOfSeveral = !part.isOnly
-      for i in part.places where part.group != TraceSymbols.defaultGroup {
-        recorder.releaseHistory(ofTrack: i)
-      }
+        record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
+      answers.add(symbols.lifetimes, in: period)
+      answers.isOneOfSeveral = clusterCounts[symbols.source(of: group)] != 1
+      for i in places where group != TraceSymbols.defaultGroup { recorder.releaseHistory(ofTrack: i) }
       return answers
     }
     // The default group is omitted if it has no Raft activity and another group exists.
-    let telling = answered.filter { $0.group != TraceSymbols.defaultGroup || $0.tellsOfRaft }
+    let telling = answered.filter {
+      $0.group != TraceSymbols.defaultGroup || $0.tellsOfRaft || $0.isOneOfSeveral
+    }
     var report = StatisticsReport(
       groups: telling.isEmpty ? answered : telling, eventCount: events, period: period)
-    if parts.isEmpty, assigned[0] != nil {
+    if groups.isEmpty, assigned[0] != nil {
       let empty = GroupRecord(group: TraceSymbols.defaultGroup, symbols: symbols, tracks: [], period: period)
       report.groupWithoutEvents = analyze(empty, 0, missing: nil, [])
     } else if report.clusters.isEmpty {
@@ -144,7 +134,7 @@ public struct StatisticsCollector {
 
   /// The diagnostics that processes log outside of any group, which apply to each of their groups.
   private func processTracks(for own: [ServerTrack], among processes: [ServerTrack]) -> [ServerTrack] {
-    guard own.first?.group != TraceSymbols.defaultGroup else { return [] }
+    guard let group = own.first?.group, !symbols.isUnnamed(group) else { return [] }
     let servers = Set(own.map { symbols.canonical($0.server) })
     return processes.filter {
       !$0.troubles.spells.isEmpty && servers.contains(symbols.canonical($0.server))

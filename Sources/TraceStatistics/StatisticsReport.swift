@@ -56,11 +56,12 @@ public struct StatisticsReport: Sendable {
   /// A placeholder group that holds the errors if the logs have errors but no event.
   package var groupWithoutEvents: Group?
 
-  /// The groups that have a situation, the one with the most serious incident first.
+  /// The groups that have a situation, the one with the most serious incident first, and replaced lifetimes last.
   package var clusters: [Group] {
     (groups.filter { $0.situation != nil } + groupWithoutEvents.asList.filter { $0.situation != nil }).sorted
     {
-      $0.incidents.first?.rank ?? .max < $1.incidents.first?.rank ?? .max
+      ($0.history.isReplaced ? 1 : 0, $0.incidents.first?.rank ?? .max)
+        < ($1.history.isReplaced ? 1 : 0, $1.incidents.first?.rank ?? .max)
     }
   }
 }

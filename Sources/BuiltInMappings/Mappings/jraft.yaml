@@ -24,6 +24,8 @@ dialect:
   durability: onEvidence
   configurationUse: onAppend
   isComplete: false
+  # A container that is created again has another host name, and keeps its log.
+  mixesClusters: true
 
 tables:
   levels: {INFO: true, WARN: true, ERROR: true, DEBUG: true}
@@ -48,6 +50,17 @@ rules:
     set: {role: preCandidate}
   - line: "start vote and grant vote self, term={before.currentTerm}."
     event: campaignStarted
+  # Members with an index, a priority or a learner's suffix are spelled differently from their servers' own names.
+  - line:
+      - "become leader of group, term={currentTerm}, conf={_}:{_:int}:{_:rest}"
+      - "become leader of group, term={currentTerm}, conf={_}/learner{_:rest}"
+    event: roleChanged
+    set: {role: leader}
+  - line: "become leader of group, term={$led}, conf={voters:[word]}, oldConf=."
+    events:
+      - event: roleChanged
+        set: {currentTerm: $led, role: leader}
+      - event: configurationInUse
   - line: "become leader of group, term={currentTerm}, {_:rest}"
     event: roleChanged
     set: {role: leader}

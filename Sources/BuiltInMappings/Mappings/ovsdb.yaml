@@ -46,6 +46,7 @@ rules:
   # This line comes first; the following lines belong to the next server that is named.
   - line: "opened log file {_}"
     ownerFollows: true
+    beginsProcess: true
     forget: mismatch
 
   - line: "terminating with signal {_}"
@@ -255,6 +256,9 @@ rules:
     set: {trouble: diskFailed}
   # A member that was re-created at the same address receives messages meant for its predecessor.
   - line: "{_:text}RPC failed: misrouted {detail:text} but we're {server})"
+    event: troubleReported
+    set: {trouble: misdirected}
+  - line: "{_:text}RPC failed: wrong {detail:text} (expected {cluster})"
     event: troubleReported
     set: {trouble: misdirected}
   - line: "{_:text}RPC failed: wrong {detail}"

@@ -7,6 +7,7 @@ package import TraceFormat
 package struct LiveCheck {
   package private(set) var input: FollowedInput
   private var pass: CheckPass
+  private var stage: LifetimeStage
   private var violations = ViolationAnnouncer()
   private var warnings: WarningAnnouncer
   private var history: HistoryAnnouncer
@@ -23,6 +24,7 @@ package struct LiveCheck {
     symbols = TraceSymbols()
     input = try FollowedInput(paths: paths, options: options.reading, symbols: symbols)
     pass = CheckPass(options, symbols: symbols)
+    stage = LifetimeStage(symbols: symbols)
     warnings = WarningAnnouncer(settlingTime: settlingTime)
     history = HistoryAnnouncer(settlingTime: settlingTime)
   }
@@ -57,6 +59,7 @@ package struct LiveCheck {
     hasNewEvents = false
     return symbols.withProvisionalUnions {
       var copy = pass
+      copy.consider(restOf: stage)
       copy.checker.doubts = input.doubts
       let result = copy.finish(input)
       let news =
@@ -73,6 +76,7 @@ package struct LiveCheck {
     input.stop()
     while readBatch() {}
     input.locateRotatedFiles()
+    pass.consider(restOf: stage)
     pass.checker.doubts = input.doubts
     let result = pass.finish(input)
     let news =
@@ -85,11 +89,13 @@ package struct LiveCheck {
   private mutating func readBatch() -> Bool {
     events.removeAll(keepingCapacity: true)
     guard let batch = input.read(into: &events) else { return false }
-    pass.consider(events, in: batch)
+    let hasEvents = !events.isEmpty
+    if stage.add(&events, from: 0, in: batch) { pass.consider(events, in: batch) }
+    pass.consider(releasedBy: &stage)
     // Error lines can change the incidents without any event, so a batch without events recounts them.
     let count =
-      events.isEmpty ? input.files.reduce(0) { $0 + ($1.loggedErrors?.lineCount ?? 0) } : errorLineCount
-    hasNewEvents = hasNewEvents || !events.isEmpty || count != errorLineCount
+      !hasEvents ? input.files.reduce(0) { $0 + ($1.loggedErrors?.lineCount ?? 0) } : errorLineCount
+    hasNewEvents = hasNewEvents || hasEvents || count != errorLineCount
     errorLineCount = count
     return true
   }

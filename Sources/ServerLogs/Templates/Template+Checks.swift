@@ -60,7 +60,7 @@ extension HoleType {
     case .int, .decimalAsHex, .date, .seconds, .milliseconds, .microseconds, .nanoseconds, .duration:
       return isDigit
     case .hex: return isDigit || (byte | 0x20) &- UInt8(ascii: "a") <= 5
-    case .word: return isList && !"()[]{}".utf8.contains(byte)
+    case .word: return isList && !"()[]{},".utf8.contains(byte)
     case .text, .quoted: return false
     case .table: return false
     }

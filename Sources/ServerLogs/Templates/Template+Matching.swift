@@ -76,7 +76,7 @@ extension Template {
 
   /// Matches a placeholder whose `Taking` is `.other`; `next` is the index of the part after it.
   private func capture(_ type: HoleType, in text: Span<UInt8>, at start: Int, before next: Int) -> Capture? {
-    if type.isList { return list(type.element, in: text, at: start) }
+    if type.isList { return list(type.element, in: text, at: start, before: next) }
     switch type.element {
     case .quoted: return quoted(in: text, at: start)
     case .seconds: return unixTime(in: text, at: start, .seconds)
@@ -189,7 +189,10 @@ extension Template {
     return nil
   }
 
-  private func list(_ element: HoleType.Element, in text: Span<UInt8>, at start: Int) -> Capture? {
+  /// A list of words also ends where the literal after it matches, because it would otherwise consume that literal.
+  private func list(_ element: HoleType.Element, in text: Span<UInt8>, at start: Int, before part: Int)
+    -> Capture?
+  {
     var capture = Capture(start: start, end: start)
     while true {
       let next = text.endOfElement(element, from: capture.end)
@@ -198,7 +201,8 @@ extension Template {
         capture.isTooLarge = true
       }
       let separator = text.endOfSeparator(from: next)
-      guard separator > next, text.endOfElement(element, from: separator) > separator else {
+      let isLast = element == .word && part < parts.count && hasLiteral(parts[part], text, at: next)
+      guard !isLast, separator > next, text.endOfElement(element, from: separator) > separator else {
         capture.end = next
         return capture
       }

@@ -63,7 +63,10 @@ public final class ServerAliases {
   }
 
   /// Records the cluster that a server reports.
-  package func put(_ server: ServerID, into cluster: NameID) { clusters.put(server, into: cluster) }
+  package func put(_ server: ServerID, into cluster: NameID) {
+    clusters.put(server, into: cluster)
+    symbols.note(server, inCluster: group(nil, of: server), of: group(TraceSymbols.defaultGroup, of: server))
+  }
 
   /// The group of a server's line: the one that the line names, or else that of the server's cluster.
   @inline(__always)

@@ -8,4 +8,6 @@ package enum IdentityChange {
   case ambiguous(ServerID, with: ServerID)
   /// The file lists its newest line first.
   case reversed(FileID)
+  /// The events come from server logs, and the lifetimes of a cluster depend on that.
+  case serverLogs
 }

@@ -13,6 +13,11 @@ public struct TraceEvent: Hashable, Sendable {
   public var alwaysLogs = LoggedSteps()
   private var rpcNumber = UInt32.max
   private var boxedState: Box?
+  /// The scope of the event, if lines do not prove that it belongs with the other events of its group.
+  package var scope: GroupID?
+
+  /// The scope of an event that can be compared with no other.
+  package static let noScope = GroupID(.max)
 
   /// The number that a request shares with its response in the lines of this server; only its low 31 bits are kept.
   package var rpc: UInt64? {

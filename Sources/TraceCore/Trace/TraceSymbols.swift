@@ -27,8 +27,9 @@ public final class TraceSymbols {
     var displayNames: [ServerID: NameID] = [:]
     /// The aliases of each server, such as its addresses.
     var otherNames: [ServerID: [String]] = [:]
-    /// Servers that shared a name with another one, such as an address that was reassigned.
-    var doubtful: Set<ServerID> = []
+    /// The pairs of servers that shared a name, such as an address that was reassigned; its earlier owner comes first.
+    var doubtful: [(ServerID, ServerID)] = []
+    var groups = GroupTables()
   }
 
   package let gate = ChangeGate()
@@ -59,6 +60,8 @@ public final class TraceSymbols {
 
   /// The text of commands and client values, by their digests.
   package var payloadTexts: PayloadTexts
+  /// The lifetimes of the input's clusters.
+  package var lifetimes = ClusterLifetimes()
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
   /// The exports in which a collector names several pods or hosts, each of which is like a file of its own.
@@ -243,15 +246,23 @@ public final class TraceSymbols {
 
   /// Records that two servers used the same name, so that lines with that name cannot be attributed.
   package func doubt(_ a: ServerID, _ b: ServerID) {
-    let servers = [canonical(a), canonical(b)]
-    guard !tables.doubtful.isSuperset(of: servers) else { return }
-    tables.doubtful.formUnion(servers)
-    tables.identityChanges.append(.ambiguous(servers[0], with: servers[1]))
+    let pair = (canonical(a), canonical(b))
+    guard !tables.doubtful.contains(where: { $0 == pair }) else { return }
+    tables.doubtful.append(pair)
+    tables.identityChanges.append(.ambiguous(pair.0, with: pair.1))
+  }
+
+  /// The pairs of servers that shared a name and were not merged since; a server that is paired with itself stays ambiguous.
+  package var ambiguousPairs: [(ServerID, ServerID)] {
+    tables.doubtful.filter { $0.0 == $0.1 || canonical($0.0) != canonical($0.1) }
   }
 
   /// Whether the server shared a name with another one, so that its lines cannot be attributed.
   public func isDoubtful(_ server: ServerID) -> Bool {
-    !tables.doubtful.isEmpty && tables.doubtful.contains { canonical($0) == canonical(server) }
+    !tables.doubtful.isEmpty
+      && ambiguousPairs.contains {
+        canonical($0.0) == canonical(server) || canonical($0.1) == canonical(server)
+      }
   }
 
   /// Merges two servers that turned out to be one.
@@ -333,7 +344,9 @@ public final class TraceSymbols {
   }
 
   public var servers: [ServerID] { (0..<UInt32(serverNames.count)).map { ServerID($0) } }
-  public var groups: [GroupID] { (0..<UInt32(groupNames.count)).map { GroupID($0) } }
+  public var groups: [GroupID] {
+    (0..<UInt32(groupNames.count)).map { GroupID($0) }.filter { group(ofScope: $0) == $0 }
+  }
 
   /// The position as `file:line`.
   ///

@@ -30,8 +30,11 @@ public struct TimelineSVG {
     self.scene = scene
     clock = ClockWords(symbols)
     let subject = symbols.hasGuesses ? "Guessed roles and terms" : "Roles and terms"
-    let isUnnamed = group.group == TraceSymbols.defaultGroup && (isOnlyGroup || group.isOneOfSeveral)
-    title = isUnnamed ? subject : "\(subject) of group \(words.sentences.name(group.group))"
+    let isUnnamed = symbols.isUnnamed(group.group) && (isOnlyGroup || group.isOneOfSeveral)
+    title =
+      symbols.lifetimes.number(of: group.group) != nil
+      ? "\(subject): \(words.heading(of: group))"
+      : isUnnamed ? subject : "\(subject) of group \(words.sentences.name(group.group))"
     for mark in marks {
       let byFile = group.history.servers.first { $0.files.contains(mark.position.file) }?.id
       guard let server = mark.server.map(symbols.canonical) ?? byFile,

@@ -34,12 +34,12 @@ package struct FollowedInput {
   /// The number of places at which lines may be lost.
   package var gapCount: Int { logs.reduce(0) { $0 + $1.gapCount } }
 
-  /// Appends the next events, all of one file; nil if no source has a complete line now.
+  /// Appends the next events, all of one file and without their lifetimes; nil if no source has a complete line now.
   ///
   /// A source that had nothing is not read again until `poll()`.
   package mutating func read(into events: inout [TraceEvent]) -> TraceInput.Batch? {
     for log in logs where !log.isIdle && !log.hasEnded && needsLines(log) { refill(log) }
-    guard var batch = input.read(into: &events) else { return nil }
+    guard var batch = input.readUnplaced(into: &events) else { return nil }
     // A batch would repeat the doubts at every pause of its reader, so only `doubts` reports them.
     batch.doubts = InputDoubts()
     if batch.endsInGap { takeErrors() }

@@ -35,6 +35,7 @@ struct DirectiveInterpreter {
     case .alias: symbols.addOtherName(strings[.name] ?? "", of: server)
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
+    case .serverLogs: symbols.recordServerLogs()
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
     }
     tally.linesWithoutEvents += 1

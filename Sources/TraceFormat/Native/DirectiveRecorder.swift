@@ -98,6 +98,7 @@ struct DirectiveRecorder {
       NativeDirective(.alias, [.server: symbols.legibleName(server), .name: name])
     case .ambiguous(let server, let other):
       NativeDirective(.ambiguous, [.server: symbols.legibleName(server), .other: symbols.legibleName(other)])
+    case .serverLogs: NativeDirective(.serverLogs)
     case .reversed(let file): NativeDirective(.reversed, [.file: symbols.fileNames.legible(file.rawValue)])
     }
   }

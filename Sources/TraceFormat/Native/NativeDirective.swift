@@ -4,12 +4,12 @@
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
     case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,
-      reversed
+      reversed, serverLogs
 
     fileprivate var required: [DirectiveKey] {
       switch self {
       case .source: [.dialect]
-      case .gap, .assumedStart, .unreadElection: []
+      case .gap, .assumedStart, .unreadElection, .serverLogs: []
       case .unread: [.reason]
       case .sameServer, .ambiguous: [.server, .other]
       case .alias: [.server, .name]
@@ -23,7 +23,7 @@ struct NativeDirective: Equatable {
       case .source: [.source]
       case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
-      case .unread, .sameServer, .alias, .ambiguous, .reversed: []
+      case .unread, .sameServer, .alias, .ambiguous, .reversed, .serverLogs: []
       }
     }
   }

@@ -62,7 +62,9 @@ public struct NativeTraceWriter {
     json.beginObject()
     json.member("event", verbatim: event.kind.name.rawValue)
     write("server", event.server)
-    if event.group != TraceSymbols.defaultGroup { write("group", event.group) }
+    // A reader derives the lifetimes again, but cannot derive a cluster ID.
+    let group = symbols.loggedGroup(of: event.group)
+    if group != TraceSymbols.defaultGroup { write("group", group) }
     writeDetails(of: event.kind)
     writeObservation(event.observation, of: event.server)
     if let state = event.volatileState { write(state) }
@@ -130,7 +132,7 @@ public struct NativeTraceWriter {
   }
 
   private mutating func write(_ directive: NativeDirective) {
-    require(version: 2)
+    require(version: directive.kind == .serverLogs ? 4 : 2)
     directive.write(to: &json)
     line &+= 1
   }
@@ -145,7 +147,7 @@ public struct NativeTraceWriter {
   /// They are omitted if a header with an earlier version was already taken, which cannot cause a violation.
   private mutating func writeRecorderKeys(_ event: TraceEvent) {
     require(version: 3)
-    guard version == 3 else { return }
+    guard version >= 3 else { return }
     json.member("rpc", event.rpc)
     guard let caller = event.position.caller else { return }
     json.member("caller", verbatim: symbols[caller])

@@ -1,10 +1,12 @@
 /// The highest term and index that a file has shown so far.
 struct RaftProgress: Comparable {
+  /// How often its servers have lost their state; such a file waits until the others have shown whether theirs have too.
+  var resets = 0
   private var term = Term.zero
   private var index = LogIndex.zero
 
   static func < (a: RaftProgress, b: RaftProgress) -> Bool {
-    a.term != b.term ? a.term < b.term : a.index < b.index
+    (a.resets, a.term, a.index) < (b.resets, b.term, b.index)
   }
 
   mutating func advance(past events: Span<TraceEvent>) {

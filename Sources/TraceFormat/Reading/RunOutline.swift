@@ -85,7 +85,7 @@ struct RunOutline {
     }
     var outlines = [RunOutline](repeating: RunOutline(), count: input.files.count)
     var events: [TraceEvent] = []
-    while let batch = input.read(into: &events) {
+    while let batch = input.readUnplaced(into: &events) {
       if !batch.dialect.isGuess {
         outlines[batch.file].consider(events, input.files[batch.file].format, batch.dialect, symbols)
       }

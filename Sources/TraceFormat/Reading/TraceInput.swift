@@ -35,6 +35,10 @@ public struct TraceInput {
   private var sourceCount = 0
   /// Nil unless the events go to an analysis whose memory grows with groups and terms.
   var sizeWatch: SizeWatch?
+  /// Nil once it has decided all lifetimes and passed on its last batch.
+  private var stage: LifetimeStage?
+  private var hasDecided = false
+  private var latestFile = 0
 
   /// The reading state of the file at the same index in `files`.
   struct Source {
@@ -93,6 +97,7 @@ public struct TraceInput {
     self.symbols = symbols
     let (format, table) = (options.format, options.table)
     aliases = ServerAliases(symbols: symbols)
+    stage = LifetimeStage(symbols: symbols)
     let readers = sources.map { table.lines(of: $0, as: format) }
     var guesses = readers.map { lines in
       Result { () throws(ReadingError) in
@@ -166,6 +171,7 @@ public struct TraceInput {
 
   mutating func open(_ lines: LineReader, _ format: InputFormat) {
     files.append(File(name: lines.name, format: format))
+    if format.mapping != nil { symbols.noteServerLogs() }
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
@@ -231,7 +237,28 @@ public struct TraceInput {
   ///
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
+    while stage != nil {
+      if let batch = stage?.next(into: &events) { return batch }
+      let start = events.count
+      if let batch = readUnplaced(into: &events) {
+        let resets = stage?.resetCount
+        let isPlaced = stage?.add(&events, from: start, in: batch) == true
+        if stage?.resetCount != resets { sources[latestFile].progress.resets += 1 }
+        if isPlaced { return batch }
+      } else if hasDecided {
+        stage = nil
+      } else {
+        stage?.finish()
+        (symbols.lifetimes, hasDecided) = (stage?.lifetimes ?? ClusterLifetimes(), true)
+      }
+    }
+    return nil
+  }
+
+  /// Appends the next events as `read` does, but before they have their lifetimes.
+  mutating func readUnplaced(into events: inout [TraceEvent]) -> Batch? {
     guard let next = queue.takeFirst() else { return nil }
+    latestFile = next
     let start = events.count
     let isStopped = sources[next].isStopped
     var fault: ReadingError?

@@ -18,6 +18,8 @@ public struct ClusterHistory: Sendable {
   /// The periods in which so many voters were down that the group had no quorum, or none to spare.
   public internal(set) var shortages: [VoterShortage] = []
   public package(set) var finalState = FinalState()
+  /// Whether a later lifetime of the cluster has replaced this one, which then has no final state.
+  package private(set) var isReplaced = false
 
   /// The leaders that cannot be placed among the leaderships, because no line shows their election.
   package internal(set) var unplacedLeaders: [UnplacedLeader] = []
@@ -46,6 +48,13 @@ public struct ClusterHistory: Sendable {
       return leadership.isFirstOfCluster ? "first election" : "first leader shown"
     }
     return change.cause(words) + (leadership.outageBefore.followsTermReset ? "; terms were reset" : "")
+  }
+
+  package mutating func markReplaced() {
+    (isReplaced, finalState) = (true, FinalState(voters: finalState.voters))
+    for i in servers.indices where servers[i].state != .down && servers[i].state != .removed {
+      (servers[i].state, servers[i].stateLine) = (.unknown, nil)
+    }
   }
 
   public func server(_ id: ServerID) -> Server? { servers.first { $0.id == id } }

@@ -23,6 +23,7 @@ extension ClusterHistory {
   ///
   /// - Parameter isLive: whether the logs are still growing.
   package func finalSentences(_ words: any Wording, isLive: Bool = false) -> String? {
+    if isReplaced { return "A later lifetime of the cluster has replaced this one." }
     let when =
       isLive ? "Now" : servers.count { !$0.files.isEmpty } == 1 ? "When the log ends," : "When the logs end,"
     if hasShutDown { return "\(when) all servers have shut down." }

@@ -22,7 +22,7 @@ package struct TrackRecorder {
   package mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
     let place = place(of: event, dialect)
     let configuration = tracks[place].configuration
-    if event.isStart, event.group != TraceSymbols.defaultGroup, event.observation.isEmpty,
+    if event.isStart, !symbols.isUnnamed(event.group), event.observation.isEmpty,
       filesWithProcessStarts.contains(event.position.file)
     {
       tracks[place].prepareForStart(at: Stamp(event))
@@ -54,9 +54,11 @@ package struct TrackRecorder {
     }
     if event.isStart { filesWithProcessStarts.insert(event.position.file) }
     let server = symbols.canonical(event.server)
-    for i in tracks.indices
-    where tracks[i].group != event.group && tracks[i].file == event.position.file
-      && symbols.canonical(tracks[i].server) == server
+    // Of the lifetimes of one group, the process belongs to the last that it has been in.
+    var seen: Set<GroupID> = [event.group]
+    for i in tracks.indices.reversed()
+    where tracks[i].file == event.position.file && symbols.canonical(tracks[i].server) == server
+      && seen.insert(symbols.source(of: tracks[i].group)).inserted
     {
       tracks[i].consider(ofProcess: event)
     }

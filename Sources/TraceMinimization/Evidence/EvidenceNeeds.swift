@@ -6,6 +6,7 @@ import TraceFormat
 ///   (`Documentation/TraceFormat.md`). A restart may lose volatile and unpersisted state, so without it the lines could conflict.
 /// - A receipt needs its sending, if the trace has it.
 /// - A faulty line needs the request that its server was handling.
+/// - A restart without the earlier state needs the line that shows a survivor, because it would otherwise begin a new lifetime.
 /// - A line needs one that gives its server's name, if the trace has it.
 struct EvidenceNeeds {
   /// A history: lines of one server, in the order in which they happened.
@@ -20,7 +21,8 @@ struct EvidenceNeeds {
   private(set) var slots: [Int] = []
   /// For each history, its starts in order.
   private var starts: [[Int]] = []
-  /// For a receipt, the line of its sending; for a faulty line, the receipt of the request that caused it.
+  /// For a receipt, the line of its sending; for a faulty line, the receipt of the request that caused it; for a restart
+  /// without the earlier state, the line that shows a survivor.
   private var causes: [Int?]
   /// For each server, the lines that give its name.
   private var namings: [ServerID: [Int]] = [:]
@@ -35,6 +37,15 @@ struct EvidenceNeeds {
     isStart = trace.lines.map(\.event.isStart)
     causes = MessageSendings(trace).sendings
     for (fault, request) in FaultCauses(trace).requests { causes[fault] = request }
+    for survivor in symbols.lifetimes.survivors {
+      let restart = trace.lines.firstIndex {
+        $0.event.position == survivor.restart.position && $0.event.isStart
+      }
+      guard let restart,
+        let line = trace.lines.firstIndex(where: { $0.event.position == survivor.line.position })
+      else { continue }
+      causes[restart] = line
+    }
     var numbers: [Slot: Int] = [:]
     slots.reserveCapacity(trace.lines.count)
     for (place, line) in trace.lines.enumerated() {

@@ -160,7 +160,7 @@ private struct Checked<Property: FactProperty> {
     for violation in findings.violations { names.nameless.identify(voterOf: violation.clash, names.symbols) }
     findings.dropViolations { $0.clash.isVoid(names.symbols) }
     let clashCount = findings.violationCount
-    findings.dropViolations { !names.areOfOneCluster($0) }
+    findings.dropViolations(where: names.isAmbiguous)
     if findings.violationCount < clashCount {
       findings.retract(clashCount - findings.violationCount, forWantOf: ServerNames.clusterNeed)
     }

@@ -25,8 +25,8 @@ struct Suspicions {
   }
 
   /// Adds the suspicions that no violation covers, and leaves open the properties that they put in doubt.
-  mutating func complete(_ report: inout CheckReport, _ names: ServerNames) {
-    let symbols = names.symbols
+  mutating func complete(_ report: inout CheckReport, _ lifetimes: ClusterLifetimes, _ symbols: TraceSymbols)
+  {
     report.properties = report.properties.map { claims.completing($0, symbols) }
     report.verdict = Verdict(report.properties, report.conformance)
     report.troubles = diagnostics
@@ -37,7 +37,7 @@ struct Suspicions {
           .filter(\.seemAcknowledged)
       }
     }
-    report.setbacks = regressions.untold(by: report.violations, names.recreations).sorted { a, b in
+    report.setbacks = regressions.untold(by: report.violations, lifetimes).sorted { a, b in
       let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
       return first == second ? a.position < b.position : first < second
     }

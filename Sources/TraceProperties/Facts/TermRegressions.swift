@@ -36,11 +36,12 @@ struct TermRegressions {
   }
 
   /// The regressions that no violation already reports.
-  func untold(by violations: [Violation], _ recreations: ClusterRecreations) -> [TermRegression] {
+  func untold(by violations: [Violation], _ lifetimes: ClusterLifetimes) -> [TermRegression] {
     let told = Set(violations.flatMap { $0.witnesses.map(\.position) })
+    let undecided = Set(lifetimes.undecided.flatMap(\.restarts).map(\.position))
     return found.filter { !told.contains($0.position) }.map { setback in
       var setback = setback
-      setback.mayBeNewCluster = recreations.beginnings.contains(setback.position)
+      setback.mayBeNewCluster = undecided.contains(setback.position)
       return setback
     }
   }

@@ -2,8 +2,13 @@ import TraceFormat
 
 /// Recognizes traces of separate runs that were passed together: several servers start from nothing in two files each.
 ///
-/// A single server that does so may have lost its disk. Server logs are left to `ClusterRecreations`.
+/// A single server that does so may have lost its disk. Server logs are left to `LifetimeStage`.
 struct SeparateRuns {
+  private struct GroupMember: Hashable {
+    var group: GroupID
+    var server: ServerID
+  }
+
   private struct Beginning {
     let member: GroupMember
     let file: FileID

@@ -14,6 +14,10 @@ extension CheckReport {
     case killedInstance(KilledInstance)
     /// The files seem to be traces of separate runs.
     case separateRuns(String, String)
+    /// Restarts violate a property, or a step of the replay if it is nil, unless they began a new lifetime.
+    case undecidedRestart(UndecidedRestart, violates: PropertyName?)
+    /// A violation appeared among events that were checked before a line showed that they may be of two lifetimes.
+    case lifetimesDecidedLate
   }
 
   /// The properties whose violations compare what servers state, in whatever order they state it.

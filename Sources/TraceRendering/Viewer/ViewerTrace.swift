@@ -18,7 +18,7 @@ package struct ViewerTrace {
     let symbols = recording.result.symbols
     var records: [GroupID: [ViewerRecording.Record]] = [:]
     for record in recording.records { records[record.event.group, default: []].append(record) }
-    let groups = records.keys.sorted().sorted { NaturalOrder.isBefore(symbols[$0], symbols[$1]) }
+    let groups = records.keys.sorted().sorted(by: symbols.isListedBefore)
     let runs = (groups.isEmpty ? [TraceSymbols.defaultGroup] : groups).map { group in
       ViewerRun(
         group: group, records: records[group] ?? [], total: recording.groupCounts[group] ?? 0,

@@ -9,6 +9,15 @@ struct HistoryJSON {
   func write(_ group: StatisticsReport.Group, to writer: inout JSONWriter) {
     let history = group.history
     writer.member("group", symbols[group.group])
+    if let lifetime = symbols.lifetimes.beginning(of: group.group) {
+      writer.object("lifetime") {
+        $0.member("number", lifetime.number)
+        $0.member("succeeds", symbols[lifetime.predecessor])
+        $0.member("origin", lifetime.origin.rawValue)
+        $0.evidence(lifetime.beginnings.map(\.position), symbols)
+      }
+    }
+    if history.isReplaced { writer.member("isReplaced", true) }
     writer.objects("servers", history.servers) { write($1, to: &$0) }
     if let members = history.initialMembers { writer.member("initialMembers", members.map { names[$0] }) }
     writer.objects("membership", history.membershipChanges) { write($1, to: &$0) }

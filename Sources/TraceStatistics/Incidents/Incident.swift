@@ -5,6 +5,8 @@ package import TraceCore
 package struct Incident: Sendable {
   /// The effect on the cluster, the most serious first.
   package enum Impact: String, CaseIterable, Comparable, Sendable {
+    /// Two lifetimes of the cluster run at the same time.
+    case split
     case noLeader
     case refusesWrites
     case down
@@ -44,6 +46,10 @@ package struct Incident: Sendable {
   package internal(set) var isPlanned = false
   /// Whether it is a routine failure: one server crashed or was stopped without an error, and restarted.
   package internal(set) var isRoutine = false
+  /// Whether only timestamps show the impact.
+  package internal(set) var isGuess = false
+  /// False if a later lifetime has replaced the cluster.
+  var needsRepair = true
   /// The earliest line of the evidence.
   package internal(set) var start: SourcePosition?
   var interval = Interval(0, 0)
@@ -79,6 +85,7 @@ package struct Incident: Sendable {
     let verb = isOngoing ? (isPlural ? "are" : "is") : (isPlural ? "were" : "was")
     let length = atLeast.flatMap { $0 >= Interval.second ? " for at least \(words.duration($0))" : nil } ?? ""
     switch impact {
+    case .split: return "the cluster \(verb) \(isGuess ? "probably " : "")split in two"
     case .noLeader:
       let has = isOngoing ? (isPlural ? "have" : "has") : "had"
       return "\(victims.isEmpty ? "the cluster" : who) \(has) no leader\(length)"
@@ -102,7 +109,7 @@ package struct Incident: Sendable {
     // The cause is omitted if it would only repeat the effect.
     let isRepetition =
       cause == Cause.memberRemoved && impact == .removed || cause == Cause.noLeader && impact == .noLeader
-      || cause == Cause.joinFailed && impact == .cannotJoin
+      || cause == Cause.joinFailed && impact == .cannotJoin || impact == .split
     let summary = isRepetition ? nil : cause.map { words.escaped($0.summary) }
     guard let effect = effect(words) else {
       return "\(words.names(reporters)) reported: \(summary ?? "errors")"
@@ -119,7 +126,9 @@ package struct Incident: Sendable {
   package func explanation(_ words: any Wording) -> String? { cause.map { fill($0.says, words) } }
 
   /// What to do to the cluster.
-  package func action(_ words: any Wording) -> String? { cause.map { fill($0.action, words) } }
+  package func action(_ words: any Wording) -> String? {
+    needsRepair ? cause.map { fill($0.action, words) } : nil
+  }
 
   private func fill(_ template: String, _ words: any Wording) -> String {
     let isNamedByAddress = culprits.contains { words.name($0) == address.map(words.quotation) }

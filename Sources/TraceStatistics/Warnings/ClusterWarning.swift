@@ -17,6 +17,9 @@ public struct ClusterWarning: Hashable, Sendable {
   /// The lines of all facts, without repetitions.
   public var evidence: [SourcePosition] { facts.flatMap { $0.lines }.uniqued }
 
+  /// The number of facts that a short report must not cut: a recovery is shown with what it lost.
+  package var essentialFactCount: Int { facts.dropFirst().first is RecoveryLoss ? 2 : 1 }
+
   /// A clause that says what is wrong, with the servers that it is about.
   package func title(_ words: any Wording) -> String {
     if let title = kind.title(self, words) { return title }

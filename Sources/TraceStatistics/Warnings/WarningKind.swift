@@ -17,8 +17,10 @@ public struct WarningKind: Hashable, Comparable, Sendable {
   ///
   /// `missingStep` is a suspected violation, but ranks low because a filtered log is its most common cause.
   public static let all: [WarningKind] = [
-    .testFailed, .suspectedTwoLeaders, .suspectedSecondVote, .suspectedDivergence, .suspectedLostWrites,
-    .panic, .forcedNewCluster, .forcedMembership, .restoredFromBackup, .stateLost, .clusterMismatch,
+    .testFailed, .splitCluster, .suspectedTwoLeaders, .suspectedSecondVote, .suspectedDivergence,
+    .suspectedLostWrites,
+    .panic, .forcedNewCluster, .forcedMembership, .restoredFromBackup, .clusterRecreated, .stateLost,
+    .clusterMismatch,
     .notAMember, .emptyVoterSet, .wrongAddress, .electableServerIdle, .timeoutsNotRandomized, .noQuorum,
     .splitVotes, .electionStorm, .leaderless, .writesRefused, .serverUnavailable, .commitStalled,
     .followerStuck, .snapshotLoop, .applyStalled,

@@ -15,12 +15,19 @@ struct FamiliarNames {
     let wanted = symbols.servers.map { server -> String in
       let (name, known) = (own[server], symbols.canonical(server))
       guard Self.isID(name) || Self.hasNumericAddress(name) else { return name }
+      // A host keeps its name when it joins a new lifetime of the cluster under another ID.
+      if !symbols.lifetimes.later.isEmpty,
+        let host = symbols.declaredDisplayName(server).map({ symbols[$0] }), host != name
+      {
+        return symbols.lifetimes.formerServers.contains(known) ? "former \(host)" : host
+      }
       if let log = logs[known], log.count <= max(name.count, Self.logNameMaximum), !Self.isID(log) {
         return log
       }
       let aliases = ([known] + symbols.namesakes(of: known)).flatMap(symbols.allNames)
       return Self.isID(name) && name.count > 8
-        ? aliases.first { !Self.isID($0) && $0.contains(":") } ?? name : name
+        ? aliases.first { !Self.isID($0) && $0.contains(":") && !$0.hasPrefix(FileServers.prefix) } ?? name
+        : name
     }
     var claims: [String: Set<ServerID>] = [:]
     // Servers named only after a file claim no name, so an identified server can use the file's name.

@@ -79,7 +79,50 @@ package struct InconclusiveReason {
         detail:
           "and \(VisibleText.name(Redaction.path(second))) each start the same servers from nothing, "
           + "so their terms and logs cannot be compared.")
+    case .undecidedRestart(let restart, let property): self.init(restart, violating: property, symbols)
+    case .lifetimesDecidedLate:
+      self.init(
+        "undecidedLifetime", "the logs may hold two lifetimes of the cluster",
+        detail:
+          "A restore or a re-creation is logged too far from the lines that it separates. Check the logs from before and after it separately."
+      )
     }
+  }
+
+  /// Gives both readings of restarts without the earlier state, and asks for the log that decides between them.
+  private init(_ restart: UndecidedRestart, violating property: PropertyName?, _ symbols: TraceSymbols) {
+    let words = StatisticsSentences(forDiagrams: symbols)
+    let first = restart.restarts[0]
+    let line = symbols.located(first.position)
+    let (place, name) = (Place(file: symbols[line.file], line: Int(line.line)), words.name(first.server))
+    let violated = property.map { "\($0.rawValue) is violated" } ?? "a rule of Raft is broken"
+    guard restart.kind != .firstStart else {
+      self.init(
+        "undecidedLifetime", "either \(violated), or the logs are from two lifetimes of the cluster",
+        at: place,
+        detail:
+          "shows \(name) starting with empty state, and no line connects the election that follows with its rival in the other logs. "
+          + "To decide, pass each server's whole log for the same period.")
+      return
+    }
+    func either(_ servers: [ServerID]) -> String { words.list(servers.map(words.name), "or") }
+    let others = restart.withoutLog + restart.withShortLog
+    let (state, reset, renewal) =
+      restart.kind == .rollback ? ("older", "restored", "restored") : ("empty", "wiped", "re-created")
+    let requests = [
+      restart.withoutLog.isEmpty ? nil : "add the log of \(either(restart.withoutLog))",
+      restart.withShortLog.isEmpty
+        ? nil : "add any earlier and later lines of \(either(restart.withShortLog))",
+    ].compactMap { $0 }
+    self.init(
+      "undecidedLifetime",
+      "either \(words.few(restart.restarts.map(\.server).uniqued)) lost data, or the whole cluster was \(renewal)",
+      at: place,
+      detail: "shows \(name) restarting with \(state) state. "
+        + "If \(others.isEmpty ? "another member" : either(others)) kept its data, \(violated). "
+        + "If all members were \(reset), a new lifetime began, and nothing is violated. The logs do not show which."
+        + (requests.isEmpty ? "" : " To decide, \(requests.joined(separator: ", or ")).")
+    )
   }
 
   private init(_ kind: String, _ clause: String, at place: Place? = nil, detail: String? = nil) {

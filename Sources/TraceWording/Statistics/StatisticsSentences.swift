@@ -87,8 +87,13 @@ package struct StatisticsSentences {
   package func heading(of group: StatisticsReport.Group) -> String {
     let name = "Group \(sentences.name(group.group))"
     guard group.isOneOfSeveral else { return name }
-    let servers = names(group.servers)
-    return group.group == TraceSymbols.defaultGroup ? "Cluster of \(servers)" : "\(name) of \(servers)"
+    let (symbols, servers) = (sentences.symbols, names(group.servers))
+    let whole =
+      symbols.isUnnamed(group.group) ? nil : "Group \(sentences.name(symbols.source(of: group.group)))"
+    guard let number = symbols.lifetimes.number(of: group.group) else {
+      return "\(whole ?? "Cluster") of \(servers)"
+    }
+    return "\(whole.map { "\($0), lifetime" } ?? "Lifetime") \(number) (\(servers))"
   }
 
   /// Counts the groups that a screen does not show, and names the first few.
@@ -165,6 +170,9 @@ extension [StatisticsReport.Group] {
   package func mostEventful(_ count: Int) -> [StatisticsReport.Group] {
     guard self.count > count else { return self }
     let ranked = indices.sorted { a, b in
+      guard self[a].history.isReplaced == self[b].history.isReplaced else {
+        return self[b].history.isReplaced
+      }
       let (first, second) = (self[a].warnings.first?.kind, self[b].warnings.first?.kind)
       guard first == second else { return first.map { name in second.map { name < $0 } ?? true } ?? false }
       return (self[a].shownLeaderships.count, self[a].servers.count) > (

@@ -47,7 +47,7 @@ struct MembershipReading {
         guard !isReplay else { continue }
         if isAdded {
           add(server, isOfLeader: isOfLeader, sighting, clock)
-        } else if group.group == TraceSymbols.defaultGroup || group.participants.contains(server) {
+        } else if group.symbols.isUnnamed(group.group) || group.participants.contains(server) {
           // A process reports a removal to all its groups, also to those that the server was never in.
           set(server, to: .removed, sighting)
         }

@@ -30,7 +30,7 @@ struct PeerReports {
       record.linkFailures.map { (reporter: record.server, failure: $0) }
     }
     let subjects =
-      group.group == TraceSymbols.defaultGroup ? [] : hosts.hosts.union(group.participants).sorted()
+      group.symbols.isUnnamed(group.group) ? [] : hosts.hosts.union(group.participants).sorted()
     for (reporter, failure) in own + subjects.flatMap({ hosts.linkFailures[$0] ?? [] })
     where failure.first.time.isKnown && reporter != failure.peer {
       reports[failure.peer, default: []].append(

@@ -68,13 +68,8 @@ struct ElectionSafetyProperty: FactProperty {
       names.nameless.identify(leaders: all.map(\.server), names.symbols)
       // Later lines may have shown that two names denote one server.
       var seen: Set<ServerID> = []
-      let leaders = all.filter { seen.insert(names.symbols.canonical($0.server)).inserted }
-      // Separate clusters may each have a leader in this term.
-      let clusters = names.clusters(of: leaders, group: GroupID(UInt32(group))) { ($0.server, $0.witness) }
-      guard let rivals = clusters.first(where: { $0.count > 1 }) else {
-        if clusters.count > 1 { findings.retract(clusters.count, forWantOf: ServerNames.clusterNeed) }
-        continue
-      }
+      let rivals = all.filter { seen.insert(names.symbols.canonical($0.server)).inserted }
+      guard rivals.count > 1 else { continue }
       findings.violate(
         Violation(
           property: Self.name, group: GroupID(UInt32(group)),

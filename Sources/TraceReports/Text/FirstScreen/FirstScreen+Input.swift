@@ -8,7 +8,7 @@ extension FirstScreen {
     let explanation = whole.inconclusiveReason?.explanation {
       VisibleText.keepingEnd(of: rows.places.name($0), width: whole.options.width / 2)
     }
-    if let explanation { page.paragraph(explanation, .undecided, indent: 2, hanging: 4, maximum: 4) }
+    if let explanation { page.paragraph(explanation, .undecided, indent: 2, hanging: 4, maximum: 6) }
     let remarks =
       unreadFiles + (context.hasOnlyErrors(report) ? [] : skippedLines) + readingRemarks
       + shortenedHistories

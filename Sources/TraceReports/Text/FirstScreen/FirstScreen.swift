@@ -71,7 +71,10 @@ package struct FirstScreen {
       if story == nil { writePeriod(to: &page) }
     }
     let ending = [section(writeSummary), section(writeNext)]
-    guard let story else { return [verdict] + (mixesRuns ? [] : health) + ending }
+    guard let story else {
+      if isUndecided { return [verdict, warnings] + leaders + ending }
+      return [verdict] + (mixesRuns ? [] : health) + ending
+    }
     var others = story.otherViolations
     warningList.writeNames(of: diagnosis.warnings.withoutIncidents, "Warnings:", to: &others)
     deviationList.write(atMost: 0, to: &others)
@@ -80,6 +83,9 @@ package struct FirstScreen {
 
   /// Whether the files are separate runs, whose leaders and terms form no common history.
   private var mixesRuns: Bool { if case .separateRuns? = report.reservation { true } else { false } }
+
+  /// Whether the servers may have lost their disks or have been re-created, so that no cause or repair can be given.
+  private var isUndecided: Bool { if case .undecidedRestart? = report.reservation { true } else { false } }
 
   /// What to do to a cluster whose violation comes from a server's lost or damaged data.
   private func writeRepair(to page: inout TextPage) {
@@ -163,7 +169,7 @@ package struct FirstScreen {
 
   /// The clause after the verdict: the worst problem, introduced by `but`, or else the changes of leader.
   private func outcome(but: String) -> String {
-    if mixesRuns { return "" }
+    if mixesRuns || isUndecided { return "" }
     if let incident { return "\(but) \(incident.headline(words))" }
     let worst = diagnosis.warnings.first
     let outage = diagnosis.warnings.first { $0.kind == .leaderless }
@@ -210,7 +216,8 @@ package struct FirstScreen {
   /// Deviations are harmless, so they get the room that other warnings leave.
   private var warnings: TextPage {
     section { page in
-      warningList.write(shownWarnings, withRemedy: incident == nil && cluster != nil, to: &page)
+      warningList.write(
+        shownWarnings, withRemedy: incident == nil && cluster != nil && !isUndecided, to: &page)
       deviationList.write(atMost: max(room.warnings - shownWarnings.count, 0), to: &page)
     }
   }

@@ -25,7 +25,10 @@ struct IncidentSections {
       TextSpan("[\($0)]", .remark)
     }
     page.flow(
-      [TextSpan(incident.isVague ? "Symptom:" : "Cause:", .heading), TextSpan(incident.sentence(words))]
+      [
+        TextSpan(incident.isVague ? "Symptom:" : incident.isGuess ? "Probable cause:" : "Cause:", .heading),
+        TextSpan(incident.sentence(words)),
+      ]
         + tags,
       hanging: 2, maximum: max(room.textLines, 3))
     write(Array(incident.evidence.prefix(room.evidence)), to: &page)

@@ -20,15 +20,20 @@ struct WarningList {
     var date: String?
     for (i, warning) in shown.enumerated() {
       let others = room.groups == .max ? 0 : warnings.count { $0.kind == warning.kind } - 1
-      let isNamed = namesGroups && warning.group != TraceSymbols.defaultGroup && warning.kind != .testFailed
+      let isNamed =
+        namesGroups && !words.sentences.symbols.isUnnamed(warning.group) && warning.kind != .testFailed
       let more = others > 0 ? " and \(Numerals.grouped(others)) more" : ""
-      let group = isNamed ? "(group \(words.sentences.name(warning.group))\(more))" : ""
+      let lifetimes = words.sentences.symbols.lifetimes
+      let former = lifetimes.isReplaced(warning.group) ? lifetimes.number(of: warning.group) : nil
+      let group =
+        isNamed
+        ? "(group \(words.sentences.name(warning.group))\(more))" : former.map { "(lifetime \($0))" } ?? ""
       page.flow(
         [
           TextSpan("warning:", .undecided), TextSpan(words.title(warning)), TextSpan(group),
           TextSpan("[\(warning.kind.name)]", .remark),
         ], hanging: 4, maximum: max(room.textLines, 2))
-      let findings = warning.facts.prefix(room.findings).map { finding in
+      let findings = warning.facts.prefix(max(room.findings, warning.essentialFactCount)).map { finding in
         EventRows.Row(
           position: finding.mainLine, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
@@ -56,8 +61,11 @@ struct WarningList {
   private func chosen(_ warnings: [ClusterWarning]) -> [ClusterWarning] {
     guard room.groups != .max else { return warnings }
     var seen: Set<WarningKind> = []
+    let current = warnings.filter {
+      $0.kind.category == .guaranteesSuspended || !words.sentences.symbols.lifetimes.isReplaced($0.group)
+    }
     return Array(
-      warnings.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.prefix(room.warnings))
+      current.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.prefix(room.warnings))
   }
 
   /// References to a finding's other lines, with `--details` or if the finding needs all of its lines.

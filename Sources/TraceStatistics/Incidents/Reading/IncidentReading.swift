@@ -132,7 +132,7 @@ struct IncidentReading {
 
   /// Whether only one of a server's Raft groups ended with an error, and no line shows that its process did.
   private func isOfOneGroup(_ episode: Episode) -> Bool {
-    (evidence.group.group != TraceSymbols.defaultGroup || !evidence.hasAllLogs)
+    (!evidence.group.symbols.isUnnamed(evidence.group.group) || !evidence.hasAllLogs)
       && episode.downtimes.last?.stop.manner == .fatalError
       && !episode.problems.contains { $0.level == .fatal || $0.effect.isNetworkFailure }
   }

@@ -165,7 +165,9 @@ struct SituationReading {
     guard let worst, worst.impact != .none, !worst.isPlanned, worst.cause != Cause.loopbackAddress else {
       return
     }
-    let members = group.withoutLog.filter { history.server($0)?.state != .removed }
+    let members = group.withoutLog.filter {
+      history.server($0)?.state != .removed && !group.symbols.lifetimes.formerServers.contains($0)
+    }
     // An address may be that of a member, or of the server of a file that never names itself.
     let addresses = worst.culprits.filter { if case .address = $0 { true } else { false } }
     situation.missingLogs = members.isEmpty && group.servers.count < 2 ? addresses : members.map(Party.server)

@@ -1,0 +1,139 @@
+/// What the owner stage decided about the lifetimes of an input's clusters.
+///
+/// A lifetime is the period in which a cluster's terms and indices continue. Each lifetime is a group of its own, so the input of
+/// an ordinary cluster leaves all lists empty. Documentation/Lifetimes.md has the rules.
+package struct ClusterLifetimes: Sendable {
+  /// The lifetimes that succeed another one; each comes after its predecessor.
+  package var later: [ClusterLifetime] = []
+  package var undecided: [UndecidedRestart] = []
+  package var survivors: [Survivor] = []
+  /// The servers that have lines in a lifetime, and none in its successor.
+  package var formerServers: Set<ServerID> = []
+  /// The groups in which a member is assumed to have kept its state, as in a trace that does not come from server logs.
+  package var groupsWithAssumedSurvivor: Set<GroupID> = []
+  /// The groups whose events were passed on before a line showed that they may belong to two lifetimes.
+  package var groupsDecidedLate: Set<GroupID> = []
+
+  package init() {}
+
+  package mutating func add(_ other: ClusterLifetimes) {
+    later += other.later
+    undecided += other.undecided
+    survivors += other.survivors
+    formerServers.formUnion(other.formerServers)
+    groupsWithAssumedSurvivor.formUnion(other.groupsWithAssumedSurvivor)
+    groupsDecidedLate.formUnion(other.groupsDecidedLate)
+  }
+
+  /// How a group's lifetime began; nil for a cluster's first lifetime.
+  package func beginning(of group: GroupID) -> ClusterLifetime? { later.first { $0.group == group } }
+
+  /// Whether a later lifetime has replaced the group, and does not run beside it.
+  package func isReplaced(_ group: GroupID) -> Bool {
+    later.contains { $0.predecessor == group && $0.split == nil }
+  }
+
+  /// The position of a group among its cluster's lifetimes, from 1; nil if the cluster has only one.
+  package func number(of group: GroupID) -> Int? {
+    beginning(of: group)?.number ?? (later.contains { $0.predecessor == group } ? 1 : nil)
+  }
+}
+
+/// A line, with the server that logged it.
+package struct ServerLine: Hashable, Sendable {
+  package var server: ServerID
+  package var position: SourcePosition
+
+  package init(_ server: ServerID, _ position: SourcePosition) {
+    (self.server, self.position) = (server, position)
+  }
+}
+
+/// A lifetime of a cluster that succeeds an earlier one.
+package struct ClusterLifetime: Hashable, Sendable {
+  package enum Origin: String, Sendable {
+    /// A server was restarted as a cluster of one, with its data.
+    case forcedCluster
+    /// The membership was replaced outside of Raft, as with a peers file.
+    case forcedMembership
+    case restore
+    /// The servers started with empty state.
+    case wipe
+  }
+
+  /// What the earlier lifetime had, and the servers of a forced recovery lacked.
+  package enum Loss: Hashable, Sendable {
+    /// Committed entries, and the line that shows the last of them to be committed.
+    case entries(ClosedRange<LogIndex>, ServerLine)
+    /// Whatever was committed from this term on, and the line that shows its leader.
+    case terms(from: Term, ServerLine)
+  }
+
+  /// The evidence that the earlier lifetime runs beside this one.
+  package struct Split: Hashable, Sendable {
+    /// The members that remain in the earlier lifetime.
+    package var servers: [ServerID]
+    package var line: ServerLine
+    /// Whether the line reports a message of the other lifetime; otherwise only its time suggests the split.
+    package var isCertain: Bool
+    /// False if the servers of the later lifetime end up following a leader of the earlier one.
+    package var isOngoing = true
+    /// The earlier lifetime's last leader, if that is one of `servers`, with the line that shows it.
+    package var leader: ServerLine?
+
+    package init(servers: [ServerID], line: ServerLine, isCertain: Bool) {
+      (self.servers, self.line, self.isCertain) = (servers, line, isCertain)
+    }
+  }
+
+  package var group: GroupID
+  package var predecessor: GroupID
+  /// The position among the cluster's lifetimes, from 1.
+  package var number: Int
+  package var origin: Origin
+  /// The line at which each of its founders begins it; never empty.
+  package var beginnings: [ServerLine]
+  package var loss: Loss?
+  package var split: Split?
+
+  package init(group: GroupID, predecessor: GroupID, number: Int, origin: Origin, beginnings: [ServerLine]) {
+    (self.group, self.predecessor, self.number) = (group, predecessor, number)
+    (self.origin, self.beginnings) = (origin, beginnings)
+  }
+}
+
+/// Restarts without the earlier state that may be lost disks, or the beginning of a new lifetime.
+package struct UndecidedRestart: Hashable, Sendable {
+  package enum Kind: Sendable {
+    case wipe
+    /// The servers recovered older state.
+    case rollback
+    /// The logs begin with empty state, and contradict other logs, which may be from an earlier lifetime.
+    case firstStart
+  }
+
+  package var group: GroupID
+  /// Never empty.
+  package var restarts: [ServerLine]
+  package var kind: Kind
+  /// The members that may have kept their state, and have no log in the input.
+  package var withoutLog: [ServerID]
+  /// The members that may have kept their state, and whose logs are not shown to span the restarts.
+  package var withShortLog: [ServerID]
+
+  package init(
+    group: GroupID, restarts: [ServerLine], kind: Kind, withoutLog: [ServerID], withShortLog: [ServerID]
+  ) {
+    (self.group, self.restarts, self.kind) = (group, restarts, kind)
+    (self.withoutLog, self.withShortLog) = (withoutLog, withShortLog)
+  }
+}
+
+/// The evidence that a cluster continued while one of its servers lost its state.
+package struct Survivor: Hashable, Sendable {
+  package var restart: ServerLine
+  /// The line that shows a member with its earlier state after that restart.
+  package var line: ServerLine
+
+  package init(restart: ServerLine, line: ServerLine) { (self.restart, self.line) = (restart, line) }
+}

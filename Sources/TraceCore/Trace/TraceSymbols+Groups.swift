@@ -1,0 +1,99 @@
+/// The groups that the owner stage derives from a group of the input: its clusters, their lifetimes, and scopes.
+///
+/// A scope holds the events of a lifetime that lines prove to belong together. It has the name of its group, and only the checker
+/// uses it.
+extension TraceSymbols {
+  struct GroupTables {
+    struct ScopeKey: Hashable {
+      var group: GroupID
+      var number: Int
+    }
+
+    /// For each derived group, the group that it was derived from.
+    var parents: [GroupID: GroupID] = [:]
+    /// The groups that are named after a cluster ID, and not by the owner stage.
+    var clusterIDs: Set<GroupID> = []
+    /// The servers that have logged the first cluster ID of the input, whose group is the default one.
+    var membersOfFirstCluster: Set<ServerID> = []
+    var scopes: [ScopeKey: GroupID] = [:]
+    var groupsOfScopes: [GroupID: GroupID] = [:]
+    var hasServerLogs = false
+  }
+
+  /// The group from which a cluster or a lifetime was derived; any other group is its own source.
+  package func source(of group: GroupID) -> GroupID {
+    tables.groups.parents[group].map(source(of:)) ?? group
+  }
+
+  /// The group that a reader gave to the events of a group, which may be that of a cluster ID.
+  package func loggedGroup(of group: GroupID) -> GroupID {
+    isClusterID(group) ? group : tables.groups.parents[group].map(loggedGroup(of:)) ?? group
+  }
+
+  /// Whether the lines of a group name no group.
+  package func isUnnamed(_ group: GroupID) -> Bool { source(of: group) == Self.defaultGroup }
+
+  /// The order of groups in a report: by name, and the clusters and lifetimes of one group together, oldest first.
+  package func isListedBefore(_ a: GroupID, _ b: GroupID) -> Bool {
+    let (first, second) = (source(of: a), source(of: b))
+    guard first == second else { return NaturalOrder.isBefore(self[first], self[second]) }
+    return (lifetimes.number(of: a) ?? 1, a) < (lifetimes.number(of: b) ?? 1, b)
+  }
+
+  /// Whether a group is named after the cluster ID that its servers log.
+  package func isClusterID(_ group: GroupID) -> Bool { tables.groups.clusterIDs.contains(group) }
+
+  /// Whether a server has logged the cluster ID whose group is the default one.
+  package func hasLoggedFirstCluster(_ server: ServerID) -> Bool {
+    let known = canonical(server)
+    return ([known] + namesakes(of: known)).contains(where: tables.groups.membersOfFirstCluster.contains)
+  }
+
+  /// Records that a server logs the ID of the cluster that has this group, in lines that would otherwise have the group `source`.
+  func note(_ server: ServerID, inCluster group: GroupID, of source: GroupID) {
+    if group == source {
+      guard !tables.groups.membersOfFirstCluster.contains(server) else { return }
+      tables.groups.membersOfFirstCluster.insert(server)
+    } else if !isClusterID(group) {
+      tables.groups.clusterIDs.insert(group)
+      tables.groups.parents[group] = source
+    }
+  }
+
+  /// The group of a further cluster or lifetime, such as `lifetime 2` or `_meta_ lifetime 2`.
+  package func group(_ label: String, derivedFrom parent: GroupID) -> GroupID {
+    let prefix = parent == Self.defaultGroup ? "" : self[parent] + " "
+    let derived = group(prefix + label)
+    if tables.groups.parents[derived] == nil { tables.groups.parents[derived] = parent }
+    return derived
+  }
+
+  /// The scope with a number in a group, which is created on first use.
+  package func scope(_ number: Int, of group: GroupID) -> GroupID {
+    let key = GroupTables.ScopeKey(group: group, number: number)
+    if let scope = tables.groups.scopes[key] { return scope }
+    let scope = GroupID(tables.groupNames.addAgain(group.rawValue))
+    tables.groups.scopes[key] = scope
+    tables.groups.groupsOfScopes[scope] = group
+    return scope
+  }
+
+  /// The group that contains a scope; a group contains itself.
+  package func group(ofScope scope: GroupID) -> GroupID { tables.groups.groupsOfScopes[scope] ?? scope }
+
+  /// Whether the events come from server logs, any of which may be missing or end early.
+  package var hasServerLogs: Bool { tables.groups.hasServerLogs }
+
+  package func noteServerLogs() {
+    if !hasServerLogs { tables.groups.hasServerLogs = true }
+  }
+
+  /// Makes a conversion record `hasServerLogs`, because a decision depends on it.
+  package func recordServerLogs() {
+    guard !tables.identityChanges.contains(where: { if case .serverLogs = $0 { true } else { false } }) else {
+      return
+    }
+    noteServerLogs()
+    tables.identityChanges.append(.serverLogs)
+  }
+}

@@ -1,0 +1,135 @@
+import TraceCore
+
+/// Puts the spans of each server of one cluster in order, and divides them into epochs where its state does not continue.
+struct EpochDivision {
+  /// The epochs of one server are adjacent and in order.
+  private(set) var epochs: [ServerEpoch] = []
+
+  private let spans: [ServerSpan]
+  private let symbols: TraceSymbols
+
+  /// What a server is known to have had so far in its current epoch.
+  private struct State {
+    var hasRun = false
+    var highestTerm = Term.zero
+    var durableTerm = Term.zero
+    var commit = LogIndex.zero
+    var endTime = Int64.min
+
+    mutating func advance(past span: ServerSpan) {
+      hasRun = hasRun || span.hasRun
+      highestTerm = max(highestTerm, span.highestTerm)
+      durableTerm = max(durableTerm, span.highestLedTerm, span.recoveredTerm ?? .zero)
+      if span.recoveredIndex != nil, let index = span.commit?.index {
+        commit = min(index, span.recoveredIndex ?? index)
+      }
+      endTime = max(endTime, span.last.time ?? .min)
+    }
+  }
+
+  /// - Parameter numbers: the spans of the cluster, in the order of their creation.
+  init(_ numbers: [Int], of spans: [ServerSpan], _ symbols: TraceSymbols) {
+    (self.spans, self.symbols) = (spans, symbols)
+    let byServer = Dictionary(grouping: numbers) { symbols.canonical(spans[$0].key.server) }
+    let servers = byServer.sorted { NaturalOrder.isBefore(symbols[$0.key], symbols[$1.key]) }.map {
+      (server: $0.key, spans: inOrder($0.value))
+    }
+    for (server, own) in servers { divide(own, of: server, otherStarts: nil) }
+    let resets = epochs.compactMap(\.reset)
+    let logsBlankStarts = numbers.contains { [.blank, .restored].contains(spans[$0].beginning) }
+    let otherStarts: ServerEpoch.Reset? =
+      resets.contains(.lowerTerm) && !logsBlankStarts
+      ? .possible : resets.contains(where: \.isForced) ? .restart : nil
+    guard let otherStarts else { return }
+    let withReset = Set(epochs.filter { $0.reset != nil }.map(\.server))
+    epochs = []
+    for (server, own) in servers {
+      divide(own, of: server, otherStarts: withReset.contains(server) ? nil : otherStarts)
+    }
+  }
+
+  /// Orders a server's files by its own timestamps, or else by its terms; dumps of its disk come last.
+  private func inOrder(_ numbers: [Int]) -> [Int] {
+    let logged = numbers.filter { !spans[$0].isDurable }
+    let files = Dictionary(grouping: logged) { spans[$0].key.file }.values.sorted { $0[0] < $1[0] }
+    guard files.count > 1 else { return logged + numbers.filter { spans[$0].isDurable } }
+    var ranks: [Int: Int64] = [:]
+    let isTimed = files.allSatisfy { $0.contains { spans[$0].first.time ?? spans[$0].last.time != nil } }
+    for own in files {
+      let firstTerm = own.lazy.compactMap { spans[$0].firstTerm }.first ?? .zero
+      var rank = spans[own[0]].beginning == .blank ? -1 : Int64(clamping: firstTerm.rawValue)
+      if isTimed { rank = own.lazy.compactMap { spans[$0].first.time ?? spans[$0].last.time }.first ?? .min }
+      for span in own {
+        if isTimed { rank = max(rank, spans[span].first.time ?? .min) }
+        ranks[span] = rank
+      }
+    }
+    return files.flatMap { $0 }.sorted { ranks[$0] ?? 0 < ranks[$1] ?? 0 }
+      + numbers.filter { spans[$0].isDurable }
+  }
+
+  /// - Parameter otherStarts: the reset at each restart that shows none; nil if such a restart continues the epoch.
+  private mutating func divide(_ own: [Int], of server: ServerID, otherStarts: ServerEpoch.Reset?) {
+    var state = State()
+    for (i, number) in own.enumerated() {
+      let span = spans[number]
+      var reset = reset(at: span, after: i > 0 ? spans[own[i - 1]] : nil, state)
+      if reset == nil, state.hasRun, !span.isDurable,
+        span.beginning == .silent || span.beginning == .recovered && otherStarts == .restart
+      {
+        reset = otherStarts
+      }
+      if i == 0 {
+        epochs.append(ServerEpoch(of: server, reset: reset, previous: nil))
+      } else if reset != nil, !state.hasRun {
+        epochs[epochs.count - 1].reset =
+          epochs[epochs.count - 1].reset.flatMap { $0.isForced ? $0 : nil } ?? reset
+      } else if reset != nil, !isCopy(span) {
+        epochs[epochs.count - 1].isLast = false
+        epochs.append(ServerEpoch(of: server, reset: reset, previous: epochs.count - 1))
+        state = State()
+      }
+      epochs[epochs.count - 1].append(span, number: number)
+      state.advance(past: span)
+    }
+  }
+
+  /// Whether another file has the line that begins the current epoch too.
+  private func isCopy(_ span: ServerSpan) -> Bool {
+    epochs[epochs.count - 1].spans.contains {
+      $0.beginning == span.beginning && $0.key.file != span.key.file && $0.first.time == span.first.time
+    }
+  }
+
+  private func reset(at span: ServerSpan, after previous: ServerSpan?, _ state: State) -> ServerEpoch.Reset? {
+    guard !span.isDurable else { return nil }
+    switch span.beginning {
+    case .forcedCluster: return .forcedCluster
+    case .forcedMembership: return .forcedMembership
+    case .groupReused: return nil
+    case .blank, .restored:
+      guard state.hasRun else { return span.beginning == .restored ? .restored : nil }
+      // A server that restarts in term 1 after being in term 1 has lost nothing.
+      guard state.highestTerm > span.recoveredTerm ?? .zero || state.highestTerm == .zero else { return nil }
+      return span.beginning == .blank ? .blank : .restored
+    case .silent, .unseen, .recovered: break
+    }
+    guard let previous, state.hasRun else { return nil }
+    let isSameFile = previous.key.file == span.key.file
+    // Files that cover the same period show the same terms again.
+    guard isSameFile || span.first.time.map({ $0 > state.endTime && state.endTime > .min }) == true else {
+      return nil
+    }
+    let isLower = span.firstTerm.map { $0 < state.highestTerm } ?? false
+    if span.beginning == .silent { return isLower ? .lowerTerm : nil }
+    guard symbols.hasServerLogs, span.dialect.isOfDeployedSystem else { return nil }
+    if span.beginning == .unseen { return isLower && !isSameFile ? .lowerTerm : nil }
+    let hasLostTerm = span.firstTerm.map { $0 < state.durableTerm } ?? false
+    return hasLostTerm || span.recoveredIndex.map({ $0 < state.commit }) == true ? .rollback : nil
+  }
+}
+
+extension SourceDialect {
+  /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.
+  var isOfDeployedSystem: Bool { mixesClusters || reusesIdentities }
+}

@@ -1,0 +1,132 @@
+import TraceCore
+
+/// Works out which epochs of one cluster are proven to belong to one lifetime.
+///
+/// Without a reset, all of them are. Otherwise two epochs belong together only if their elections or the positions of their
+/// resets show it, and the two sides of a reset only if a member survived it.
+struct LifetimeProof {
+  private(set) var classes: EpochClasses
+  private(set) var survivors: [Survivor] = []
+  private(set) var hasAssumedSurvivor = false
+  /// The epochs of a server that was a standalone cluster until it joined this one.
+  private(set) var standalone: Set<Int> = []
+
+  /// The classes whose logs begin with empty state and contradict the others, with no line that connects the two sides.
+  private(set) var foundedApart: [Int] = []
+
+  /// Whether logs without a reset may still be of two lifetimes: one begins with empty state, and a term has two leaders.
+  static func mayBeFoundedTwice(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
+    guard symbols.hasServerLogs,
+      epochs.contains(where: { $0.beginsEmpty && $0.spans[0].dialect.isOfDeployedSystem })
+    else { return false }
+    var leaders: [Term: ServerID] = [:]
+    return epochs.lazy.flatMap(\.spans).flatMap(\.elections.keys).contains { election in
+      guard let term = election.term, election.voter == nil else { return false }
+      let leader = symbols.canonical(election.leader)
+      return leaders.updateValue(leader, forKey: term) ?? leader != leader
+    }
+  }
+
+  init(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) {
+    var epochs = epochs
+    for i in epochs.indices where epochs[i].reset == .blank || epochs[i].reset == .lowerTerm {
+      guard let before = epochs[i].previous, Self.wasStandalone(before, epochs, symbols) else { continue }
+      standalone.insert(before)
+      (epochs[i].reset, epochs[i].previous) = (nil, nil)
+    }
+    for i in standalone { (epochs[i].reset, epochs[i].previous) = (nil, nil) }
+    classes = EpochClasses(epochs, symbols)
+    let hasAllLogs = classes.serversWithoutLog.isEmpty
+    repeat {
+      classes.uniteByElections()
+      classes.uniteByPosition()
+    } while uniteAcrossResets(hasAllLogs: hasAllLogs)
+    if !classes.openResets.contains(where: beginsLifetime) { uniteRest() }
+  }
+
+  /// Whether an epoch knows no peer and no other server knows it as a candidate, in a cluster that has further servers.
+  ///
+  /// A standalone server needs no further election and stays in its first term, so the lines that say so may be missing.
+  private static func wasStandalone(_ epoch: Int, _ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
+    let own = epochs[epoch]
+    guard own.peers(symbols).isEmpty, epochs.contains(where: { !$0.peers(symbols).isEmpty }) else {
+      return false
+    }
+    if own.members(symbols) != nil { return true }
+    guard own.spans.allSatisfy({ $0.dialect.mixesClusters && $0.highestTerm <= Term(1) }),
+      own.spans.contains(where: { $0.highestTerm == Term(1) })
+    else { return false }
+    return !epochs.contains { other in
+      other.server != own.server
+        && other.spans.flatMap(\.elections.keys).contains {
+          $0.term == Term(1) && symbols.canonical($0.leader) == own.server
+        }
+    }
+  }
+
+  /// Whether an open reset may begin a lifetime that differs from that of other epochs.
+  ///
+  /// A restart before the first election looks like a restore, so a log that begins with one needs elections of its own.
+  func beginsLifetime(_ reset: Int) -> Bool {
+    guard classes.epochs[reset].previous == nil else { return true }
+    let others = classes.roots.filter { !classes.areUnited($0, reset) && !standalone.contains($0) }
+    if classes.epochs[reset].reset != .restored { return !others.isEmpty }
+    return !classes.ledTerms(of: reset).isEmpty && others.contains { !classes.ledTerms(of: $0).isEmpty }
+  }
+
+  /// Unites the two sides of each reset that a member survived, and returns whether there was one.
+  private mutating func uniteAcrossResets(hasAllLogs: Bool) -> Bool {
+    var hasUnited = false
+    for reset in classes.openResets {
+      guard let before = classes.epochs[reset].previous, !classes.areUnited(reset, before),
+        !isAfterForce(reset, before)
+      else { continue }
+      let search = SurvivorSearch(classes: classes, hasAllLogs: hasAllLogs)
+      let found = search.survivor(of: reset)
+      guard found != nil || !classes.symbols.hasServerLogs && search.assumesSurvivor(of: reset) else {
+        continue
+      }
+      if let found {
+        let restarts = classes.openResets.filter { classes.areUnited($0, reset) }
+        survivors += restarts.map { Survivor(restart: classes.epochs[$0].beginning, line: found.line) }
+        classes.unite(reset, found.epoch)
+      } else {
+        hasAssumedSurvivor = true
+      }
+      classes.unite(reset, before)
+      hasUnited = true
+    }
+    return hasUnited
+  }
+
+  /// Whether a server rejoins, with an empty disk, the lifetime that a forced recovery began.
+  private func isAfterForce(_ reset: Int, _ before: Int) -> Bool {
+    classes.peers(of: reset).contains { classes.epochs[$0].reset?.isForced == true }
+      && !classes.areUnited(reset, before)
+  }
+
+  /// Unites the classes of a cluster in which no reset divides two lifetimes.
+  private mutating func uniteRest() {
+    let epochs = classes.epochs
+    func beginning(_ root: Int) -> Int64 {
+      classes.peers(of: root).compactMap { epochs[$0].spans[0].first.time }.min() ?? 0
+    }
+    // The timestamps only choose the class that a report calls the later one.
+    let roots = classes.roots.filter { !standalone.contains($0) }.sorted {
+      (beginning($0), $0) < (beginning($1), $1)
+    }
+    let isInDoubt = survivors.isEmpty && Self.mayBeFoundedTwice(epochs, classes.symbols)
+    for root in roots.dropFirst() {
+      let fresh = [root, roots[0]].first {
+        classes.peers(of: $0).contains { epochs[$0].beginsEmpty && !epochs[$0].elections.isEmpty }
+      }
+      if isInDoubt, let fresh, classes.conflict(roots[0], root),
+        !classes.shareDisputedElection(roots[0], root)
+      {
+        foundedApart.append(fresh)
+      } else {
+        classes.unite(roots[0], root)
+      }
+    }
+  }
+}

@@ -1,0 +1,240 @@
+import TraceCore
+
+/// An election as a line shows it: a leader of a term, a leader of an unknown term, or one vote for a candidate.
+///
+/// Two servers that show the same election are probably in one lifetime, unless the election also occurs in another.
+struct Election: Hashable, Comparable {
+  /// Nil for a leadership in any term.
+  var term: Term?
+  var leader: ServerID
+  var voter: ServerID?
+
+  static func < (a: Self, b: Self) -> Bool {
+    (a.term ?? .zero, a.leader, a.voter?.rawValue ?? .max) < (
+      b.term ?? .zero, b.leader, b.voter?.rawValue ?? .max
+    )
+  }
+}
+
+/// What the lines of one process show about the cluster that it belongs to, within one group and one file.
+struct ServerSpan {
+  /// What the first line says about the server's persistent state.
+  enum Beginning {
+    /// The line is not a start.
+    case unseen
+    /// A start that does not show what it recovered.
+    case silent
+    /// A start with state that an election has produced.
+    case recovered
+    /// A start with empty state, or with only the configuration of a bootstrap.
+    case blank
+    /// A start in term 1 with more entries, which a restore writes without an election.
+    case restored
+    case forcedCluster
+    case forcedMembership
+    /// The server had deleted the group, so the name may denote another one.
+    case groupReused
+  }
+
+  /// A line in a compact form, because a span keeps one for each election.
+  struct Line {
+    var number: UInt32
+    /// The line's position among the span's events.
+    var order: UInt32
+    private var nanoseconds: Int64
+
+    init(_ event: borrowing TraceEvent, order: UInt32) {
+      (number, self.order) = (event.position.line, order)
+      nanoseconds = event.time.value?.nanoseconds ?? .min
+    }
+
+    var time: Int64? { nanoseconds == .min ? nil : nanoseconds }
+  }
+
+  let key: HistoryKey
+  let dialect: SourceDialect
+  let beginning: Beginning
+  let first: Line
+  private(set) var last: Line
+  /// Whether any line is more than a diagnostic, a start or an end.
+  private(set) var hasSteps = false
+  /// The group that the reader gave to the latest line, which shows the cluster ID that the server has logged.
+  var loggedGroup: GroupID
+
+  private(set) var hasStarted = false
+  /// Whether any line shows a running process; one may log the contents of its disk before its start.
+  private(set) var hasRun = false
+  private(set) var hasStopped = false
+  private(set) var hasDeletedGroup = false
+  private(set) var displayName: NameID?
+
+  private(set) var recoveredTerm: Term?
+  private(set) var recoveredIndex: LogIndex?
+  /// The first term after 0; nil if that line also shows entries of a later term, because the server then has kept its log.
+  private(set) var firstTerm: Term?
+  private(set) var highestTerm = Term.zero
+  /// The highest term in which the server knew a leader, and which it therefore had on disk.
+  private(set) var highestLedTerm = Term.zero
+  private(set) var commit: (index: LogIndex, line: Line)?
+
+  /// The first line of each election.
+  private(set) var elections: [Election: Line] = [:]
+  private var latestElections: (leader: Election?, vote: Election?)
+  /// The line at which the server won an election before it knew of any other leader.
+  private(set) var firstWin: Line?
+  private var knowsLeader = false
+  /// The lowest term in which the server was a candidate or won.
+  private(set) var firstCandidacy: Term?
+
+  /// The other servers that its lines mention.
+  private(set) var peers: [ServerID] = []
+  /// The first line at which it heard from each peer.
+  private(set) var contacts: [(peer: ServerID, line: Line)] = []
+  /// The configuration that it showed last.
+  private(set) var configuration: ConfigurationID?
+  /// The first line with a commit index beyond the log, which a leader sends only if it remembers the lost entries.
+  private(set) var commitBeyondLog: Line?
+  /// The last report of a message that was meant for another cluster or server.
+  private(set) var misdirection: Line?
+
+  init(_ event: borrowing TraceEvent, key: HistoryKey, dialect: SourceDialect, beginning: Beginning) {
+    (self.key, self.dialect, self.beginning, loggedGroup) = (key, dialect, beginning, event.group)
+    first = Line(event, order: 0)
+    last = first
+  }
+
+  /// Whether the source records what is on disk, so that its starts are never those of a new lifetime.
+  var isDurable: Bool { dialect.durability != .onEvidence || dialect.isComplete }
+
+  func position(of line: Line) -> SourcePosition {
+    var position = SourcePosition(file: key.file, line: line.number)
+    position.time = line.time.map { WallTime(nanoseconds: $0) }
+    return position
+  }
+
+  mutating func consider(_ event: TraceEvent, _ symbols: TraceSymbols) {
+    let line = Line(event, order: last.order &+ 1)
+    last = line
+    switch event.kind {
+    case .troubleReported(let report):
+      consider(report, in: event.observation.currentTerm.value, line)
+      if event.observation.isEmpty { return }
+    case .start:
+      (hasStarted, hasRun) = (true, true)
+      (recoveredTerm, recoveredIndex) = (event.observation.currentTerm.value, event.observation.lastHeldIndex)
+    case .stop, .crash: hasStopped = true
+    case .serverNamed(let name): displayName = name
+    case .observed: hasSteps = true
+    default: (hasRun, hasSteps) = (true, true)
+    }
+    considerProgress(event, line)
+    considerElections(event, line)
+    considerPeers(event, line, symbols)
+  }
+
+  private mutating func consider(_ report: TroubleReport, in term: Term?, _ line: Line) {
+    switch report.trouble {
+    case .groupDeleted: hasDeletedGroup = true
+    case .misdirected: misdirection = line
+    case .stopRequested: hasStopped = true
+    case .leaderAssumed:
+      guard let leader = report.peer.value else { break }
+      mention(leader)
+      note(leader: leader, in: term, line)
+    default: break
+    }
+  }
+
+  private mutating func considerProgress(_ event: TraceEvent, _ line: Line) {
+    if let term = event.observation.currentTerm.value, term > highestTerm {
+      if highestTerm == .zero, !event.observation.showsEntriesOfLaterTerm { firstTerm = term }
+      highestTerm = term
+    }
+    guard let index = event.shownCommit else { return }
+    if let last = event.observation.lastLogIndex.value, index > last, !event.isStart {
+      commitBeyondLog = commitBeyondLog ?? line
+    }
+    if index > commit?.index ?? .zero { commit = (index, line) }
+  }
+
+  private mutating func considerElections(_ event: TraceEvent, _ line: Line) {
+    if case .roleChanged(let role) = event.kind, role == .candidate || role == .leader {
+      firstCandidacy = firstCandidacy ?? event.observation.currentTerm.value
+      if role == .leader, !knowsLeader { firstWin = line }
+    }
+    event.forEachLeadership { note(leader: $0.leader, in: $0.term, line) }
+    if event.isElection { note(leader: event.server, in: nil, line) }
+    if case .leaderObserved(let leader) = event.kind { note(leader: leader, in: nil, line) }
+    let (before, after) = event.ownVotes
+    if let vote = before { note(voter: event.server, for: vote.candidate, in: vote.term, line) }
+    if let vote = after { note(voter: event.server, for: vote.candidate, in: vote.term, line) }
+    if let vote = event.countedVote { note(voter: vote.voter, for: vote.candidate, in: vote.term, line) }
+  }
+
+  private mutating func note(leader: ServerID, in term: Term?, _ line: Line) {
+    let election = Election(term: term, leader: leader)
+    guard election != latestElections.leader else { return }
+    (latestElections.leader, knowsLeader) = (election, true)
+    highestLedTerm = max(highestLedTerm, term ?? .zero)
+    for shown in [election, Election(leader: leader)] where elections[shown] == nil {
+      elections[shown] = line
+    }
+    contact(leader, line)
+  }
+
+  private mutating func note(voter: ServerID, for candidate: ServerID, in term: Term, _ line: Line) {
+    let election = Election(term: term, leader: candidate, voter: voter)
+    guard voter != candidate, election != latestElections.vote else { return }
+    latestElections.vote = election
+    if elections[election] == nil { elections[election] = line }
+  }
+
+  private mutating func considerPeers(_ event: TraceEvent, _ line: Line, _ symbols: TraceSymbols) {
+    event.forEachOther { mention($0) }
+    event.forEachConfiguration { id in
+      guard id != configuration else { return }
+      configuration = id
+      for member in symbols[id].voters + symbols[id].outgoingVoters + symbols[id].learners { mention(member) }
+    }
+    if case .messageReceived(let message) = event.kind { contact(message.source, line) }
+    if case .voteDecided(let vote) = event.kind { contact(vote.candidate, line) }
+  }
+
+  private mutating func mention(_ peer: ServerID) {
+    if peer != key.server, !peers.contains(peer) { peers.append(peer) }
+  }
+
+  private mutating func contact(_ peer: ServerID, _ line: Line) {
+    if peer != key.server, !contacts.contains(where: { $0.peer == peer }) { contacts.append((peer, line)) }
+  }
+}
+
+extension ServerSpan.Beginning {
+  /// What a start shows.
+  ///
+  /// Term 1 has no leader in a cluster that is bootstrapped with a prepared log: the configuration alone, or a restored backup.
+  init(recovered state: Observation) {
+    guard let term = state.currentTerm.value else {
+      self = state.lastHeldIndex == .zero ? .blank : .silent
+      return
+    }
+    let isLong = state.lastHeldIndex ?? .zero > LogIndex(1)
+    let isPrepared =
+      term == Term(1) && (state.lastLogTerm == .known(Term(1)) || state.lastHeldIndex != nil && !isLong)
+    guard term == .zero && !state.showsEntriesOfLaterTerm || isPrepared else {
+      self = .recovered
+      return
+    }
+    self = isLong ? .restored : .blank
+  }
+
+  var isForced: Bool { self == .forcedCluster || self == .forcedMembership }
+}
+
+extension Observation {
+  /// Whether the log has entries of a higher term than the server's current term.
+  fileprivate var showsEntriesOfLaterTerm: Bool {
+    guard let term = currentTerm.value, let last = lastLogTerm.value else { return false }
+    return last > term
+  }
+}

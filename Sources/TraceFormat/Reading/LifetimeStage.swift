@@ -1,0 +1,112 @@
+import TraceEvidence
+
+/// The last part of the owner stage: gives each event the group of its cluster's lifetime, and its scope.
+///
+/// Whether a restart begins a lifetime depends on later lines and on other files, so events wait here until the input ends or
+/// `heldMaximum` of them have gathered. After that, they wait again only when a server appears or restarts.
+package struct LifetimeStage {
+  private struct Held {
+    var events: [TraceEvent]
+    /// For each event, the number of its span; -1 for a client's event, and empty if the source is not surveyed.
+    var spans: [Int32]
+    var batch: TraceInput.Batch
+  }
+
+  package static let heldMaximum = 1 << 15
+
+  private let symbols: TraceSymbols
+  private var survey: LifetimeSurvey
+  private var waiting: [Held] = []
+  private var waitingCount = 0
+  /// The batches that have their lifetimes, the next one last.
+  private var ready: [Held] = []
+  private var spans: [Int32] = []
+  /// The lifetimes of the whole input, once it has ended.
+  package private(set) var lifetimes = ClusterLifetimes()
+
+  package init(symbols: TraceSymbols) {
+    self.symbols = symbols
+    survey = LifetimeSurvey(symbols: symbols)
+  }
+
+  /// The number of restarts without earlier state, and of forced recoveries, so far.
+  var resetCount: Int { survey.resetCount }
+
+  /// Whether the lifetimes of a source's events have to be worked out.
+  ///
+  /// A source that is complete or shows only durable state has one lifetime, unless it accompanies server logs.
+  package func surveys(_ dialect: SourceDialect) -> Bool {
+    !dialect.isGuess && (symbols.hasServerLogs || dialect.durability == .onEvidence && !dialect.isComplete)
+  }
+
+  package var isEmpty: Bool { waiting.isEmpty && ready.isEmpty }
+
+  /// Takes in the events of a batch, which begin at `start`.
+  ///
+  /// - Returns: whether they have their lifetimes at once. Otherwise they are removed, and `next` returns them later.
+  package mutating func add(_ events: inout [TraceEvent], from start: Int, in batch: TraceInput.Batch) -> Bool
+  {
+    spans.removeAll(keepingCapacity: true)
+    if surveys(batch.dialect) {
+      for i in start..<events.count {
+        let isOfServer = !symbols.areClients(events[i].server)
+        spans.append(
+          isOfServer ? Int32(survey.consider(events[i], dialect: batch.dialect, input: batch.source)) : -1)
+      }
+    }
+    if isEmpty, !survey.needsDecision {
+      place(&events, from: start, spans)
+      return true
+    }
+    waiting.append(Held(events: Array(events[start...]), spans: spans, batch: batch))
+    waitingCount += max(events.count - start, 1)
+    events.removeSubrange(start...)
+    if waitingCount >= Self.heldMaximum {
+      survey.decide(isFinal: false)
+      release()
+    }
+    return false
+  }
+
+  /// Decides all lifetimes, because no event follows, and frees the survey.
+  package mutating func finish() {
+    survey.decide(isFinal: true)
+    lifetimes = survey.lifetimes
+    release()
+    survey = LifetimeSurvey(symbols: symbols)
+  }
+
+  /// Appends the events of the next batch that has its lifetimes.
+  package mutating func next(into events: inout [TraceEvent]) -> TraceInput.Batch? {
+    guard let held = ready.popLast() else { return nil }
+    events += held.events
+    return held.batch
+  }
+
+  private mutating func release() {
+    var all = waiting
+    (waiting, waitingCount) = ([], 0)
+    for i in all.indices {
+      let spans = all[i].spans
+      place(&all[i].events, from: 0, spans)
+    }
+    ready = all.reversed() + ready
+  }
+
+  private func place(_ events: inout [TraceEvent], from start: Int, _ spans: [Int32]) {
+    for (i, span) in spans.enumerated() where span >= 0 {
+      guard let placement = survey.placement(ofSpan: Int(span)) else { continue }
+      events[start + i].group = placement.group
+      events[start + i].scope = placement.scope
+    }
+  }
+}
+
+extension TraceInput.Batch {
+  /// A batch for events that come from no file; a gap, if there is one, follows them.
+  package init(source: Int, dialect: SourceDialect, endsInGap: Bool = false) {
+    self.init(file: source, source: source)
+    (self.dialect, self.endsInGap) = (dialect, endsInGap)
+    if endsInGap { notes = [(source, .gap(location: nil))] }
+  }
+}

@@ -1,0 +1,46 @@
+import TraceFormat
+
+extension CheckReport {
+  /// Turns the result of comparing all events of each lifetime into the result of comparing only those of one scope.
+  ///
+  /// A property that only the wider comparison violates is not observable. If that depends on a restart that may or may not have
+  /// begun a lifetime, the check is inconclusive.
+  mutating func keep(provenBy proven: CheckReport, _ lifetimes: ClusterLifetimes, _ symbols: TraceSymbols) {
+    let possible = self
+    let late = lifetimes.groupsDecidedLate
+    violations = proven.violations.map { violation in
+      var violation = violation
+      violation.group = symbols.group(ofScope: violation.group)
+      return violation
+    }.filter { !late.contains($0.group) }
+    if var replay = proven.conformance, conformance?.status == .violates {
+      for i in replay.refutations.indices {
+        replay.refutations[i].group = symbols.group(ofScope: replay.refutations[i].group)
+      }
+      replay.withdraw(refutations: { late.contains($0.group) }, deviations: { _ in false })
+      replay.deviations = conformance?.deviations ?? []
+      conformance = replay
+    }
+    for i in properties.indices {
+      let name = properties[i].name
+      if violations.contains(where: { $0.property == name }) {
+        properties[i] = proven.properties[i]
+      } else if properties[i].status == .violated {
+        properties[i] = PropertyResult(
+          name: name, status: .notObservable, facts: 0, violationCount: 0, missing: [ServerNames.clusterNeed])
+      }
+    }
+    decide()
+    guard verdict != .violates else { return }
+    let doubted: [(group: GroupID, property: PropertyName?)] =
+      possible.violations.map { ($0.group, $0.property) }
+      + (possible.conformance?.refutations ?? []).map { ($0.group, nil) }
+    for (group, property) in doubted {
+      guard let restart = lifetimes.undecided.first(where: { $0.group == group }) else { continue }
+      reservation = .undecidedRestart(restart, violates: property)
+      return decide()
+    }
+    if doubted.contains(where: { late.contains($0.group) }) { reservation = .lifetimesDecidedLate }
+    decide()
+  }
+}

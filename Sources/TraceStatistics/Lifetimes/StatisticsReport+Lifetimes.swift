@@ -1,0 +1,65 @@
+import LoggedErrors
+import TraceCore
+
+extension StatisticsReport.Group {
+  /// Adds how the group's lifetime began, and removes what would describe a replaced lifetime as current.
+  mutating func add(_ lifetimes: ClusterLifetimes, in period: Period) {
+    if lifetimes.isReplaced(group) { end() }
+    guard let lifetime = lifetimes.beginning(of: group) else { return }
+    let beginning = LifetimeBeginning(lifetime)
+    let facts = [any Fact](joining: [beginning], lifetime.loss.map(RecoveryLoss.init).asList)
+    if let split = lifetime.split {
+      let incident = Incident(split, of: beginning, evidence: facts)
+      situation?.incidents.insert(incident, at: 0)
+      warnings.append(ClusterWarning(.splitCluster, group: group, facts: [incident]))
+    }
+    if period.overlaps(beginning.lines), lifetime.split == nil || lifetime.origin != .wipe {
+      let kind: WarningKind =
+        switch lifetime.origin {
+        case .forcedCluster: .forcedNewCluster
+        case .forcedMembership: .forcedMembership
+        case .restore: .restoredFromBackup
+        case .wipe: .clusterRecreated
+        }
+      let others = warnings.filter { $0.kind == kind }.flatMap(\.facts).filter {
+        !$0.lines.contains(where: beginning.lines.contains)
+      }
+      warnings.removeAll { $0.kind == kind }
+      warnings.append(ClusterWarning(kind, group: group, facts: facts + others))
+    }
+    warnings.sort { $0.kind < $1.kind }
+  }
+
+  private mutating func end() {
+    history.markReplaced()
+    warnings.removeAll { $0.kind == .leaderless || $0.facts.all(Incident.self).contains(where: \.isOngoing) }
+    guard var ended = situation else { return }
+    ended.incidents = ended.incidents.map { incident in
+      var incident = incident.ended
+      incident.needsRepair = false
+      return incident
+    }
+    (ended.survivor, ended.missingLogs) = (nil, [])
+    situation = ended
+  }
+}
+
+extension Incident {
+  fileprivate init(
+    _ split: ClusterLifetime.Split, of beginning: LifetimeBeginning, evidence facts: [any Fact]
+  ) {
+    self.init()
+    cause = CauseTable.builtIn["SplitCluster"]
+    (impact, isOngoing, isGuess) = (.split, split.isOngoing, !split.isCertain)
+    (culprits, reporters) = (beginning.servers.map(Party.server), split.servers.map(Party.server))
+    let sign = SplitEvidence(
+      server: split.line.server, isCertain: split.isCertain, lines: [split.line.position])
+    evidence = [any Fact](
+      joining: [beginning, sign],
+      split.leader.map { OtherLeader(server: $0.server, lines: [$0.position]) }.asList,
+      Array(facts.dropFirst()))
+    start = beginning.lines.first
+    let times = (beginning.lines + sign.lines).compactMap { $0.time?.nanoseconds }
+    interval = Interval(times.min() ?? 0, times.max() ?? 0)
+  }
+}
