@@ -89,6 +89,7 @@ package struct Replay {
       .configurationProposed, .configurationInUse, .observed:
       if event.observation.moment == .before {
         if !precedesAdoption(line) { settle(line) }
+        allowForEarlierEffects(line)
         carryOut(line)
       } else {
         settleTermAndRole(line)

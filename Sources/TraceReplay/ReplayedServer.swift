@@ -29,6 +29,12 @@ struct ReplayedServer {
   /// Whether the commit index may have risen without a line before the current term or role began.
   var commitMayBeOld = false
   var lastApplied: LogIndex?
+  /// The last index of the state that the current incarnation recovered, or got in a leader's snapshot.
+  ///
+  /// It is committed even if the commit index is lower. hashicorp/raft restores a snapshot without raising its commit index.
+  var restoredIndex = LogIndex.zero
+  /// Whether the current incarnation has shown `lastApplied`; the first value may be a recovered one.
+  var hasShownApplied = false
   /// The index of the last `applied` event.
   var lastTold: LogIndex?
   var configuration: ConfigurationID?
@@ -76,6 +82,8 @@ struct ReplayedServer {
 
   /// Whether the server's steps may result from a message that it received before its first line.
   var mayFollowUnseenCause: Bool { cause == nil && isToldVaguely }
+
+  mutating func restore(through index: LogIndex) { restoredIndex = max(restoredIndex, index) }
 
   /// Enters a term: the vote, the campaign and the leadership of the old one end.
   mutating func enter(_ term: Term, vote: Observed<ServerID?>, role: Role?) {

@@ -158,9 +158,12 @@ extension Replay {
     let before = servers[s].lastApplied
     servers[s].lastApplied = line.event.observation.lastApplied.value
     if let before, let applied = servers[s].lastApplied { checkApplied(from: before, to: applied, line) }
-    guard let applied = servers[s].lastApplied, let commit = servers[s].commitIndex else { return }
+    guard let applied = servers[s].lastApplied else { return }
+    if !servers[s].hasShownApplied, servers[s].lastTold == nil { servers[s].restore(through: applied) }
+    servers[s].hasShownApplied = true
+    guard let commit = servers[s].commitIndex else { return }
     findings.tested()
-    guard applied > commit else { return }
+    guard applied > max(commit, servers[s].restoredIndex) else { return }
     findings.refute(
       line, .appliedThrough(applied),
       [NearMiss(of: .appliedWithinCommit, expected: .index(commit), found: .index(applied))],

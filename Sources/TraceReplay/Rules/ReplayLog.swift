@@ -79,7 +79,7 @@ extension Replay {
   }
 
   /// Handles a line without the end of the log, by forgetting what a request or an append may have changed.
-  private mutating func loseEnd(_ line: ReplayLine) {
+  mutating func loseEnd(_ line: ReplayLine) {
     let s = line.slot
     if servers[s].isToldVaguely { return servers[s].log.forget(behind: servers[s].commitFloor) }
     if let pending = servers[s].pending {

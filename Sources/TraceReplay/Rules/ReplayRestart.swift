@@ -24,6 +24,8 @@ extension Replay {
     server.commitIndex = shown.commitIndex.value
     server.commitFloor = shown.commitIndex.value ?? .zero
     server.commitMayBeOld = false
+    server.restoredIndex = max(shown.lastApplied.value ?? .zero, shown.snapshotIndex.value ?? .zero)
+    server.hasShownApplied = shown.lastApplied.isKnown
     server.configuration = shown.configuration.value
     server.lines.role = line.witness(.started(Recovered(shown)))
     server.lines.vote = server.lines.role

@@ -156,7 +156,7 @@ extension Replay {
     let misses = missesOfLeader(message, own, line)
     if !misses.isEmpty { return misses }
     let index = request.snapshot.lastIncludedIndex
-    if let commit = servers[s].commitIndex, index > commit {
+    if let commit = servers[s].commitIndex, index > max(commit, servers[s].restoredIndex) {
       return [NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))]
     }
     if let term = request.snapshot.lastIncludedTerm.value, servers[s].log.contains(term, at: index) == false {

@@ -9,6 +9,7 @@ extension Replay {
   /// Takes in a snapshot that a leader has sent.
   mutating func expect(_ snapshot: Snapshot, _ s: Int) {
     servers[s].pendingSnapshot = snapshot
+    servers[s].restore(through: snapshot.lastIncludedIndex)
     servers[s].receivedSnapshots.removeAll { $0.lastIncludedIndex == snapshot.lastIncludedIndex }
     servers[s].receivedSnapshots.append(snapshot)
     if servers[s].receivedSnapshots.count > Self.receivedSnapshotMaximum {
@@ -44,7 +45,7 @@ extension Replay {
     let index = snapshot.lastIncludedIndex
     servers[s].snapshotFloor = max(servers[s].snapshotFloor, index)
     findings.tested()
-    if let commit = commitIndex(at: line), index > commit {
+    if let commit = commitIndex(at: line), index > max(commit, servers[s].restoredIndex) {
       return findings.refute(
         line, .tookSnapshot(snapshot),
         [NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))],
@@ -76,6 +77,7 @@ extension Replay {
         line, .installedSnapshot(snapshot), [miss], because: [servers[s].lines.commit, causeWitness(s)])
     }
     servers[s].snapshotFloor = max(servers[s].snapshotFloor, index)
+    servers[s].restore(through: index)
     replaceLog(by: snapshot, line)
     guard line.event.observation.moment == .before else { return }
     servers[s].commitIndex = nil

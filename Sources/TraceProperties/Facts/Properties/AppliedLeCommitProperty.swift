@@ -19,6 +19,8 @@ struct AppliedLeCommitProperty: FactProperty {
   private struct Applied {
     /// The lastApplied that the incarnation started with or took from a snapshot.
     var baseline: LogIndex?
+    /// The last index of any snapshot that it received; a source may omit the installation.
+    var restored = LogIndex.zero
     var highest: (index: LogIndex, witness: Witness)?
   }
 
@@ -28,7 +30,7 @@ struct AppliedLeCommitProperty: FactProperty {
     if event.isStart { applied[context.slot] = Applied() }
     noteBaseline(event, context)
     if let index = event.observation.lastApplied.value, let baseline = applied[context.slot].baseline,
-      index > baseline
+      index > max(baseline, applied[context.slot].restored)
     {
       note(index, .appliedThrough(index), event, context)
     }
@@ -50,6 +52,11 @@ struct AppliedLeCommitProperty: FactProperty {
     if case .snapshotInstalled(let snapshot) = event.kind {
       applied[context.slot].baseline = max(
         applied[context.slot].baseline ?? .zero, snapshot.lastIncludedIndex)
+    }
+    if case .messageReceived(let message) = event.kind,
+      case .installSnapshotRequest(let request) = message.body
+    {
+      applied[context.slot].restored = max(applied[context.slot].restored, request.snapshot.lastIncludedIndex)
     }
     if applied[context.slot].baseline == nil {
       applied[context.slot].baseline = event.observation.lastApplied.value
