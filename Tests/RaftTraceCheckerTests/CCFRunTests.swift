@@ -100,7 +100,7 @@ struct CCFRunTests {
   @Test("The right run conforms, and is decided on in what it shows")
   func conforms() throws {
     let report = try check(Self.run)
-    #expect(report.violated == [])
+    expectNoAlarm(report)
     for name in [
       PropertyName.electionSafety, .leaderHasQuorum, .commitQuorum, .leaderCompleteness, .logMatching,
       .prevLogConform, .followerCommitBound, .commitCurrentTerm, .stateMachineSafety, .leaderAppendOnly,
@@ -122,14 +122,20 @@ struct CCFRunTests {
     let next = leader2("add_configuration", last: 5, Line.adds(6, ["1", "3", "4"]))
     let both = Line.configurations((3, ["0", "1", "2"]), (6, ["1", "3", "4"]))
     let answer = Line.answer(true, 6, term: 3)
+    let request = Line.append((3, 5), (3, 6), term: 3)
     let lines =
       Self.run + [
-        next, leader2("recv_append_entries_response", last: 6, answer + Line.from("2")),
+        next, leader2("send_append_entries", last: 6, request + Line.to("2")),
+        Self.follower("recv_append_entries", "2", view: 3, last: 5, commit: 2, request + Line.from("1")),
+        Self.follower("add_configuration", "2", view: 3, last: 6, commit: 2, Line.adds(6, ["1", "3", "4"])),
+        Self.follower(
+          "send_append_entries_response", "2", view: 3, last: 6, commit: 2, answer + Line.to("1")),
+        leader2("recv_append_entries_response", last: 6, answer + Line.from("2")),
         leader2("commit", last: 6, Line.commits(6, both)),
       ]
     #expect(try check(lines).violated == [.commitQuorum])
     let other = leader2("recv_append_entries_response", last: 6, answer + Line.from("3"))
-    #expect(try check(lines.dropLast() + [other, lines[lines.count - 1]]).violated == [])
+    expectNoAlarm(try check(lines.dropLast() + [other, lines[lines.count - 1]]))
   }
 
   private func leader2(_ function: String, last: Int, _ more: String) -> Line {
@@ -149,7 +155,7 @@ struct CCFRunTests {
 
   @Test("A leader without votes")
   func electedWithoutQuorum() throws {
-    #expect(try check(elected(by: Line.vote(true, term: 3))).violated == [])
+    expectNoAlarm(try check(elected(by: Line.vote(true, term: 3))))
     #expect(try check(elected(by: Line.vote(false, term: 3))).violated == [.leaderHasQuorum])
     #expect(try check(elected(by: Line.vote(true, term: 2))).violated == [.leaderHasQuorum])
   }
@@ -190,7 +196,7 @@ struct CCFRunTests {
     let answer = Self.follower(
       "send_request_vote_response", "2", view: 3, last: 4, commit: 2, vote + Line.to("1"))
     let right = Self.founding + Self.election.prefix(4) + [answer]
-    #expect(try check(right).violated == [])
+    expectNoAlarm(try check(right))
     #expect(try check(right).status(.voteUpToDate) == .held)
     let stale = Line.voteRequest((2, 1), term: 3)
     let wrong = right.map { line in
@@ -225,7 +231,7 @@ struct CCFRunTests {
     let unsigned = Self.leader(
       "replicate", "1", view: 3, last: 5, commit: 5, Line.entry(6, view: 3, isSignature: false))
     let stepDown = Self.follower("become_follower", "1", view: 3, last: 5, commit: 5, Self.members)
-    #expect(try check(Self.run + [unsigned, stepDown]).violated == [])
+    expectNoAlarm(try check(Self.run + [unsigned, stepDown]))
     let heartbeat = Line.append((3, 5), (3, 5), term: 3) + Line.to("2")
     let shortened = [
       Self.leader("send_append_entries", "1", view: 3, last: 6, commit: 5, heartbeat),
@@ -296,7 +302,8 @@ struct CCFRunTests {
   @Test("A follower that commits further than its leader has")
   func commitsBeyondLeader() throws {
     let lines = Self.run + [Self.follower("commit", "2", view: 3, last: 5, commit: 2, Line.commits(5))]
-    #expect(try check(lines).violated == [])
+    // Only the replay compares the commit with leaderCommit.
+    #expect(try check(lines).violated == [] && check(lines).failedRequirements == [.followerCommitBound])
     let shorter = lines.map { line in
       guard line.function == "recv_append_entries", line.view == "3" else { return line }
       var line = line
@@ -316,7 +323,7 @@ struct CCFScenarioTests {
     arguments: try ExternalFolder.traces.files(in: "ccf", endingIn: [".ndjson.gz"]))
   func conforms(file: String) throws {
     let report = try TestTrace(paths: [file]).check()
-    #expect(report.violated == [])
+    expectNoAlarm(report)
     for name in [
       PropertyName.electionSafety, .termMonotonic, .logWellFormed, .leaderAppendOnly, .logMatching,
       .commitMonotonic, .commitCurrentTerm, .commitLeLast, .committedNeverOverwritten, .stateMachineSafety,

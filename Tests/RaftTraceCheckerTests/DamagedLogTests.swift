@@ -43,7 +43,7 @@ struct DamagedLogTests {
   func renamedPart() throws {
     let later = hashicorp(at: 30, "asking for vote: term=5 from=b address=b:1", won, leads("a"))
     let earlier = hashicorp("pre-voting for self: term=2 id=b", "election won: term=2 tally=2")
-    #expect(try check(later + earlier).violations == [])
+    expectNoAlarm(try check(later + earlier))
   }
 
   @Test("The vote that makes the quorum tells the term, and no vote before it", arguments: [2, 3])
@@ -65,6 +65,7 @@ struct DamagedLogTests {
       ovsdb(at: 20, number, "term 7: elected leader by 2+ of 3 servers"),
     ])
     #expect(report.status(.electionSafety) == (number == 4 ? .violated : .held))
+    #expect((report.verdict == .violates) == (number == 4))
   }
 
   @Test("Lines that wait for their server's name do not take that of the next process")
@@ -74,7 +75,7 @@ struct DamagedLogTests {
       ovsdb(at: 11, 50, "term 7: elected leader by 2+ of 3 servers"),
       ovsdb(at: 12, 2, "local server ID is 8bda"), ovsdb(at: 13, 3, "server 1f66 is leader for term 7"),
     ])
-    #expect(report.violations == [])
+    expectNoAlarm(report)
   }
 
   @Test(
@@ -89,6 +90,7 @@ struct DamagedLogTests {
     let report = try check(
       lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - _meta_] " + $0 })
     #expect(report.status(.oneVotePerTerm) == [4: .violated, 5: .notObservable, 8: .held][term])
+    #expect((report.verdict == .violates) == (term == 4))
     #expect(report.troubles.secondVotes.map(\.line) == (term == 5 ? [4] : []))
   }
 
@@ -103,7 +105,7 @@ struct DamagedLogTests {
         "b364 truncating 6 entries from end of log"
       ]
     let report = try check(messages.enumerated().map { ovsdb(at: 10, 2 + 2 * $0, $1) })
-    #expect(report.violated == (isOld ? [] : [.committedNeverOverwritten]))
+    expectViolations(isOld ? [] : [.committedNeverOverwritten], report)
   }
 
   @Test(
@@ -114,6 +116,7 @@ struct DamagedLogTests {
     let report = try check(
       lines.map { "[4812] 2031/05/06 07:01:10.000100 [DBG] RAFT [AAAAAAAA - S-R3\(storage)-x] " + $0 })
     #expect(report.status(.stateMachineSafety) == (areCompared ? .violated : .notObservable))
+    #expect((report.verdict == .violates) == areCompared)
   }
 
   @Test("The status of a deposed leader of PySyncObj may have its successor's term")
@@ -123,8 +126,8 @@ struct DamagedLogTests {
       #"status {"state": 2, "leader": "a:1", "raft_term": 5, "log_len": 9, "last_applied": 9, "commit_idx": 9, "x": 0}"#
     let won = head + "state changed from CANDIDATE to LEADER in term "
     let other = status.replacing("a:1", with: "b:1")
-    #expect(
-      try check([won + "4", head + status], [won + "5", head + other]).status(.electionSafety) == .held)
+    let report = try check([won + "4", head + status], [won + "5", head + other])
+    #expect(report.status(.electionSafety) == .held && report.verdict == .conforms)
   }
 
   @Test("A start counts however long its process takes to name itself")
@@ -181,7 +184,8 @@ struct DamagedLogTests {
     let report = try check(
       old.map { "2031-02-03 08:00:01.000000+00:00 [info] <0.9.0> queue 'q' in vhost '/': " + $0 }
         + new.map { "2031-02-03 08:00:09.000000+00:00 [info] <0.8.0> {'%2F_q',a@h}: " + $0 })
-    #expect(report.setbacks.count == count && report.groups == 1 && report.violations == [])
+    #expect(report.setbacks.count == count && report.groups == 1)
+    expectNoAlarm(report)
     #expect(count == 0 || report.status(.termMonotonic) == .notObservable)
   }
 
@@ -192,7 +196,7 @@ struct DamagedLogTests {
       "17:55.077096+00:00 [info] <0.2.0>  node           : b@h",
       "17:55.643413+00:00 [info] <0.5.0> queue 'q' in vhost '/': detected a new leader {'%2F_q',a@h} in term 6",
     ]
-    #expect(try check(queue.map { "2031-02-03 07:" + $0 }).violations == [])
+    expectNoAlarm(try check(queue.map { "2031-02-03 07:" + $0 }))
     let meta = [
       "Installing snapshot of 9 bytes [14:178]",
       "Received a voteResponse &{term:8 peer:BBBBBBBB granted:true empty:false}", "Switching to leader",
@@ -202,7 +206,7 @@ struct DamagedLogTests {
     let lines = zip([50, 10, 11, 12, 13], meta).map {
       "[4812] 2031/05/06 07:01:\($0).000100 [DBG] RAFT [AAAAAAAA - _meta_] \($1)"
     }
-    #expect(try check(lines).violations == [])
+    expectNoAlarm(try check(lines))
   }
 
   @Test("Erlang's own reports between lines of JSON are no bad lines")
@@ -220,5 +224,6 @@ struct DamagedLogTests {
     ]
     let report = try check(earlier + [win], [ovsdb(at: 10, 2, "local server ID is 1f66"), win])
     #expect(report.status(.electionSafety) == .notObservable)
+    expectNoAlarm(report)
   }
 }

@@ -28,7 +28,7 @@ struct EtcdRaftVerdictTests {
   func doubleVote() throws {
     let twins = try ExternalFolder.traces.files(in: "etcd-raft-faulty", endingIn: [".ok.ndjson"])
     try #require(twins.count == 3)
-    for twin in twins { #expect(try check(twin).violated == [], "\(twin)") }
+    for twin in twins { #expect(try check(twin).verdict == .conforms, "\(twin)") }
     let report = try check(ExternalFolder.traces.path("etcd-raft-faulty/double_vote.mut.ndjson"))
     #expect(report.violated.isSuperset(of: [.electionSafety, .oneVotePerTerm]))
     #expect(report.violations.compactMap(\.firstUnexplained).map(\.line).min() == 26)

@@ -23,6 +23,7 @@ struct FizzBeeVerdictTests {
       let path = try ExternalFolder.traces.path("fizzbee/\(run)/\(file)")
       let report = try TestTrace(paths: [path]).check()
       #expect(Set(report.violations.map(\.property.rawValue)).sorted() == expected, "\(run)/\(file)")
+      if expected.isEmpty { expectNoAlarm(report, "\(run)/\(file)") }
     }
   }
 }

@@ -13,7 +13,7 @@ struct GapTests {
     trace.term("n1", 4)
     trace.commit("n1", 3)
     #expect(check(trace, gapBehind: 4).violated == [.termMonotonic, .commitMonotonic])
-    #expect(check(trace, gapBehind: 2).violated == [])
+    expectNoAlarm(check(trace, gapBehind: 2))
   }
 
   @Test("What compares servers over terms and indices is compared over a gap as before")

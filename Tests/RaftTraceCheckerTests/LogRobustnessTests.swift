@@ -41,7 +41,7 @@ struct LogRobustnessTests {
         var random = SeededRandom(seed: UInt64(seed))
         let damaged = Self.damaged(logs, damage, &random)
         let report = try Self.check(damaged)
-        #expect(report.violated == [], "\(scenario), \(damage), seed \(seed)")
+        expectNoAlarm(report, "\(scenario), \(damage), seed \(seed)")
       }
     }
   }

@@ -11,9 +11,7 @@ struct LogSourceTests {
       .check()
   }
 
-  private func violated(_ log: String) throws -> [PropertyName] {
-    try check([("all.log", log)]).properties.filter { $0.status == .violated }.map(\.name)
-  }
+  private func check(_ log: String) throws -> CheckReport { try check([("all.log", log)]) }
 
   @Test(
     "Two processes of one journal may be of two clusters",
@@ -40,7 +38,7 @@ struct LogSourceTests {
       Mar 07 10:00:02 hv1 clickhouse-keeper[78]: 2031.03.07 10:00:02.100000 [ 12 ] {} <Information> RaftInstance: === LEADER (term 5) ===
       """,
     ])
-  func processes(_ log: String) throws { #expect(try violated(log) == []) }
+  func processes(_ log: String) throws { expectNoAlarm(try check(log)) }
 
   @Test("A process that begins is of the server whose process was there before, and is held against it")
   func successor() throws {
@@ -66,7 +64,7 @@ struct LogSourceTests {
     let own = [start, won, #"entering leader state: leader="Node at b:1 [Leader]""#]
     let report = try check(
       [("a.log", pasted), ("b.log", own)].map { ($0, $1.map { head + $0 + "\n" }.joined()) })
-    #expect(report.status(.electionSafety) == .held)
+    #expect(report.status(.electionSafety) == .held && report.verdict == .conforms)
   }
 
   @Test(
@@ -90,7 +88,7 @@ struct LogSourceTests {
     let lines = [
       line(#""_HOSTNAME":"hv1""#, 9), line(#""_HOSTNAME":"hv2""#, 31), line(#""_TRANSPORT":"stdout""#, 12),
     ]
-    #expect(try violated(lines.joined(separator: "\n")) == [])
+    expectNoAlarm(try check(lines.joined(separator: "\n")))
   }
 
   @Test("A log file that is opened anew begins no process")
@@ -120,7 +118,7 @@ struct LogSourceTests {
         """
       ),
     ])
-    #expect(report.violations.isEmpty)
+    expectNoAlarm(report)
   }
 
   @Test("A cluster that is founded anew is one, whatever its lines' order and frame")
@@ -138,8 +136,8 @@ struct LogSourceTests {
       ]
     }
     let lines = life(1, leader: 1) + life(5, leader: 2)
-    #expect(try violated(lines.joined(separator: "\n")) == [])
-    #expect(try violated(lines.reversed().joined(separator: "\n")) == [])
+    expectNoAlarm(try check(lines.joined(separator: "\n")))
+    expectNoAlarm(try check(lines.reversed().joined(separator: "\n")))
   }
 
   @Test("Elections of a queue are safe where no two nodes say that they lead one term", arguments: [1, 2])
@@ -148,5 +146,6 @@ struct LogSourceTests {
       "2031-03-07 10:00:01.100000+00:00 [notice] <0.512.0> queue 'q' in vhost '/': candidate -> leader in term: "
     let report = try check([("a.log", head + "1"), ("b.log", head + "\(term)")])
     #expect(report.status(.electionSafety) == (term == 1 ? .notObservable : .held))
+    expectNoAlarm(report)
   }
 }

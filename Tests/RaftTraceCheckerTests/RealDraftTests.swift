@@ -33,7 +33,7 @@ struct RealDraftTests {
       terms.formUnion(
         events.filter { $0.kind == .roleChanged(.leader) }.compactMap(\.observation.currentTerm.value))
     }
-    #expect(checker.finish().violated == [])
+    expectNoAlarm(checker.finish())
     #expect(terms.count == termCount)
   }
 }

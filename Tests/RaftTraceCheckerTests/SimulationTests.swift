@@ -15,7 +15,7 @@ struct SimulationTests {
     var decided: Set<PropertyName> = []
     for seed in Self.seeds {
       let trace = SimulatedCluster.run(seed: seed)
-      expectNoAlarm(trace, "seed \(seed)")
+      expectNoAlarm(trace.check(), "seed \(seed)")
       decided.formUnion(trace.check().properties.filter { $0.status == .held }.map(\.name))
     }
     #expect(Set(PropertyName.allCases.filter { !$0.isAboutClients }).subtracting(decided).isEmpty)
@@ -30,16 +30,7 @@ struct SimulationTests {
     for seed in Self.seeds {
       var hiding = Hiding(extent, seed: seed, keepsCompleteness: isComplete)
       let trace = hiding.apply(to: SimulatedCluster.run(seed: seed))
-      expectNoAlarm(trace, "seed \(seed), rate \(hiding.rate)")
+      expectNoAlarm(trace.check(), "seed \(seed), rate \(hiding.rate)")
     }
-  }
-
-  private func expectNoAlarm(
-    _ trace: TestTrace, _ comment: Comment, at location: SourceLocation = #_sourceLocation
-  ) {
-    let alarms = trace.check().violations.map { violation in
-      "\(violation.property) at \(violation.witnesses.map { trace.symbols.describe($0.position) })"
-    }
-    #expect(alarms == [], comment, sourceLocation: location)
   }
 }

@@ -37,6 +37,7 @@ struct UpstreamLineTests {
     #expect(voted.status(.oneVotePerTerm) == (second == 1 ? .held : .violated))
     let recovered = try check(transitions(first, next))
     #expect(recovered.status(.oneVotePerTerm) == (second == 1 ? .held : .violated))
+    #expect([voted, recovered].allSatisfy { $0.verdict == (second == 1 ? .conforms : .violates) })
   }
 
   @Test(

@@ -24,7 +24,7 @@ struct DurableRealTests {
     if cluster.losesData {
       #expect(violated(report).contains(.stateMachineSafety) || violated(report).contains(.logMatching))
     } else {
-      #expect(violated(report) == [])
+      #expect(report.verdict == .conforms)
       #expect(report.properties.first { $0.name == .logMatching }?.status == .held)
     }
   }
@@ -34,8 +34,7 @@ struct DurableRealTests {
     arguments: histories.flatMap(RealCluster.runs(of:)))
   func clients(cluster: RealCluster) throws {
     let report = try check(cluster, ["client.jsonl.gz"])
-    let acked = report.properties.first { $0.name == .ackedSurvives }
-    if acked?.status == .violated { #expect(cluster.losesData) }
+    if !cluster.losesData { expectNoAlarm(report) }
     #expect(report.properties.first { $0.name == .linearizability }?.status == .notObservable)
   }
 

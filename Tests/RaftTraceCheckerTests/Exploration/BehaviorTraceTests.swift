@@ -50,14 +50,12 @@ struct BehaviorTraceTests {
 
 func expectNoViolation(_ run: SimulatedRun, _ name: String, at location: SourceLocation = #_sourceLocation) {
   let report = run.check()
-  guard !report.violated.isEmpty else { return }
-  let first = report.violations[0]
-  let lines = first.witnesses.map { run.symbols.describe($0.position) }.joined(separator: ", ")
+  guard report.verdict == .violates else { return }
   if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
     let file = "\(folder)/\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
     try? Data(run.written()).write(to: URL(filePath: file))
   }
-  Issue.record("\(name): \(first.property) at \(lines): \(first.clash)", sourceLocation: location)
+  Issue.record("\(name): \(report.alarms)", sourceLocation: location)
 }
 
 @Suite("The trace of a wrong Raft shows what is wrong")

@@ -143,6 +143,7 @@ extension SimulatedRun {
   func showing(_ mask: TraceMask) -> SimulatedRun {
     var result = self
     result.events = events.compactMap(mask.shown)
+    if !mask.showsMessages { result.dialect.showsMessages = false }
     return result
   }
 

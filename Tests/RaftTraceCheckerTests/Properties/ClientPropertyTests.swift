@@ -14,16 +14,13 @@ struct ClientPropertyTests {
     report.properties.first { $0.name == name }?.status
   }
 
-  private func expectViolations(_ names: [PropertyName], _ report: CheckReport) {
-    #expect(report.properties.filter { $0.status == .violated }.map(\.name) == names)
-  }
-
   private func expectHeld(_ name: PropertyName, _ report: CheckReport) {
-    #expect(status(name, report) == .held)
+    #expect(status(name, report) == .held && report.verdict == .conforms)
   }
 
   private func expectNotObservable(_ name: PropertyName, _ report: CheckReport) {
     #expect(status(name, report) == .notObservable)
+    expectNoAlarm(report)
   }
 
   private func write(
@@ -52,7 +49,7 @@ struct ClientPropertyTests {
       write("a", from: 1, to: 2, index: 5) + write("b", from: 3, to: 4, index: 1, #","stream":"s""#)
     for history in [overlapping, repeated, otherLog] {
       let report = try check(history)
-      #expect(status(.ackedSurvives, report) != .violated)
+      expectNoAlarm(report)
     }
     let later = try check(write("a", from: 1, to: 2, index: 5) + write("b", from: 3, to: 4, index: 6))
     expectHeld(.ackedSurvives, later)

@@ -65,6 +65,7 @@ struct FollowerCommitBoundTests {
           $0.commitIndex = .known(LogIndex(commit))
         }
       }
+      expectViolations(status == .violated ? [.followerCommitBound] : [], trace)
       #expect(trace.check().status(.followerCommitBound) == status)
     }
   }

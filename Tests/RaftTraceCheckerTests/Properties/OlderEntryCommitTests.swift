@@ -26,8 +26,7 @@ struct OlderEntryCommitTests {
   func termFromLogEnd(lastTerm: Int) throws {
     let line =
       #"{"event":"observed","server":"a","after":{"currentTerm":5,"lastLogIndex":7,"lastLogTerm":\#(lastTerm),"commitIndex":6}}"#
-    #expect(
-      try trace.replacing(6, with: line).check().violated == (lastTerm == 4 ? [.leaderCompleteness] : []))
+    expectViolations(lastTerm == 4 ? [.leaderCompleteness] : [], try trace.replacing(6, with: line).check())
   }
 
   @Test("A leader of a still later term may have committed the entry (Figure 8)")

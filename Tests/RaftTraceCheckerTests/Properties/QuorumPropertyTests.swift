@@ -54,6 +54,7 @@ struct QuorumPropertyTests {
           $0.votedFor = .known(vote)
         }
       }
+      if !violated { expectNoAlarm(trace.check()) }
       #expect(trace.check().status(.leaderHasQuorum) == (violated ? .violated : .held))
     }
   }

@@ -8,11 +8,11 @@ import TraceFormat
 struct SeveralFilesTests {
   private static let names = ["8211f1d0f64f3269", "91bc3c398fb3c146", "fd422379fda50e48"]
 
-  private func violated(_ files: [String]) throws -> [PropertyName] {
+  private func check(_ files: [String]) throws -> CheckReport {
     let sources = files.enumerated().map { number, log in
       ByteSource(bytes: Array((log + "\n").utf8), name: "run\(number + 1).log")
     }
-    return try TestTrace(sources: sources).check().violations.map(\.property)
+    return try TestTrace(sources: sources).check()
   }
 
   /// What a run in which new servers elect a leader in term 2 prints; the servers in `older` were there before.
@@ -33,12 +33,12 @@ struct SeveralFilesTests {
 
   @Test("Where all servers began with nothing in each file, these are of two clusters")
   func twoRuns() throws {
-    #expect(try violated([run(leader: 0), run(leader: 1, day: "08")]) == [])
+    expectNoAlarm(try check([run(leader: 0), run(leader: 1, day: "08")]))
   }
 
   @Test("Where a server went on, the others have lost their votes")
   func wipedMajority() throws {
-    let found = try violated([run(leader: 0), run(leader: 2, older: [1], day: "08")])
+    let found = try check([run(leader: 0), run(leader: 2, older: [1], day: "08")]).violated
     #expect(found.contains(.electionSafety))
   }
 
@@ -48,6 +48,6 @@ struct SeveralFilesTests {
       "2031-03-07 10:00:01.000001 I | raft: newRaft 8e9e05c52164694d [peers: [8e9e05c52164694d], term: \(term), "
         + "commit: 70, applied: 70, lastindex: 70, lastterm: \(term)]"
     }
-    #expect(try violated([log(term: 8), log(term: 3)]) == [])
+    expectNoAlarm(try check([log(term: 8), log(term: 3)]))
   }
 }

@@ -22,21 +22,23 @@ struct SpecificationAlarmTests {
     report.violations.count + (report.conformance?.departures.count ?? 0)
   }
 
-  @Test("A vote that stays in its variable in the next term is no vote in that term")
-  func oldVote() throws {
+  @Test(
+    "A vote that stays in its variable in the next term is no vote in that term", arguments: [true, false])
+  func oldVote(showsMessages: Bool) throws {
     func state(_ term: Int, _ votes: String, role: String) -> [(String, String)] {
       [
         ("currentTerm", "(a :> \(term) @@ b :> \(term))"), ("votedFor", votes),
         ("state", "(a :> \(role) @@ b :> Follower)"), ("log", "(a :> <<>> @@ b :> <<>>)"),
-        ("messages", "{}"),
-      ]
+      ] + (showsMessages ? [("messages", "{}")] : [])
     }
     let report = try check([
       state(1, "(a :> Nil @@ b :> Nil)", role: "Follower"),
       state(1, "(a :> Nil @@ b :> a)", role: "Follower"),
       state(2, "(a :> Nil @@ b :> a)", role: "Follower"), state(2, "(a :> Nil @@ b :> b)", role: "Follower"),
     ])
-    #expect(!report.violations.contains { $0.property == .oneVotePerTerm })
+    guard showsMessages else { return expectNoAlarm(report) }
+    // No message asked for the first vote.
+    #expect(report.violated == [] && report.conformance?.refutations.map(\.position.line) == [10])
   }
 
   @Test("Who begins with a commit index above 0 has restarted where it falls to 0")

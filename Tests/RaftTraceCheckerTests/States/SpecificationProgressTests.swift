@@ -71,7 +71,7 @@ struct SpecificationProgressTests {
     func state(_ terms: String, _ roles: String, _ logs: String, _ committed: String) -> String {
       "currentTerm |-> <<\(terms)>>, state |-> <<\(roles)>>, log |-> <<\(logs)>>, committed |-> {\(committed)}"
     }
-    func violated(lastLog: String) throws -> [PropertyName] {
+    func report(lastLog: String) throws -> CheckReport {
       let logs = "<<1>>, <<1>>, \(lastLog)"
       return try check([
         state("0, 0, 0", "Secondary, Secondary, Secondary", "<<>>, <<>>, <<>>", ""),
@@ -79,14 +79,14 @@ struct SpecificationProgressTests {
         state("1, 1, 1", "Primary, Secondary, Secondary", logs, ""),
         state("1, 1, 1", "Primary, Secondary, Secondary", logs, element),
         state("1, 2, 2", "Primary, Secondary, Primary", logs, element),
-      ]).violations.map(\.property)
+      ])
     }
-    #expect(try violated(lastLog: "<<>>") == [.leaderCompleteness])
-    #expect(try violated(lastLog: "<<1>>") == [])
+    expectViolations([.leaderCompleteness], try report(lastLog: "<<>>"))
+    expectViolations([], try report(lastLog: "<<1>>"))
   }
 
   /// Checks a run with a stale leader of term 1, in which 2 commits entry 1 in term 2 and then 3 is elected.
-  private func violated(staleLog: String, element: String, lastLog: String) throws -> [PropertyName] {
+  private func report(staleLog: String, element: String, lastLog: String) throws -> CheckReport {
     func state(_ terms: String, _ roles: String, _ logs: String, _ committed: String = "") -> String {
       "currentTerm |-> <<\(terms)>>, state |-> <<\(roles)>>, log |-> <<\(logs)>>, committed |-> {\(committed)}"
     }
@@ -99,14 +99,14 @@ struct SpecificationProgressTests {
       state("1, 2, 2", "Primary, Primary, Secondary", logs),
       state("1, 2, 2", "Primary, Primary, Secondary", logs, element),
       state("1, 3, 3", "Primary, Secondary, Primary", logs, element),
-    ]).violations.map(\.property)
+    ])
   }
 
   @Test(
     "The logs decide whether a tuple begins with the index or the term", arguments: ["<<1, 2>>", "<<2, 1>>"])
   func tupleOrder(_ element: String) throws {
-    #expect(try violated(staleLog: "<<1>>", element: element, lastLog: "<<>>") == [.leaderCompleteness])
+    expectViolations([.leaderCompleteness], try report(staleLog: "<<1>>", element: element, lastLog: "<<>>"))
     // Here the other order names an entry of the stale leader, which is not committed.
-    #expect(try violated(staleLog: "<<1, 1>>", element: element, lastLog: "<<2>>") == [])
+    expectViolations([], try report(staleLog: "<<1, 1>>", element: element, lastLog: "<<2>>"))
   }
 }

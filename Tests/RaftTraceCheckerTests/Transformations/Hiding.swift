@@ -40,8 +40,8 @@ struct Hiding {
       if hidesEvents, line.event.kind != .start, isHidden() { continue }
       result.lines.append(apply(to: line))
     }
-    // A trace without its acknowledgements no longer has a line for every message.
-    if hiddenKinds["messageReceived appendEntriesResponse"] == true {
+    // A trace without some type of message no longer has a line for every message.
+    if hiddenKinds.contains(where: { $0.value && ($0.key == "log" || $0.key.hasPrefix("message")) }) {
       for i in result.lines.indices { result.lines[i].dialect.showsMessages = false }
     }
     return result

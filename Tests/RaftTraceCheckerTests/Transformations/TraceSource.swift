@@ -9,10 +9,12 @@ struct TraceSource: Sendable, CustomTestStringConvertible {
 
   static let all = samples + correctRuns + etcdLogs + libraryTraces
 
-  /// The sources without a violation.
+  /// The correct runs, and the other sources without a violation.
   ///
   /// A source that cannot be read is included, so that its tests fail.
-  static let conforming = all.filter { (try? $0.read().check().verdict) != .violates }
+  static let conforming =
+    correctRuns
+    + (samples + etcdLogs + libraryTraces).filter { (try? $0.read().check().verdict) != .violates }
 
   func read() throws -> TestTrace { try TestTrace(paths: paths) }
 

@@ -105,10 +105,8 @@ struct TransformationTests {
     let trace = try source.read()
     for seed in Self.seeds {
       var hiding = hiding(seed)
-      let alarms = hiding.apply(to: trace).check().violations.map { violation in
-        "\(violation.property) at \(violation.witnesses.map { trace.symbols.describe($0.position) })"
-      }
-      #expect(alarms == [], "seed \(seed), rate \(hiding.rate)", sourceLocation: location)
+      let report = hiding.apply(to: trace).check()
+      expectNoAlarm(report, "seed \(seed), rate \(hiding.rate)", sourceLocation: location)
     }
   }
 

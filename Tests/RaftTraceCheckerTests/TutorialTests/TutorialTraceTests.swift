@@ -43,7 +43,7 @@ struct TutorialTraceTests {
       let trace = try #require(model.trace(of: steps, symbols: symbols))
       var checker = TraceChecker(symbols: symbols)
       for event in trace.events { checker.consider(event, dialect: TutorialTrace.dialect) }
-      #expect(checker.finish().violated == [], "run \(run)")
+      expectNoAlarm(checker.finish(), "run \(run)")
       elections += trace.events.count { $0.kind == .roleChanged(.leader) }
       restarts += trace.events.count { $0.kind == .crash }
     }

@@ -75,7 +75,9 @@ public struct SimulatedCluster {
   mutating func record(_ i: Int, _ kind: EventKind, _ change: (inout SimulatedServer) -> Void = { _ in }) {
     let before = servers[i]
     change(&servers[i])
-    let isBefore = kind != .start && random.isOnce(in: 3)
+    var isBefore = kind != .start && random.isOnce(in: 3)
+    // A receipt is recorded before the message is handled.
+    if case .messageReceived = kind { isBefore = true }
     recording.add(i, kind, isBefore ? before : servers[i], isBefore ? .before : .after)
   }
 
