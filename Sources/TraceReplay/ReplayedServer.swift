@@ -42,8 +42,10 @@ struct ReplayedServer {
   var configurationEntry: LogPosition?
   var payloads = RecentPayloads()
 
-  /// The last term that the current incarnation has led.
-  var ledTerm: Term?
+  /// The terms that the current incarnation has led.
+  var ledTerms: Set<Term> = []
+  /// The first term that a running incarnation showed; it may have led any earlier one.
+  var firstShownTerm = Term.zero
   /// The last message that the server received, which may explain its next steps.
   var cause: ReceivedMessage?
   /// Whether only background events (`ReplayLine.isBackground`) have been logged since `cause`.

@@ -25,6 +25,7 @@ struct ImplementerTests {
     Case(arguments: "ignored-reply.ndjson", status: 0, says: "[higherTermIsAdopted]"),
     Case(arguments: "old-reply-term.ndjson", status: 0, says: "[responseOfRequestTerm]"),
     Case(arguments: "late-request.ndjson", status: 0, says: "[requestOfOneTerm]"),
+    Case(arguments: "reelected-leader.ndjson.gz", status: 0, says: "Deviations: requestOfOneTerm"),
     Case(
       arguments: "killed-instance.ndjson", status: 2,
       says: "a killed instance of n1 seems to be still running"),

@@ -47,14 +47,18 @@ extension CheckReport {
         return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
       case .entryTermAheadOfServer(_, _, let term):
         return terms.mayBeMixed(term: term, in: violation.group)
-      default:
-        return violation.witnesses.contains { line in
-          switch line.statement {
-          case .countedVote: terms.mayHaveCountedOutdatedResponse(line.server, in: violation.group)
-          case .received(let message): terms.hasDoubtfulCommit(message, in: violation.group)
-          default: false
-          }
+      case .leaderLacksCommitted(_, _, _, let index, _, let term):
+        // The last three witnesses are the commit, the campaign and the election.
+        if let commit = violation.witnesses.dropLast(2).last,
+          terms.mayHaveMixedCommit(index, term: term, at: commit.server, in: violation.group)
+        {
+          return true
         }
+      default: break
+      }
+      return violation.witnesses.contains { line in
+        guard case .countedVote = line.statement else { return false }
+        return terms.mayHaveCountedOutdatedResponse(line.server, in: violation.group)
       }
     }
     decide()

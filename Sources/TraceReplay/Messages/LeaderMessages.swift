@@ -29,14 +29,14 @@ extension MessageReplay {
       {
         servers[s].firstNewIndex = min(servers[s].firstNewIndex, own.index)
       }
-      if let commit = request.leaderCommit.value { checkCommit(commit, k, witness.statement, line) }
     case .installSnapshotRequest(let request):
       lead(k, witness, line)
       noteSent(request.snapshot.lastIncludedIndex, to: peer, k, line)
-      guard servers[s].sender.leaderTerm <= term else { return }
-      checkCommit(request.snapshot.lastIncludedIndex, k, witness.statement, line)
     default: break
     }
+    // A leader that was elected again may have read the index in its latest term.
+    guard let commit = original.body.commit else { return }
+    checkCommit(commit, servers[s].latestLeadership(since: k), witness.statement, line)
   }
 
   private mutating func requestVote(_ request: RequestVoteRequest, _ k: Int, _ witness: Witness, _ line: Line)

@@ -254,7 +254,8 @@ package struct MessageReplay {
     var miss: NearMiss?
     var cause: Witness?
     if message.body.isRequest {
-      miss = outdatedTerms.correct(request: &message, of: &servers[s].sender, event)
+      miss = outdatedTerms.correct(
+        request: &message, of: &servers[s].sender, event, showsEveryMessage: line.dialect.showsEveryMessage)
       if servers[s].isFollowed { sendRequest(message, as: original, to: peer, line) }
     } else {
       // Without a start, an open request may be older than the trace.

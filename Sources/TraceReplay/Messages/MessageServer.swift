@@ -95,6 +95,15 @@ struct MessageServer {
     return campaigns.count - 1
   }
 
+  /// The campaign of the latest term that the server has led, which is at least that of a given campaign.
+  func latestLeadership(since k: Int) -> Int {
+    campaigns.indices.reduce(k) { latest, other in
+      // An acknowledgement may be logged before its request.
+      let hasLed = campaigns[other].leads != nil || !campaigns[other].acknowledgements.isEmpty
+      return hasLed && campaigns[other].term > campaigns[latest].term ? other : latest
+    }
+  }
+
   mutating func learn(commit: LogIndex, at position: SourcePosition) {
     if commit > learnedCommit {
       commitSource = (position, learnedCommit)

@@ -5,20 +5,34 @@ package import TraceCore
 /// Raft §5.1 and Figure 2 (All Servers).
 ///
 /// Two defects are common. A handler fills in the term of its response before it adopts the term of the request, and a former
-/// leader sends a request of its old term with its current log or commit index. Read literally, such a message shows a second
-/// vote or a commit that never happened. The checks therefore see it without the misleading fields.
+/// leader, which may have been elected again, sends a request of its old term with its current log, snapshot or commit index.
+/// Read literally, such a message shows a second vote or a commit that never happened. The checks therefore see it without the
+/// misleading fields.
 package struct OutdatedTerms {
   /// What a server's own messages show about its terms.
   struct Sender {
     var highestTerm = Term.zero
-    /// The latest term of which it has sent or received a leader's request, and the highest commit index in those.
+    /// The latest term of which it has sent or received a leader's request, and the highest commit index that those may carry.
     var leaderTerm = Term.zero
     var leaderCommit = LogIndex.zero
     /// The first entry of the latest term in such a request.
     var latestEntry = LogPosition.zero
-    /// The last term that it led, and the highest commit index that it announced in that term.
-    var announced = LogPosition.zero
+    /// Each term that it has led, with the highest commit index that it announced during that term.
+    var announced: [LogPosition] = []
+    /// The latest term in which it has requested votes or led.
     var campaignTerm: Term?
+
+    /// Whether the server may have raised its commit index to a value after a term, as a follower or as a leader.
+    fileprivate func mayHaveLearned(_ commit: LogIndex, after term: Term) -> Bool {
+      commit <= leaderCommit || campaignTerm ?? term > term
+    }
+
+    fileprivate mutating func announce(_ commit: LogIndex, in term: Term) {
+      guard let last = announced.last, last.term == term else {
+        return announced.append(LogPosition(term: term, index: commit))
+      }
+      announced[announced.count - 1] = max(last, LogPosition(term: term, index: commit))
+    }
   }
 
   /// Messages of one term from one server.
@@ -52,13 +66,13 @@ package struct OutdatedTerms {
     mixedRequests.keys.contains { $0.group == group && $0.term == term }
   }
 
-  /// Whether the commit index of a request may have been learned in a later term than the request's.
-  package func hasDoubtfulCommit(_ message: Message, in group: GroupID) -> Bool {
-    guard !mixedRequests.isEmpty, case .appendEntriesRequest(let request) = message.body,
-      let term = message.term.value, let commit = request.leaderCommit.value,
-      let trusted = mixedRequests[Origin(group: group, source: message.source, term: term)]
-    else { return false }
-    return commit > trusted
+  /// Whether a server may have an index as committed in a term only because of a request that was built in a later one.
+  package func mayHaveMixedCommit(_ commit: LogIndex, term: Term, at server: ServerID, in group: GroupID)
+    -> Bool
+  {
+    mixedRequests.contains {
+      $0.key.group == group && $0.key.term == term && $0.key.source != server && commit > $0.value
+    }
   }
 
   /// Gives a granted vote or an acknowledgement the term of its request, if it carries a lower one.
@@ -88,39 +102,41 @@ package struct OutdatedTerms {
 
   /// Removes the fields of a request that its sender may have read after the request's term.
   ///
+  /// - Parameter showsEveryMessage: false if the sender may have learned anything from a message that has no line.
   /// - Returns: the failed requirement; nil if the request may only have been delayed.
-  mutating func correct(request message: inout Message, of sender: inout Sender, _ event: TraceEvent)
-    -> NearMiss?
-  {
+  mutating func correct(
+    request message: inout Message, of sender: inout Sender, _ event: TraceEvent, showsEveryMessage: Bool
+  ) -> NearMiss? {
     guard let term = message.term.value else { return nil }
-    defer { note(message, &sender) }
-    switch message.body {
-    case .requestVoteRequest(let request):
+    let original = message
+    defer {
+      note(original, &sender)
+      sender.campaignTerm = max(sender.campaignTerm ?? term, term)
+    }
+    if case .requestVoteRequest(let request) = message.body {
       // A request that is built after the election was won describes the leader's log, not the candidate's.
       if sender.campaignTerm == term, request.lastLogTerm.value ?? .zero >= term {
         message.body = .requestVoteRequest(RequestVoteRequest())
       }
-      sender.campaignTerm = max(sender.campaignTerm ?? term, term)
       return nil
-    case .appendEntriesRequest(var request) where sender.leaderTerm > term:
-      let trusted = sender.announced.term == term ? sender.announced.index : .zero
-      let commit = request.leaderCommit.value ?? .zero
-      let hasLaterCommit = commit > trusted && commit <= sender.leaderCommit
-      let latest = request.latestTerm
-      guard hasLaterCommit || latest > term else { return nil }
-      mixedRequests[Origin(group: event.group, source: event.server, term: term)] = trusted
-      if hasLaterCommit { request.leaderCommit = .unknown }
-      if latest > term { request = AppendEntriesRequest(leaderCommit: request.leaderCommit) }
-      message.body = .appendEntriesRequest(request)
-      let coversLaterEntry = sender.latestEntry.term > term && commit >= sender.latestEntry.index
-      guard latest > term || coversLaterEntry else { return nil }
-      return NearMiss(of: .requestOfOneTerm, expected: .term(sender.leaderTerm), found: .term(term))
-    case .appendEntriesRequest(let request):
-      let announced = LogPosition(term: term, index: request.leaderCommit.value ?? .zero)
-      sender.announced = max(sender.announced, announced)
-      return nil
-    default: return nil
     }
+    let commit = message.body.commit ?? .zero
+    let current = max(
+      sender.leaderTerm, sender.campaignTerm ?? term, event.observation.currentTerm.value ?? term)
+    guard current > term else {
+      sender.announce(commit, in: term)
+      return nil
+    }
+    let trusted = sender.announced.last { $0.term == term }?.index ?? .zero
+    let hasLaterCommit =
+      commit > trusted && (!showsEveryMessage || sender.mayHaveLearned(commit, after: term))
+    let hasLaterEntry = message.body.latestTerm > term
+    guard hasLaterCommit || hasLaterEntry else { return nil }
+    mixedRequests[Origin(group: event.group, source: event.server, term: term)] = trusted
+    message.body.removeState(after: term, includingCommit: hasLaterCommit)
+    let coversLaterEntry = sender.latestEntry.term > term && commit >= sender.latestEntry.index
+    guard hasLaterEntry || coversLaterEntry else { return nil }
+    return NearMiss(of: .requestOfOneTerm, expected: .term(current), found: .term(term))
   }
 
   /// Removes the fields of a received message that its sender's lines have put in doubt.
@@ -131,12 +147,10 @@ package struct OutdatedTerms {
   {
     guard let term = message.term.value else { return false }
     let origin = Origin(group: event.group, source: message.source, term: term)
-    defer { note(message, &receiver) }
-    if case .appendEntriesRequest(var request) = message.body {
-      guard !mixedRequests.isEmpty, mixedRequests[origin] != nil else { return false }
-      if hasDoubtfulCommit(message, in: event.group) { request.leaderCommit = .unknown }
-      if request.latestTerm > term { request = AppendEntriesRequest(leaderCommit: request.leaderCommit) }
-      message.body = .appendEntriesRequest(request)
+    note(message, &receiver)
+    if message.body.isReplication {
+      guard !mixedRequests.isEmpty, let trusted = mixedRequests[origin] else { return false }
+      message.body.removeState(after: term, includingCommit: message.body.commit ?? .zero > trusted)
       return true
     }
     guard term < receiver.highestTerm, message.body.isConsent else { return false }
@@ -152,17 +166,43 @@ package struct OutdatedTerms {
   private func note(_ message: Message, _ server: inout Sender) {
     guard let term = message.term.value, message.body.bindsReceiver else { return }
     server.highestTerm = max(server.highestTerm, term)
-    guard case .appendEntriesRequest(let request) = message.body else { return }
+    guard message.body.isReplication else { return }
     server.leaderTerm = max(server.leaderTerm, term)
-    server.leaderCommit = max(server.leaderCommit, request.leaderCommit.value ?? .zero)
-    guard term > server.latestEntry.term,
+    server.leaderCommit = max(server.leaderCommit, message.body.commit ?? LogIndex(.max))
+    guard term > server.latestEntry.term, case .appendEntriesRequest(let request) = message.body,
       let first = request.entries.entries.first(where: { $0.term == .known(term) })
     else { return }
     server.latestEntry = LogPosition(term: term, index: first.index)
   }
 }
 
-extension AppendEntriesRequest {
-  /// The term of the last entry that the request names; 0 if it shows none.
-  fileprivate var latestTerm: Term { entries.entries.last?.term.value ?? prevLogTerm.value ?? .zero }
+extension MessageBody {
+  /// The index that a leader's request shows to be committed.
+  var commit: LogIndex? {
+    switch self {
+    case .appendEntriesRequest(let request): request.leaderCommit.value
+    case .installSnapshotRequest(let request): request.snapshot.lastIncludedIndex
+    default: nil
+    }
+  }
+
+  /// The term of the last entry that a leader's request names; 0 if it shows none.
+  fileprivate var latestTerm: Term {
+    switch self {
+    case .appendEntriesRequest(let request):
+      request.entries.entries.last?.term.value ?? request.prevLogTerm.value ?? .zero
+    case .installSnapshotRequest(let request): request.snapshot.lastIncludedTerm.value ?? .zero
+    default: .zero
+    }
+  }
+
+  /// Removes the entries of an AppendEntries request if they reach a later term.
+  ///
+  /// No property reads a request's snapshot as a commit.
+  fileprivate mutating func removeState(after term: Term, includingCommit: Bool) {
+    guard case .appendEntriesRequest(var request) = self else { return }
+    if includingCommit { request.leaderCommit = .unknown }
+    if latestTerm > term { request = AppendEntriesRequest(leaderCommit: request.leaderCommit) }
+    self = .appendEntriesRequest(request)
+  }
 }

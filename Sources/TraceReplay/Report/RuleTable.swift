@@ -658,7 +658,7 @@ enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "request.term = currentTerm(i) when i reads its log and commitIndex(i)",
         reference: "Raft §5.1, Figure 2",
         harmlessness:
-          "A former leader sent its old term with a later leader's entries or commit index, which are valid in every term.",
+          "A former leader sent its old term with a later term's entries, snapshot or commit index, which are valid in every term.",
         messageFile: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
     }
   }

@@ -115,7 +115,7 @@ extension Replay {
     }
     if role != nil || servers[s].election.isWhole { servers[s].leadership.isWhole = true }
     servers[s].lines.role = line.witness(.becameLeader(term))
-    servers[s].ledTerm = term
+    servers[s].ledTerms.insert(term)
     leaders.begin(term, servers[s].group, slot: s)
   }
 

@@ -36,12 +36,12 @@ extension Replay {
       line, .sent(message), misses, because: [servers[s].lines.role, request, servers[s].lines.log])
   }
 
-  /// Whether a former leader may have built the message while it still led, and sent it late.
+  /// Whether the message may come from a task that is left over from a term that the server has led.
   private func isLeftOver(_ message: Message, _ own: Term, _ s: Int) -> Bool {
-    guard let led = servers[s].ledTerm, message.term == .known(led), message.body.comesFromLeader else {
-      return false
-    }
-    return led < own || servers[s].role.map { $0 != .leader } ?? false
+    guard message.body.comesFromLeader, let term = message.term.value,
+      term < own || term == own && servers[s].role.map({ $0 != .leader }) ?? false
+    else { return false }
+    return term < servers[s].firstShownTerm || servers[s].ledTerms.contains(term)
   }
 
   /// The failed requirement if the message's term is not the sender's.

@@ -58,6 +58,7 @@ extension Replay {
     let s = line.slot
     let lost = servers[s].lost
     servers[s].lost = nil
+    if lost == nil { servers[s].firstShownTerm = shown }
     if let lost, shown < lost.term {
       findings.refute(
         line, .inTerm(shown),
