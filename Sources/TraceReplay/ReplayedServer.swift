@@ -29,6 +29,12 @@ struct ReplayedServer {
   /// Whether the commit index may have risen without a line before the current term or role began.
   var commitMayBeOld = false
   var lastApplied: LogIndex?
+  /// The last index of the state that the current incarnation recovered, or got in a leader's snapshot.
+  ///
+  /// It is committed even if the commit index is lower. hashicorp/raft restores a snapshot without raising its commit index.
+  var restoredIndex = LogIndex.zero
+  /// Whether the current incarnation has shown `lastApplied`; the first value may be a recovered one.
+  var hasShownApplied = false
   /// The index of the last `applied` event.
   var lastTold: LogIndex?
   var configuration: ConfigurationID?
@@ -36,8 +42,10 @@ struct ReplayedServer {
   var configurationEntry: LogPosition?
   var payloads = RecentPayloads()
 
-  /// The last term that the current incarnation has led.
-  var ledTerm: Term?
+  /// The terms that the current incarnation has led.
+  var ledTerms: Set<Term> = []
+  /// The first term that a running incarnation showed; it may have led any earlier one.
+  var firstShownTerm = Term.zero
   /// The last message that the server received, which may explain its next steps.
   var cause: ReceivedMessage?
   /// Whether only background events (`ReplayLine.isBackground`) have been logged since `cause`.
@@ -76,6 +84,8 @@ struct ReplayedServer {
 
   /// Whether the server's steps may result from a message that it received before its first line.
   var mayFollowUnseenCause: Bool { cause == nil && isToldVaguely }
+
+  mutating func restore(through index: LogIndex) { restoredIndex = max(restoredIndex, index) }
 
   /// Enters a term: the vote, the campaign and the leadership of the old one end.
   mutating func enter(_ term: Term, vote: Observed<ServerID?>, role: Role?) {
