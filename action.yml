@@ -41,7 +41,7 @@ runs:
         INPUT_WHEEL: ${{ inputs.wheel }}
         INPUT_PROGRAM: ${{ inputs.program }}
     - if: ${{ !cancelled() && inputs.artifact != '' && steps.check.outputs.folder != '' }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: ${{ steps.check.outputs.folder }}
