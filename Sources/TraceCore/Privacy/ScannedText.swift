@@ -23,6 +23,23 @@ package struct ScannedText {
     text.withUTF8Buffer { text in text.indices.allSatisfy { self[offset + $0] == text[$0] } }
   }
 
+  /// Whether lowercase letters appear at an offset in any case.
+  func has(letters: StaticString, at offset: Int) -> Bool {
+    letters.withUTF8Buffer { letters in
+      letters.indices.allSatisfy { self[offset + $0].lowercased == letters[$0] }
+    }
+  }
+
+  /// Whether a range contains one of the lowercase words in any case.
+  func mentions(_ words: [StaticString], in range: Range<Int>) -> Bool {
+    words.contains { word in
+      let first = word.utf8Start.pointee
+      return range.dropLast(word.utf8CodeUnitCount - 1).contains {
+        bytes[$0].lowercased == first && has(letters: word, at: $0)
+      }
+    }
+  }
+
   /// The first offset from `start` on that is past the text or fails the condition.
   package func end(from start: Int, while condition: (Int) -> Bool) -> Int {
     var end = start
@@ -71,9 +88,17 @@ package struct ScannedText {
 
   /// Where the value of a name begins; nil if no value follows.
   package func valueStart(ofName name: Range<Int>) -> (offset: Int, separator: Separator)? {
-    let closed = quoteEnd(at: name.upperBound)
+    var closed = quoteEnd(at: name.upperBound)
+    // Erlang writes a string as `<<"name">>`.
+    if let end = closed, has(">>", at: end) { closed = end + 2 }
     let next = endOfSpaces(from: closed ?? name.upperBound)
     let isFlag = self[name.lowerBound] == UInt8(ascii: "-")
+    if has(letters: "%3d", at: next) { return (next + 3, .explicit) }
+    if case let escape = end(from: next, while: { has("\\", at: $0) }), escape > next,
+      has(letters: "u003d", at: escape)
+    {
+      return (escape + 5, .explicit)
+    }
     switch self[next] {
     case UInt8(ascii: "="):
       let isArrow = has(oneOf: ">", at: next + 1)
@@ -85,7 +110,12 @@ package struct ScannedText {
     case UInt8(ascii: ","):
       let start = endOfSpaces(from: next + 1)
       let isArgument = isFlag && closed != nil && !has(oneOf: "-", at: quoteEnd(at: start) ?? start)
-      return isArgument || has(oneOf: "{", at: name.lowerBound - 1) ? (start, .explicit) : nil
+      let isTuple =
+        has(oneOf: "{", at: name.lowerBound - 1)
+        || closed != nil && has(">>,", at: next - 2) && isFirstOfTuple(name)
+      // A table of AMQP has the type between the name and the value.
+      let typed = has("longstr,", at: start) ? start + 8 : start
+      return isArgument || isTuple ? (typed, .explicit) : nil
     case UInt8(ascii: ">") where has(oneOf: "<", at: name.lowerBound - 1):
       return has(oneOf: " ", at: next + 1) ? nil : (next + 1, .explicit)
     default:
@@ -93,6 +123,12 @@ package struct ScannedText {
       let isArgument = isFlag && !has(oneOf: "-", at: next)
       return isArgument || quoteEnd(at: next) != nil ? (next, .explicit) : nil
     }
+  }
+
+  private func isFirstOfTuple(_ name: Range<Int>) -> Bool {
+    var start = name.lowerBound
+    while has(oneOf: "<\\\"", at: start - 1) { start -= 1 }
+    return has("{", at: start - 1)
   }
 
   /// The content of the string that begins at an offset; nil if none does.
@@ -120,8 +156,9 @@ package struct ScannedText {
   /// The value without quotation marks that begins at an offset.
   ///
   /// Punctuation belongs to it unless a field follows.
-  package func bareValue(at start: Int) -> Range<Int> {
+  package func bareValue(at start: Int, lengthMaximum: Int = .max) -> Range<Int> {
     var end = end(from: start) { offset in
+      guard offset - start < lengthMaximum else { return false }
       if bytes[offset] <= UInt8(ascii: " ") || has(oneOf: "\"", at: offset) || has("</", at: offset) {
         return false
       }

@@ -4,57 +4,122 @@ enum SecretField {
   case password
   /// A token, unless it is a number: "token" also names harmless ones, such as a position in a ring.
   case token
-  /// Long random text.
+  /// Any long word.
   case key
+  /// Random text or a UUID; the name is also used for paths and settings.
+  case random
+  /// A UUID, under one of the ordinary words that name Consul's tokens.
+  case uuid
   case authorization
   case cookie
-  /// `--user name:password`.
+  /// `name:password`, unless it is a name with a prefix.
   case login
 
-  /// The endings of field names, without punctuation, and the secret that each announces.
-  ///
-  /// The first match counts, and nil means no secret.
-  private static let endings: [(letters: [UInt8], field: SecretField?)] = {
-    let table: [(String, SecretField?)] = [
-      ("clustertoken pagetoken nexttoken continuationtoken fencingtoken", nil),
-      ("password passwd passphrase passwordhash requirepass masterauth", .password),
+  /// Whether most values of such a field are no secrets.
+  var isUsuallyHarmless: Bool { self == .login || self == .random || self == .uuid }
+
+  /// By their last byte, the endings of field names without punctuation, and the secret that each announces.
+  private static let endings: [[(letters: [UInt8], field: SecretField)]] = {
+    let table: [(String, SecretField)] = [
+      (
+        """
+        password passwords passwd passphrase passwordhash saltedhash requirepass masterauth storepass keypass bindpass \
+        defaultpass hsmpin
+        """, .password
+      ),
       (
         """
         token tokens secret secretid credential credentials jwt apikey accesskey accesskeyid secretkey privatekey \
         accountkey authkey unsealkey unsealkeys recoverykey masterkey rootkey encryptionkey gossipkey signingkey \
-        sharedkey licensekey sessionkey
+        sharedkey licensekey sessionkey initialmanagement agentrecovery identityvalue
         """, .token
       ),
-      ("signature encrypt keydata keysb keysbase keyshex", .key),
+      ("signature encrypt keydata keysb keysbase keyshex cookiehash", .key),
+      (
+        "tlskey sslkey clientkey serverkey storedkey certificatekey aeskey hmackey hmac nkeyseed license otp",
+        .random
+      ),
       ("authorization", .authorization), ("cookie cookies", .cookie),
+      ("user username userinfo userpass login creds httpauth", .login),
     ]
-    return table.flatMap { names, field in names.split(separator: " ").map { (Array($0.utf8), field) } }
+    let all = table.flatMap { names, field in list(names).map { (letters: $0, field: field) } }
+    return (0...UInt8.max).map { last in all.filter { $0.letters.last == last } }
   }()
 
   /// Names that are too short to be recognized inside a word or a sentence.
   private static let words: [String: SecretField] = [
-    "pass": .password, "pwd": .password, "pw": .password, "auth": .key, "sig": .key,
+    "pass": .password, "pwd": .password, "pw": .password, "auth": .key, "sig": .key, "psk": .token,
   ]
 
-  /// Classifies a name; the words before it count too, as in `Unseal Key 1`.
-  init?(name: Range<Int>, in text: ScannedText, separator: ScannedText.Separator) {
+  /// The keys of Consul's `tokens` block, which may be on lines of their own.
+  private static let consulTokens: Set<String> = [
+    "master", "agent", "agent_master", "default", "replication", "dns", "config_file_service_registration",
+  ]
+
+  private static let publicTokens = list("clustertoken pagetoken nexttoken continuationtoken fencingtoken")
+  private static let descriptions =
+    list("id ids accessor name type file path dir hash ttl useragent") + publicTokens
+  private static let blocks = list("tokens secrets passwords credentials")
+
+  private static func list(_ words: String) -> [[UInt8]] {
+    words.split(separator: " ").map { Array($0.utf8) }
+  }
+
+  /// Classifies a name by its end; the words before it count too, as in `Unseal Key 1`.
+  init?(ending name: Range<Int>, in text: ScannedText) {
     var last = name.upperBound - 1
     // Up to two trailing digits are ignored, so `keys_b64` matches the ending `keysb`.
     while last > name.upperBound - 3, text[last].isDigit { last -= 1 }
-    let known = Self.endings.first { Self.letters(of: text, upTo: last, endWith: $0.letters) }
-    if let known {
-      guard let field = known.field else { return nil }
-      self = field
-      return
-    }
-    guard separator == .explicit else { return nil }
+    if text.has(oneOf: "_-. ", at: last) { last -= 1 }
+    let endings = Self.endings[Int(text[last].lowercased)]
+    guard let known = endings.first(where: { Self.letters(of: text, upTo: last, endWith: $0.letters) }),
+      !Self.publicTokens.contains(where: { Self.letters(of: text, upTo: last, endWith: $0) })
+    else { return nil }
+    self = known.field
+  }
+
+  /// Classifies a name that has a value.
+  ///
+  /// - Parameter mayBeProse: whether the name may instead end a clause, as in "first pass: done".
+  init?(name: Range<Int>, in text: ScannedText, mayBeProse: Bool) {
+    guard
+      let field = SecretField(ending: name, in: text) ?? Self.field(lastWordOf: name, in: text, mayBeProse)
+        ?? Self.field(within: name, in: text)
+    else { return nil }
+    self = field
+  }
+
+  private static func field(lastWordOf name: Range<Int>, in text: ScannedText, _ mayBeProse: Bool) -> Self? {
     var start = name.upperBound
     while start > name.lowerBound, text[start - 1].isAlphanumeric { start -= 1 }
     guard name.upperBound - start <= 4 else { return nil }
     let word = text.lowercased(start..<name.upperBound)
-    let isLogin = text.has(oneOf: "-", at: name.lowerBound) && (word == "u" || word == "user")
-    guard let field = isLogin ? .login : Self.words[word] else { return nil }
-    self = field
+    if word == "u", text.has("-", at: name.lowerBound) { return .login }
+    if word == "auth", text.has("--auth", at: name.lowerBound) { return .token }
+    guard mayBeProse else { return words[word] }
+    // The name must not end a clause, as in "first pass: done" and in Go's `--- PASS: TestName`.
+    let followsWord =
+      text.has(" ", at: start - 1) && text[start - 2].isLetter || text.has("PASS", at: name.lowerBound)
+    return words[word] == .password && !followsWord ? .password : nil
+  }
+
+  /// Classifies names such as `SECRET_KEY_BASE` and `acl.tokens.agent`.
+  private static func field(within name: Range<Int>, in text: ScannedText) -> Self? {
+    if name.count > 6, text.mentions(["token", "secret", "password"], in: name) {
+      return isDescription(name, in: text) ? nil : .random
+    }
+    return text.has(oneOf: " \\\"", at: name.upperBound) && consulTokens.contains(text.lowercased(name))
+      ? .uuid : nil
+  }
+
+  /// Whether the value of a name describes a secret or its owner, as that of `token_accessor` or `user_id` does.
+  static func isDescription(_ name: Range<Int>, in text: ScannedText) -> Bool {
+    descriptions.contains { letters(of: text, upTo: name.upperBound - 1, endWith: $0) }
+  }
+
+  /// Whether all fields are secret in a block with this name.
+  static func isBlock(_ name: Range<Int>, in text: ScannedText) -> Bool {
+    blocks.contains { letters(of: text, upTo: name.upperBound - 1, endWith: $0) }
   }
 
   private static func letters(of text: ScannedText, upTo last: Int, endWith ending: [UInt8]) -> Bool {
@@ -73,17 +138,34 @@ enum SecretField {
   func secret(in value: Range<Int>, of text: ScannedText, mayBeProse: Bool) -> Range<Int>? {
     let bytes = text.bytes[value]
     let isNumber = bytes.drop { $0 == UInt8(ascii: "-") }.allSatisfy(\.isDigit)
-    if mayBeProse, isProse(value, of: text) || isNumber && text[value.lowerBound - 1] == UInt8(ascii: ":") {
-      return nil
-    }
+    let isPort = isNumber && value.count <= 5 && text[value.lowerBound - 1] == UInt8(ascii: ":")
+    if mayBeProse, isPort || self != .login && isProse(value, of: text) { return nil }
     switch self {
     // `PWD=/…` is the shell's working directory, not a password.
     case .password: return text.has("PWD=/", at: value.lowerBound - 4) ? nil : value
     case .token, .authorization, .cookie: return isNumber ? nil : value
     case .key: return value.count >= 16 && !bytes.contains(UInt8(ascii: " ")) ? value : nil
-    case .login: return bytes.firstIndex(of: UInt8(ascii: ":")).map { $0 + 1..<value.upperBound }
+    case .random: return RandomText(bytes).isToken ? value : nil
+    case .uuid: return RandomText(bytes).isUUID ? value : nil
+    case .login: return Self.password(inLogin: value, of: text)
     }
   }
+
+  private static func password(inLogin value: Range<Int>, of text: ScannedText) -> Range<Int>? {
+    let colon = text.endOfWord(from: value.lowerBound, with: "_-.@")
+    guard text[value.lowerBound].isLetter, colon + 1 < value.upperBound, text.has(":", at: colon),
+      !text.has(oneOf: " :", at: colon + 1), !text.has("//", at: colon + 1)
+    else { return nil }
+    let (user, password) = (value.lowerBound..<colon, colon + 1..<value.upperBound)
+    let isAddress =
+      text.bytes[password].allSatisfy(\.isDigit) && text.bytes[user].contains { $0.isOne(of: ".@") }
+    return isAddress || principalPrefixes.contains(text.lowercased(user)) ? nil : password
+  }
+
+  /// The prefixes of users' names in Kubernetes, Kafka and cloud providers.
+  private static let principalPrefixes: Set<String> = [
+    "system", "user", "group", "oidc", "arn", "serviceaccount", "eks",
+  ]
 
   /// Whether the text after `name:` continues a sentence or begins another field, and so is not a value.
   private func isProse(_ value: Range<Int>, of text: ScannedText) -> Bool {
@@ -106,6 +188,7 @@ enum SecretField {
   private static let openings = Set(
     """
     a an the no not invalid incorrect wrong failed error permission missing expired context rpc unable cannot could \
-    connection open eof empty required must unknown unexpected user authentication access timeout
+    connection open eof empty required must unknown unexpected user authentication access timeout get post put \
+    unauthorized forbidden
     """.split(separator: " ").map(String.init))
 }

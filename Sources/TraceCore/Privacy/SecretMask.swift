@@ -6,6 +6,16 @@ package struct SecretMask {
   package static let mark = Array("[masked]".utf8)
 
   private let text: ScannedText
+  /// The end of the latest block such as `tokens { … }`.
+  private var blockEnd = 0
+  /// The arguments that are secret after the latest program that the text names.
+  private var arguments: [SecretArgument] = []
+  /// Whether the text has named a login module of JAAS, whose options `user_NAME` hold passwords.
+  private var hasLoginModule = false
+  private lazy var speaksOfKeys = text.mentions(
+    ["key", "unseal", "encrypt", "secret", "token"], in: 0..<text.count)
+
+  private init(_ bytes: [UInt8]) { text = ScannedText(bytes) }
 
   /// The text without its secrets; nil if it has none.
   ///
@@ -23,7 +33,7 @@ package struct SecretMask {
 
   /// The secrets of a text, in order.
   package static func ranges(in bytes: [UInt8]) -> [Range<Int>] {
-    let mask = SecretMask(text: ScannedText(bytes))
+    var mask = SecretMask(bytes)
     var ranges: [Range<Int>] = []
     var offset = 0
     while offset < bytes.count {
@@ -32,7 +42,8 @@ package struct SecretMask {
         continue
       }
       let word = offset..<mask.text.endOfWord(from: offset, with: "_-.")
-      let found = mask.secrets(at: word)
+      // A key may begin before its first word, but not inside the previous secret.
+      let found = mask.secrets(at: word).map { $0.clamped(to: (ranges.last?.upperBound ?? 0)..<bytes.count) }
       ranges += found.filter { !$0.isEmpty && !mask.isPlaceholder($0) }
       offset = max(word.upperBound, found.last?.upperBound ?? 0)
     }
@@ -40,16 +51,51 @@ package struct SecretMask {
   }
 
   /// The ranges of the secrets that begin in a word, or that follow it as its value.
-  private func secrets(at word: Range<Int>) -> [Range<Int>] {
-    if let secret = TokenShape.token(in: word, of: text) ?? privateKey(after: word) ?? keyLine(at: word)
-      ?? password(afterScheme: word) ?? password(afterUser: word) ?? credentials(afterScheme: word)
+  private mutating func secrets(at word: Range<Int>) -> [Range<Int>] {
+    noteContext(word)
+    if let secret = TokenShape.token(in: word, of: text) ?? TokenShape.passwordHash(
+      afterScheme: word, of: text)
+      ?? privateKey(after: word) ?? URLPassword(text: text).password(after: word)
+      ?? credentials(afterScheme: word) ?? plainResponse(at: word)
+      ?? arguments.lazy.compactMap({ [text] in $0.secret(after: word, in: text) }).first
     {
       return [secret]
     }
-    guard let (start, separator) = text.valueStart(ofName: word),
-      let field = SecretField(name: word, in: text, separator: separator)
-    else { return [] }
+    if let secret = encodedSecret(at: word) { return [secret] }
+    guard let (start, separator) = text.valueStart(ofName: word) ?? valueOfPair(named: word) else {
+      return valueInSentence(after: word).map { [$0] } ?? []
+    }
+    let isQuoted = text.quoteEnd(at: start) != nil
+    // Kubernetes quotes the name of a missing object.
+    if text.has("secret ", at: word.lowerBound), let name = text.quotedValue(at: start),
+      let end = text.quoteEnd(at: name.upperBound), text.has(" not found", at: end)
+    {
+      return []
+    }
+    let named = SecretField(name: word, in: text, mayBeProse: !isQuoted && separator == .colon)
+    let needsContext = named == nil || named == .random || named == .uuid
+    guard let field = needsContext ? fieldInContext(word, isQuoted: isQuoted) ?? named : named else {
+      return []
+    }
     return values(at: start, of: field, separator)
+  }
+
+  /// Records a word that makes later values secret.
+  private mutating func noteContext(_ word: Range<Int>) {
+    if let known = SecretArgument.all(ofProgram: word, in: text) { arguments = known }
+    if text.has("LoginModule", at: word.upperBound - 11) { hasLoginModule = true }
+    guard word.lowerBound >= blockEnd, text[word.upperBound - 1].lowercased == UInt8(ascii: "s"),
+      SecretField.isBlock(word, in: text)
+    else { return }
+    let start = text.end(from: word.upperBound) { text.has(oneOf: "\\\"' :=>[", at: $0) }
+    guard text.has("{", at: start) || text.has("map[", at: start) else { return }
+    var depth = 0
+    blockEnd = text.end(from: start) {
+      if text.has(oneOf: "{[", at: $0) { depth += 1 }
+      guard text.has(oneOf: "}]", at: $0) else { return true }
+      depth -= 1
+      return depth > 0
+    }
   }
 
   /// Whether a program has already hidden the value, or the value says that there is none.
@@ -62,10 +108,50 @@ package struct SecretMask {
 
   private static let placeholders: Set<String> = [
     "true", "false", "null", "nil", "none", "undefined", "hidden", "redacted", "masked", "simple", "enabled",
-    "disabled",
+    "disabled", "omitted", "unset",
   ]
 
   // MARK: Fields
+
+  /// Classifies a name that is secret only because of the text before it.
+  private func fieldInContext(_ name: Range<Int>, isQuoted: Bool) -> SecretField? {
+    // In a file of JAAS, each option has a line of its own.
+    let isUser =
+      text.has("user_", at: name.lowerBound)
+      && (hasLoginModule || isQuoted && text.endOfSpaces(from: 0) == name.lowerBound)
+    guard isUser || name.lowerBound < blockEnd else { return nil }
+    if isUser, hasLoginModule { return .password }
+    return SecretField.isDescription(name, in: text) ? nil : isUser ? .password : isQuoted ? .token : .random
+  }
+
+  /// Where the value begins if a name is itself a value, as in `{Name:DB_PASSWORD,Value:…}` or Hadoop's XML.
+  private func valueOfPair(named name: Range<Int>) -> (offset: Int, separator: ScannedText.Separator)? {
+    let tagEnd = text.has("</name>", at: name.upperBound) ? name.upperBound + 7 : name.upperBound
+    let label = text.end(from: tagEnd) { text.has(oneOf: "\\\"', <", at: $0) }
+    guard text.has(letters: "value", at: label) else { return nil }
+    return text.valueStart(ofName: label..<label + 5)
+  }
+
+  /// The secret in "using token …", "the password is …" or a table; only its form distinguishes it from a word.
+  private func valueInSentence(after name: Range<Int>) -> Range<Int>? {
+    guard text.has(oneOf: " \t", at: name.upperBound) else { return nil }
+    var start = text.endOfSpaces(from: name.upperBound)
+    if text.has("is ", at: start) || text.has("is: ", at: start) { start = text.endOfSpaces(from: start + 3) }
+    if text.has(oneOf: "(<`", at: start) { start += 1 }
+    // A word without digits or capitals is by far the most frequent case.
+    let letters = text.end(from: start) { text[$0].isSmallLetter }
+    guard text[letters] > UInt8(ascii: " "), let field = SecretField(ending: name, in: text) else {
+      return nil
+    }
+    var value = text.quotedValue(at: start) ?? text.bareValue(at: start)
+    while !value.isEmpty, text.has(oneOf: ".:>`", at: value.upperBound - 1) { value = value.dropLast() }
+    let form = RandomText(text.bytes[value])
+    switch field {
+    case .password: return form.isToken || form.isPassword ? value : nil
+    case .token, .key, .random, .cookie: return form.isToken ? value : nil
+    case .uuid, .authorization, .login: return nil
+    }
+  }
 
   private func values(at start: Int, of field: SecretField, _ separator: ScannedText.Separator)
     -> [Range<Int>]
@@ -74,10 +160,19 @@ package struct SecretMask {
       return list(at: start + 1, of: field)
     }
     // The fields of an object are examined one by one.
-    if text.has(oneOf: "{", at: start) { return [] }
-    let quoted = text.quotedValue(at: start)
+    if text.has(oneOf: "{", at: start) || start < blockEnd && text.has("map[", at: start) { return [] }
+    // The string may be wrapped, as in Rust's `Some("…")` and `b"…"`.
+    let wrapper = text.endOfWord(from: start)
+    let inner = text.has("(", at: wrapper) ? wrapper + 1 : text.has("b", at: start) ? start + 1 : start
+    let quoted = text.quotedValue(at: inner)
+    // The start of a value is examined first, so that `user=user=user=…` takes linear time.
+    if quoted == nil, field.isUsuallyHarmless,
+      field.secret(in: text.bareValue(at: start, lengthMaximum: 128), of: text, mayBeProse: false) == nil
+    {
+      return []
+    }
     var value = quoted ?? text.bareValue(at: start)
-    let limit = quoted?.upperBound ?? endOfHeader(from: start)
+    var limit: Int { quoted?.upperBound ?? endOfHeader(from: start) }
     switch field {
     case .authorization:
       let scheme = value.lowerBound..<text.endOfWord(from: value.lowerBound)
@@ -86,7 +181,7 @@ package struct SecretMask {
       }
     case .cookie:
       if text.bytes[value].contains(UInt8(ascii: "=")) { value = value.lowerBound..<limit }
-    case .password, .token, .key, .login: break
+    case .password, .token, .key, .random, .uuid, .login: break
     }
     return field.secret(in: value, of: text, mayBeProse: quoted == nil && separator == .colon).map { [$0] }
       ?? []
@@ -100,7 +195,7 @@ package struct SecretMask {
       items.append(item)
       offset = text.quoteEnd(at: item.upperBound) ?? text.count
     }
-    if items.isEmpty, !text.has(oneOf: "{[", at: start) {
+    if items.isEmpty, !field.isUsuallyHarmless, !text.has(oneOf: "{[", at: start) {
       items = [start..<text.end(from: start) { !text.has(oneOf: "]\"\\", at: $0) }]
     }
     return items.compactMap { field.secret(in: $0, of: text, mayBeProse: false) }
@@ -128,38 +223,12 @@ package struct SecretMask {
     return value.lowerBound..<end
   }
 
-  /// The password in `scheme://user:password@host`, or the token in `scheme://token@host`.
-  private func password(afterScheme word: Range<Int>) -> Range<Int>? {
-    let isEscaped = text.has(":\\/\\/", at: word.upperBound)
-    guard isEscaped || text.has("://", at: word.upperBound) else { return nil }
-    let start = word.upperBound + (isEscaped ? 5 : 3)
-    let end = text.end(from: start) {
-      text[$0] > UInt8(ascii: " ") && !text.has(oneOf: "\"", at: $0) && !text.has("://", at: $0)
-    }
-    let user = start..<text.end(from: start) { $0 < end && !text.has(oneOf: ":/@[", at: $0) }
-    if text.has(oneOf: "@", at: user.upperBound),
-      user.count >= 16 || text.has("nats", at: word.lowerBound), !text.bytes[user].contains(UInt8(ascii: "."))
-    {
-      return user
-    }
-    guard let colon = (user.upperBound..<end).first(where: { text.has(oneOf: ":/[", at: $0) }),
-      text.has(oneOf: ":", at: colon),
-      let first = (colon..<end).first(where: { text.has(oneOf: "@", at: $0) })
+  /// The password in a response of SASL PLAIN, which Erlang prints as `<<0,"user",0,"password">>`.
+  private func plainResponse(at word: Range<Int>) -> Range<Int>? {
+    guard text.has("<<0,", at: word.lowerBound - 2), let user = text.quotedValue(at: word.upperBound + 1),
+      let end = text.quoteEnd(at: user.upperBound), text.has(",0,", at: end)
     else { return nil }
-    let digitsEnd = text.end(from: colon + 1) { text[$0].isDigit }
-    let isPort = digitsEnd > colon + 1 && text.has(oneOf: "/,;?", at: digitsEnd)
-    let hostEnd = text.end(from: first) { $0 < end && !text.has(oneOf: "/,", at: $0) }
-    return isPort ? nil : colon + 1..<((first..<hostEnd).last { text.has(oneOf: "@", at: $0) } ?? first)
-  }
-
-  /// The password in `user:password@tcp(host)`, as Go's database drivers write it.
-  private func password(afterUser word: Range<Int>) -> Range<Int>? {
-    guard text.has(oneOf: ":", at: word.upperBound) else { return nil }
-    let start = word.upperBound + 1
-    let end = text.end(from: start) {
-      $0 < start + 128 && !text.has(oneOf: " \":", at: $0) && !text.has("@tcp(", at: $0)
-    }
-    return text.has("@tcp(", at: end) ? start..<end : nil
+    return text.quotedValue(at: end + 3)
   }
 
   /// What follows `-----BEGIN … PRIVATE KEY-----`, up to the end mark.
@@ -172,17 +241,28 @@ package struct SecretMask {
     return start..<text.end(from: start) { !text.has("-----END", at: $0) && text.quoteEnd(at: $0) == nil }
   }
 
-  /// A full line of a key in PEM or OpenSSH form, whose first line may be elsewhere.
-  private func keyLine(at word: Range<Int>) -> Range<Int>? {
+  /// The Base64 that begins at a word, if it is a key or encodes a secret.
+  private mutating func encodedSecret(at word: Range<Int>) -> Range<Int>? {
     var start = word.lowerBound
     while text.has(oneOf: "+/", at: start - 1) { start -= 1 }
-    guard start == 0 || text.has(oneOf: " \t\"", at: start - 1) else { return nil }
-    let line = start..<text.endOfWord(from: start, with: "+/=")
-    // PEM wraps its base64 at 64 characters, and OpenSSH at 70.
+    // The rest of a run has been examined with its start.
+    guard start == word.lowerBound || !text[start - 1].isAlphanumeric else { return nil }
+    let digits = start..<text.endOfWord(from: start, with: "+/")
+    guard digits.count >= 22 else { return nil }
+    let run = start..<text.end(from: digits.upperBound) { [text] in text.has("=", at: $0) }
+    let encoded = EncodedText(text.bytes[run])
+    if encoded.isPrivateKey || isKeyLine(run) || !Self.ranges(in: encoded.leadingText).isEmpty { return run }
+    return encoded.mayBeKey && speaksOfKeys ? run : nil
+  }
+
+  /// Whether Base64 is a full line of a key in PEM or OpenSSH form, whose first line may be elsewhere.
+  private func isKeyLine(_ line: Range<Int>) -> Bool {
+    // PEM wraps its Base64 at 64 characters, and OpenSSH at 70.
     guard line.count == 64 || line.count == 70,
-      line.upperBound == text.count || text.has("\\n", at: line.upperBound),
-      text.bytes[line].count(where: \.isCapital) >= 10, text.bytes[line].count(where: \.isSmallLetter) >= 5
-    else { return nil }
-    return line
+      line.lowerBound == 0 || text.has(oneOf: " \t\"", at: line.lowerBound - 1),
+      line.upperBound == text.count || text.has("\\n", at: line.upperBound)
+    else { return false }
+    return text.bytes[line].count(where: \.isCapital) >= 10
+      && text.bytes[line].count(where: \.isSmallLetter) >= 5
   }
 }

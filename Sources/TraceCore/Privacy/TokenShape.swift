@@ -1,4 +1,4 @@
-/// A kind of token that is recognized by its first characters, wherever it appears.
+/// A kind of token that is recognized by its form, wherever it appears.
 struct TokenShape {
   private let prefix: StaticString
   /// The number of characters after the prefix.
@@ -21,6 +21,7 @@ struct TokenShape {
     // Vault and OpenBao
     .init("hvs.", 6...Int.max), .init("hvb.", 6...Int.max), .init("hvr.", 6...Int.max), .init("b.AAAAA"),
     .init("s.", 24...24, punctuation: "", needsMixture: true),
+    .init("r.", 24...24, punctuation: "", needsMixture: true),
     // AWS, Google and DigitalOcean
     .init("AKIA", 16...16, punctuation: ""), .init("ASIA", 16...16, punctuation: ""), .init("AIza", 30...40),
     .init("ya29.", punctuation: "_-."), .init("GOCSPX-"), .init("dop_v1_"),
@@ -32,7 +33,10 @@ struct TokenShape {
     // Docker Swarm, age, and the seeds of NATS
     .init("SWMTKN-"), .init("SWMKEY-", punctuation: "-+/"), .init("AGE-SECRET-KEY-"),
     .init("SU", 56...56, punctuation: ""), .init("SA", 56...56, punctuation: ""),
-    .init("SO", 56...56, punctuation: ""),
+    .init("SO", 56...56, punctuation: ""), .init("SN", 56...56, punctuation: ""),
+    .init("SC", 56...56, punctuation: ""), .init("SX", 56...56, punctuation: ""),
+    // Tailscale, which k3s can join, and the licenses of CockroachDB
+    .init("tskey-"), .init("crl-0-", punctuation: "+/="),
   ]
 
   /// The length of the shortest token in `all`, with its prefix.
@@ -42,7 +46,11 @@ struct TokenShape {
   static func token(in word: Range<Int>, of text: ScannedText) -> Range<Int>? {
     for start in word.dropLast(lengthMinimum - 1)
     where start == word.lowerBound || !text[start - 1].isAlphanumeric {
-      if let token = webToken(at: start, of: text) { return token }
+      if let token = webToken(at: start, of: text) ?? joinToken(at: start, of: text)
+        ?? bootstrapToken(at: start, of: text)
+      {
+        return token
+      }
       for shape in all where shape.prefix.utf8Start.pointee == text[start] {
         if let token = shape.token(at: start, of: text) { return token }
       }
@@ -67,4 +75,41 @@ struct TokenShape {
     guard text.has(oneOf: ".", at: header), text[header + 1].isAlphanumeric else { return nil }
     return start..<text.endOfWord(from: header, with: "_-.")
   }
+
+  /// The token of k3s and RKE2: `K10`, the digest of the cluster's CA, `::`, and the credentials.
+  private static func joinToken(at start: Int, of text: ScannedText) -> Range<Int>? {
+    guard text.has("K10", at: start) else { return nil }
+    let end = text.end(from: start + 3) { text[$0].isHexadecimal }
+    return end - start > 32 && text.has("::", at: end) ? start..<text.bareValue(at: end).upperBound : nil
+  }
+
+  /// The bootstrap token of Kubernetes: six and sixteen lowercase letters or digits around a dot.
+  private static func bootstrapToken(at start: Int, of text: ScannedText) -> Range<Int>? {
+    let (dot, end) = (start + 6, start + 23)
+    guard text[dot] == UInt8(ascii: "."), !text.has(oneOf: "._-", at: start - 1),
+      text.endOfWord(from: start) == dot, text.endOfWord(from: dot + 1, with: "_-") == end,
+      !text.has(oneOf: ".:", at: end) || !text[end + 1].isAlphanumeric
+    else { return nil }
+    let secret = text.bytes[dot + 1..<end]
+    // Kubernetes names an event by its object and a hexadecimal time, and hosts end in a number.
+    let isRandom =
+      secret.allSatisfy { $0.isDigit || $0.isSmallLetter } && !secret.allSatisfy(\.isHexadecimal)
+      && secret.drop { !$0.isDigit }.contains(where: \.isSmallLetter)
+    return isRandom ? start..<end : nil
+  }
+
+  /// The part after the scheme in a password's hash, such as bcrypt's `$2a$…` or `SCRAM-SHA-256$…`.
+  static func passwordHash(afterScheme word: Range<Int>, of text: ScannedText) -> Range<Int>? {
+    guard text[word.upperBound] == UInt8(ascii: "$") else { return nil }
+    let scheme = text.lowercased(word)
+    guard
+      scheme.hasPrefix("scram-sha-") || text.has("$", at: word.lowerBound - 1) && hashSchemes.contains(scheme)
+    else { return nil }
+    let hash = word.upperBound + 1..<text.endOfWord(from: word.upperBound, with: "$./+=:,")
+    return hash.count >= 20 ? hash : nil
+  }
+
+  private static let hashSchemes: Set<String> = [
+    "2a", "2b", "2y", "5", "6", "y", "argon2i", "argon2id", "scrypt", "pbkdf2-sha256", "pbkdf2-sha512",
+  ]
 }

@@ -1,0 +1,70 @@
+/// An argument of a command that is secret because of its position, as in `rabbitmqctl add_user NAME PASSWORD`.
+struct SecretArgument {
+  /// The subcommand or the short flag, in lower case.
+  private let word: StaticString
+  /// The number of arguments between that word and the secret.
+  private let skipped: Int
+  private let field: SecretField
+
+  private init(_ word: StaticString, skipping skipped: Int = 0, _ field: SecretField = .password) {
+    (self.word, self.skipped, self.field) = (word, skipped, field)
+  }
+
+  private static let programs: [(names: [StaticString], arguments: [SecretArgument])] = [
+    (
+      ["rabbitmqctl"],
+      [
+        .init("add_user", skipping: 1), .init("change_password", skipping: 1),
+        .init("authenticate_user", skipping: 1), .init("hash_password"),
+      ]
+    ),
+    (
+      [
+        "mongo", "mongosh", "mongodump", "mongorestore", "mongoexport", "mongoimport", "cqlsh",
+        "rabbitmqadmin", "rpk",
+      ], [.init("-p")]
+    ),
+    (["etcdctl"], [.init("add", .login)]),
+    (["k3s", "rke2"], [.init("-t", .token)]),
+    (["vault", "bao"], [.init("login", .random), .init("unwrap", .random), .init("revoke", .random)]),
+    (["consul"], [.init("set-agent-token", skipping: 1, .random)]),
+    // The functions of MongoDB's shell are called without a program.
+    (["db.auth"], [.init("db.auth", skipping: 1)]),
+    (["db.changeuserpassword"], [.init("db.changeuserpassword", skipping: 1)]),
+  ]
+
+  /// The programs by their first byte, because every word of a text is looked up.
+  private static let byInitial: [[(name: StaticString, arguments: [SecretArgument])]] = {
+    let all = programs.flatMap { program in program.names.map { (name: $0, arguments: program.arguments) } }
+    return (0...UInt8.max).map { initial in all.filter { $0.name.utf8Start.pointee == initial } }
+  }()
+
+  /// The secret arguments of the program that a word names; nil if it names none.
+  static func all(ofProgram word: Range<Int>, in text: ScannedText) -> [SecretArgument]? {
+    byInitial[Int(text[word.lowerBound].lowercased)].first { text.isWord($0.name, word) }?.arguments
+  }
+
+  func secret(after word: Range<Int>, in text: ScannedText) -> Range<Int>? {
+    guard text.isWord(self.word, word) else { return nil }
+    var (value, end) = (word, word.upperBound)
+    for _ in 0...skipped {
+      let start = text.end(from: end) { text.has(oneOf: " ,(", at: $0) }
+      guard start > end, !text.has("-", at: start) else { return nil }
+      let quoted = text.quotedValue(at: start)
+      value = quoted ?? text.bareValue(at: start)
+      end = quoted.flatMap { text.quoteEnd(at: $0.upperBound) } ?? value.upperBound
+    }
+    // `-p` also publishes a container's port, selects a partition and creates a directory.
+    let bytes = text.bytes[value]
+    let isNumber =
+      !bytes.contains(where: \.isLetter) && (bytes.count < 4 || bytes.contains(UInt8(ascii: ":")))
+    return isNumber || text.has("/", at: value.lowerBound)
+      ? nil : field.secret(in: value, of: text, mayBeProse: false)
+  }
+}
+
+extension ScannedText {
+  fileprivate func isWord(_ letters: StaticString, _ word: Range<Int>) -> Bool {
+    word.count == letters.utf8CodeUnitCount && has(letters: letters, at: word.lowerBound)
+  }
+}

@@ -1,0 +1,234 @@
+import Foundation
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+/// The credentials that each supported system prints or is configured with.
+///
+/// A secret is between « and ». Values are generated from placeholders, so that this file contains nothing that
+/// looks like a credential: `‹a24›` is 24 letters and digits, `‹l16›` lowercase ones, `‹U20›` capitals, `‹x64›`
+/// hexadecimal digits, `‹b32›` 32 bytes in Base64, `‹uuid›` a UUID, and `‹=text›` the text in Base64.
+@Suite("The secrets of the supported systems")
+struct SecretShapeTests {
+  private static func expanded(_ template: String, _ random: inout SeededRandom) -> String {
+    func text(_ alphabet: String, _ count: Int) -> String {
+      let characters = Array(alphabet)
+      return String((0..<count).map { _ in characters[Int(random.next() % UInt64(characters.count))] })
+    }
+    let (small, digits) = ("abcdefghijklmnopqrstuvwxyz", "0123456789")
+    return template.replacing(/‹([^›]*)›/) { match -> String in
+      let (kind, count) = (match.1.first, Int(match.1.dropFirst()) ?? 0)
+      switch kind {
+      case "a": return text(small + small.uppercased() + digits, count)
+      case "l": return text(small + digits, count)
+      case "U": return text(small.uppercased(), count)
+      case "x": return text(digits + "abcdef", count)
+      case "b":
+        return Data((0..<count).map { _ in UInt8(truncatingIfNeeded: random.next()) }).base64EncodedString()
+      case "u": return [8, 4, 4, 4, 12].map { text(digits + "abcdef", $0) }.joined(separator: "-")
+      default: return Data(match.1.dropFirst().utf8).base64EncodedString()
+      }
+    }
+  }
+
+  private static func lines(_ table: String) -> [String] {
+    table.split(separator: "\n").map(String.init).filter { !$0.hasPrefix("// ") }
+  }
+
+  @Test("A secret is masked, also inside JSON, and the rest of its line is kept", arguments: lines(secrets))
+  func secret(_ template: String) {
+    var random = SeededRandom(seed: 1)
+    let plain = Self.expanded(template, &random)
+    let nested = #"{"error":"\#(plain.replacing("\\", with: "\\\\").replacing("\"", with: "\\\""))"}"#
+    // An indented line of a configuration file is recognized only at the start of a line.
+    for marked in template.hasPrefix(" ") ? [plain] : [plain, nested] {
+      let masked = marked.replacing(/«[^»]*»/, with: "[masked]")
+      #expect(SecretMask.masked(marked.filter { !"«»".contains($0) }) == masked)
+      #expect(SecretMask.masked(masked) == masked)
+    }
+  }
+
+  @Test("Text that only resembles a secret stays readable", arguments: lines(harmless))
+  func readable(_ template: String) {
+    var random = SeededRandom(seed: 1)
+    let line = Self.expanded(template, &random)
+    #expect(SecretMask.masked(line) == line)
+  }
+
+  private static let secrets = #"""
+    // etcd
+    ETCDCTL_USER=root:«‹a12›» etcdctl endpoint health
+    ETCDCTL_USER: root:«‹a12›»
+    etcdctl user add backup:«‹a12›»
+    etcdctl --user=root:«123456» put a b
+    ETCD_ROOT_PASSWORD=«‹a12›»
+    {"msg":"invalid auth token","token":"«‹a16›.42»"}
+    auth_user_add:<name:"bob" hashedPassword:"«‹b45›»" >
+    stored $2a$«10$‹a53›» for bob
+    // k3s and kubeadm
+    joining with «K10‹x64›::server:‹x32›» failed
+    node-token is «K10‹x64›::‹l6›.‹l16›»
+    k3s agent -t «‹a12›» --server https://10.0.0.1:6443
+    K3S_AGENT_TOKEN=«‹a12›»
+    --datastore-endpoint=mysql://k3s:«‹a12›»@tcp(db:3306)/k3s
+    --etcd-s3-secret-key «‹a40›»
+    --vpn-auth=name=tailscale,joinKey=«tskey-auth-‹a12›-‹a24›»
+    kubeadm join 10.0.0.1:6443 --token «‹l6›.‹l16›» --discovery-token-ca-cert-hash sha256:‹x64›
+    could not find a JWS signature for «‹l6›.‹l8›7k‹l6›»
+    kubeadm join --control-plane --certificate-key «‹x64›»
+    "tls.key":"«‹=-----BEGIN RSA PRIVATE KEY----- example example›»"
+    cannot parse «‹=-----BEGIN EC PRIVATE KEY----- example example›» at all
+    client-key-data: «‹b90›»
+    bad block «MIIEvQIBADANBgkq‹b60›»
+    bad block «MHcCAQEE‹b60›»
+    EnvVar{Name:DB_PASSWORD,Value:«‹a12›»,ValueFrom:nil,}
+    {"name":"VAULT_TOKEN","value":"«‹uuid›»"}
+    .dockerconfigjson: «‹={"auths":{"r":{"password":"example"}}}›»
+    // Consul and Nomad
+    tokens { initial_management = "«‹uuid›»" }
+    acl { tokens { agent = "«‹a8›»" dns = "«‹uuid›»" } enabled = true } datacenter = "east"
+    {"acl":{"tokens":{"default":"«‹uuid›»","replication":"«‹uuid›»"},"down_policy":"deny"}}
+    Tokens:{Agent:«‹uuid›» Default:«‹uuid›»}
+    tokens:map[agent:«‹uuid›»]
+        agent = "«‹uuid›»"
+        "master": "«‹uuid›»",
+    acl.tokens.agent=«‹uuid›»
+    consul acl set-agent-token agent «‹uuid›»
+    ACL token «‹uuid›» not found
+    SecretID:         «‹uuid›»
+    encrypt = "«‹b32›»"
+    consul keyring -install=«‹b32›»
+    {"Keys":{"«‹b32›»":3},"NumNodes":3}
+    nomad operator gossip keyring use «‹b16›»
+    X-Nomad-Token: «‹uuid›»
+    CONSUL_HTTP_AUTH=bob:«‹a8›»
+    // Vault
+    vault operator unseal «‹b33›»
+    vault login «‹uuid›»
+    {"keys":["«‹x66›»","«‹x66›»"],"keys_base64":["«‹b33›»"]}
+    Recovery Key 3: «‹b33›»
+    secret_id             «‹uuid›»
+    Encoded Token    «‹a38›»
+    OTP           «‹a28›»
+    VAULT_HSM_PIN=«4711»
+    bindpass="«‹a12›»"
+    VAULT_TOKEN_ADMIN=«‹uuid›»
+    // Kafka and Redpanda
+    PlainLoginModule required user_admin="«‹a12›»";
+    org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" password="«a b»" user_bob="«b»" user_id="«c»";
+        user_alice="«alice-secret»";
+    ssl.keystore.password = «‹a12›»
+    keytool -storepass «‹a12›» -keypass «‹a12›»
+    basic.auth.user.info=app:«‹a12›»
+    --add-config SCRAM-SHA-256=[iterations=8192,password=«‹a12›»]
+    delegation token hmac «‹b64›»
+    RP_BOOTSTRAP_USER=admin:«‹a12›»
+    cloud_storage_secret_key:«‹a40›»
+    rpk topic list -X user=admin -X pass=«‹a12›»
+    KAFKA_CLIENT_PASSWORDS=«‹a8›,‹a8›»
+    rpk security user create bob -p «‹a12›»
+    // NATS
+    nats-server --pass «‹a12›» --auth «‹a8›»
+    CONNECT {"user":"a","pass":"«‹a12›»","auth_token":"«‹a12›»","sig":"«‹a86›»"}
+    users = [{user: a, pass: «‹a12›»}]
+    nats-route://route:«‹a12›»@10.0.0.1:6222
+    loaded «SU‹U56›» and «SX‹U56›»
+    // RabbitMQ
+    rabbitmqctl add_user bob «‹a12›»
+    rabbitmqctl -n rabbit@a change_password "bob" "«two words»"
+    RABBITMQ_ERLANG_COOKIE=«‹U20›»
+    RABBITMQ_DEFAULT_PASS: «‹a12›»
+    cookie hash    : «‹b16›»
+    {<<"PASSWORD">>,longstr,<<"«‹a12›»">>}
+    #{<<"password">> => <<"«‹a12›»">>}
+    amqp://app:«12,‹a8›»@mq/vhost
+    PLAIN login refused: response <<0,"bob",0,"«‹a12›»">>
+    // MongoDB
+    mongoexport -u a -p «‹a12›»
+    mongodb://app:«p@ss/‹a8›»@a:27017,b:27017/db?replicaSet=rs0
+    mongosh -u root -p «‹a12›» --quiet
+    db.auth("root", "«‹a12›»")
+    db.createUser({user: "app", pwd: "«‹a12›»"})
+    "storedKey":"«‹b20›»","serverKey":"«‹b20›»"
+    // Incus, LXD and dqlite
+    incus remote add a «‹={"client_name":"a","fingerprint":"00","secret":"example"}›»
+    core.trust_password: «‹a12›»
+    // CockroachDB, ScyllaDB, TiKV and Dgraph
+    CREATE USER app WITH PASSWORD '«‹a12›»'
+    BACKUP INTO 's3://b/p?AWS_SECRET_ACCESS_KEY=«‹a40›»&AWS_REGION=a'
+    SET CLUSTER SETTING enterprise.license = '«crl-0-‹a40›»'
+    hash SCRAM-SHA-256$«4096:‹b16›$‹b32›:‹b32›» rejected
+    cqlsh -u cassandra -p «‹a12›»
+    salted_hash=«$6$‹a16›$‹a40›»
+    S3 { access_key: Some("«‹a20›»"), bucket: "b" }
+    password: b"«‹a12›»"
+    --security token=«‹a12›»;whitelist=10.0.0.0/8
+    // Nacos, Ozone and Zeebe
+    nacos.core.auth.server.identity.value=«‹a12›»
+    <name>ssl.server.keystore.password</name><value>«‹a12›»</value>
+    ZEEBE_CLIENT_SECRET=«‹a32›»
+    // Any program
+    redis://u:«2024/‹a10›»@db/0
+    https://admin:«2024/secret»@etcd:2379/health
+    dial root:«‹a12›»@10.0.0.1:4000
+    next=postgres%3A%2F%2Fapp%3A«‹a12›»%40db
+    q=password%3D«‹a12›»
+    args password\u003d«‹a12›»
+    password:«12345678»
+    the password is «hunter2000».
+    SECRET_KEY_BASE=«‹x64›»
+    """#
+
+  private static let harmless = #"""
+    user="system:serviceaccount:kube-system:default" verb=get
+    User "system:node:worker-1" cannot get resource
+    principal=User:ANONYMOUS super.users=User:admin user=User:bob
+    docker run --user 1000:1000 mongo -p 27017:27017
+    user=alice@10.0.0.1:5432 login: failed
+    failed to get user: rpc error: code = Unavailable
+    user_id="17" user_agent="curl/8.0" user_name="bob"
+    --initial-cluster-token=‹uuid› page_token=‹a24›
+    token_accessor=‹a24› token_ttl=768h token_type=service token_policies=["default"]
+    --token-file /var/lib/rancher/k3s/server/token --password-file=/etc/app/passwords
+    secret_name=etcd-client-certificate-2031
+    tokens={-4069959284402364209, 812} num_tokens=256
+    token -4069959284402364209 is owned by ‹uuid›
+    tokens {} datacenter = "east"
+    secrets:{name:"etcd-certs"} node="n1"
+    ACL not found: accessorID=‹uuid›
+    master=‹uuid› agent: started
+    tls.key=/etc/kubernetes/pki/etcd/server.key client-key=/etc/ssl/Client-Key.pem
+    key:"/registry/leases/kube-system/kube-controller-manager"
+    {"key":"‹=/registry/pods/default/web-server-0›"}
+    key /Local/RangeID/12/r/RaftLog/logIndex/Table/104/1/Max
+    start_key: 7480000000000000FF1A5F728000000000FF0000010000000000FA
+    snapshot checksum ‹b32› matches
+    key not found in image sha256:‹x64›
+    certificate ‹=-----BEGIN CERTIFICATE----- example example›
+    clusterId=‹a22› directoryId=‹a22› key=a
+    Server ID N‹U55› has no key
+    event etcd-0.‹x16› and worker.‹x16› from server.internalnetwork1
+    voters=1@kafka-1:9093,2@kafka-2:9093 node:rabbit@mq-1:25672
+    http://vault:8200/v1/auth/userpass/login/bob@example.com
+    https://registry:5000/etcd@sha256:‹x64›
+    postgres://db:5432/app?user=bob@corp
+    password authentication failed for user "bob"
+    the password is incorrect, and the token is expired
+    password encryption scram-sha-256 is required
+    token AuthenticationTokenProvider started
+    first pass: done
+    secret "etcd-client-tls" not found
+    failed to fetch token: Post "https://a"
+    login=2031-03-04T05:06:07Z last_login: 05:06:07
+    key TestSnapshotRPCWithTLS2AndACLsEnabledOnLeader failed
+    rpk topic consume a -p 0
+    seed=10.0.0.1 seeds: 10.0.0.2 seed 1234567890123456789
+    seed: ‹uuid›
+    Server$1$2.run and RaftServer$5$lambda
+    rabbitmqctl add_user --help
+    etcdctl member add n4 --peer-urls=http://10.0.0.4:2380
+    vault login failed
+    mkdir -p /var/lib/mongo
+    the peer is identified by ‹uuid›
+    """#
+}
