@@ -9,6 +9,14 @@ struct PrivacyTests {
   private static let addresses = ["zebra.acmecorp.com", "172.19.44.2", "[fd00:abcd::33]"]
   private static let planted = [
     "zebra", "okapi", "quokka", "eastern", "acme", "172.19", "fd00", "walrus", "narwhal", "gibbon", "SEKRET",
+    "ibex", "tapir", "marmot", "dingo",
+  ]
+
+  /// Errors about peers that are no servers of the trace; the first names one without saying that it is a host.
+  private static let errors = [
+    "ibex is behind, and ETCDCTL_USER=root:SEKRET", "dial tcp: lookup ibex on 172.19.0.10:53: no such host",
+    "java.net.UnknownHostException: tapir", "connect to marmot:2380: connection refused",
+    "no route to host from dingo-7, tokens { agent = 'SEKRET' }",
   ]
 
   private static func planting(in text: String) -> String {
@@ -36,7 +44,13 @@ struct PrivacyTests {
       #"{"level":"warn","msg":"slow","request":"key:\"walrus\" value:\"narwhal\"","password":"SEKRET","host":"gibbon"}"#
     for (i, host) in Self.hosts.enumerated() {
       let lines = try PackageFile.text("samples/etcd-two-leaders/n\(i + 1).log").split(separator: "\n")
-      let text = lines.map { $0.contains("became leader") ? "\($0)\n\(neighbour)\n" : "\($0)\n" }.joined()
+      var text = lines.map { $0.contains("became leader") ? "\($0)\n\(neighbour)\n" : "\($0)\n" }.joined()
+      let time = try #require(lines.last?.firstMatch(of: /"ts":"[^"]*"/)).output
+      for error in Self.errors {
+        text +=
+          #"{"level":"error",\#(time),"caller":"rafthttp/peer.go:1","msg":"failed to send","error":"\#(error)"}"#
+        text += "\n"
+      }
       try sandbox.write(Self.planting(in: text).replacing(/\bn[123]\b/, with: host), to: "acme/\(host).log")
     }
     let trace = Self.planting(in: try PackageFile.text("samples/commit-old-term-minimized/small.ndjson"))
@@ -53,37 +67,65 @@ struct PrivacyTests {
     return sandbox
   }
 
-  private static let commands =
-    ["acme", "trace.ndjson", "history.edn"].flatMap { input in
-      [
-        "check --details", "check --output json", "view --no-open -o -",
-        "render --view sequence --as svg -o -",
-        "convert", "minimize",
-      ].map { "\($0) \(input)" }
-    } + [
-      "check --output markdown acme", "check --output junit acme", "check --output sarif acme",
-      "check --each acme",
-      "check --follow - < trace.ndjson", "check bad.ndjson", "stats --details acme",
-      "stats --output json acme",
-      "render --as dot -o - trace.ndjson", "render --as mmd -o - acme",
-      "render --view timeline --as svg -o - acme",
-      "convert --to shiviz acme", "convert --to perfetto acme", "convert --to itf trace.ndjson",
-      "convert --to tlc-json - < trace.ndjson", "minimize --to logs acme", "diff acme trace.ndjson",
-      "diff --output json acme trace.ndjson", "formats --test etcd acme/zebra.log", "formats --draft own.log",
+  private static let commandsForEveryInput =
+    ["text", "json", "markdown", "junit", "sarif"].map { "check --output \($0)" } + [
+      "check --details", "view --no-open -o -", "render --view sequence --as svg -o -",
+      "render --as mmd -o -",
+      "convert", "minimize",
     ]
+
+  private static let commandsForServers = [
+    "stats", "stats --details", "stats --output json", "stats --output markdown", "render --as dot -o -",
+    "render --view state --as svg -o -", "render --view timeline --as svg -o -", "render --as html -o -",
+    "convert --to shiviz", "convert --to perfetto", "minimize --output json -o /dev/null",
+  ]
+
+  private static let commands: [String] = {
+    var all = ["acme", "trace.ndjson"].flatMap { input in
+      (commandsForEveryInput + commandsForServers).map { "\($0) \(input)" }
+    }
+    all += commandsForEveryInput.map { "\($0) history.edn" }
+    all += ["text", "json", "markdown", "junit", "sarif"].map {
+      "check --each --output \($0) acme trace.ndjson"
+    }
+    all += ["itf", "tlc-json", "shiviz", "perfetto"].map { "minimize --to \($0) trace.ndjson" }
+    return all + [
+      "check --follow - < trace.ndjson", "check --follow --output json - < trace.ndjson",
+      "check --follow - < acme/zebra.log", "check --follow --output json - < acme/zebra.log",
+      "check bad.ndjson",
+      "render --each --as dot -o - acme trace.ndjson", "convert --to itf trace.ndjson",
+      "convert --to tlc-json - < trace.ndjson", "minimize --to logs acme", "diff acme trace.ndjson",
+      "diff --details acme trace.ndjson", "diff --output json acme trace.ndjson",
+      "diff -o written.html acme trace.ndjson", "stats --timeline written.svg acme",
+      "formats --test etcd acme/zebra.log", "formats --draft own.log",
+    ]
+  }()
 
   @Test("Secrets are masked, and --redact leaves no planted name", arguments: commands)
   func outputs(_ command: String) throws {
     let sandbox = try sandbox()
-    let plain = try sandbox.run("raft-trace \(command)")
-    let redacted = try sandbox.run("raft-trace \(command) --redact")
+    let files = command.contains("written.") ? "; status=$?; cat written.*; exit $status" : ""
+    let plain = try sandbox.run("raft-trace \(command)\(files)")
+    let redacted = try sandbox.run("raft-trace \(command) --redact\(files)")
     #expect(Self.planted.contains { plain.output.contains($0) }, "the test needs an output that shows a name")
     #expect(!plain.output.contains("SEKRET") && !plain.errors.contains("SEKRET"))
     #expect(Self.planted.filter { redacted.output.contains($0) || redacted.errors.contains($0) } == [])
     #expect(redacted.status == plain.status)
-    if command.contains("--output json") || command.contains("sarif") || command.contains("perfetto") {
-      _ = try JSONSerialization.jsonObject(with: Data(redacted.output.utf8))
+    guard ["--output json", "sarif", "perfetto"].contains(where: command.contains) else { return }
+    let isLineByLine = command.contains("--follow") || command.contains("--each --output json")
+    for document in isLineByLine ? redacted.output.split(separator: "\n") : [redacted.output[...]] {
+      _ = try JSONSerialization.jsonObject(with: Data(document.utf8))
     }
+  }
+
+  @Test("A peer that is known only from an error has one pseudonym in its field and in every line")
+  func peers() throws {
+    let sandbox = try sandbox()
+    let plain = try sandbox.run("raft-trace check --output json acme").output
+    for peer in ["ibex", "tapir", "marmot", "dingo"] { #expect(plain.contains(#""server": "\#(peer)"#)) }
+    let redacted = try sandbox.run("raft-trace check --output json --redact acme").output
+    let name = try #require(redacted.firstMatch(of: /lookup (host\d+) on/)).1
+    #expect(redacted.contains(#""server": "\#(name)""#) && redacted.contains("\(name) is behind"))
   }
 
   @Test("A server has one pseudonym in its name, its file and its lines")

@@ -137,6 +137,9 @@ struct ErrorLog {
       return
     }
     let (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
+    if let address, let match, match.cause.effect.isOfLink || match.side == .mirrored {
+      Redaction.learn(peer: address)
+    }
     let duration = Self.duration(in: text, match)
     places[key] = errors.groups.count
     errors.groups.append(

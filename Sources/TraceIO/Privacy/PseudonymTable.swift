@@ -21,6 +21,8 @@ struct PseudonymTable {
   /// Names of the input that look like pseudonyms, and so cannot be given to others.
   private var taken: Set<String> = []
   private var uses: [PayloadHash: Use] = [:]
+  /// The peers that have no pseudonym yet; they get one in sorted order, because files are read in parallel.
+  private var peers: Set<String> = []
 
   /// The most bytes of a shortened command that are searched for in quoted lines.
   private static let commandLengthMaximum = 2048
@@ -38,6 +40,11 @@ struct PseudonymTable {
         _ = name(Array(component.utf8), isHost ? .host : .name, isHost ? .quotations : .paths)
       }
     }
+  }
+
+  mutating func learn(peer: String) {
+    // A peer such as `controller 3` is known only by its number.
+    if !peer.utf8.contains(UInt8(ascii: " ")) { peers.insert(peer) }
   }
 
   mutating func learn(_ event: EventKind, _ symbols: TraceSymbols) {
@@ -63,9 +70,11 @@ struct PseudonymTable {
     let hosts = (displayNames + symbols.servers.flatMap(symbols.allNames)).sorted(by: NaturalOrder.isBefore)
     let others =
       symbols.groups.map { symbols[$0] } + (0..<UInt32(symbols.names.count)).map { symbols.names[$0] }
-    for name in hosts + others { reserve(ScannedText(Array(name.utf8))) }
+    for name in hosts + others + Array(peers) { reserve(ScannedText(Array(name.utf8))) }
     for host in hosts { _ = spelling(of: Array(host.utf8), as: .server) }
     learn(paths: (0..<UInt32(symbols.fileNames.count)).map { symbols.fileNames[$0] })
+    for peer in peers.sorted() { _ = name(Array(peer.utf8), .host, .quotations) }
+    peers = []
     if symbols.payloadTexts.hasAppends { values.learn(appended: symbols.payloadTexts.clientValues) }
     symbols.payloadTexts.forEach { learn($0, $1) }
   }

@@ -43,6 +43,11 @@ package final class Redaction: Pseudonyms, Sendable {
   /// Records the paths of the inputs, before any is shown.
   package static func learn(paths: [String]) { withTable { $0.learn(paths: paths) } }
 
+  /// Records the other end of a connection that an error names.
+  ///
+  /// A report shows it without the words around it, by which a host is otherwise recognized.
+  package static func learn(peer: String) { withTable { $0.learn(peer: peer) } }
+
   /// Records the names that events use as clients, keys and values.
   package static func learn(_ events: ArraySlice<TraceEvent>, _ symbols: TraceSymbols) {
     withTable { table in for event in events { table.learn(event.kind, symbols) } }
