@@ -31,7 +31,7 @@ public struct ReportMarkdown {
     }
     lines += diagnosis.statistics?.clusters.flatMap(words.markdown(situationOf:)) ?? []
     lines += words.markdown(diagnosis.warnings) + deviations
-    if let diagram { lines += ["```mermaid", diagram.mermaid().trimmingNewline, "```", ""] }
+    if let diagram { lines += MarkdownText.block(diagram.mermaid(), language: "mermaid") + [""] }
     lines += report.verdict == .violates ? folded(whole) : whole
     return (heading(violations.first) + lines).joined(separator: "\n") + "\n"
   }
@@ -94,14 +94,10 @@ public struct ReportMarkdown {
   private var whole: [String] {
     var options = TextOptions()
     options.isDetailed = true
-    return ["```text", ReportText(report, context: context, options: options).text.trimmingNewline, "```"]
+    return MarkdownText.block(ReportText(report, context: context, options: options).text, language: "text")
   }
 
   private func folded(_ lines: [String]) -> [String] {
     ["<details><summary>Full report</summary>", ""] + lines + ["", "</details>"]
   }
-}
-
-extension String {
-  fileprivate var trimmingNewline: String { hasSuffix("\n") ? String(dropLast()) : self }
 }

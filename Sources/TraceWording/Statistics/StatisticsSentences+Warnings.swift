@@ -20,7 +20,7 @@ extension StatisticsSentences {
     guard let situation = group.situation else { return [] }
     let state = group.history.finalSentences(self).map { [MarkdownText.escaped($0), ""] } ?? []
     var lines = situation.incidents.flatMap { incident -> [String] in
-      let name = incident.cause.map { " (`\($0.name)`)" } ?? ""
+      let name = incident.cause.map { " (\(MarkdownText.code($0.name)))" } ?? ""
       let evidence = markdownItems(incident.evidence)
       return [
         "- **incident:** \(MarkdownText.escaped(incident.headline(self)))\(name)",

@@ -1,13 +1,88 @@
-/// Formats text for GitHub's Markdown.
+import TraceFormat
+
+/// Formats text for the Markdown of GitHub and GitLab, so that nothing in it becomes markup, a link or a notification.
 package enum MarkdownText {
-  /// Escapes the characters that are special in Markdown or HTML.
+  /// The text as it is, on one line.
+  ///
+  /// Code hosts find mentions and references after they have removed the backslashes, so such words become inline code.
   package static func escaped(_ text: String) -> String {
-    text.reduce(into: "") { result, character in
-      if "\\`*_[]<>|&#".contains(character) { result.append("\\") }
-      result.append(character)
+    var result: [UInt8] = []
+    var rest = Array(text.utf8)[...].drop { $0 <= UInt8(ascii: " ") }
+    while let first = rest.first {
+      // Inline code can hold no backtick, and in a table no bar.
+      let word = rest.prefix { $0 > UInt8(ascii: " ") && !$0.isOne(of: "`|") }
+      if word.isEmpty {
+        result += first <= UInt8(ascii: " ") ? [UInt8(ascii: " ")] : backslashed([first])
+      } else {
+        result += escaped(word: word, beginsLine: result.isEmpty)
+      }
+      rest = rest.dropFirst(max(word.count, 1))
     }
+    return String(decoding: result, as: UTF8.self)
   }
 
   /// Inline code.
-  package static func code(_ text: String) -> String { "`\(text.filter { $0 != "`" })`" }
+  package static func code(_ text: String) -> String {
+    "`\(String(decoding: text.utf8.filter { !$0.isOne(of: "`\n\r") }, as: UTF8.self))`"
+  }
+
+  /// The lines of a code block, whose fence is longer than any run of backticks in the text.
+  package static func block(_ text: String, language: String) -> [String] {
+    let longest = text.utf8.split { $0 != UInt8(ascii: "`") }.map(\.count).max() ?? 0
+    let fence = String(repeating: "`", count: max(longest + 1, 3))
+    return [fence + language, text.hasSuffix("\n") ? String(text.dropLast()) : text, fence]
+  }
+
+  private static func escaped(word: ArraySlice<UInt8>, beginsLine: Bool) -> [UInt8] {
+    guard isActive(ScannedText(Array(word))) || beginsLine && beginsBlock(word) else {
+      return backslashed(word)
+    }
+    // The punctuation of the sentence stays outside the code.
+    var core = word
+    while let mark = openingMarks.first(where: { core.starts(with: $0) }) {
+      core = core.dropFirst(mark.count)
+    }
+    while let mark = closingMarks.first(where: {
+      core.count > $0.count && core.suffix($0.count).elementsEqual($0)
+    }) {
+      core = core.dropLast(mark.count)
+    }
+    let backtick = [UInt8(ascii: "`")]
+    return Array([word[..<core.startIndex], core, word[core.endIndex...]].joined(separator: backtick))
+  }
+
+  private static let openingMarks = "(\"“".map { Array($0.utf8) }
+  private static let closingMarks = ")\"”.,;:".map { Array($0.utf8) }
+
+  private static func backslashed(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
+    bytes.flatMap { $0.isOne(of: "\\`*_[]<>|&#~") ? [UInt8(ascii: "\\"), $0] : [$0] }
+  }
+
+  /// Whether a word holds a mention, an e-mail address, a URL, a reference such as `#12`, a formula or an emoji.
+  private static func isActive(_ word: ScannedText) -> Bool {
+    word.bytes.indices.contains { i in
+      let beginsWord = !word[i - 1].isAlphanumeric
+      switch Unicode.Scalar(word[i].lowercased) {
+      case "@", "$": return true
+      // GitLab also has `!12` for merge requests, `&12` for epics, `%12` for milestones and `~name` for labels.
+      case "#", "!", "&": return word[i + 1].isDigit
+      case "%", "~": return beginsWord && word[i + 1].isAlphanumeric
+      case ":":
+        let end = word.endOfWord(from: i + 1, with: "_+-")
+        return word.has("//", at: i + 1) || beginsWord && end > i + 1 && word.has(oneOf: ":", at: end)
+      case "w": return beginsWord && word.lowercased(i..<min(i + 4, word.count)) == "www."
+      case "g":
+        return beginsWord && word.has(oneOf: "Hh", at: i + 1) && word.has("-", at: i + 2)
+          && word[i + 3].isDigit
+      default: return false
+      }
+    }
+  }
+
+  /// Whether a line that begins with the word is a list item, a rule, an underline or one of GitLab's `/commands`.
+  private static func beginsBlock(_ word: ArraySlice<UInt8>) -> Bool {
+    let rest = word.drop(while: \.isDigit)
+    guard rest.count == word.count else { return rest.count == 1 && rest.allSatisfy { $0.isOne(of: ".)") } }
+    return word.allSatisfy { $0.isOne(of: "-+=") } || word.first == UInt8(ascii: "/")
+  }
 }
