@@ -126,4 +126,22 @@ struct DiagnosisTests {
     let text = words(try sandbox.run("raft-trace check MC.out").output)
     #expect(text.contains("MC.out:1 says “\(verdict)” \(response)"), "\(text)")
   }
+
+  @Test("A warning with more lines than GitHub accepts is shortened in SARIF")
+  func manyLocations() throws {
+    let sandbox = try Sandbox()
+    let lines = (2..<400).flatMap { term in
+      [
+        "became candidate at term \(term)", "became leader at term \(term)",
+        "stepped down to follower since quorum is not active", "became follower at term \(term)",
+      ].map {
+        #"{"level":"info","ts":"2031-01-01T\#(10 + term / 40):\#(10 + term % 40):00.000Z","logger":"raft","msg":"a1 \#($0)"}"#
+      }
+    }
+    try sandbox.write(lines.joined(separator: "\n") + "\n", to: "n1.log")
+    let output = try sandbox.run("raft-trace check --output sarif n1.log").output
+    let results = output.split(separator: #""ruleId""#)
+    let warning = try #require(results.first { $0.hasPrefix(#": "QuorumLost""#) })
+    #expect(warning.ranges(of: "startLine").count == 1000 && warning.contains("This result omits"))
+  }
 }

@@ -12,14 +12,14 @@ package struct ClusterDocument {
   /// The report of one cluster, rendered so that it no longer needs its symbols.
   package struct Part: Sendable {
     fileprivate var suite: ReportJUnit.Suite?
-    fileprivate var findings: ReportSARIF.Findings?
+    fileprivate var run: SARIFRun?
     fileprivate var markdown: String?
 
     package init(_ name: String, _ result: CheckResult, context: ReportContext, as format: Format) {
       switch format {
       case .junit: suite = ReportJUnit(result.report, context: context).suite(named: name)
       case .sarif(let version):
-        findings = ReportSARIF(result.report, context: context, version: version).findings
+        run = ReportSARIF(result.report, context: context, version: version).run
       case .markdown:
         if result.verdict != .conforms { markdown = ReportMarkdown(result.report, context: context).text }
       }
@@ -28,7 +28,7 @@ package struct ClusterDocument {
     /// The part for a cluster whose input could not be read.
     package init(_ name: String, unread reason: String) {
       suite = ReportJUnit.suite(named: name, unread: reason)
-      findings = ReportSARIF.findings(of: name, unread: reason)
+      run = SARIFRun(name, unread: reason)
     }
   }
 
@@ -46,7 +46,7 @@ package struct ClusterDocument {
   package var text: String {
     switch format {
     case .junit: ReportJUnit.document(clusters.compactMap(\.part.suite))
-    case .sarif(let version): ReportSARIF.document(clusters.compactMap(\.part.findings), version: version)
+    case .sarif(let version): SARIFRun(joining: clusters.compactMap(\.part.run)).document(version: version)
     case .markdown: markdown
     }
   }

@@ -66,6 +66,58 @@ struct ReportFilesTests {
     _ = try JSONValue(sarif)
   }
 
+  @Test(
+    "Markdown shows a log's words as text",
+    arguments: [
+      ("ask @octocat, or “@acme/team”.", "ask `@octocat`, or “`@acme/team`”."),
+      ("see https://a.example/x_y (WWW.a.example)", "see `https://a.example/x_y` (`WWW.a.example`)"),
+      ("bob@a.example and rabbit@mq-1", "`bob@a.example` and `rabbit@mq-1`"),
+      ("fixes #12 acme/db#3 GH-4 !5 &6 %7 ~bug", "fixes `#12` `acme/db#3` `GH-4` `!5` `&6` `%7` `~bug`"),
+      ("$x$ a :+1: b a~b~", #"`$x$` a `:+1`: b a\~b\~"#),
+      ("@a|@b`@c`", #"`@a`\|`@b`\``@c`\`"#), ("[a](http://b)", "`[a](http://b`)"),
+      ("*\u{301}a*\n# b", "\\*\u{301}a\\* \\# b"), ("    - a", "`-` a"), ("1. a", "`1`. a"),
+      ("/close now", "`/close` now"),
+      (
+        "n1.log:12 at 07:00:43, 50% of 10.0.0.1:2380 - high-1!",
+        "n1.log:12 at 07:00:43, 50% of 10.0.0.1:2380 - high-1!"
+      ),
+    ])
+  func inertMarkdown(text: String, expected: String) { #expect(MarkdownText.escaped(text) == expected) }
+
+  @Test("A line of backticks cannot end a block of Markdown")
+  func fence() {
+    #expect(MarkdownText.block("```\n@a\n", language: "text") == ["````text", "```\n@a", "````"])
+  }
+
+  @Test("SARIF shortens a long proof, keeps both ends, and says so", arguments: [999, 1000, 12_000])
+  func longProof(count: UInt32) throws {
+    var fixture = ReportFixture(servers: ["[a](b)", "n2"])
+    fixture.verdict = .violates
+    fixture.violated(.electionSafety, 1, of: 2)
+    let servers = fixture.symbols.servers
+    fixture.violations = [
+      Violation(
+        property: .electionSafety, group: TraceSymbols.defaultGroup,
+        clash: .twoLeaders(servers[0], servers[1], Term(3)),
+        witnesses: (1...count).map { fixture.witness("n2.log", $0, "n2", .becameLeader(Term(3))) })
+    ]
+    let text = ReportSARIF(fixture.report, context: fixture.context, version: "1").text
+    let lines = text.matches(of: /"startLine": (\d+)/).compactMap { UInt32($0.1) }
+    #expect(lines.count == 1000 && lines[1] == 1 && lines.last == count)
+    let remarks = text.matches(of: /omits ([\d,]+) line/).map { UInt32($0.1.filter(\.isNumber)) }
+    #expect(remarks == (count > 999 ? [count - 999] : []))
+    #expect(text.contains("[a] (b)") && !text.contains("]("))
+  }
+
+  @Test("A SARIF run has at most 25,000 results, and says how many it omits")
+  func manyResults() {
+    let runs = Array(repeating: SARIFRun("a", unread: "b"), count: 25_002)
+    let lines = SARIFRun(joining: runs).document(version: "1").utf8.split(separator: UInt8(ascii: "\n"))
+      .map { $0.drop { $0 == UInt8(ascii: " ") } }
+    #expect(lines.count { $0.starts(with: #""ruleId""#.utf8) } == 25_000)
+    #expect(lines.contains { $0.starts(with: #""text": "This run omits 2 results"#.utf8) })
+  }
+
   @Test("What could not be read is an error, and what was not observable no success")
   func openEnds() {
     var fixture = ReportFixture()
