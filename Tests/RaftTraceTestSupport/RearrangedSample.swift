@@ -31,6 +31,10 @@ public struct RearrangedSample: CustomStringConvertible {
     let time: Int64
     let server: String
     let namespace: String
+
+    func rounded(to tick: Int64) -> Line {
+      Line(text: text, time: time - time % tick, server: server, namespace: namespace)
+    }
   }
 
   public private(set) var files: [StoredFile] = []
@@ -61,7 +65,14 @@ public struct RearrangedSample: CustomStringConvertible {
       "\(run) as \(wrapper), \(spelling), reversed: \(reversal), \(count) pieces \(layout), overlap \(overlap), twin: \(hasTwin)"
     var logs = try Self.logs(in: run.description, namespace: "prod")
     if hasTwin { logs += try Self.logs(in: run.twin, namespace: "staging") }
-    if isExport { logs = [logs.joined().sorted { $0.time < $1.time }] }
+    if isExport {
+      // An export sorts by the time that it shows, and may list the lines of one instant in any order.
+      let tick: Int64 = wrapper == .csv && spelling == .seconds ? 1_000_000_000 : 1_000_000
+      let shufflesTies = !random.isOnce(in: 3)
+      let lines = shufflesTies ? logs.joined().shuffled(using: &random) : Array(logs.joined())
+      logs = [lines.map { $0.rounded(to: tick) }.sorted { $0.time < $1.time }]
+      description += ", ties shuffled: \(shufflesTies)"
+    }
     for log in logs {
       let cuts = [0] + (1..<log.count).shuffled(using: &random).prefix(count - 1).sorted() + [log.count]
       var pieces = zip(cuts, cuts.dropFirst()).map { log[max($0 - overlap, 0)..<$1].map(wrapped) }
