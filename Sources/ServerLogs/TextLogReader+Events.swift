@@ -126,6 +126,7 @@ extension TextLogReader {
     let owner = owners.owner(server, facts, rule: number)
     takeOver(as: owner)
     if owners.processes.incarnations.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
+    for variable in unsettledVariables { carried.set(variable, to: nil, of: owner, at: line) }
     carryHoles(of: owner, line)
     let progress = progress(of: owner, number)
     let time = facts.value(of: .time).map { Int64(bitPattern: $0) }

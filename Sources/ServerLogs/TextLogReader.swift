@@ -72,6 +72,10 @@ public struct TextLogReader: TraceReader {
   var years = MixedYears()
   var owners: LineOwnership
   var order: OrderWatch
+  /// Nil unless the file is a search result.
+  var ties: TieOrder?
+  /// The variables that the latest line must not take from other lines, because one with the same timestamp sets them.
+  var unsettledVariables: [Int] = []
   var carried: CarriedValues
   var held = HeldEvents()
   var blocks = MembershipBlocks()
@@ -128,6 +132,7 @@ public struct TextLogReader: TraceReader {
     reader.errorLog = ErrorLog(matcher.mapping.causes ?? .builtIn)
     reader.seams?.advance()
     reader.lineOffset += max(tally.lines, latestLine)
+    reader.latestLine = 0
     reader.skippedLinesOfOlderFile = dialect.coverage == .partial
     symbols.note(
       TraceSymbols.Sequel(file: symbols.file(next.name), offset: UInt32(clamping: reader.lineOffset)),
@@ -142,6 +147,8 @@ public struct TextLogReader: TraceReader {
     tally.repeatedLines += lines.unwrapping.copyCount
     order.begin(lines.unwrapping, offset: lineOffset, after: seam)
     owners.isExport = lines.isUnwrapped
+    // The author of a mapping wants to see its lines where they are in the file.
+    ties = recordsEvents ? nil : TieOrder(of: lines, matcher.mapping)
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -151,6 +158,7 @@ public struct TextLogReader: TraceReader {
       result = Result { () throws(ReadingError) in try readLine(into: &events) }
     }
     tally.orderDoubts = order.doubts
+    if ties?.hasTies == true { symbols.doubtOrder(of: .ties, in: file) }
     try refuseHiddenOwners(in: &events, from: start)
     return try result.get()
   }
@@ -182,7 +190,11 @@ public struct TextLogReader: TraceReader {
         return false
       }
       tally.lines += 1
-      latestLine = line.number
+      latestLine = ties == nil || lines.unwrapping.isReversed ? line.number : max(line.number, latestLine)
+      if let ties {
+        unsettledVariables = ties.takeUnsettledVariables(ofLine: line.number)
+        if ties.isShuffled { order.noteShuffledInstants() }
+      }
       let before = tally.events
       try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
         if let novelty = seams?.consider(bytes, lines.origin), novelty != .new {

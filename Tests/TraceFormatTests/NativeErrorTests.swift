@@ -181,12 +181,12 @@ struct NativeErrorTests {
   func laterVersion() {
     let reading = NativeReading(
       """
-      {"format":"raft-trace","version":4,"dialect":{"clocks":"atomic"},"units":[]}
+      {"format":"raft-trace","version":5,"dialect":{"clocks":"atomic"},"units":[]}
       {"event":"start","server":"n1"}
       """)
     #expect(
       reading.errors.map(\.description) == [
-        "t.ndjson:1: found version 4 of the native format, expected at most version 3; upgrade raft-trace to read this file"
+        "t.ndjson:1: found version 5 of the native format, expected at most version 4; upgrade raft-trace to read this file"
       ])
     #expect(reading.events == [])
     #expect(reading.errors.first?.linesBehindAreReadable == false)

@@ -8,4 +8,14 @@ package enum IdentityChange {
   case ambiguous(ServerID, with: ServerID)
   /// The file lists its newest line first.
   case reversed(FileID)
+  /// The file does not prove the order of some of a server's events.
+  case unordered(UnorderedEvents, in: FileID)
+}
+
+/// The events of a file whose order is a guess.
+package enum UnorderedEvents: Sendable {
+  /// Those of one server with the same timestamp, in a log that a search returned.
+  case ties
+  /// Any two, in a trace whose entries were put in order by a collector's timestamps.
+  case all
 }

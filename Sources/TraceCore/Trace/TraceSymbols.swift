@@ -14,6 +14,8 @@ public final class TraceSymbols {
     var identityChanges: [IdentityChange] = []
     /// The files that list their events newest first.
     var turnedFiles: Set<FileID> = []
+    /// The files with events whose order is a guess, by their paths.
+    var unorderedEvents: [String: UnorderedEvents] = [:]
     /// The IDs that `part(of:)` has created.
     var parts: Set<FileID> = []
     var partsOfSources: [FileID: [Int: FileID]] = [:]
@@ -138,6 +140,19 @@ public final class TraceSymbols {
   package func noteTurned(_ file: FileID) {
     if tables.turnedFiles.insert(file).inserted { tables.identityChanges.append(.reversed(file)) }
   }
+
+  /// Records that a file, with all its parts, does not prove the order of some events.
+  package func doubtOrder(of events: UnorderedEvents, in file: FileID) {
+    guard unorderedEvents(in: file) != .all, unorderedEvents(in: file) != events else { return }
+    tables.unorderedEvents[path(of: file)] = events
+    tables.identityChanges.append(.unordered(events, in: file))
+  }
+
+  /// The events of a file whose order is a guess; nil if there are none.
+  package func unorderedEvents(in file: FileID) -> UnorderedEvents? { tables.unorderedEvents[path(of: file)] }
+
+  /// The path of the first file in which the order of any two events is a guess.
+  package var firstUnorderedFile: String? { tables.unorderedEvents.filter { $0.value == .all }.keys.min() }
 
   /// Whether any file lists its events newest first.
   package var hasTurnedFiles: Bool { !tables.turnedFiles.isEmpty }

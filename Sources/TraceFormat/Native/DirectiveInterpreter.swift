@@ -36,6 +36,8 @@ struct DirectiveInterpreter {
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
+    case .tied: symbols.doubtOrder(of: .ties, in: symbols.file(strings[.file] ?? ""))
+    case .unordered: symbols.doubtOrder(of: .all, in: symbols.file(strings[.file] ?? ""))
     }
     tally.linesWithoutEvents += 1
   }

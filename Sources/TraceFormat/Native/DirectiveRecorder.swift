@@ -55,8 +55,13 @@ struct DirectiveRecorder {
   /// The directives that a verdict on an excerpt needs, given the servers and the files that the excerpt mentions.
   func identityDirectives(servers: Set<ServerID>, files: Set<String>) -> [NativeDirective] {
     var changes: [IdentityChange] = []
-    for case .reversed(let file) in symbols.identityChanges where files.contains(symbols[file]) {
-      changes.append(.reversed(file))
+    for change in symbols.identityChanges {
+      switch change {
+      case .reversed(let file), .unordered(.ties, let file):
+        if files.contains(symbols[file]) { changes.append(change) }
+      case .unordered(.all, _): changes.append(change)
+      case .sameServer, .alias, .ambiguous: break
+      }
     }
     for server in symbols.sortedByName(Array(servers)) where symbols.canonical(server) != server {
       changes.append(.sameServer(server, as: symbols.canonical(server)))
@@ -99,6 +104,8 @@ struct DirectiveRecorder {
     case .ambiguous(let server, let other):
       NativeDirective(.ambiguous, [.server: symbols.legibleName(server), .other: symbols.legibleName(other)])
     case .reversed(let file): NativeDirective(.reversed, [.file: symbols.fileNames.legible(file.rawValue)])
+    case .unordered(let events, let file):
+      NativeDirective(events == .ties ? .tied : .unordered, [.file: symbols.fileNames.legible(file.rawValue)])
     }
   }
 }

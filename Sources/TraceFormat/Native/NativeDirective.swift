@@ -4,7 +4,7 @@
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
     case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,
-      reversed
+      reversed, tied, unordered
 
     fileprivate var required: [DirectiveKey] {
       switch self {
@@ -14,7 +14,7 @@ struct NativeDirective: Equatable {
       case .sameServer, .ambiguous: [.server, .other]
       case .alias: [.server, .name]
       case .displayName: [.server]
-      case .reversed: [.file]
+      case .reversed, .tied, .unordered: [.file]
       }
     }
 
@@ -23,9 +23,12 @@ struct NativeDirective: Equatable {
       case .source: [.source]
       case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
-      case .unread, .sameServer, .alias, .ambiguous, .reversed: []
+      case .unread, .sameServer, .alias, .ambiguous, .reversed, .tied, .unordered: []
       }
     }
+
+    /// The version of the format that introduced the directive.
+    var version: UInt8 { self == .tied || self == .unordered ? 4 : 2 }
   }
 
   var kind: Kind

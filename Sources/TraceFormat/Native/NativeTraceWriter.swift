@@ -130,7 +130,7 @@ public struct NativeTraceWriter {
   }
 
   private mutating func write(_ directive: NativeDirective) {
-    require(version: 2)
+    require(version: directive.kind.version)
     directive.write(to: &json)
     line &+= 1
   }
@@ -145,7 +145,7 @@ public struct NativeTraceWriter {
   /// They are omitted if a header with an earlier version was already taken, which cannot cause a violation.
   private mutating func writeRecorderKeys(_ event: TraceEvent) {
     require(version: 3)
-    guard version == 3 else { return }
+    guard version >= 3 else { return }
     json.member("rpc", event.rpc)
     guard let caller = event.position.caller else { return }
     json.member("caller", verbatim: symbols[caller])

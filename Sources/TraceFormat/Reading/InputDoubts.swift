@@ -2,8 +2,6 @@
 package struct InputDoubts: Sendable {
   /// The files with election lines that were dropped or not understood.
   package private(set) var unread: [(file: String, lines: UnreadElectionLines)] = []
-  /// The traces whose events may not be in the order in which they happened.
-  package private(set) var unorderedFiles: [String] = []
   /// The labels of the clusters in the input that are checked separately, if there are several.
   package private(set) var separateScopes: [String] = []
   /// The positions in server logs at which the order is in doubt, by the number of each log's first file.
@@ -19,7 +17,6 @@ package struct InputDoubts: Sendable {
       unread.removeAll { $0.file == entry.file }
       unread.append(entry)
     }
-    unorderedFiles += other.unorderedFiles.filter { !unorderedFiles.contains($0) }
     if !other.separateScopes.isEmpty { separateScopes = other.separateScopes }
     placesOfLogs.merge(other.placesOfLogs) { $1 }
   }
@@ -27,14 +24,9 @@ package struct InputDoubts: Sendable {
   /// The doubts about a file that has been read.
   init(of number: Int, in input: TraceInput) {
     let (file, source) = (input.files[number], input.sources[number])
-    let unwrapping = source.lines.unwrapping
-    let isHistory = file.format.isClientHistory
     if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
     separateScopes = input.aliases.separateScopes
     guard let mapping = file.format.mapping else {
-      if unwrapping.isOrderUncertain || unwrapping.hasSeveralSources && (source.wasOrdered || isHistory) {
-        unorderedFiles = [file.name]
-      }
       if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }
       return
     }

@@ -265,6 +265,7 @@ public struct TraceInput {
       sources[next].convertedOrder.consider(events[start...], dialect: batch.dialect)
     }
     if batch.dialect.isOrdered { sources[next].wasOrdered = true }
+    if isUnorderedTrace(next) { symbols.doubtOrder(of: .all, in: symbols.file(files[next].name)) }
     if sources[next].hasEnded {
       batch.doubts = InputDoubts(of: next, in: self)
       files[next].loggedErrors = (sources[next].reader as? any ErrorKeepingReader)?.loggedErrors
@@ -278,6 +279,14 @@ public struct TraceInput {
     if sources[next].hasEnded { goOn(from: next) } else { queue.add(next, at: sources[next].progress) }
     if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
     return batch
+  }
+
+  /// Whether a file is a trace whose events may not be in the order in which they happened.
+  private func isUnorderedTrace(_ file: Int) -> Bool {
+    let (unwrapping, format) = (sources[file].lines.unwrapping, files[file].format)
+    guard format.mapping == nil else { return false }
+    return unwrapping.isOrderUncertain || unwrapping.hasTies
+      || unwrapping.hasSeveralSources && (sources[file].wasOrdered || format.isClientHistory)
   }
 
   /// Reads the next events of a file and returns the error that ended them, if any.

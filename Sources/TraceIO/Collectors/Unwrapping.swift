@@ -25,6 +25,8 @@ package final class Unwrapping: EntryLocator {
   var orderStages: [(LineReader) -> Void] = []
   /// Whether the timestamps of an export did not determine the order of a source's lines.
   package internal(set) var isOrderUncertain = false
+  /// Whether a search result has entries of one source whose order no timestamp confirms.
+  package internal(set) var hasTies = false
   /// Whether the lines of a trace came from several sources, whose order among each other is unknown.
   package internal(set) var hasSeveralSources = false
   /// The election lines that were lost while wrappers were removed, by their lines in the file.

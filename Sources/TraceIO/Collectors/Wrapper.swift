@@ -29,7 +29,7 @@ enum Wrapper {
     return JoinedEntries(ordered, lengthMaximum: input.lineLengthMaximum, unwrapping: unwrapping)
   }
 
-  private var isSearchResult: Bool {
+  var isSearchResult: Bool {
     switch self {
     case .document(let layout): layout == .envelopes
     case .csv, .cloudWatchText: true

@@ -82,7 +82,7 @@ package struct LineClock {
 
 extension Int64 {
   /// One second in nanoseconds.
-  static let second: Int64 = 1_000_000_000
+  package static let second: Int64 = 1_000_000_000
 
   /// How many nanoseconds this time lies before another; 0 or less if it does not.
   ///

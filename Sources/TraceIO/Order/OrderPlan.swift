@@ -40,9 +40,11 @@ struct OrderPlan {
     case .collector:
       if direction.isNewestFirst { indices.reverse() }
     case .program(let joinsPieces):
-      if direction.isNewestFirst, direction.endsBeforeItsBeginning { indices.reverse() }
       // If a collector received the lines in this order, it was the program's clock that was set back.
       let isConfirmed = timed.collectorSteps.rises > 0 && timed.collectorSteps.falls == 0
+      // The program's times also fall in an ascending export that lists each of the collector's instants backwards.
+      let fallsWithinInstants = isConfirmed && !direction.lastIsBeforeFirst
+      if direction.isNewestFirst, direction.endsBeforeItsBeginning, !fallsWithinInstants { indices.reverse() }
       if joinsPieces, timed.clock.hasDates, !isConfirmed { joinPieces(timed, entries) }
     }
   }
@@ -103,7 +105,7 @@ private struct Direction {
   private var betweenStreams = TimeSteps()
   /// The steps between consecutive lines, whatever their logs.
   private var overall = TimeSteps()
-  private(set) var endsBeforeItsBeginning = false
+  private(set) var lastIsBeforeFirst = false
 
   init(_ timed: TimedLines) {
     var latest = [(time: Int64, stream: Int32)?](repeating: nil, count: timed.logCount)
@@ -121,9 +123,11 @@ private struct Direction {
       }
       latest[Int(line.log)] = (time, line.stream)
     }
-    // Eight falls count too, because pieces that are each newest first may be joined oldest first.
-    endsBeforeItsBeginning = latestTime ?? 0 < firstTime ?? 0 || withinStreams.falls >= 8
+    lastIsBeforeFirst = latestTime ?? 0 < firstTime ?? 0
   }
+
+  /// Eight falls count too, because pieces that are each newest first may be joined oldest first.
+  var endsBeforeItsBeginning: Bool { lastIsBeforeFirst || withinStreams.falls >= 8 }
 
   /// Whether the times fall as a rule: at least twice, or once in an excerpt whose other lines share their times.
   var isNewestFirst: Bool {

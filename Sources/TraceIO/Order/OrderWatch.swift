@@ -101,6 +101,9 @@ package struct OrderWatch {
     seams += unwrapping.seams.map { UInt32(clamping: offset + $0) }
   }
 
+  /// Records that the current file has not kept the order of lines with equal timestamps.
+  package mutating func noteShuffledInstants() { instantsAreUnordered = true }
+
   package mutating func rename(_ server: ServerID, to name: ServerID) {
     for owner in parts.keys where owner.server == server {
       parts[LineOwner(server: name, group: owner.group)] = parts.removeValue(forKey: owner)

@@ -17,7 +17,7 @@ final class OrderedEntries: EntryReader {
   /// The most bytes that are examined before an input is streamed.
   static let examinedLengthMaximum = 8 << 20
   /// The memory in bytes that an entry takes besides its text.
-  private static let overhead = 192
+  static let overhead = 192
 
   private let entries: any EntryReader
   private let task: Task
@@ -31,6 +31,8 @@ final class OrderedEntries: EntryReader {
   private var failure: ReadingError?
   /// The origin of the latest entry that was streamed.
   private var latest = LineOrigin()
+  /// The collector's time of the latest entry that was delivered, and the program's time of each source's latest entry at that time.
+  private var instant: (time: Int64?, sources: [LineSource?: Int64?]) = (nil, [:])
 
   init(_ entries: any EntryReader, task: Task, name: String, unwrapping: Unwrapping) {
     self.entries = entries
@@ -43,11 +45,13 @@ final class OrderedEntries: EntryReader {
     if queue == nil { prepare { _ in false } }
     if let index = queue?.popLast() {
       defer { if queue?.isEmpty == true { held = [] } else { held[index].text = [] } }
+      noteTie(held[index])
       return held[index]
     }
     if let failure { throw failure }
     guard !hasEnded, let entry = try entries.next() else { return nil }
     noteStreamed(entry)
+    noteTie(entry)
     return entry
   }
 
@@ -142,6 +146,18 @@ final class OrderedEntries: EntryReader {
     guard case .examine(_, .search) = task, let time = entry.origin.time else { return }
     if time < latest.time ?? .min, latest.source == entry.origin.source { unwrapping.isOrderUncertain = true }
     latest = entry.origin
+  }
+
+  /// Notices two entries of one source of a search result whose order no timestamp confirms.
+  private func noteTie(_ entry: CollectedEntry) {
+    guard case .examine(_, .search) = task, !unwrapping.hasTies, !entry.isPartial,
+      let time = entry.origin.time
+    else { return }
+    if time != instant.time { instant = (time, [:]) }
+    let text = entry.text
+    let own = Timestamp.first(in: text.span)?.nanoseconds
+    guard let before = instant.sources.updateValue(own, forKey: entry.origin.source) else { return }
+    unwrapping.hasTies = own ?? .min <= before ?? .max
   }
 }
 

@@ -75,12 +75,14 @@ struct TimedLines {
 }
 
 /// How often a value rises, stays and falls from one line to the next.
-struct TimeSteps {
+package struct TimeSteps {
   var rises = 0
   var equals = 0
   var falls = 0
 
-  mutating func add(from earlier: Int64?, to later: Int64?) {
+  package init() {}
+
+  package mutating func add(from earlier: Int64?, to later: Int64?) {
     guard let earlier, let later else { return }
     if later > earlier { rises += 1 } else if later < earlier { falls += 1 } else { equals += 1 }
   }
@@ -89,7 +91,7 @@ struct TimeSteps {
   /// Whether rises and falls are both frequent, so that neither direction dominates.
   var isMixed: Bool { min(rises, falls) >= 2 && min(rises, falls) * 3 > max(rises, falls) }
   /// Whether more steps go against the direction than a clock that is set back now and then explains.
-  var isUnsorted: Bool { min(rises, falls) >= 2 && min(rises, falls) * 10 > max(rises, falls) }
+  package var isUnsorted: Bool { min(rises, falls) >= 2 && min(rises, falls) * 10 > max(rises, falls) }
 }
 
 extension LineClock {

@@ -24,8 +24,8 @@ extension CheckReport {
   /// Withdraws the violations that depend on an order in doubt, and a `conforms` that rests on unread lines.
   mutating func limit(by doubts: InputDoubts, _ symbols: TraceSymbols) {
     (orderDoubts, separateScopes) = (doubts.places, doubts.separateScopes)
-    if !doubts.unorderedFiles.isEmpty { conformance?.deviations = [] }
-    if let file = doubts.unorderedFiles.first, verdict == .violates {
+    if symbols.firstUnorderedFile != nil { conformance?.deviations = [] }
+    if let file = symbols.firstUnorderedFile, verdict == .violates {
       withdraw { !Self.orderIndependent.contains($0.property) }
       conformance = nil
       reservation = .unknownOrder(file: file)
@@ -52,7 +52,7 @@ extension CheckReport {
   /// event in a file with any doubt about order.
   private mutating func withdrawAcrossSteps(_ symbols: TraceSymbols) -> SourcePosition? {
     let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
-    guard verdict == .violates, !orderDoubts.isEmpty else { return nil }
+    guard verdict == .violates else { return nil }
     let order = lineOrder
     // Finds a step whose server has witnesses both before it and at or after it, in the step's file. If
     // the step stands for later ones, two witnesses at or after it also count.
@@ -66,13 +66,15 @@ extension CheckReport {
         return later > 0 && (later < lines.count || later > 1 && step.standsForLaterOnes)
       }?.position
     }
-    // In a log that is known to be out of order, two lines of one instant may have been written in either order.
+    // In an export, or a log that is known to be out of order, two lines of one instant may have been written in either order.
     let disordered = Set(
       orderDoubts.filter { $0.cause != .filesNotAdjacent }.map { symbols.path(of: $0.position.file) })
     // Finds a tie: two witnesses of one server with the same timestamp, one of them in such a log.
     func tie(within witnesses: [Witness]) -> SourcePosition? {
       witnesses.first { a in
-        a.position.time != nil && disordered.contains(symbols.path(of: a.position.file))
+        a.position.time != nil
+          && (disordered.contains(symbols.path(of: a.position.file))
+            || symbols.unorderedEvents(in: a.position.file) == .ties)
           && witnesses.contains {
             symbols.canonical($0.server) == symbols.canonical(a.server) && $0.position != a.position
               && $0.position.time == a.position.time
@@ -93,6 +95,10 @@ extension CheckReport {
     let refutedFiles = Set((conformance?.refutations ?? []).map { symbols.path(of: $0.position.file) })
     if let doubt = orderDoubts.first(where: { refutedFiles.contains(symbols.path(of: $0.position.file)) }) {
       (conformance, first) = (nil, first ?? doubt.position)
+    } else if let tied = conformance?.refutations.first(where: {
+      symbols.unorderedEvents(in: $0.position.file) == .ties
+    }) {
+      (conformance, first) = (nil, first ?? tied.position)
     }
     return first
   }

@@ -1,0 +1,112 @@
+/// Orders the lines of a search result that share a timestamp, once the file has shown that it did not keep their order.
+///
+/// It works on lines and not on events, because owners, conditions and carried values all depend on the order of lines. The
+/// order is a guess, so the checker withdraws any violation that depends on it. A file that shows no impossible order is left as is.
+final class TieOrder: InstantOrder {
+  /// Whether an instant had an order in which no server writes its lines.
+  private(set) var isShuffled = false
+  /// Whether two lines about Raft had the same source and timestamps.
+  private(set) var hasTies = false
+
+  private var matcher: LineMatcher
+  private var facts = LineFacts()
+  /// Names are only compared here, so they stay out of the input's tables.
+  private let names = ServerAliases(symbols: TraceSymbols())
+  private var pasts: [LineSource?: TiedSteps.Past] = [:]
+  /// How the program's timestamps change within the collector's instants.
+  private var ownTimes = TimeSteps()
+  /// By the number of a line that is still to be read, the variables whose values it must not take.
+  private var unsettled: [Int: [Int]] = [:]
+
+  private init(_ mapping: LogMapping) { matcher = LineMatcher(mapping) }
+
+  /// Begins to order a reader's lines; nil if they are not a search result.
+  ///
+  /// The first lines are tried beforehand, because they may be out of order without showing it.
+  convenience init?(of lines: LineReader, _ mapping: LogMapping) {
+    guard lines.isSearchResult else { return nil }
+    self.init(mapping)
+    let (trial, preview) = (TieOrder(mapping), lines.preview())
+    preview.arrangeTies(by: trial)
+    preview.forEachLine { _, _ in !trial.isShuffled }
+    (isShuffled, hasTies) = (trial.isShuffled, trial.hasTies)
+    lines.arrangeTies(by: self)
+  }
+
+  /// Returns, once, the variables that a line must treat as unset.
+  func takeUnsettledVariables(ofLine number: Int) -> [Int] { unsettled.removeValue(forKey: number) ?? [] }
+
+  func arrange(_ lines: [TiedLine], of source: LineSource?) -> [Int]? {
+    let steps = lines.indices.compactMap { step(of: lines[$0].text, line: $0) }
+    // A program may write some timestamps without their fraction; such a line ties with all lines of its second.
+    let isCoarse = steps.contains { $0.kind.isOfRaft && lines[$0.line].isInWholeSeconds }
+    func time(_ line: Int) -> Int64 { isCoarse ? lines[line].time / .second : lines[line].time }
+    let ties = Dictionary(grouping: steps) { time($0.line) }.sorted { $0.key < $1.key }.map(\.value)
+    if !isShuffled { isShuffled = timesAreShuffled(lines, steps) }
+    var past = pasts[source] ?? TiedSteps.Past()
+    var indices = lines.indices.sorted { time($0) < time($1) }
+    var positions = indices
+    for (position, line) in indices.enumerated() { positions[line] = position }
+    for var tie in ties {
+      if tie.count > 1 {
+        hasTies = hasTies || tie.count { $0.kind != .diagnostic } > 1
+        let tied = TiedSteps(tie, after: past, isWholeSecond: isCoarse || lines[tie[0].line].isInWholeSeconds)
+        if !isShuffled { isShuffled = tied.isImpossible || reversesPhrases(tie.map { lines[$0.line].text }) }
+        if isShuffled {
+          let places = tie.map { positions[$0.line] }
+          tie = tied.inUsualOrder
+          for (place, step) in zip(places, tie) { indices[place] = step.line }
+          for (line, variables) in tied.unsettledVariables { unsettled[lines[line].number] = variables }
+        }
+      }
+      for step in tie { past.advance(past: step) }
+    }
+    if pasts.count < LineSources.sourceMaximum || pasts[source] != nil { pasts[source] = past }
+    return isShuffled ? indices : nil
+  }
+
+  /// Whether the program's timestamps go back more often than threads explain, or between steps that one thread logs.
+  private func timesAreShuffled(_ lines: [TiedLine], _ steps: [LineStep]) -> Bool {
+    for (a, b) in zip(lines, lines.dropFirst()) where !a.isInWholeSeconds && !b.isInWholeSeconds {
+      ownTimes.add(from: a.time, to: b.time)
+    }
+    var latest: [GroupID?: TiedLine] = [:]
+    return ownTimes.isUnsorted
+      || steps.contains { step in
+        guard step.kind == .start || step.kind.isOfRaft && step.kind != .other else { return false }
+        return latest.updateValue(lines[step.line], forKey: step.group).map(lines[step.line].isEarlier)
+          ?? false
+      }
+  }
+
+  /// Whether the later of two well-known messages comes first.
+  private func reversesPhrases(_ texts: [[UInt8]]) -> Bool {
+    func first(_ phrase: [UInt8]) -> Int? { texts.firstIndex { $0.span.contains(phrase: phrase) } }
+    return LoggedPhrases.orderedPairs.contains { first($1) ?? .max < first($0) ?? .min }
+  }
+
+  /// Nil if the line matches no rule.
+  ///
+  /// Conditions depend on the order, so the first rule without any is used, or else the last one with events.
+  private func step(of text: [UInt8], line: Int) -> LineStep? {
+    let (whole, mapping) = (text.span, matcher.mapping)
+    guard !matcher.skips(whole), let (outcome, contents) = try? matcher.matchBeforeBlanks(whole),
+      case .rule(let shape, var pattern) = outcome
+    else { return nil }
+    let bytes = whole.extracting(contents)
+    var step: LineStep?
+    while true {
+      let rule = mapping.patterns[pattern].rule
+      if step == nil || !mapping.rules[rule].events.isEmpty {
+        facts.clear()
+        guard (try? facts.add(ofShape: shape, bytes, matcher, names)) != nil,
+          (try? facts.add(ofPattern: pattern, shape, bytes, matcher, names)) != nil
+        else { return nil }
+        step = LineStep(line: line, facts, rule: rule, mapping, names.symbols)
+      }
+      guard mapping.patterns[pattern].isConditional, let next = matcher.pattern(behind: pattern, shape, bytes)
+      else { return step }
+      pattern = next
+    }
+  }
+}

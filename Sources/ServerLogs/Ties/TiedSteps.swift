@@ -1,0 +1,190 @@
+/// The lines of one source that match a rule and share both the collector's and the program's timestamp.
+struct TiedSteps {
+  /// What a source's earlier lines have shown.
+  struct Past {
+    /// Whether a process has logged Raft events and has not ended.
+    private(set) var isRunning = false
+    private(set) var ledGroups: Set<GroupID?> = []
+    /// The latest configuration of the running process in each group.
+    private(set) var members: [GroupID?: MemberLists] = [:]
+
+    mutating func advance(past step: LineStep) {
+      switch step.kind {
+      case .start:
+        ledGroups.remove(step.group)
+        members[step.group] = nil
+      case .stop, .end: self = Past()
+      case .leader: ledGroups.insert(step.group)
+      case .follower, .candidate: ledGroups.remove(step.group)
+      case .configuration: members[step.group] = step.members
+      default: break
+      }
+      if step.kind == .start || step.kind.isOfRaft && !step.mayPrecedeStart { isRunning = true }
+    }
+  }
+
+  /// A position in the usual order.
+  private struct Place: Comparable {
+    enum Phase: Comparable { case previousProcess, previousEnd, opening, start, running, end }
+
+    var phase: Phase
+    var term: UInt64 = 0
+    var kind: LineStep.Kind
+    /// Orders the lines of one kind.
+    var numbers: [UInt64] = []
+
+    static func < (a: Place, b: Place) -> Bool {
+      let (first, second) = ((a.phase, a.term, a.kind), (b.phase, b.term, b.kind))
+      return first == second ? a.numbers.lexicographicallyPrecedes(b.numbers) : first < second
+    }
+  }
+
+  /// The most configurations of one instant that are chained, which takes quadratic time.
+  private static let chainMaximum = 256
+
+  private let steps: [LineStep]
+  private let groups: [GroupID?: [LineStep]]
+  private let past: Past
+  /// Whether the instant may hold the last lines of one process and the first lines of the next.
+  private let maySpanRestart: Bool
+  private let beginsProcess: Bool
+
+  init(_ steps: [LineStep], after past: Past, isWholeSecond: Bool) {
+    (self.steps, self.past) = (steps, past)
+    groups = Dictionary(grouping: steps, by: \.group)
+    beginsProcess = steps.contains { $0.kind <= .start }
+    maySpanRestart = isWholeSecond && past.isRunning
+  }
+
+  /// Whether no server writes these lines in the order in which they are listed.
+  var isImpossible: Bool {
+    groups.values.contains { steps in
+      guard let start = steps.firstIndex(where: { $0.kind == .start }) else {
+        return Self.goesBack(steps) || breaksChain(steps)
+      }
+      let starts = steps.filter { $0.kind == .start }
+      guard Set(starts.map(\.rule)).count == starts.count else { return false }
+      if Self.goesBack(steps[start...]) || breaksChain(Array(steps[start...])) { return true }
+      // A new process logs each line that may precede its start once, and in the term that it recovered.
+      var rules: Set<Int> = []
+      return !maySpanRestart
+        && steps[..<start].contains {
+          $0.kind.isOfRaft
+            && !($0.mayPrecedeStart && rules.insert($0.rule).inserted
+              && $0.term ?? steps[start].term == steps[start].term ?? $0.term)
+        }
+    }
+  }
+
+  /// Whether a term falls, or a server becomes a candidate after another step of that term's election.
+  private static func goesBack(_ steps: some Sequence<LineStep>) -> Bool {
+    var (term, hasCampaigned): (UInt64, Bool) = (0, false)
+    for step in steps where step.kind != .voteResponse {
+      guard let shown = step.term else { continue }
+      if shown < term || shown == term && hasCampaigned && step.kind == .candidate { return true }
+      hasCampaigned = shown == term && hasCampaigned || step.kind == .leader || step.kind == .voteRequest
+      term = shown
+    }
+    return false
+  }
+
+  /// Whether the configurations change by several servers at once, although another order has no such change.
+  private func breaksChain(_ steps: [LineStep]) -> Bool {
+    let listed = steps.filter { $0.kind == .configuration }
+    guard listed.count > 1 else { return false }
+    func jumps(_ chain: [LineStep]) -> Bool {
+      let all = (membersBefore(steps).map { [$0] } ?? []) + chain.map(\.members)
+      return zip(all, all.dropFirst()).contains { $0.distance(to: $1) > 1 }
+    }
+    return jumps(listed) && !jumps(chain(of: steps))
+  }
+
+  private func membersBefore(_ steps: [LineStep]) -> MemberLists? {
+    steps.contains { $0.kind == .start } ? nil : past.members[steps[0].group]
+  }
+
+  /// A group's configurations, each followed by one that differs in one server if there is one (dissertation §4.1).
+  private func chain(of steps: [LineStep]) -> [LineStep] {
+    var left = steps.filter { $0.kind == .configuration }
+    guard left.count <= Self.chainMaximum else { return left }
+    var (chain, latest): ([LineStep], MemberLists) = ([], membersBefore(steps) ?? MemberLists())
+    func cost(_ step: LineStep) -> (Int, Int) {
+      let distance = latest.distance(to: step.members)
+      // A repetition may also be a return from another configuration, so it waits for the single changes.
+      return (distance == 1 ? -1 : distance, -step.members.count)
+    }
+    while let next = left.indices.min(by: { cost(left[$0]) < cost(left[$1]) }) {
+      latest = left[next].members
+      chain.append(left.remove(at: next))
+    }
+    return chain
+  }
+
+  /// The lines in the order in which a correct server most probably wrote them.
+  var inUsualOrder: [LineStep] {
+    // Each line has its own place, so the order of the groups does not reach the result.
+    let placed = groups.values.flatMap { zip(places(of: $0), $0) }
+    return placed.sorted { ($0.0, $0.1.line) < ($1.0, $1.1.line) }.map(\.1)
+  }
+
+  private func places(of steps: [LineStep]) -> [Place] {
+    let start = steps.first { $0.kind == .start }
+    let endsPrevious = beginsProcess && maySpanRestart
+    let highest = steps.compactMap(\.term).max() ?? 0
+    let election = steps.filter { $0.kind.isOfElection }.compactMap(\.term).max()
+    let campaign =
+      steps.filter { $0.kind.isOfCampaign }.compactMap(\.term).max() ?? election.map { max($0, 1) - 1 }
+    let won = max(election ?? highest, campaign.map { $0 == .max ? $0 : $0 + 1 } ?? 0)
+    // A follower's line without a term ends the role that the server had, or else the one that it takes here.
+    let followsFirst = start != nil || !past.isRunning || past.ledGroups.contains(steps[0].group)
+    let links = Dictionary(uniqueKeysWithValues: chain(of: steps).enumerated().map { ($1.line, UInt64($0)) })
+    return steps.map { step in
+      var place = Place(phase: .running, kind: step.kind)
+      place.numbers = links[step.line].map { [$0] } ?? [UInt64(step.rule)] + step.numbers
+      if step.kind == .voteResponse { place.numbers.removeFirst() }
+      switch step.kind {
+      case .opening: place.phase = .opening
+      case .start: (place.phase, place.numbers) = (.start, [step.group == nil ? 0 : 1] + place.numbers)
+      case .stop: place.phase = endsPrevious ? .previousEnd : .end
+      case .end: place.phase = .end
+      case .stopRequest: place.phase = endsPrevious ? .previousProcess : .running
+      case .diagnostic: place.term = step.term ?? 0
+      case .follower: place.term = step.term ?? (followsFirst ? 0 : won)
+      default: place.term = step.term ?? (step.kind.isOfCampaign ? campaign ?? highest : won)
+      }
+      if place.phase == .running, let term = step.term, let recovered = start?.term,
+        term < recovered || term == recovered && step.kind.isOfElection
+      {
+        place.phase = .previousProcess
+      }
+      return place
+    }
+  }
+
+  /// For each line, the variables that another line of the instant sets, if nothing shows which of the two came first.
+  ///
+  /// The lines of an election are exempt if they are about one term, because they then agree in any order.
+  var unsettledVariables: [(line: Int, variables: [Int])] {
+    groups.values.flatMap { steps -> [(line: Int, variables: [Int])] in
+      let election = steps.filter { $0.kind >= .candidate && $0.kind <= .leader }
+      let isOneElection =
+        Set(election.compactMap(\.term)).count <= 1 && election.count { $0.kind == .leader } <= 1
+      var writers: [Int: Int] = [:]
+      for step in steps where !isOneElection || !(.candidate ... .leader).contains(step.kind) {
+        for variable in Set(step.writes) { writers[variable, default: 0] += 1 }
+      }
+      return steps.compactMap { step in
+        let variables = step.reads.filter { writers[$0] ?? 0 > (step.writes.contains($0) ? 1 : 0) }
+        return variables.isEmpty ? nil : (step.line, variables)
+      }
+    }
+  }
+}
+
+extension MemberLists {
+  /// The number of servers that are voters or learners in only one of two configurations.
+  fileprivate func distance(to other: MemberLists) -> Int {
+    Set(voters).symmetricDifference(other.voters).union(Set(learners).symmetricDifference(other.learners))
+      .count
+  }
+}
