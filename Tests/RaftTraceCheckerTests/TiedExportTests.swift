@@ -10,7 +10,9 @@ struct TiedExportTests {
   private func export(_ entries: [Entry]) -> TextFiles {
     let records = entries.map { time, host, text in
       let stamp = WallTime(nanoseconds: time).iso8601
-      return #"{"@timestamp":"\#(stamp)","host":{"name":"\#(host)"},"message":\#(CollectedLine.json(text))}"#
+      let escaped = text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing(
+        "\t", with: "\\t")
+      return #"{"@timestamp":"\#(stamp)","host":{"name":"\#(host)"},"message":"\#(escaped)"}"#
     }
     return TextFiles(records.map { $0 + "\n" }.joined(), name: "export.ndjson")
   }

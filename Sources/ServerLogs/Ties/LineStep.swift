@@ -38,6 +38,12 @@ struct LineStep {
   private(set) var numbers: [UInt64] = []
   let members: MemberLists
   let mayPrecedeStart: Bool
+  let ownerFollows: Bool
+  /// The number that the process gave the line.
+  let sequence: UInt64?
+  let process: ProcessLife?
+  /// The index of the last entry that the server has applied.
+  private(set) var applied: UInt64?
   /// The variables that the line sets, and those that its events take from earlier lines.
   let writes: [Int]
   private(set) var reads: [Int] = []
@@ -47,6 +53,8 @@ struct LineStep {
     (self.line, self.rule, members, mayPrecedeStart) = (line, number, facts.members, rule.mayPrecedeStart)
     group =
       rule.group.map { symbols.group($0) } ?? facts.value(of: .event(.group)).map { GroupID(UInt32($0)) }
+    (ownerFollows, sequence) = (rule.ownerFollows, facts.sequence)
+    process = facts.life?.isOfGroup == false ? facts.life : nil
     writes = facts.variables.map(\.number) + rule.keeps.map(\.variable)
     let owner = LineOwner(server: ServerID(0), group: GroupID(0))
     var own = CarriedValues(variableCount: mapping.variables.count)
@@ -69,6 +77,7 @@ struct LineStep {
       let shown = draft.observation.currentTerm.or(kind.isOfElection ? draft.message.term : .unknown)
       term = shown.value?.rawValue ?? term
       let state = draft.observation
+      applied = (event.name == .applied ? draft.index : state.lastApplied).value?.rawValue ?? applied
       numbers += [draft.index, state.commitIndex, state.lastApplied, state.lastLogIndex].compactMap {
         $0.value?.rawValue
       }

@@ -87,7 +87,7 @@ final class TieOrder: InstantOrder {
 
   /// Nil if the line matches no rule.
   ///
-  /// Conditions depend on the order, so the first rule without any is used, or else the last one with events.
+  /// Conditions depend on the order, so the last rule with events that may apply is used, unless it only shows state.
   private func step(of text: [UInt8], line: Int) -> LineStep? {
     let (whole, mapping) = (text.span, matcher.mapping)
     guard !matcher.skips(whole), let (outcome, contents) = try? matcher.matchBeforeBlanks(whole),
@@ -102,7 +102,8 @@ final class TieOrder: InstantOrder {
         guard (try? facts.add(ofShape: shape, bytes, matcher, names)) != nil,
           (try? facts.add(ofPattern: pattern, shape, bytes, matcher, names)) != nil
         else { return nil }
-        step = LineStep(line: line, facts, rule: rule, mapping, names.symbols)
+        let found = LineStep(line: line, facts, rule: rule, mapping, names.symbols)
+        if found.kind != .state || step?.kind.isOfRaft != true { step = found }
       }
       guard mapping.patterns[pattern].isConditional, let next = matcher.pattern(behind: pattern, shape, bytes)
       else { return step }

@@ -7,8 +7,11 @@ struct TiedSteps {
     private(set) var ledGroups: Set<GroupID?> = []
     /// The latest configuration of the running process in each group.
     private(set) var members: [GroupID?: MemberLists] = [:]
+    private(set) var sequence: UInt64 = 0
+    private(set) var process: ProcessLife?
 
     mutating func advance(past step: LineStep) {
+      defer { (sequence, process) = (step.sequence ?? sequence, step.process ?? process) }
       switch step.kind {
       case .start:
         ledGroups.remove(step.group)
@@ -48,17 +51,31 @@ struct TiedSteps {
   /// Whether the instant may hold the last lines of one process and the first lines of the next.
   private let maySpanRestart: Bool
   private let beginsProcess: Bool
+  private let hasSeveralProcesses: Bool
 
   init(_ steps: [LineStep], after past: Past, isWholeSecond: Bool) {
     (self.steps, self.past) = (steps, past)
     groups = Dictionary(grouping: steps, by: \.group)
     beginsProcess = steps.contains { $0.kind <= .start }
+    hasSeveralProcesses = Set(steps.compactMap(\.process)).count > 1
     maySpanRestart = isWholeSecond && past.isRunning
+  }
+
+  /// The numbers that the process gave the lines, which determine their order; nil unless all lines have one.
+  private var sequence: [UInt64]? {
+    let numbers = steps.compactMap(\.sequence)
+    return numbers.count == steps.count ? numbers : nil
   }
 
   /// Whether no server writes these lines in the order in which they are listed.
   var isImpossible: Bool {
-    groups.values.contains { steps in
+    if let sequence {
+      return zip(sequence, sequence.dropFirst()).contains {
+        $1 < $0 && !(maySpanRestart && LineNumbering.mayBegin($1))
+      }
+    }
+    guard !hasSeveralProcesses else { return false }
+    return groups.values.contains { steps in
       guard let start = steps.firstIndex(where: { $0.kind == .start }) else {
         return Self.goesBack(steps) || breaksChain(steps)
       }
@@ -76,10 +93,12 @@ struct TiedSteps {
     }
   }
 
-  /// Whether a term falls, or a server becomes a candidate after another step of that term's election.
+  /// Whether a term or an applied index falls, or a server becomes a candidate after another step of that term's election.
   private static func goesBack(_ steps: some Sequence<LineStep>) -> Bool {
     var (term, hasCampaigned): (UInt64, Bool) = (0, false)
+    var applied: [Int: UInt64] = [:]
     for step in steps where step.kind != .voteResponse {
+      if let index = step.applied, index < applied.updateValue(index, forKey: step.rule) ?? 0 { return true }
       guard let shown = step.term else { continue }
       if shown < term || shown == term && hasCampaigned && step.kind == .candidate { return true }
       hasCampaigned = shown == term && hasCampaigned || step.kind == .leader || step.kind == .voteRequest
@@ -122,6 +141,12 @@ struct TiedSteps {
 
   /// The lines in the order in which a correct server most probably wrote them.
   var inUsualOrder: [LineStep] {
+    if let sequence {
+      // The lines of the previous process continue its numbers, and the next process counts from 1.
+      let restarts = maySpanRestart && sequence.contains { $0 <= past.sequence }
+      func rank(_ number: UInt64) -> (Int, UInt64) { (restarts && number > past.sequence ? 0 : 1, number) }
+      return zip(sequence, steps).sorted { rank($0.0) < rank($1.0) }.map(\.1)
+    }
     // Each line has its own place, so the order of the groups does not reach the result.
     let placed = groups.values.flatMap { zip(places(of: $0), $0) }
     return placed.sorted { ($0.0, $0.1.line) < ($1.0, $1.1.line) }.map(\.1)
@@ -131,7 +156,8 @@ struct TiedSteps {
     let start = steps.first { $0.kind == .start }
     let endsPrevious = beginsProcess && maySpanRestart
     let highest = steps.compactMap(\.term).max() ?? 0
-    let election = steps.filter { $0.kind.isOfElection }.compactMap(\.term).max()
+    let campaigned = Set(steps.filter { $0.kind.isOfElection }.map { $0.term })
+    let election = campaigned.compactMap { $0 }.max()
     let campaign =
       steps.filter { $0.kind.isOfCampaign }.compactMap(\.term).max() ?? election.map { max($0, 1) - 1 }
     let won = max(election ?? highest, campaign.map { $0 == .max ? $0 : $0 + 1 } ?? 0)
@@ -149,9 +175,19 @@ struct TiedSteps {
       case .end: place.phase = .end
       case .stopRequest: place.phase = endsPrevious ? .previousProcess : .running
       case .diagnostic: place.term = step.term ?? 0
-      case .follower: place.term = step.term ?? (followsFirst ? 0 : won)
+      case .follower:
+        place.term = step.term ?? (followsFirst ? 0 : won)
+        // The line enters its term, unless the server campaigned in that term.
+        if step.term != nil, !campaigned.contains(step.term) { place.kind = .candidate }
+      // A start clears the variables, and a line that sets none may name the server that starts.
+      case .remark where step.writes.isEmpty && start?.ownerFollows == false: place.phase = .opening
       default: place.term = step.term ?? (step.kind.isOfCampaign ? campaign ?? highest : won)
       }
+      if let applied = step.applied, step.kind == .state || step.kind == .other || step.kind == .diagnostic {
+        // A line about the state follows the application of the entry that it shows.
+        (place.kind, place.numbers) = (.other, [applied, step.kind == .other ? 0 : 1] + step.numbers)
+      }
+      if hasSeveralProcesses, step.process == past.process { place.phase = .previousProcess }
       if place.phase == .running, let term = step.term, let recovered = start?.term,
         term < recovered || term == recovered && step.kind.isOfElection
       {
@@ -165,7 +201,8 @@ struct TiedSteps {
   ///
   /// The lines of an election are exempt if they are about one term, because they then agree in any order.
   var unsettledVariables: [(line: Int, variables: [Int])] {
-    groups.values.flatMap { steps -> [(line: Int, variables: [Int])] in
+    guard sequence == nil else { return [] }
+    return groups.values.flatMap { steps -> [(line: Int, variables: [Int])] in
       let election = steps.filter { $0.kind >= .candidate && $0.kind <= .leader }
       let isOneElection =
         Set(election.compactMap(\.term)).count <= 1 && election.count { $0.kind == .leader } <= 1
