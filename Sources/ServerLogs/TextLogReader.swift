@@ -142,13 +142,13 @@ public struct TextLogReader: TraceReader {
   }
 
   private mutating func beginFile(after seam: FileSeams.Seam? = nil) {
+    // The author of a mapping wants to see its lines where they are in the file.
+    ties = recordsEvents ? nil : TieOrder(of: lines, matcher.mapping)
     if lines.unwrapping.renumbers { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     if lines.unwrapping.isReversed { symbols.noteTurned(file) }
     tally.repeatedLines += lines.unwrapping.copyCount
     order.begin(lines.unwrapping, offset: lineOffset, after: seam)
     owners.isExport = lines.isUnwrapped
-    // The author of a mapping wants to see its lines where they are in the file.
-    ties = recordsEvents ? nil : TieOrder(of: lines, matcher.mapping)
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {

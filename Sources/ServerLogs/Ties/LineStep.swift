@@ -98,7 +98,7 @@ struct LineStep {
     case .troubleReported:
       return draft.trouble == .known(.panic)
         ? .end : draft.trouble == .known(.stopRequested) ? .stopRequest : .diagnostic
-    case .serverNamed: return .remark
+    case .serverNamed: return .other
     case .roleChanged:
       switch draft.role.value {
       case .candidate: return .candidate

@@ -18,7 +18,12 @@ final class TieOrder: InstantOrder {
   /// By the number of a line that is still to be read, the variables whose values it must not take.
   private var unsettled: [Int: [Int]] = [:]
 
-  private init(_ mapping: LogMapping) { matcher = LineMatcher(mapping) }
+  /// Whether the lines are numbered in their new order, which is possible only if the first lines show the need.
+  private var renumbers = false
+
+  private init(_ mapping: LogMapping, isShuffled: Bool = false) {
+    (matcher, self.isShuffled) = (LineMatcher(mapping), isShuffled)
+  }
 
   /// Begins to order a reader's lines; nil if they are not a search result.
   ///
@@ -30,7 +35,12 @@ final class TieOrder: InstantOrder {
     preview.arrangeTies(by: trial)
     preview.forEachLine { _, _ in !trial.isShuffled }
     (isShuffled, hasTies) = (trial.isShuffled, trial.hasTies)
-    lines.arrangeTies(by: self)
+    renumbers = isShuffled
+    guard renumbers else {
+      lines.arrangeTies(by: self)
+      return
+    }
+    lines.arrangeTies(by: self) { TieOrder(mapping, isShuffled: true) }
   }
 
   /// Returns, once, the variables that a line must treat as unset.
@@ -56,7 +66,10 @@ final class TieOrder: InstantOrder {
           let places = tie.map { positions[$0.line] }
           tie = tied.inUsualOrder
           for (place, step) in zip(places, tie) { indices[place] = step.line }
-          for (line, variables) in tied.unsettledVariables { unsettled[lines[line].number] = variables }
+          let placeOfLine = Dictionary(uniqueKeysWithValues: zip(tie.map(\.line), places))
+          for (line, variables) in tied.unsettledVariables {
+            unsettled[renumbers ? lines[placeOfLine[line] ?? line].position : lines[line].number] = variables
+          }
         }
       }
       for step in tie { past.advance(past: step) }

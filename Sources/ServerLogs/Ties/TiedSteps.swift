@@ -174,7 +174,7 @@ struct TiedSteps {
       case .stop: place.phase = endsPrevious ? .previousEnd : .end
       case .end: place.phase = .end
       case .stopRequest: place.phase = endsPrevious ? .previousProcess : .running
-      case .diagnostic: place.term = step.term ?? 0
+      case .diagnostic: if let term = step.term { (place.term, place.kind) = (term, .other) }
       case .follower:
         place.term = step.term ?? (followsFirst ? 0 : won)
         // The line enters its term, unless the server campaigned in that term.

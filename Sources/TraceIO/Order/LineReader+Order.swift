@@ -40,11 +40,16 @@ extension LineReader {
   /// Gives rising numbers to lines that come from the file's last to its first, so that another file can continue them.
   func renumberInOrder() {
     guard unwrapping.isReversed else { return }
+    renumber()
+    unwrapping.orderStages.append { $0.renumberInOrder() }
+  }
+
+  /// Numbers the lines from 1 as they are delivered.
+  func renumber() {
     let unwrapping = unwrapping
-    unwrapping.hasReversedLines = true
+    if unwrapping.isReversed { unwrapping.hasReversedLines = true }
     unwrapping.noteSorted([])
     insertStage { lines in LineEntries(lines) { $0.number = unwrapping.number(replacing: $0.number) } }
-    unwrapping.orderStages.append { $0.renumberInOrder() }
   }
 
   /// Inserts an order stage, and returns the error if it refuses the input.

@@ -7,6 +7,8 @@ package protocol InstantOrder: AnyObject {
 /// A line of a search result, which shares its source and the collector's timestamp with its neighbours.
 package struct TiedLine {
   package let text: [UInt8]
+  /// The line's position among all lines of the file as they arrive, from 1.
+  package let position: Int
   package let number: Int
   /// The program's timestamp, which may be finer than the collector's; a line without one has that of the line before it.
   package let time: Int64
@@ -20,7 +22,7 @@ package struct TiedLine {
 
 /// The last order stage of a log in a search result: holds the lines of one instant and lets an `InstantOrder` arrange them.
 ///
-/// The lines keep their numbers, and each source keeps its places among the lines of the others.
+/// Each source keeps its places among the lines of the others.
 final class TiedLines: EntryReader {
   private let entries: any EntryReader
   private let clock: LineClock
@@ -29,6 +31,8 @@ final class TiedLines: EntryReader {
   /// The first entry of the next instant.
   private var upcoming: CollectedEntry?
   private var failure: ReadingError?
+  /// The number of entries in the earlier instants.
+  private var count = 0
 
   init(_ entries: any EntryReader, clock: LineClock, order: any InstantOrder) {
     (self.entries, self.clock, self.order) = (entries, clock, order)
@@ -81,11 +85,13 @@ final class TiedLines: EntryReader {
       var time = times.lazy.compactMap { $0 }.first ?? held[places[0]].origin.time ?? 0
       let lines = zip(places, times).map { place, own in
         time = own ?? time
-        return TiedLine(text: held[place].text, number: held[place].number, time: time)
+        return TiedLine(
+          text: held[place].text, position: count + place + 1, number: held[place].number, time: time)
       }
       guard let indices = order.arrange(lines, of: held[places[0]].origin.source) else { continue }
       for (place, index) in zip(places, indices) { result[place] = held[places[index]] }
     }
+    count += held.count
     return result
   }
 
@@ -100,8 +106,14 @@ extension LineReader {
   package var isSearchResult: Bool { !isGrowing && unwrapping.wrappers.contains(where: \.isSearchResult) }
 
   /// Passes the lines of each instant through `order`; call it after all other order stages, before a line is read.
-  package func arrangeTies(by order: any InstantOrder) {
+  ///
+  /// - Parameter again: makes an equal order for another reader of the file. If it is given, the lines get rising numbers, by which
+  ///   the history compares them.
+  package func arrangeTies(by order: any InstantOrder, again: (() -> any InstantOrder)? = nil) {
     let clock = LineClock(for: preview())
     insertStage { TiedLines(LineEntries($0), clock: clock, order: order) }
+    guard let again else { return }
+    renumber()
+    unwrapping.orderStages.append { $0.arrangeTies(by: again(), again: again) }
   }
 }
