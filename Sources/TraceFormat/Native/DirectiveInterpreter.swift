@@ -37,6 +37,8 @@ struct DirectiveInterpreter {
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
     case .serverLogs: symbols.recordServerLogs()
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
+    case .tied: symbols.doubtOrder(of: .ties, in: symbols.file(strings[.file] ?? ""))
+    case .unordered: symbols.doubtOrder(of: .all, in: symbols.file(strings[.file] ?? ""))
     }
     tally.linesWithoutEvents += 1
   }

@@ -4,7 +4,7 @@
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
     case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,
-      reversed, serverLogs
+      reversed, tied, unordered, serverLogs
 
     fileprivate var required: [DirectiveKey] {
       switch self {
@@ -14,7 +14,7 @@ struct NativeDirective: Equatable {
       case .sameServer, .ambiguous: [.server, .other]
       case .alias: [.server, .name]
       case .displayName: [.server]
-      case .reversed: [.file]
+      case .reversed, .tied, .unordered: [.file]
       }
     }
 
@@ -23,9 +23,12 @@ struct NativeDirective: Equatable {
       case .source: [.source]
       case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
-      case .unread, .sameServer, .alias, .ambiguous, .reversed, .serverLogs: []
+      case .unread, .sameServer, .alias, .ambiguous, .reversed, .tied, .unordered, .serverLogs: []
       }
     }
+
+    /// The version of the format that introduced the directive.
+    var version: UInt8 { [.tied, .unordered, .serverLogs].contains(self) ? 4 : 2 }
   }
 
   var kind: Kind

@@ -132,7 +132,7 @@ public struct NativeTraceWriter {
   }
 
   private mutating func write(_ directive: NativeDirective) {
-    require(version: directive.kind == .serverLogs ? 4 : 2)
+    require(version: directive.kind.version)
     directive.write(to: &json)
     line &+= 1
   }
