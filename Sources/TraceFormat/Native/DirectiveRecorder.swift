@@ -60,7 +60,7 @@ struct DirectiveRecorder {
       case .reversed(let file), .unordered(.ties, let file):
         if files.contains(symbols[file]) { changes.append(change) }
       case .unordered(.all, _): changes.append(change)
-      case .sameServer, .alias, .ambiguous: break
+      case .sameServer, .alias, .ambiguous, .serverLogs: break
       }
     }
     for server in symbols.sortedByName(Array(servers)) where symbols.canonical(server) != server {
