@@ -108,8 +108,8 @@ package struct UndecidedRestart: Hashable, Sendable {
     case wipe
     /// The servers recovered older state.
     case rollback
-    /// The logs begin with empty state, and contradict other logs, which may be from an earlier lifetime.
-    case firstStart
+    /// The servers start with state that is or may be empty, and then contradict lines that may be from an earlier lifetime.
+    case start
   }
 
   package var group: GroupID

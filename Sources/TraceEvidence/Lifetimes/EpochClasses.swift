@@ -80,8 +80,17 @@ struct EpochClasses {
   }
 
   /// Whether an election identifies a lifetime: no server shows it on both sides of a reset.
+  ///
+  /// A candidate does not log the votes that arrive late, so a vote for a leader of both sides counts only if its voter was reset.
   func isDistinctive(_ election: Election) -> Bool {
     let all = holders[election] ?? []
+    if let voter = election.voter, !isDistinctive(Election(term: election.term, leader: election.leader)),
+      !all.contains(where: {
+        epochs[$0].server == voter && (epochs[$0].previous != nil || !epochs[$0].isLast)
+      })
+    {
+      return false
+    }
     return zip(all, all.dropFirst()).allSatisfy { a, b in
       epochs[a].server != epochs[b].server || areUnited(a, b)
         || epochs[(a + 1)...b].allSatisfy { $0.reset == .restart }

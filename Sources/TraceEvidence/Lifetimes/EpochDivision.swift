@@ -37,14 +37,31 @@ struct EpochDivision {
     for (server, own) in servers { divide(own, of: server, otherStarts: nil) }
     let resets = epochs.compactMap(\.reset)
     let logsBlankStarts = numbers.contains { [.blank, .restored].contains(spans[$0].beginning) }
+    let hidesBlankStarts =
+      !logsBlankStarts && (resets.contains(.lowerTerm) || Self.isContested(epochs, symbols))
     let otherStarts: ServerEpoch.Reset? =
-      resets.contains(.lowerTerm) && !logsBlankStarts
-      ? .possible : resets.contains(where: \.isForced) ? .restart : nil
+      hidesBlankStarts ? .possible : resets.contains(where: \.isForced) ? .restart : nil
     guard let otherStarts else { return }
     let withReset = Set(epochs.filter { $0.reset != nil }.map(\.server))
     epochs = []
     for (server, own) in servers {
       divide(own, of: server, otherStarts: withReset.contains(server) ? nil : otherStarts)
+    }
+    for i in epochs.indices where hidesBlankStarts {
+      epochs[i].mayHideBlankStart = epochs[i].spans.first(where: \.hasRun)?.beginning == .silent
+    }
+  }
+
+  /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.
+  static func isContested(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
+    guard symbols.hasServerLogs, epochs.contains(where: { $0.spans[0].dialect.isOfDeployedSystem }) else {
+      return false
+    }
+    var leaders: [Term: ServerID] = [:]
+    return epochs.lazy.flatMap(\.spans).flatMap(\.elections.keys).contains { election in
+      guard let term = election.term, election.voter == nil else { return false }
+      let leader = symbols.canonical(election.leader)
+      return leaders.updateValue(leader, forKey: term) ?? leader != leader
     }
   }
 

@@ -149,8 +149,8 @@ struct GroupDecision {
     lifetimes.undecided.append(
       UndecidedRestart(
         group: group, restarts: resets.map { epochs[$0].beginning },
-        kind: resets.allSatisfy { epochs[$0].reset == nil }
-          ? .firstStart : resets.allSatisfy { epochs[$0].reset == .rollback } ? .rollback : .wipe,
+        kind: resets.allSatisfy { epochs[$0].reset?.isShown != true }
+          ? .start : resets.allSatisfy { epochs[$0].reset == .rollback } ? .rollback : .wipe,
         withoutLog: members.filter { !withLog.contains($0) }, withShortLog: members.filter(withLog.contains)))
   }
 

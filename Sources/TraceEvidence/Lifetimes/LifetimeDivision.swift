@@ -44,7 +44,8 @@ struct LifetimeDivision {
         undecided.append(unexplained)
       }
     }
-    undecided += proof.foundedApart.map { root in classes.peers(of: root).filter { epochs[$0].beginsEmpty } }
+    undecided += proof.foundedApart.map { root in classes.peers(of: root).filter { epochs[$0].mayBeginEmpty }
+    }
     for epoch in epochs.indices {
       let lifetime = lifetime(of: epoch)
       lifetimes[lifetime].epochs.append(epoch)

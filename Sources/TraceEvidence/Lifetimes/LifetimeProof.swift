@@ -16,15 +16,7 @@ struct LifetimeProof {
 
   /// Whether logs without a reset may still be of two lifetimes: one begins with empty state, and a term has two leaders.
   static func mayBeFoundedTwice(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
-    guard symbols.hasServerLogs,
-      epochs.contains(where: { $0.beginsEmpty && $0.spans[0].dialect.isOfDeployedSystem })
-    else { return false }
-    var leaders: [Term: ServerID] = [:]
-    return epochs.lazy.flatMap(\.spans).flatMap(\.elections.keys).contains { election in
-      guard let term = election.term, election.voter == nil else { return false }
-      let leader = symbols.canonical(election.leader)
-      return leaders.updateValue(leader, forKey: term) ?? leader != leader
-    }
+    epochs.contains(where: \.mayBeginEmpty) && EpochDivision.isContested(epochs, symbols)
   }
 
   init(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) {
@@ -118,7 +110,7 @@ struct LifetimeProof {
     let isInDoubt = survivors.isEmpty && Self.mayBeFoundedTwice(epochs, classes.symbols)
     for root in roots.dropFirst() {
       let fresh = [root, roots[0]].first {
-        classes.peers(of: $0).contains { epochs[$0].beginsEmpty && !epochs[$0].elections.isEmpty }
+        classes.peers(of: $0).contains { epochs[$0].mayBeginEmpty && !epochs[$0].elections.isEmpty }
       }
       if isInDoubt, let fresh, classes.conflict(roots[0], root),
         !classes.shareDisputedElection(roots[0], root)

@@ -121,8 +121,13 @@ extension ServerSpan {
   /// Whether the span ends before another begins, if one clock has timed both.
   func precedes(_ other: ServerSpan) -> Bool {
     guard let end = last.time, let begin = other.first.time else { return false }
-    return end <= begin
+    return end <= begin &+ WallTime(nanoseconds: begin).uncertainty
   }
+}
+
+extension WallTime {
+  /// How much later the event may have happened, in nanoseconds: some programs log only whole seconds.
+  var uncertainty: Int64 { nanoseconds % 1_000_000_000 == 0 ? 1_000_000_000 : 0 }
 }
 
 extension Dictionary {

@@ -36,6 +36,8 @@ struct ServerEpoch {
   /// The index of the server's previous epoch.
   var previous: Int?
   var isLast = true
+  /// Whether it begins with a start that shows no state, in a program that does not log blank starts.
+  var mayHideBlankStart = false
   /// The numbers of the spans in their group, and their contents.
   private(set) var numbers: [Int] = []
   private(set) var spans: [ServerSpan] = []
@@ -63,6 +65,8 @@ struct ServerEpoch {
   var beginsEmpty: Bool {
     reset?.isShown == true || spans.first { $0.hasRun }?.beginning == .blank
   }
+
+  var mayBeginEmpty: Bool { beginsEmpty || mayHideBlankStart }
 
   mutating func append(_ span: ServerSpan, number: Int) {
     spans.append(span)

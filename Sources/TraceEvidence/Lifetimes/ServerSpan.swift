@@ -55,7 +55,9 @@ struct ServerSpan {
   let dialect: SourceDialect
   let beginning: Beginning
   let first: Line
+  /// The last line that the process certainly wrote; a diagnostic without a peer may come from the start of the next one.
   private(set) var last: Line
+  private var count: UInt32 = 0
   /// Whether any line is more than a diagnostic, a start or an end.
   private(set) var hasSteps = false
   /// The group that the reader gave to the latest line, which shows the cluster ID that the server has logged.
@@ -113,11 +115,12 @@ struct ServerSpan {
   }
 
   mutating func consider(_ event: TraceEvent, _ symbols: TraceSymbols) {
-    let line = Line(event, order: last.order &+ 1)
-    last = line
+    count &+= 1
+    let line = Line(event, order: count)
     switch event.kind {
     case .troubleReported(let report):
       consider(report, in: event.observation.currentTerm.value, line)
+      if report.peer.isKnown { last = line }
       if event.observation.isEmpty { return }
     case .start:
       (hasStarted, hasRun) = (true, true)
@@ -127,6 +130,7 @@ struct ServerSpan {
     case .observed: hasSteps = true
     default: (hasRun, hasSteps) = (true, true)
     }
+    last = line
     considerProgress(event, line)
     considerElections(event, line)
     considerPeers(event, line, symbols)

@@ -50,15 +50,18 @@ struct SurvivorSearch {
         after.append(sighting)
       }
     }
-    guard let lastBefore else { return nil }
-    return after.filter { $0.order > lastBefore }.min { $0.order < $1.order }?.line
+    guard let lastBefore, let first = after.min(by: { $0.order < $1.order }), first.order > lastBefore else {
+      return nil
+    }
+    return first.line
   }
 
   /// A line of a server that never lost its state, which is shown to come after the reset.
   private func laterLine(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
     let survivor = epochs[other]
-    guard survivor.isLast, let resetTime = epochs[reset].first.position.time?.nanoseconds,
-      epochs[before].last.position.time.map({ $0.nanoseconds <= resetTime }) == true
+    guard survivor.isLast,
+      let resetTime = epochs[reset].first.position.time.map({ $0.nanoseconds &+ $0.uncertainty }),
+      epochs[before].lastSpan.precedes(epochs[reset].spans[0])
     else { return isLaterInOrder(survivor, before, reset) ? survivor.last : nil }
     let contact = epochs[reset].firstContact(with: survivor.server, classes.symbols)
     // A member that is stopped without further contact may just be the last one that an operator wipes.
@@ -94,7 +97,7 @@ struct SurvivorSearch {
           ?? server.elections[Election(term: election.term, leader: election.leader)],
         let from = cause.line.position.time, let to = effect.line.position.time
       else { return nil }
-      return to.nanoseconds &- from.nanoseconds
+      return to.nanoseconds &+ to.uncertainty &- from.nanoseconds
     }.min()
   }
 

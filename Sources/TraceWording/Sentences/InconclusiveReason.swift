@@ -96,12 +96,12 @@ package struct InconclusiveReason {
     let line = symbols.located(first.position)
     let (place, name) = (Place(file: symbols[line.file], line: Int(line.line)), words.name(first.server))
     let violated = property.map { "\($0.rawValue) is violated" } ?? "a rule of Raft is broken"
-    guard restart.kind != .firstStart else {
+    guard restart.kind != .start else {
       self.init(
         "undecidedLifetime", "either \(violated), or the logs are from two lifetimes of the cluster",
         at: place,
         detail:
-          "shows \(name) starting with empty state, and no line connects the election that follows with its rival in the other logs. "
+          "shows \(name) starting, possibly with empty state, and no line connects the election that follows with its rival. "
           + "To decide, pass each server's whole log for the same period.")
       return
     }

@@ -27,7 +27,8 @@ struct WarningList {
       let former = lifetimes.isReplaced(warning.group) ? lifetimes.number(of: warning.group) : nil
       let group =
         isNamed
-        ? "(group \(words.sentences.name(warning.group))\(more))" : former.map { "(lifetime \($0))" } ?? ""
+        ? "(group \(words.sentences.name(words.sentences.symbols.source(of: warning.group)))\(more))"
+        : former.map { "(lifetime \($0))" } ?? ""
       page.flow(
         [
           TextSpan("warning:", .undecided), TextSpan(words.title(warning)), TextSpan(group),
