@@ -1,14 +1,15 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Files that the first release wrote keep their meaning", .serialized)
+@Suite("Files that earlier releases wrote keep their meaning", .serialized)
 struct ReleasedFileTests {
   @Test(
     "They are read whole, and get the verdict and the violated properties that the release reported",
     arguments: [
       ("converted-logs", "converted-logs.ndjson"), ("converted-history", "converted-history.ndjson"),
       ("minimized", "minimized.ndjson"), ("simulated", "simulated.ndjson"),
-      ("converted-states", "converted-states.itf.json"),
+      ("converted-states", "converted-states.itf.json"), ("converted-wipe", "converted-wipe.ndjson"),
+      ("minimized-wipe", "minimized-wipe.ndjson"), ("converted-restore", "converted-restore.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
     ])
   func sameVerdict(name: String, arguments: String) throws {

@@ -9,7 +9,7 @@ import TraceFormat
   import Foundation
 #endif
 
-@Suite("Cutting, reversing, joining and exporting logs neither makes nor hides a violation")
+@Suite("Cutting, reversing, joining, exporting and omitting logs neither makes nor hides a violation")
 struct RearrangedLogTests {
   private static let seeds =
     1...12 * (ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
@@ -22,21 +22,26 @@ struct RearrangedLogTests {
   }
 
   @Test(arguments: RearrangedSample.Run.all, [false, true])
-  func `A healthy run never violates, and a violating run never plainly conforms`(
+  func `A healthy or recovered run never violates, and a violating run never plainly conforms`(
     run: RearrangedSample.Run, isComplete: Bool
   ) throws {
     let clean = try RearrangedSample(unchanged: run).check(isComplete: isComplete)
-    #expect(isPlain(clean) == run.isHealthy)
-    #expect(run.isHealthy || !isComplete || clean.verdict == .violates)
-    var keptVerdicts = 0
+    #expect(isPlain(clean) == (run.kind != .violating))
+    #expect(run.kind != .violating || !isComplete || clean.verdict == .violates)
+    #expect(clean.symbols.lifetimes.later.isEmpty == (run.kind != .recovered))
+    var verdicts: [Verdict] = []
     for seed in Self.seeds {
       var random = SeededRandom(seed: seed * 1000 + UInt64(run.description.count) * 2 + (isComplete ? 1 : 0))
       let sample = try RearrangedSample(run, using: &random)
       let result = try sample.check(isComplete: isComplete)
-      #expect(run.isHealthy ? result.verdict != .violates : !isPlain(result), "seed \(seed): \(sample)")
-      if result.verdict == clean.verdict { keptVerdicts += 1 }
+      if run.kind != .violating {
+        #expect(result.verdict != .violates, "seed \(seed): \(sample)")
+      } else if sample.hasAllLogs {
+        #expect(!isPlain(result), "seed \(seed): \(sample)")
+      }
+      if sample.hasAllLogs { verdicts.append(result.verdict) }
     }
     // Doubting everything would satisfy the rule above.
-    #expect(keptVerdicts * 2 >= Self.seeds.count)
+    #expect(verdicts.count { $0 == clean.verdict } * 2 >= max(verdicts.count, 1))
   }
 }

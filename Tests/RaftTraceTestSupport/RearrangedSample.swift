@@ -1,22 +1,46 @@
 public import RaftTraceChecker
 import TraceFormat
 
-/// A real run whose logs were cut, reversed, overlapped, joined and exported at random, as people bring them.
+/// A real run whose logs were cut, reversed, overlapped, joined, exported and left out at random, as people bring them.
 public struct RearrangedSample: CustomStringConvertible {
   /// The whole logs of a run.
   public struct Run: Sendable, CustomStringConvertible {
-    public let description: String
+    public enum Kind: Sendable { case healthy, recovered, violating }
+
+    public let kind: Kind
+    /// The folder of the logs, and those of any runs that the same servers logged on the following days.
+    let folders: [String]
     /// The folder of a healthy run of the same system, which serves as a second cluster.
     let twin: String
 
+    public var description: String { folders.joined(separator: " + ") }
+
     /// A healthy and a violating run of three systems; that of NATS violates only if its logs are declared complete.
-    public static let all = [
+    private static let single = [
       ("samples/etcd-leader-killed", "samples/etcd-two-leaders"),
       ("Tests/Fixtures/Forms/hashicorp-healthy", "Tests/Fixtures/Forms/hashicorp-two-leaders"),
       ("Tests/Fixtures/Forms/nats-healthy", "samples/nats-double-vote"),
-    ].flatMap { [Run(description: $0, twin: $0), Run(description: $1, twin: $0)] }
+    ].flatMap {
+      [Run(kind: .healthy, folders: [$0], twin: $0), Run(kind: .violating, folders: [$1], twin: $0)]
+    }
 
-    public var isHealthy: Bool { description == twin }
+    /// Two healthy runs under the same names, as after a wipe of all servers.
+    private static let joined = [
+      ["etcd-3.5/s1b-default-level", "etcd-3.5/s1b-default-level"],
+      ["etcd-3.4/s1b-default-level", "etcd-3.4/s3-partition-leader"],
+      ["hashicorp-1.7/s1-clean", "hashicorp-1.7/s2-kill9-leader"],
+      ["hashicorp-1.7/s3-partition-leader", "hashicorp-1.7/s1-clean"],
+    ].map { $0.map { "Tests/Fixtures/RealClusters/\($0)" } }.map {
+      Run(kind: .recovered, folders: $0, twin: $0[0])
+    }
+
+    private static let recoveries = [
+      "etcd-restore", "etcd-restore-new-token", "etcd-force-new-cluster", "etcd-wipe-all", "nomad-peers-file",
+      "nomad-peers-file-on-all", "nomad-wipe-all-and-restore", "vault-peers-file",
+      "vault-wipe-all-and-restore",
+    ].map { "Tests/Fixtures/Recoveries/\($0)" }.map { Run(kind: .recovered, folders: [$0], twin: $0) }
+
+    public static let all = single + joined + recoveries
   }
 
   private enum Wrapper: CaseIterable { case bare, journal, containerRuntime, csv, json }
@@ -39,13 +63,15 @@ public struct RearrangedSample: CustomStringConvertible {
 
   public private(set) var files: [StoredFile] = []
   public private(set) var description: String
+  /// Whether every server's log is among the files.
+  public private(set) var hasAllLogs = true
   private var wrapper = Wrapper.bare
   private var spelling = Spelling.iso
 
   /// The logs as the servers wrote them.
   public init(unchanged run: Run) throws {
     description = run.description
-    files = try Self.logs(in: run.description, namespace: "").map {
+    files = try Self.logs(in: run.folders, namespace: "").map {
       StoredFile("\($0[0].server).log", text: $0.map { $0.text + "\n" }.joined())
     }
   }
@@ -63,8 +89,12 @@ public struct RearrangedSample: CustomStringConvertible {
     let (count, overlap) = (random.element(of: [1, 2, 2, 3, 5]), random.element(of: [0, 0, 1, 3, 20]))
     description =
       "\(run) as \(wrapper), \(spelling), reversed: \(reversal), \(count) pieces \(layout), overlap \(overlap), twin: \(hasTwin)"
-    var logs = try Self.logs(in: run.description, namespace: "prod")
-    if hasTwin { logs += try Self.logs(in: run.twin, namespace: "staging") }
+    var logs = try Self.logs(in: run.folders, namespace: "prod")
+    if random.isOnce(in: 4) {
+      let dropped = logs.remove(at: random.element(of: Array(logs.indices)))
+      (hasAllLogs, description) = (false, description + ", without \(dropped[0].server)")
+    }
+    if hasTwin { logs += try Self.logs(in: [run.twin], namespace: "staging") }
     if isExport {
       // An export sorts by the time that it shows, and may list the lines of one instant in any order.
       let tick: Int64 = wrapper == .csv && spelling == .seconds ? 1_000_000_000 : 1_000_000
@@ -91,9 +121,14 @@ public struct RearrangedSample: CustomStringConvertible {
   }
 
   /// The lines of each server, with the time at which a collector would have received them.
-  private static func logs(in folder: String, namespace: String) throws -> [[Line]] {
+  private static func logs(in folders: [String], namespace: String) throws -> [[Line]] {
     try ["n1", "n2", "n3"].map { server in
-      let texts = try PackageFile.text("\(folder)/\(server).log").split(separator: "\n").map(String.init)
+      let texts = try folders.enumerated().flatMap { day, folder in
+        let name = PackageFile.names(in: folder) { $0.hasPrefix("\(server).log") }[0]
+        let text = try PackageFile.text("\(folder)/\(name)")
+        let later = day == 0 ? text : text.replacing("2026-11-23", with: "2026-11-\(23 + day)")
+        return later.split(separator: "\n").map(String.init)
+      }
       let stamps = texts.map { text in
         let bytes = Array(text.utf8)
         return Timestamp.first(in: bytes.span)?.nanoseconds

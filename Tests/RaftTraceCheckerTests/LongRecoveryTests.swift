@@ -1,0 +1,45 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("Lifetimes in logs with more events than the owner stage holds")
+struct LongRecoveryTests {
+  /// The lines of an etcd server that starts empty, and then sees a leader for the given terms.
+  private func lifetime(of server: Int, leader: (Int) -> Int, terms: ClosedRange<Int>) -> String {
+    let start = "newRaft \(server) [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"
+    let elections = terms.flatMap { term in
+      let step = leader(term) == server ? "became leader" : "became follower"
+      return [
+        "\(server) \(step) at term \(term)",
+        "raft.node: \(server) elected leader \(leader(term)) at term \(term)",
+      ]
+    }
+    return ([start] + elections).map { #"{"level":"info","logger":"raft","msg":"\#($0)"}"# + "\n" }.joined()
+  }
+
+  private func check(_ logs: [String]) throws -> CheckResult {
+    let sources = logs.enumerated().map { ByteSource(bytes: Array($1.utf8), name: "n\($0 + 1).log") }
+    return try TraceChecker.check(sources: sources, options: CheckOptions())
+  }
+
+  private let terms = 2...LifetimeStage.heldMaximum / 4
+
+  @Test("A wipe of all servers begins a lifetime, however many events come before and after it")
+  func wipe() throws {
+    let logs = (1...3).map {
+      lifetime(of: $0, leader: { $0 % 3 + 1 }, terms: terms)
+        + lifetime(of: $0, leader: { ($0 + 1) % 3 + 1 }, terms: terms)
+    }
+    let result = try check(logs)
+    #expect(result.verdict == .conforms)
+    #expect(result.symbols.lifetimes.later.map(\.origin) == [.wipe])
+  }
+
+  @Test("A log of the later lifetime that was checked with the earlier one proves nothing")
+  func lateDecision() throws {
+    let later = (1...3).map { lifetime(of: $0, leader: { ($0 + 1) % 3 + 1 }, terms: terms) }
+    let earlier = (1...2).map { lifetime(of: $0, leader: { $0 % 3 + 1 }, terms: terms) }
+    #expect(try check([earlier[0] + later[0], earlier[1] + later[1], later[2]]).verdict == .inconclusive)
+  }
+}
