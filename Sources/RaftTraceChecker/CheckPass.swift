@@ -23,7 +23,7 @@ struct CheckPass {
   }
 
   /// Takes in the batches that have their lifetimes by now.
-  mutating func consider(releasedBy stage: inout LifetimeStage) {
+  mutating func consider(releasedBy stage: inout LifetimeStage<TraceInput.Batch>) {
     var events: [TraceEvent] = []
     while let batch = stage.next(into: &events) {
       consider(events, in: batch)
@@ -32,7 +32,7 @@ struct CheckPass {
   }
 
   /// Takes in the events that wait in a stage, with the lifetimes that they have if the input ends here.
-  mutating func consider(restOf stage: LifetimeStage) {
+  mutating func consider(restOf stage: LifetimeStage<TraceInput.Batch>) {
     var stage = stage
     stage.finish()
     symbols.lifetimes = stage.lifetimes

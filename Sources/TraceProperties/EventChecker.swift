@@ -11,7 +11,7 @@ package struct EventChecker {
   /// Compares only the events of one scope; nil as long as that is the same.
   private var proven: LayerChecker?
   /// For the events that do not come from a `TraceInput`, which has a stage of its own.
-  private var stage: LifetimeStage
+  private var stage: LifetimeStage<TraceInput.Batch>
   private var usesStage = false
   private var buffer: [TraceEvent] = []
   package var doubts = InputDoubts()

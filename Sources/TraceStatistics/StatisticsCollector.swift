@@ -10,17 +10,42 @@ public struct StatisticsCollector {
   private let options: StatisticsOptions
   private var recorder: TrackRecorder
   private var missingEntries: [GroupID: MissingEntries] = [:]
+  /// For the events that are passed one by one, which may not have their lifetimes yet.
+  private var stage: LifetimeStage<Source>
+  private var usesStage = false
   private var events = 0
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
+
+  private struct Source: EventSource {
+    let source = 0
+    let dialect: SourceDialect
+  }
 
   public init(symbols: TraceSymbols, options: StatisticsOptions = StatisticsOptions()) {
     self.symbols = symbols
     self.options = options
     recorder = TrackRecorder(symbols: symbols)
+    stage = LifetimeStage(symbols: symbols)
   }
 
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect) {
+    guard usesStage || stage.surveys(dialect) else { return take(event, dialect) }
+    usesStage = true
+    var events = [event]
+    if stage.add(&events, from: 0, in: Source(dialect: dialect)) { take(events[0], dialect) }
+    takeReleased()
+  }
+
+  private mutating func takeReleased() {
+    var events: [TraceEvent] = []
+    while let source = stage.next(into: &events) {
+      consider(events, dialect: source.dialect)
+      events.removeAll(keepingCapacity: true)
+    }
+  }
+
+  private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect) {
     events += 1
     if symbols.areClients(event.server) {
       filesOfClients.insert(event.position.file)
@@ -30,10 +55,10 @@ public struct StatisticsCollector {
     if numbers.keeps(event) { follow(event, dialect) } else { follow(numbers.turned(event), dialect) }
   }
 
-  /// Processes a batch of events.
+  /// Processes a batch of events that have their lifetimes.
   package mutating func consider(_ events: [TraceEvent], dialect: SourceDialect) {
     let events = events.span
-    for i in events.indices { consider(events[i], dialect: dialect) }
+    for i in events.indices { take(events[i], dialect) }
   }
 
   private mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
@@ -59,6 +84,11 @@ public struct StatisticsCollector {
   package mutating func finish(
     files: [FileID], linesWithoutServer: [FileID: Int], errors: [FileID: FileErrors]
   ) -> StatisticsReport {
+    if usesStage {
+      stage.finish()
+      takeReleased()
+      if !stage.lifetimes.later.isEmpty { symbols.lifetimes = stage.lifetimes }
+    }
     recorder.settleStops()
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
@@ -82,9 +112,20 @@ public struct StatisticsCollector {
           missingEntries: missing, divergences: divergences, errors: assigned[place]
         ).report)
     }
+    let sharedTracks = symbols.lifetimes.later.isEmpty ? [] : byGroup[TraceSymbols.defaultGroup] ?? []
     let answered = groups.enumerated().map { place, group in
       let places = byGroup[group] ?? []
       let record = record(of: places.map { tracks[$0] }, group, processes: processes, period, &hosts)
+      // A host's lines in one lifetime say nothing about its state in another.
+      let allHosts = hosts
+      defer { hosts = allHosts }
+      if symbols.lifetimes.number(of: group) != nil {
+        let source = symbols.source(of: group)
+        let others =
+          symbols.lifetimes.isReplaced(group)
+          ? [] : sharedTracks.filter { symbols.source(of: tracks[$0].group) != source }
+        hosts = HostEvidence((places + others).map { tracks[$0] }, symbols)
+      }
       var answers = analyze(
         record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
       answers.add(symbols.lifetimes, in: period)

@@ -38,7 +38,11 @@ struct HistoryAnnouncer {
 
   /// - Parameter now: the time since the start; nil once the input has ended, when nothing needs to settle.
   mutating func news(in statistics: StatisticsReport?, now: Duration?) -> [Announcement] {
-    let clusters = statistics?.clusters ?? []
+    // The lifetimes of a cluster are announced oldest first.
+    let all = statistics?.groups.filter(\.isOneOfSeveral).map(\.group) ?? []
+    let clusters = (statistics?.clusters ?? []).sorted {
+      all.firstIndex(of: $0.group) ?? 0 < all.firstIndex(of: $1.group) ?? 0
+    }
     var stillWaiting: [Election: Duration] = [:]
     var news: [Announcement] = []
     for group in clusters {

@@ -7,7 +7,7 @@ package import TraceFormat
 package struct LiveCheck {
   package private(set) var input: FollowedInput
   private var pass: CheckPass
-  private var stage: LifetimeStage
+  private var stage: LifetimeStage<TraceInput.Batch>
   private var violations = ViolationAnnouncer()
   private var warnings: WarningAnnouncer
   private var history: HistoryAnnouncer

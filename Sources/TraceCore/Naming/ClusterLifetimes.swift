@@ -13,6 +13,8 @@ package struct ClusterLifetimes: Sendable {
   package var groupsWithAssumedSurvivor: Set<GroupID> = []
   /// The groups whose events were passed on before a line showed that they may belong to two lifetimes.
   package var groupsDecidedLate: Set<GroupID> = []
+  /// The groups whose events were passed on in several scopes before a line showed that they belong together.
+  package var groupsUnitedLate: Set<GroupID> = []
 
   package init() {}
 
@@ -23,6 +25,7 @@ package struct ClusterLifetimes: Sendable {
     formerServers.formUnion(other.formerServers)
     groupsWithAssumedSurvivor.formUnion(other.groupsWithAssumedSurvivor)
     groupsDecidedLate.formUnion(other.groupsDecidedLate)
+    groupsUnitedLate.formUnion(other.groupsUnitedLate)
   }
 
   /// How a group's lifetime began; nil for a cluster's first lifetime.
@@ -30,7 +33,7 @@ package struct ClusterLifetimes: Sendable {
 
   /// Whether a later lifetime has replaced the group, and does not run beside it.
   package func isReplaced(_ group: GroupID) -> Bool {
-    later.contains { $0.predecessor == group && $0.split == nil }
+    later.contains { $0.predecessor == group && ($0.split.map(\.hasStopped) ?? true) }
   }
 
   /// The position of a group among its cluster's lifetimes, from 1; nil if the cluster has only one.
@@ -76,8 +79,9 @@ package struct ClusterLifetime: Hashable, Sendable {
     package var line: ServerLine
     /// Whether the line reports a message of the other lifetime; otherwise only its time suggests the split.
     package var isCertain: Bool
-    /// False if the servers of the later lifetime end up following a leader of the earlier one.
+    /// False if those members stop, or if the later lifetime's founders end up following one of them.
     package var isOngoing = true
+    package var hasStopped = false
     /// The earlier lifetime's last leader, if that is one of `servers`, with the line that shows it.
     package var leader: ServerLine?
 
@@ -94,6 +98,8 @@ package struct ClusterLifetime: Hashable, Sendable {
   /// The line at which each of its founders begins it; never empty.
   package var beginnings: [ServerLine]
   package var loss: Loss?
+  /// The members that restart into the lifetime of a forced recovery, and may have kept their earlier data.
+  package var returningServers: [ServerID] = []
   package var split: Split?
 
   package init(group: GroupID, predecessor: GroupID, number: Int, origin: Origin, beginnings: [ServerLine]) {

@@ -13,8 +13,8 @@ extension TraceSymbols {
     var parents: [GroupID: GroupID] = [:]
     /// The groups that are named after a cluster ID, and not by the owner stage.
     var clusterIDs: Set<GroupID> = []
-    /// The servers that have logged the first cluster ID of the input, whose group is the default one.
-    var membersOfFirstCluster: Set<ServerID> = []
+    /// By group, the servers that have logged its first cluster ID, which gets no group of its own.
+    var membersOfFirstCluster: [GroupID: Set<ServerID>] = [:]
     var scopes: [ScopeKey: GroupID] = [:]
     var groupsOfScopes: [GroupID: GroupID] = [:]
     var hasServerLogs = false
@@ -33,6 +33,14 @@ extension TraceSymbols {
   /// Whether the lines of a group name no group.
   package func isUnnamed(_ group: GroupID) -> Bool { source(of: group) == Self.defaultGroup }
 
+  /// The name by which reports call a lifetime of the input's only cluster that has several; nil for any other group.
+  package func lifetimeName(of group: GroupID) -> String? {
+    guard isUnnamed(group), let number = lifetimes.number(of: group),
+      lifetimes.later.count(where: { $0.number == 2 }) == 1
+    else { return nil }
+    return "lifetime \(number)"
+  }
+
   /// The order of groups in a report: by name, and the clusters and lifetimes of one group together, oldest first.
   package func isListedBefore(_ a: GroupID, _ b: GroupID) -> Bool {
     let (first, second) = (source(of: a), source(of: b))
@@ -43,17 +51,17 @@ extension TraceSymbols {
   /// Whether a group is named after the cluster ID that its servers log.
   package func isClusterID(_ group: GroupID) -> Bool { tables.groups.clusterIDs.contains(group) }
 
-  /// Whether a server has logged the cluster ID whose group is the default one.
-  package func hasLoggedFirstCluster(_ server: ServerID) -> Bool {
-    let known = canonical(server)
-    return ([known] + namesakes(of: known)).contains(where: tables.groups.membersOfFirstCluster.contains)
+  /// Whether a server has logged the first cluster ID of a group.
+  package func hasLoggedFirstCluster(_ server: ServerID, of group: GroupID) -> Bool {
+    guard let members = tables.groups.membersOfFirstCluster[group] else { return false }
+    return ([canonical(server)] + namesakes(of: canonical(server))).contains(where: members.contains)
   }
 
   /// Records that a server logs the ID of the cluster that has this group, in lines that would otherwise have the group `source`.
   func note(_ server: ServerID, inCluster group: GroupID, of source: GroupID) {
     if group == source {
-      guard !tables.groups.membersOfFirstCluster.contains(server) else { return }
-      tables.groups.membersOfFirstCluster.insert(server)
+      guard tables.groups.membersOfFirstCluster[source]?.contains(server) != true else { return }
+      tables.groups.membersOfFirstCluster[source, default: []].insert(server)
     } else if !isClusterID(group) {
       tables.groups.clusterIDs.insert(group)
       tables.groups.parents[group] = source

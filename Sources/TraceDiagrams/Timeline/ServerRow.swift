@@ -222,7 +222,7 @@ struct ServerRow {
   ) {
     guard from < to else { return }
     let length = (isBound ? "at least " : "") + DurationWords.rough(to &- from)
-    let whole = "\(word) for \(length)" + (to == end ? ", until the logs end" : "")
+    let whole = "\(word) for \(length)" + (to == end && !history.isReplaced ? ", until the logs end" : "")
     conditions.append(
       Bar(
         style: style, from: from, to: to, labels: [whole, "\(word) for \(length)", word].uniqued,

@@ -147,7 +147,7 @@ package struct TimelineClock {
 }
 
 extension StatisticsTimeline.Lane {
-  fileprivate var stamps: [Stamp] { spans.flatMap { [$0.begin, $0.end] } }
+  var stamps: [Stamp] { spans.flatMap { [$0.begin, $0.end] } }
 
   /// Tolerates a few lines without timestamps, such as a runtime's crash output.
   fileprivate var isMostlyTimed: Bool { 3 * stamps.count(where: \.time.isKnown) >= 2 * stamps.count }

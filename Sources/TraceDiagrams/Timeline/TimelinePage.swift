@@ -22,11 +22,25 @@ package struct TimelinePage {
     let admitted = report.groups.filter { filter.group == nil || $0.group == filter.group }
     // A cluster's main group has its incidents, so it comes first.
     let ordered = admitted.filter { $0.situation != nil } + admitted.filter { $0.situation == nil }
+    let numbered = Array(marks?.numbered.prefix(Self.markMaximum) ?? [])
+    /// The group of the story, or the last of its lifetimes that has lines up to this one in the same log.
+    func home(_ mark: StoryMark) -> GroupID? {
+      guard let group = marks?.group, symbols.lifetimes.number(of: group) != nil else { return marks?.group }
+      return ordered.last { lifetime in
+        symbols.source(of: lifetime.group) == symbols.source(of: group)
+          && lifetime.timeline.lanes.flatMap(\.stamps).contains {
+            $0.position.file == mark.position.file && $0.position <= mark.position
+          }
+      }.map {
+        symbols.lifetimes.beginning(of: group)?.beginnings.contains { $0.position == mark.position } == true
+          ? group : $0.group
+      } ?? group
+    }
     groups = ordered.map { group in
       TimelineSVG(
         group, words: words, isOnlyGroup: report.groups.count == 1, period: report.period,
         servers: filter.servers,
-        marks: group.group == marks?.group ? Array(marks?.numbered.prefix(Self.markMaximum) ?? []) : [])
+        marks: numbered.filter { home($0) == group.group })
     }.filter { !$0.scene.servers.isEmpty }
     guard groups.count > 1, TimelineAxis.canShare(groups.map(\.scene)) else { return }
     let axis = TimelineSVG.axis(of: groups.map(\.scene))

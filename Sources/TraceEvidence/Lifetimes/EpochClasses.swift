@@ -10,6 +10,10 @@ struct EpochClasses {
   /// By the root of each class, its epochs and the leaders that they show for each term.
   private var members: [[Int]]
   private var leaders: [[Term: Set<ServerID>]]
+  /// By the root of each class, the generations in which each server belongs to it.
+  private var generations: [[ServerID: ClosedRange<Int>]]
+  /// The epochs of each server, in order.
+  private let sequences: [ServerID: [Int]]
 
   init(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) {
     var epochs = epochs
@@ -26,6 +30,8 @@ struct EpochClasses {
     (self.epochs, self.symbols) = (epochs, symbols)
     sets = DisjointSets(count: epochs.count)
     members = epochs.indices.map { [$0] }
+    generations = epochs.map { [$0.server: $0.generation...$0.generation] }
+    sequences = Dictionary(grouping: epochs.indices) { epochs[$0].server }
   }
 
   func root(of epoch: Int) -> Int { sets.root(of: epoch) }
@@ -47,7 +53,10 @@ struct EpochClasses {
     members[first] = (members[first] + members[second]).sorted()
     if leaders[first].count < leaders[second].count { leaders.swapAt(first, second) }
     leaders[first].merge(leaders[second]) { $0.union($1) }
-    (members[second], leaders[second]) = ([], [:])
+    generations[first].merge(generations[second]) {
+      min($0.lowerBound, $1.lowerBound)...max($0.upperBound, $1.upperBound)
+    }
+    (members[second], leaders[second], generations[second]) = ([], [:], [:])
   }
 
   /// Whether the two classes show different leaders of one term, and neither shows all of them.
@@ -71,38 +80,47 @@ struct EpochClasses {
 
   /// Whether one server has an epoch in each of the two classes, with a reset in between that its own lines show or suggest.
   func areAcrossReset(_ a: Int, _ b: Int) -> Bool {
-    peers(of: a).contains { first in
-      peers(of: b).contains { second in
-        epochs[first].server == epochs[second].server
-          && epochs[(min(first, second) + 1)...max(first, second)].contains { $0.reset != .restart }
-      }
-    }
+    let (first, second) = (generations[root(of: a)], generations[root(of: b)])
+    return first.contains { server, own in second[server].map { !own.overlaps($0) } ?? false }
   }
 
   /// Whether an election identifies a lifetime: no server shows it on both sides of a reset.
   ///
-  /// A candidate does not log the votes that arrive late, so a vote for a leader of both sides counts only if its voter was reset.
+  /// A candidate does not log the votes that arrive late, so a vote for a leader of both sides counts only if the voter's log
+  /// shows both sides.
   func isDistinctive(_ election: Election) -> Bool {
     let all = holders[election] ?? []
-    if let voter = election.voter, !isDistinctive(Election(term: election.term, leader: election.leader)),
-      !all.contains(where: {
-        epochs[$0].server == voter && (epochs[$0].previous != nil || !epochs[$0].isLast)
-      })
+    if let voter = election.voter, let term = election.term,
+      !isDistinctive(Election(term: term, leader: election.leader))
     {
-      return false
+      let own = sequences[voter] ?? []
+      guard own.count > 1, all.contains(where: { epochs[$0].server == voter }),
+        own.allSatisfy({ epochs[$0].reachesBack(to: term) })
+      else { return false }
     }
     return zip(all, all.dropFirst()).allSatisfy { a, b in
-      epochs[a].server != epochs[b].server || areUnited(a, b)
-        || epochs[(a + 1)...b].allSatisfy { $0.reset == .restart }
+      epochs[a].server != epochs[b].server || epochs[a].generation == epochs[b].generation || areUnited(a, b)
     }
   }
 
-  /// The epochs whose own lines show a reset, and that are not proven to continue the lifetime before it.
-  var openResets: [Int] {
-    epochs.indices.filter { epoch in
-      epochs[epoch].reset?.isShown == true && epochs[epoch].previous.map { !areUnited(epoch, $0) } ?? true
+  /// Whether another class shows a server to lead or vote in a term, although the server's own epoch does not.
+  func contradicts(_ other: Int, ownLinesOf epoch: Int) -> Bool {
+    peers(of: other).contains { witness in
+      epochs[witness].elections.keys.contains { election in
+        var refusal = election
+        refusal.isRefusal = true
+        return election.term != nil && (election.voter ?? election.leader) == epochs[epoch].server
+          && epochs[epoch].elections[election] == nil && epochs[epoch].elections[refusal] == nil
+      }
     }
   }
+
+  /// Whether an epoch's own lines show a reset, and it is not proven to continue the lifetime before it.
+  func isOpenReset(_ epoch: Int) -> Bool {
+    epochs[epoch].reset?.isShown == true && epochs[epoch].previous.map { !areUnited(epoch, $0) } ?? true
+  }
+
+  var openResets: [Int] { epochs.indices.filter(isOpenReset) }
 
   /// The members that the class of an epoch shows: those of its last configurations, or else all servers that it mentions.
   func membership(of epoch: Int) -> (servers: Set<ServerID>, isConfiguration: Bool) {
@@ -121,35 +139,44 @@ struct EpochClasses {
   ///
   /// The highest terms come first, because two lifetimes most often agree by chance on their first leader.
   mutating func uniteByElections() {
-    for election in holders.keys.filter({ $0.term != nil }).sorted(by: >) where isDistinctive(election) {
-      let all = holders[election] ?? []
+    // Classes only grow, so a pair that contradicts itself once is not examined again.
+    var rejected: Set<[Int]> = []
+    for election in holders.keys.filter({ $0.term != nil }).sorted(by: >) {
+      guard case let all = (holders[election] ?? []).map(root(of:)).uniqued, all.count > 1,
+        isDistinctive(election)
+      else { continue }
       for (i, a) in all.enumerated() {
-        for b in all[..<i] where !areUnited(a, b) && !conflict(a, b) && !areAcrossReset(a, b) { unite(a, b) }
+        for b in all[..<i] where !areUnited(a, b) && !areAcrossReset(a, b) {
+          let pair = [root(of: a), root(of: b)].sorted()
+          if rejected.contains(pair) || conflict(a, b) { rejected.insert(pair) } else { unite(a, b) }
+        }
       }
     }
   }
 
-  /// Unites the corresponding epochs of servers with resets: all if they have equally many, and otherwise the last ones.
+  /// Unites the corresponding epochs of servers that have equally many resets.
   ///
-  /// Corresponding classes that contradict each other are united only next to a pair that is united already.
-  mutating func uniteByPosition() {
-    let byServer = Dictionary(grouping: epochs.indices) { epochs[$0].server }.values.sorted { $0[0] < $1[0] }
-    let sequences = byServer.filter {
-      $0.contains { epochs[$0].reset != .restart && epochs[$0].previous != nil }
-    }
-    for allowsConflict in [false, true] {
-      for (i, first) in sequences.enumerated() {
-        for second in sequences[..<i] {
-          let (a, b) = (distinctClasses(first), distinctClasses(second))
-          guard a.count > 1, b.count > 1 else { continue }
-          let pairs = a.count == b.count ? Array(zip(a, b)) : [(a[a.count - 1], b[b.count - 1])]
-          for (k, pair) in pairs.enumerated()
-          where !areUnited(pair.0, pair.1) && !areAcrossReset(pair.0, pair.1) {
-            let hasUnitedNeighbor = [k - 1, k + 1].contains {
-              pairs.indices.contains($0) && areUnited(pairs[$0].0, pairs[$0].1)
-            }
-            if !conflict(pair.0, pair.1) || allowsConflict && hasUnitedNeighbor { unite(pair.0, pair.1) }
+  /// - Parameter isLastResort: whether to unite also the last epochs of servers with unequally many, and corresponding classes that
+  ///   contradict each other next to a pair that is united.
+  mutating func uniteByPosition(isLastResort: Bool) {
+    let withResets = sequences.values.filter {
+      $0.contains { epochs[$0].generation > 0 && epochs[$0].previous != nil }
+    }.sorted { $0[0] < $1[0] }
+    for (i, first) in withResets.enumerated() {
+      for second in withResets[..<i] {
+        let (a, b) = (distinctClasses(first), distinctClasses(second))
+        guard a.count > 1, b.count > 1, a.count == b.count || isLastResort else { continue }
+        let pairs = a.count == b.count ? Array(zip(a, b)) : [(a[a.count - 1], b[b.count - 1])]
+        // The logs may begin in different lifetimes, which only their elections can show.
+        guard isLastResort || !pairs.contains(where: { !areUnited($0, $1) && conflict($0, $1) }) else {
+          continue
+        }
+        for (k, pair) in pairs.enumerated()
+        where !areUnited(pair.0, pair.1) && !areAcrossReset(pair.0, pair.1) {
+          let hasUnitedNeighbor = [k - 1, k + 1].contains {
+            pairs.indices.contains($0) && areUnited(pairs[$0].0, pairs[$0].1)
           }
+          if hasUnitedNeighbor || !conflict(pair.0, pair.1) { unite(pair.0, pair.1) }
         }
       }
     }

@@ -104,6 +104,8 @@ struct EpochDivision {
       } else if reset != nil, !isCopy(span) {
         epochs[epochs.count - 1].isLast = false
         epochs.append(ServerEpoch(of: server, reset: reset, previous: epochs.count - 1))
+        epochs[epochs.count - 1].generation =
+          epochs[epochs.count - 2].generation + (reset == .restart ? 0 : 1)
         state = State()
       }
       epochs[epochs.count - 1].append(span, number: number)

@@ -132,7 +132,10 @@ struct GroupDecision {
     var lifetime = ClusterLifetime(
       group: group, predecessor: predecessor, number: (lifetimes.beginning(of: predecessor)?.number ?? 1) + 1,
       origin: origin, beginnings: succession.founders.map(\.beginning))
-    if origin == .forcedCluster || origin == .forcedMembership { lifetime.loss = succession.loss }
+    if origin == .forcedCluster || origin == .forcedMembership {
+      lifetime.loss = succession.loss
+      lifetime.returningServers = succession.later.filter { $0.reset == .restart }.map(\.server).uniqued
+    }
     lifetime.split = succession.split(hasNewIdentity: hasNewIdentity)
     lifetimes.later.append(lifetime)
     lifetimes.formerServers.formUnion(

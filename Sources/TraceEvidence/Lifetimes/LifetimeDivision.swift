@@ -32,13 +32,16 @@ struct LifetimeDivision {
   init(_ proof: LifetimeProof, removed: Set<ServerID>) {
     self.proof = proof
     let resets = Dictionary(grouping: classes.openResets.filter(proof.beginsLifetime), by: classes.root(of:))
-    for (root, own) in resets.sorted(by: { isEarlier($0.value, $1.value) }) {
+    let ordered = resets.map { root, own in
+      (root: root, own: own, rank: (own.map { epochs[$0].generation }.max() ?? 0, own[0]))
+    }
+    for (root, own, _) in ordered.sorted(by: { $0.rank < $1.rank }) {
       if let origin = origin(of: own) {
         lifetimesOfRoots[root] = lifetimes.count
         let founders =
           origin == .wipe || origin == .restore ? own : own.filter { epochs[$0].reset?.isForced == true }
         lifetimes.append(Lifetime(origin: origin, founders: founders))
-      } else if case let unexplained = own.filter({ !removed.contains(epochs[$0].server) }),
+      } else if case let unexplained = own.filter({ !mayBeReplacement($0, removed) }),
         !unexplained.isEmpty
       {
         undecided.append(unexplained)
@@ -49,9 +52,8 @@ struct LifetimeDivision {
     for epoch in epochs.indices {
       let lifetime = lifetime(of: epoch)
       lifetimes[lifetime].epochs.append(epoch)
-      // A blank start under the name of a removed member is a new server, which has promised nothing (Raft §6).
       let isReplacement =
-        removed.contains(epochs[epoch].server) && epochs[epoch].reset?.isShown == true
+        mayBeReplacement(epoch, removed)
         && epochs[epoch].previous.map { classes.areUnited($0, epoch) } == true
       placements.append((lifetime, isReplacement ? epoch : classes.root(of: epoch)))
     }
@@ -61,12 +63,14 @@ struct LifetimeDivision {
     }
   }
 
-  /// Orders two classes by the number of resets that precede them.
-  private func isEarlier(_ a: [Int], _ b: [Int]) -> Bool {
-    func depth(_ resets: [Int]) -> Int {
-      resets.map { reset in epochs[...reset].count { $0.server == epochs[reset].server } }.max() ?? 0
+  /// Whether a reset may be the start of a new server under a removed member's name (Raft §6).
+  private func mayBeReplacement(_ reset: Int, _ removed: Set<ServerID>) -> Bool {
+    guard removed.contains(epochs[reset].server), epochs[reset].reset?.isShown == true else { return false }
+    // A server that learns of its removal only after the reset was still a member then.
+    func reportsRemoval(_ epoch: Int?) -> Bool {
+      epoch.map { epochs[$0].spans.contains(where: \.isRemoved) } ?? false
     }
-    return (depth(a), a[0]) < (depth(b), b[0])
+    return reportsRemoval(epochs[reset].previous) || !reportsRemoval(reset)
   }
 
   /// How the resets of one class begin a lifetime; nil if they are not shown to.
@@ -162,7 +166,7 @@ struct LifetimeDivision {
       let founders = lifetimes[lifetime].founders
       let members = classes.membership(of: founders[0]).servers
       let isKnown =
-        !members.isDisjoint(with: servers)
+        servers.allSatisfy(symbols.isNamedByFile) || !members.isDisjoint(with: servers)
         || own.contains { !epochs[$0].peers(symbols).isDisjoint(with: members) && epochs[$0].beginsEmpty }
       // A founder's previous epoch ends before the other servers start again.
       let since = founders.compactMap {

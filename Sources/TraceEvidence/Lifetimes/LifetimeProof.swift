@@ -30,8 +30,9 @@ struct LifetimeProof {
     classes = EpochClasses(epochs, symbols)
     let hasAllLogs = classes.serversWithoutLog.isEmpty
     repeat {
+      classes.uniteByPosition(isLastResort: false)
       classes.uniteByElections()
-      classes.uniteByPosition()
+      classes.uniteByPosition(isLastResort: true)
     } while uniteAcrossResets(hasAllLogs: hasAllLogs)
     if !classes.openResets.contains(where: beginsLifetime) { uniteRest() }
   }
@@ -79,7 +80,7 @@ struct LifetimeProof {
         continue
       }
       if let found {
-        let restarts = classes.openResets.filter { classes.areUnited($0, reset) }
+        let restarts = classes.peers(of: reset).filter { classes.isOpenReset($0) }
         survivors += restarts.map { Survivor(restart: classes.epochs[$0].beginning, line: found.line) }
         classes.unite(reset, found.epoch)
       } else {
@@ -110,7 +111,13 @@ struct LifetimeProof {
     let isInDoubt = survivors.isEmpty && Self.mayBeFoundedTwice(epochs, classes.symbols)
     for root in roots.dropFirst() {
       let fresh = [root, roots[0]].first {
-        classes.peers(of: $0).contains { epochs[$0].mayBeginEmpty && !epochs[$0].elections.isEmpty }
+        side in
+        classes.peers(of: side).contains { epoch in
+          guard !epochs[epoch].elections.isEmpty else { return false }
+          return epochs[epoch].reset == .possible
+            || epochs[epoch].mayBeginEmpty
+              && classes.contradicts(side == root ? roots[0] : root, ownLinesOf: epoch)
+        }
       }
       if isInDoubt, let fresh, classes.conflict(roots[0], root),
         !classes.shareDisputedElection(roots[0], root)

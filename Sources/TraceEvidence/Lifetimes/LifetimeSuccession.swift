@@ -46,13 +46,15 @@ struct LifetimeSuccession {
     return nil
   }
 
-  /// The earlier lifetime's epochs that neither stop nor continue in the later one.
-  private var remaining: [ServerEpoch] {
+  /// The earlier lifetime's epochs that do not continue in the later one; a log that names no server may be any member's.
+  private var leftBehind: [ServerEpoch] {
     earlier.filter { old in
-      old.isLast && !old.lastSpan.hasStopped
+      old.isLast && !symbols.isNamedByFile(old.server)
         && !later.contains { $0.server == old.server || Self.continues(old, as: $0, symbols) }
     }
   }
+
+  private var remaining: [ServerEpoch] { leftBehind.filter { !$0.lastSpan.hasStopped } }
 
   /// The earlier lifetime's members that have no lines in either.
   private var serversWithoutLog: Set<ServerID> {
@@ -91,7 +93,8 @@ struct LifetimeSuccession {
   ///
   /// - Parameter hasNewIdentity: whether the later lifetime has another cluster ID, so that each rejects the other's messages.
   func split(hasNewIdentity: Bool) -> ClusterLifetime.Split? {
-    guard var split = overlap(hasNewIdentity: hasNewIdentity) else { return nil }
+    let running = overlap(with: remaining, hasNewIdentity: hasNewIdentity)
+    guard var split = running ?? overlap(with: leftBehind, hasNewIdentity: false) else { return nil }
     let leaders = earlier.flatMap(\.spans).flatMap { span in
       span.elections.filter { $0.key.voter == nil && $0.key.term != nil }.map {
         (election: $0.key, position: span.position(of: $0.value))
@@ -102,6 +105,11 @@ struct LifetimeSuccession {
     {
       split.leader = ServerLine(symbols.canonical(last.election.leader), last.position)
     }
+    guard running != nil else {
+      // Members that are stopped a little late matter only if they had a leader.
+      (split.isOngoing, split.hasStopped) = (false, true)
+      return split.leader == nil ? nil : split
+    }
     split.isOngoing = !founders.allSatisfy { founder in
       let known = founder.lastSpan.elections.filter { $0.key.voter == nil }.max {
         $0.value.order < $1.value.order
@@ -111,9 +119,8 @@ struct LifetimeSuccession {
     return split
   }
 
-  private func overlap(hasNewIdentity: Bool) -> ClusterLifetime.Split? {
+  private func overlap(with remaining: [ServerEpoch], hasNewIdentity: Bool) -> ClusterLifetime.Split? {
     guard let leader = firstLeader else { return nil }
-    let remaining = remaining
     if hasNewIdentity, case let servers = remaining.map(\.server) + serversWithoutLog.sorted(),
       !servers.isEmpty
     {
@@ -127,22 +134,23 @@ struct LifetimeSuccession {
           servers: servers, line: ServerLine(epoch.server, position), isCertain: true)
       }
     }
-    guard let elected = leader.line.position.time?.nanoseconds,
-      var own = earlier.last(where: {
-        $0.server == leader.epoch.server || Self.continues($0, as: leader.epoch, symbols)
-      })
-    else { return nil }
-    own.collectElections(symbols)
-    for var other in remaining {
+    guard let elected = leader.line.position.time?.nanoseconds else { return nil }
+    var own = earlier.last {
+      $0.server == leader.epoch.server || Self.continues($0, as: leader.epoch, symbols)
+    }
+    own?.collectElections(symbols)
+    for var other in remaining where other.hasSteadyClock {
       other.collectElections(symbols)
       // The elections that both have seen show how their clocks differ.
-      let offsets = own.elections.compactMap { election, sighting -> Int64? in
+      let offsets = (own?.elections ?? [:]).compactMap { election, sighting -> Int64? in
         guard election.term != nil, let a = sighting.line.position.time,
           let b = other.elections[election]?.line.position.time
         else { return nil }
         return b.nanoseconds &- a.nanoseconds
       }
-      guard let time = other.lastSpan.last.time, time &- (offsets.max() ?? 0) > elected else { continue }
+      guard let time = other.lastSpan.last.time,
+        time &- (offsets.max() ?? 0) > elected &+ WallTime(nanoseconds: elected).uncertainty
+      else { continue }
       return ClusterLifetime.Split(
         servers: remaining.map(\.server).uniqued, line: other.last, isCertain: false)
     }

@@ -19,16 +19,17 @@ package struct LifetimeSurvey {
     var removed: Set<ServerID> = []
     var lifetimes: ClusterLifetimes?
     var isDecidedLate = false
+    var isUnitedLate = false
   }
 
-  /// The most spans of one server in one group and file.
+  /// The most restarts with their state, and the most without it, of one server in one group and file that begin a span.
   private static let spanMaximum = 1024
 
   private let symbols: TraceSymbols
   private var spans: [ServerSpan] = []
   /// By span; a placement is final, because events have been passed on with it.
   private var placements: [Placement?] = []
-  private var current: [HistoryKey: (span: Int, count: Int)] = [:]
+  private var current: [HistoryKey: (span: Int, restarts: Int, resets: Int)] = [:]
   private var latest: (key: HistoryKey, group: GroupID, span: Int)?
   private var groups: [GroupID: Group] = [:]
   /// The groups with a span that has no placement.
@@ -72,18 +73,27 @@ package struct LifetimeSurvey {
     _ event: TraceEvent, after previous: Int?, _ key: HistoryKey, _ dialect: SourceDialect
   ) -> Int {
     let beginning = beginning(at: event, after: previous)
-    if let previous {
-      guard let beginning else { return previous }
-      let isReset = beginning != .silent && beginning != .recovered && beginning != .unseen
-      guard current[key]?.count ?? 0 < Self.spanMaximum else {
-        if isReset, !dialect.reusesIdentities { groups[key.group]?.isDecidedLate = true }
-        return previous
+    if let previous, beginning == nil { return previous }
+    var counts = current[key] ?? (0, 0, 0)
+    if let previous, let beginning {
+      if [.silent, .recovered, .unseen].contains(beginning) {
+        // The starts of a crash loop show nothing new.
+        let isRepeated =
+          beginning == spans[previous].beginning && beginning != .unseen && spans[previous].elections.isEmpty
+          && spans[previous].highestTerm == event.observation.currentTerm.value ?? .zero
+        guard !isRepeated, counts.restarts < Self.spanMaximum else { return previous }
+        counts.restarts += 1
+      } else {
+        guard counts.resets < Self.spanMaximum else {
+          if symbols.hasServerLogs, !dialect.reusesIdentities { groups[key.group]?.isDecidedLate = true }
+          return previous
+        }
+        (counts.resets, resetCount) = (counts.resets + 1, resetCount + 1)
       }
-      if isReset { resetCount += 1 }
     }
     spans.append(ServerSpan(event, key: key, dialect: dialect, beginning: beginning ?? .unseen))
     placements.append(nil)
-    current[key] = (spans.count - 1, (current[key]?.count ?? 0) + 1)
+    current[key] = (spans.count - 1, counts.restarts, counts.resets)
     groups[key.group, default: Group()].spans.append(spans.count - 1)
     undecidedGroups.insert(key.group)
     return spans.count - 1
@@ -115,7 +125,8 @@ package struct LifetimeSurvey {
   }
 
   private func hasClusterID(_ span: Int) -> Bool {
-    spans[span].loggedGroup != spans[span].key.group || symbols.hasLoggedFirstCluster(spans[span].key.server)
+    spans[span].loggedGroup != spans[span].key.group
+      || symbols.hasLoggedFirstCluster(spans[span].key.server, of: spans[span].key.group)
   }
 
   /// Places all spans so far.
@@ -127,19 +138,26 @@ package struct LifetimeSurvey {
       let own = group.spans.map { spans[$0] }
       uniteSuccessors(own, of: id, group.removed)
       let decision = GroupDecision(own, of: id, removed: group.removed, symbols: symbols)
+      var scopes: [(earlier: Placement, now: Placement)] = []
       for (span, placement) in zip(group.spans, decision.placements) {
-        guard let earlier = placements[span] else {
-          placements[span] = placement
-          continue
+        if placements[span] == nil { placements[span] = placement }
+        if let earlier = placements[span], !spans[span].elections.isEmpty {
+          scopes.append((earlier, placement))
         }
-        // Events that were compared with others must not turn out to be of another lifetime.
-        let isDoubted =
-          placement.scope == TraceEvent.noScope
-          || placement.scope != nil && !decision.lifetimes.undecided.isEmpty
-        if earlier.scope == nil, placement.group != earlier.group || isDoubted, !spans[span].elections.isEmpty
-        {
-          group.isDecidedLate = true
-        }
+      }
+      // Events that were compared must not turn out to be of two lifetimes, and those of one must not stay apart.
+      let hasDoubt =
+        !decision.lifetimes.undecided.isEmpty || scopes.contains { $0.now.scope == TraceEvent.noScope }
+      let isOne =
+        scopes.allSatisfy { $0.now == scopes[0].now && $0.earlier.group == $0.now.group } && !hasDoubt
+      group.isUnitedLate = isOne && scopes.contains { $0.earlier.scope != nil }
+      if !isOne,
+        scopes.contains(where: {
+          $0.earlier.group != $0.now.group
+            || $0.earlier.scope != $0.now.scope && (hasDoubt || $0.now.scope == nil)
+        })
+      {
+        group.isDecidedLate = true
       }
       group.lifetimes = decision.lifetimes
       groups[id] = group
@@ -168,6 +186,7 @@ package struct LifetimeSurvey {
     var all = ClusterLifetimes()
     for (id, group) in groups.sorted(by: { $0.key < $1.key }) {
       if let lifetimes = group.lifetimes { all.add(lifetimes) }
+      if group.isUnitedLate { all.groupsUnitedLate.insert(id) }
       guard group.isDecidedLate else { continue }
       all.groupsDecidedLate.formUnion([id] + group.spans.compactMap { placements[$0]?.group })
     }

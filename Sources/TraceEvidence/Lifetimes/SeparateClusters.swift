@@ -13,7 +13,7 @@ struct SeparateClusters {
 
   /// In the order of their first spans.
   private(set) var clusters: [Cluster] = []
-  /// By span, the lowest span that lines connect with it; only spans with the same value may be compared.
+  /// By span, a number that it shares with the spans that lines connect with it; only those may be compared.
   private(set) var components: [Int]
   /// Whether a trace that does not come from server logs would be divided differently.
   private(set) var needsServerLogs = false
@@ -25,13 +25,15 @@ struct SeparateClusters {
     (self.spans, self.symbols) = (spans, symbols)
     components = []
     let ids = clusterIDs
-    components = connect(ids)
-    let parts = Dictionary(grouping: spans.indices) { components[$0] }.sorted { $0.key < $1.key }.map {
+    let owners = connect(ids)
+    let parts = Dictionary(grouping: spans.indices) { owners[$0] }.sorted { $0.key < $1.key }.map {
       _, own in
       Cluster(spans: own, loggedGroup: own.lazy.compactMap { ids[$0] }.first)
     }
     let mayMix = spans.allSatisfy { $0.dialect.mixesClusters || $0.isDurable }
     let hasPeers = parts.contains(where: namesPeers)
+    // A cluster ID only separates, so that an excerpt or a conversion without it proves the same.
+    components = mayMix && ids.contains { $0 != nil } ? connect(ids.map { _ in nil }) : owners
     var rest: [Int] = []
     for part in parts {
       let isSeparate =
@@ -48,6 +50,13 @@ struct SeparateClusters {
       clusters[home].spans.append(span)
     }
     for i in clusters.indices { clusters[i].spans.sort() }
+    // Only its name connects the files of a server that has no peers.
+    for part in parts where !namesPeers(part) {
+      let files = Dictionary(grouping: part.spans.filter { !spans[$0].isDurable }) { spans[$0].key.file }
+      let isMentioned =
+        files.count < 2 || Set(part.spans.map { symbols.canonical(spans[$0].key.server) }).count > 1
+      for own in files.values where !isMentioned { for span in own { components[span] = -1 - own[0] } }
+    }
   }
 
   /// By span, the group of the cluster ID that it or the server's nearest other span has logged.
@@ -55,7 +64,7 @@ struct SeparateClusters {
     var ids: [GroupID?] = spans.map { span in
       span.loggedGroup != span.key.group
         ? span.loggedGroup
-        : span.dialect.mixesClusters && symbols.hasLoggedFirstCluster(span.key.server) ? span.key.group : nil
+        : symbols.hasLoggedFirstCluster(span.key.server, of: span.key.group) ? span.key.group : nil
     }
     for order in [Array(spans.indices), spans.indices.reversed()] {
       var nearest: [ServerID: GroupID] = [:]

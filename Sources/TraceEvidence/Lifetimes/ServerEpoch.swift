@@ -36,6 +36,8 @@ struct ServerEpoch {
   /// The index of the server's previous epoch.
   var previous: Int?
   var isLast = true
+  /// The number of the server's resets up to this epoch, not counting `restart`.
+  var generation = 0
   /// Whether it begins with a start that shows no state, in a program that does not log blank starts.
   var mayHideBlankStart = false
   /// The numbers of the spans in their group, and their contents.
@@ -68,6 +70,13 @@ struct ServerEpoch {
 
   var mayBeginEmpty: Bool { beginsEmpty || mayHideBlankStart }
 
+  /// Whether its lines begin early enough to show a vote in a term.
+  func reachesBack(to term: Term) -> Bool {
+    beginsEmpty || spans.lazy.compactMap(\.firstTerm).first.map { $0 < term } == true
+  }
+
+  var hasSteadyClock: Bool { spans.allSatisfy(\.hasSteadyClock) }
+
   mutating func append(_ span: ServerSpan, number: Int) {
     spans.append(span)
     numbers.append(number)
@@ -77,8 +86,8 @@ struct ServerEpoch {
     for (i, span) in spans.enumerated() {
       for (shown, line) in span.elections {
         let election = Election(
-          term: shown.term, leader: symbols.canonical(shown.leader), voter: shown.voter.map(symbols.canonical)
-        )
+          term: shown.term, leader: symbols.canonical(shown.leader),
+          voter: shown.voter.map(symbols.canonical), isRefusal: shown.isRefusal)
         let order = i << 32 | Int(line.order)
         guard order < elections[election]?.order ?? .max else { continue }
         elections[election] = Sighting(line: ServerLine(server, span.position(of: line)), order: order)

@@ -8,11 +8,12 @@ struct Election: Hashable, Comparable {
   var term: Term?
   var leader: ServerID
   var voter: ServerID?
+  /// Whether the voter refused the vote.
+  var isRefusal = false
 
   static func < (a: Self, b: Self) -> Bool {
-    (a.term ?? .zero, a.leader, a.voter?.rawValue ?? .max) < (
-      b.term ?? .zero, b.leader, b.voter?.rawValue ?? .max
-    )
+    (a.term ?? .zero, a.leader, a.voter?.rawValue ?? .max, a.isRefusal ? 0 : 1)
+      < (b.term ?? .zero, b.leader, b.voter?.rawValue ?? .max, b.isRefusal ? 0 : 1)
   }
 }
 
@@ -68,6 +69,10 @@ struct ServerSpan {
   private(set) var hasRun = false
   private(set) var hasStopped = false
   private(set) var hasDeletedGroup = false
+  /// Whether the server reports its own removal from the cluster.
+  private(set) var isRemoved = false
+  /// False if its timestamps go back by more than a second, so that they measure no duration.
+  private(set) var hasSteadyClock = true
   private(set) var displayName: NameID?
 
   private(set) var recoveredTerm: Term?
@@ -117,6 +122,7 @@ struct ServerSpan {
   mutating func consider(_ event: TraceEvent, _ symbols: TraceSymbols) {
     count &+= 1
     let line = Line(event, order: count)
+    if let time = line.time, let before = last.time, before &- time > 1_000_000_000 { hasSteadyClock = false }
     switch event.kind {
     case .troubleReported(let report):
       consider(report, in: event.observation.currentTerm.value, line)
@@ -139,6 +145,7 @@ struct ServerSpan {
   private mutating func consider(_ report: TroubleReport, in term: Term?, _ line: Line) {
     switch report.trouble {
     case .groupDeleted: hasDeletedGroup = true
+    case .memberRemoved: if !report.peer.isKnown, !report.index.isKnown { isRemoved = true }
     case .misdirected: misdirection = line
     case .stopRequested: hasStopped = true
     case .leaderAssumed:
@@ -172,6 +179,11 @@ struct ServerSpan {
     let (before, after) = event.ownVotes
     if let vote = before { note(voter: event.server, for: vote.candidate, in: vote.term, line) }
     if let vote = after { note(voter: event.server, for: vote.candidate, in: vote.term, line) }
+    if case .voteDecided(let vote) = event.kind, !vote.isGranted, !vote.isPreVote, let term = vote.term.value
+    {
+      let refusal = Election(term: term, leader: vote.candidate, voter: event.server, isRefusal: true)
+      if elections[refusal] == nil { elections[refusal] = line }
+    }
     if let vote = event.countedVote { note(voter: vote.voter, for: vote.candidate, in: vote.term, line) }
   }
 

@@ -16,8 +16,13 @@ struct SurvivorSearch {
     if let span = epochs[reset].spans.first(where: \.hasRun), let line = span.commitBeyondLog {
       return (reset, ServerLine(epochs[reset].server, span.position(of: line)))
     }
-    for other in candidates(before, reset) {
-      if let line = laterElection(in: other, before, reset) ?? laterLine(in: other, before, reset) {
+    // A server that configures a cluster without the other has founded its own.
+    let later = classes.membership(of: reset)
+    for other in candidates(before, reset)
+    where !later.isConfiguration || later.servers.contains(epochs[other].server) {
+      if let line = laterElection(in: other, before, reset) ?? secondVote(in: other, before, reset)
+        ?? laterLine(in: other, before, reset)
+      {
         return (other, line)
       }
     }
@@ -46,7 +51,9 @@ struct SurvivorSearch {
       let later = holders.filter { classes.areUnited($0, reset) && epochs[$0].reset?.isShown == true }
       if isBefore {
         if election.term != nil || lastBefore == nil { lastBefore = max(lastBefore ?? 0, sighting.order) }
-      } else if later.contains(where: { election.term != nil || epochs[$0].server == election.leader }) {
+      } else if election.voter == nil,
+        later.contains(where: { election.term != nil || epochs[$0].server == election.leader })
+      {
         after.append(sighting)
       }
     }
@@ -56,10 +63,26 @@ struct SurvivorSearch {
     return first.line
   }
 
+  /// The line at which a server that voted for a term's leader from before the reset votes for another one from after it.
+  private func secondVote(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
+    let votes = epochs[other].elections.filter { $0.key.voter == epochs[other].server && !$0.key.isRefusal }
+    func isWon(_ vote: Election, inClassOf epoch: Int) -> Bool {
+      classes.holders[Election(term: vote.term, leader: vote.leader)]?.contains {
+        classes.areUnited($0, epoch)
+      } == true
+    }
+    return Dictionary(grouping: votes, by: \.key.term).values.filter { $0.count > 1 }.compactMap {
+      own -> ServerEpoch.Sighting? in
+      let ordered = own.sorted { $0.value.order < $1.value.order }
+      guard isWon(ordered[0].key, inClassOf: before) else { return nil }
+      return ordered.dropFirst().first { isWon($0.key, inClassOf: reset) }?.value
+    }.min { $0.order < $1.order }?.line
+  }
+
   /// A line of a server that never lost its state, which is shown to come after the reset.
   private func laterLine(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
     let survivor = epochs[other]
-    guard survivor.isLast,
+    guard survivor.isLast, survivor.hasSteadyClock, epochs[before].hasSteadyClock,
       let resetTime = epochs[reset].first.position.time.map({ $0.nanoseconds &+ $0.uncertainty }),
       epochs[before].lastSpan.precedes(epochs[reset].spans[0])
     else { return isLaterInOrder(survivor, before, reset) ? survivor.last : nil }
@@ -92,7 +115,7 @@ struct SurvivorSearch {
   /// A vote precedes the election that it helps to win, and a leader wins before its followers learn of it.
   static func clockLead(of server: ServerEpoch, over other: ServerEpoch) -> Int64? {
     other.elections.compactMap { election, cause -> Int64? in
-      guard election.term != nil, (election.voter ?? election.leader) == other.server,
+      guard election.term != nil, !election.isRefusal, (election.voter ?? election.leader) == other.server,
         let effect = server.elections[election]
           ?? server.elections[Election(term: election.term, leader: election.leader)],
         let from = cause.line.position.time, let to = effect.line.position.time

@@ -108,7 +108,8 @@ extension TraceInput {
       // Client events are analyzed on this thread, because the reader changes the texts of their values.
       if hasClients { pipeline.drain() }
       pipeline.add(&events, in: batch)
-      if hasClients || !usesThreads { pipeline.drain() }
+      // Memory that this thread allocates can be reused for the conclusions, unlike that of another thread.
+      if hasClients || batch.hasWaited || !usesThreads { pipeline.drain() }
     }
     pipeline.drain()
   }

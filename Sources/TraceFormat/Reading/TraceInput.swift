@@ -1,3 +1,5 @@
+import TraceEvidence
+
 /// Several files read as one trace, in an order that keeps memory small.
 ///
 /// A file's events come in the order of its lines. The next file to be read is the one with the lowest term, then index, so that
@@ -36,7 +38,7 @@ public struct TraceInput {
   /// Nil unless the events go to an analysis whose memory grows with groups and terms.
   var sizeWatch: SizeWatch?
   /// Nil once it has decided all lifetimes and passed on its last batch.
-  private var stage: LifetimeStage?
+  private var stage: LifetimeStage<Batch>?
   private var hasDecided = false
   private var latestFile = 0
 
@@ -220,6 +222,8 @@ public struct TraceInput {
     package internal(set) var doubts = InputDoubts()
     /// Whether every event names its process, so that the reader has dropped those of killed processes.
     package internal(set) var namesProcesses = false
+    /// Whether the events have waited for their lifetimes, so that no reading can overlap their analysis.
+    var hasWaited = false
   }
 
   /// Reads the input to its end and passes each batch to a closure.
@@ -238,7 +242,10 @@ public struct TraceInput {
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
     while stage != nil {
-      if let batch = stage?.next(into: &events) { return batch }
+      if var batch = stage?.next(into: &events) {
+        batch.hasWaited = true
+        return batch
+      }
       let start = events.count
       if let batch = readUnplaced(into: &events) {
         let resets = stage?.resetCount

@@ -52,6 +52,7 @@ public struct ClusterHistory: Sendable {
 
   package mutating func markReplaced() {
     (isReplaced, finalState) = (true, FinalState(voters: finalState.voters))
+    for i in shortages.indices { shortages[i].isOngoing = false }
     for i in servers.indices where servers[i].state != .down && servers[i].state != .removed {
       (servers[i].state, servers[i].stateLine) = (.unknown, nil)
     }

@@ -14,7 +14,13 @@ struct JSONLines {
   init?(sample: [ArraySlice<UInt8>]) {
     let records = sample.prefix(Self.sampleCount).compactMap { Self.record($0.span) }
     let certain = records.filter { $0.evidence == .certain }
-    let isLikely = records.count { $0.evidence == .likely } * 2 > min(sample.count, Self.sampleCount)
+    // A program may begin with a banner whose lines have no timestamps.
+    let later =
+      records.count == Self.sampleCount
+      ? sample.suffix(Self.sampleCount).compactMap { Self.record($0.span) } : []
+    let isLikely = [records, later].contains {
+      $0.count { $0.evidence == .likely } * 2 > min(sample.count, Self.sampleCount)
+    }
     guard !certain.isEmpty || isLikely else { return nil }
     threshold = certain.isEmpty ? .weak : .certain
     marksEndsOfLines = certain.contains { $0.isOfDocker && $0.endsWithNewline }

@@ -146,7 +146,11 @@ struct EvidenceNeeds {
       }
       if dropped.isEmpty { return result }
       let gone = Set(dropped)
-      result.removeAll(where: gone.contains)
+      // A start that lacks its survivor takes the later lines of its server with it.
+      let lostStarts = dropped.filter { isStart[$0] }
+      result.removeAll { place in
+        gone.contains(place) || lostStarts.contains { slots[$0] == slots[place] && $0 < place }
+      }
     }
   }
 }

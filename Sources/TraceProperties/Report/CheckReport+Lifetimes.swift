@@ -8,12 +8,17 @@ extension CheckReport {
   mutating func keep(provenBy proven: CheckReport, _ lifetimes: ClusterLifetimes, _ symbols: TraceSymbols) {
     let possible = self
     let late = lifetimes.groupsDecidedLate
-    violations = proven.violations.map { violation in
-      var violation = violation
-      violation.group = symbols.group(ofScope: violation.group)
-      return violation
-    }.filter { !late.contains($0.group) }
-    if var replay = proven.conformance, conformance?.status == .violates {
+    let united = lifetimes.groupsUnitedLate.subtracting(late)
+    violations =
+      proven.violations.map { violation in
+        var violation = violation
+        violation.group = symbols.group(ofScope: violation.group)
+        return violation
+      }.filter { !late.contains($0.group) && !united.contains($0.group) }
+      + possible.violations.filter { united.contains($0.group) }
+    if var replay = proven.conformance, conformance?.status == .violates,
+      conformance?.refutations.allSatisfy({ united.contains($0.group) }) == false
+    {
       for i in replay.refutations.indices {
         replay.refutations[i].group = symbols.group(ofScope: replay.refutations[i].group)
       }
@@ -24,7 +29,7 @@ extension CheckReport {
     for i in properties.indices {
       let name = properties[i].name
       if violations.contains(where: { $0.property == name }) {
-        properties[i] = proven.properties[i]
+        if united.isEmpty { properties[i] = proven.properties[i] }
       } else if properties[i].status == .violated {
         properties[i] = PropertyResult(
           name: name, status: .notObservable, facts: 0, violationCount: 0, missing: [ServerNames.clusterNeed])

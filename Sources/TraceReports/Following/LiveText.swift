@@ -90,7 +90,9 @@ package struct LiveText {
   }
 
   private func group(_ group: GroupID) -> TextSpan {
-    TextSpan(report.groups > 1 ? "(group \(sentences.name(group)))" : "")
+    TextSpan(
+      sentences.symbols.lifetimeName(of: group).map { "(\($0))" }
+        ?? (report.groups > 1 ? "(group \(sentences.name(group)))" : ""))
   }
 
   private func write(

@@ -7,7 +7,9 @@ extension StatisticsReport.Group {
     if lifetimes.isReplaced(group) { end() }
     guard let lifetime = lifetimes.beginning(of: group) else { return }
     let beginning = LifetimeBeginning(lifetime)
-    let facts = [any Fact](joining: [beginning], lifetime.loss.map(RecoveryLoss.init).asList)
+    let facts = [any Fact](
+      joining: [beginning],
+      lifetime.loss.map { RecoveryLoss($0, returning: lifetime.returningServers) }.asList)
     if let split = lifetime.split {
       let incident = Incident(split, of: beginning, evidence: facts)
       situation?.incidents.insert(incident, at: 0)
@@ -38,6 +40,9 @@ extension StatisticsReport.Group {
       var incident = incident.ended
       incident.needsRepair = false
       return incident
+    }
+    for i in ended.problems.indices where ended.problems[i].status == .ongoing {
+      ended.problems[i].status = .lapsed
     }
     (ended.survivor, ended.missingLogs) = (nil, [])
     situation = ended

@@ -79,10 +79,14 @@ struct FilterOptions: ParsableArguments {
   }
 
   private static func group(_ name: String, _ symbols: TraceSymbols) throws -> GroupID {
-    func find() -> GroupID? { symbols.groups.first { symbols[$0] == name } }
+    func find() -> GroupID? {
+      symbols.groups.first { symbols[$0] == name }
+        ?? symbols.groups.first { symbols.lifetimeName(of: $0) == name.lowercased() }
+    }
     if let group = symbols.withOriginals(find) ?? find() { return group }
     let sentences = Sentences(symbols: symbols)
-    let names = symbols.groups.map { sentences.name($0) }.joined(separator: ", ")
+    let names = symbols.groups.map { symbols.lifetimeName(of: $0) ?? sentences.name($0) }.joined(
+      separator: ", ")
     throw ValidationError("Unknown group '\(ReadingError.escape(name))'. The trace has \(names).")
   }
 }

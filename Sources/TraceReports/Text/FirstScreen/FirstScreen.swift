@@ -55,7 +55,7 @@ package struct FirstScreen {
     }
     let sections = [
       remarks, section(writeStatedVerdict), story?.cause, story?.steps, section(writePeriod),
-      situation.map { section($0.writeState) }, situation.map { section($0.writeAll) }, warnings,
+      section(writeState), situation.map { section($0.writeAll) }, warnings,
     ]
     let digest = situation.map { situation in section { situation.writeDigest(besides: [], to: &$0) } }
     return (sections.compactMap { $0 } + leaders + digest.asList).filter { $0.height > 0 }
@@ -99,6 +99,24 @@ package struct FirstScreen {
       hanging: 2, maximum: 4)
   }
 
+  /// The state when the logs end; for a split cluster, the leader and the servers of each side.
+  private func writeState(to page: inout TextPage) {
+    guard let cluster, let lifetime = context.symbols.lifetimes.beginning(of: cluster.group),
+      let split = lifetime.split, split.isOngoing,
+      let earlier = groups.first(where: { $0.group == lifetime.predecessor })
+    else { return situation?.writeState(to: &page) ?? () }
+    func side(_ group: StatisticsReport.Group, _ servers: [ServerID]) -> String {
+      let last = group.history.leaderships.last.flatMap { servers.contains($0.leader) ? $0 : nil }
+      let leader = last.map {
+        "last elected \(words.name($0.leader))" + ($0.term.map { " in term \($0)" } ?? "")
+      }
+      return "(\(words.few(servers))) \(leader ?? "shows no leader of its own")"
+    }
+    page.paragraph(
+      "The earlier cluster \(side(earlier, split.servers)). The new one \(side(cluster, cluster.servers)).",
+      maximum: 3)
+  }
+
   private var situation: IncidentSections? {
     cluster.map { IncidentSections(group: $0, words: words, rows: rows, room: room) }
   }
@@ -135,7 +153,7 @@ package struct FirstScreen {
     let excerpt = section {
       situation.writeExcerpt(besides: shown + (cluster.answer(.noLeader)?.facts ?? []), to: &$0)
     }
-    return [section(situation.writeState), cause, warnings, list] + (showsLeaders ? leaders : []) + [
+    return [section(writeState), cause, warnings, list] + (showsLeaders ? leaders : []) + [
       excerpt, digest,
     ]
   }

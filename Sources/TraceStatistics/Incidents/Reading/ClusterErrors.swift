@@ -31,14 +31,19 @@ struct ClusterErrors {
         for lifetime in lifetimes[i] ?? [] { errors[lifetime] = [] }
       }
     }
+    var starts: [Int: [String: [(place: Int, line: UInt32)]]] = [:]
+    for (main, all) in lifetimes where all.count > 1 {
+      for place in all {
+        for (file, own) in Dictionary(grouping: groups[place], by: { symbols[tracks[$0].file] }) {
+          guard let line = own.compactMap({ tracks[$0].first?.position.line }).min() else { continue }
+          starts[main, default: [:]][file, default: []].append((place, line))
+        }
+      }
+    }
     /// The last lifetime of a cluster whose lines in a log begin before a position, or else the first with lines in that log.
     func lifetime(at position: SourcePosition, of main: Int) -> Int {
-      guard let all = lifetimes[main], all.count > 1 else { return main }
-      let starts = all.compactMap { place in
-        groups[place].filter { symbols[tracks[$0].file] == symbols[position.file] }
-          .compactMap { tracks[$0].first?.position.line }.min().map { (place: place, line: $0) }
-      }
-      return (starts.last { $0.line <= position.line } ?? starts.first)?.place ?? all[all.count - 1]
+      guard let own = starts[main]?[symbols[position.file]] else { return lifetimes[main]?.last ?? main }
+      return (own.last { $0.line <= position.line } ?? own[0]).place
     }
     let numbers = LineNumbers(symbols: symbols)
     for (file, var all) in files.sorted(by: { $0.key < $1.key }) {

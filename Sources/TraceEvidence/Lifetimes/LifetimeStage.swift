@@ -1,18 +1,25 @@
-import TraceEvidence
+package import TraceCore
+
+/// What consecutive events of one source have in common.
+package protocol EventSource {
+  /// Distinguishes the sources of one trace.
+  var source: Int { get }
+  var dialect: SourceDialect { get }
+}
 
 /// The last part of the owner stage: gives each event the group of its cluster's lifetime, and its scope.
 ///
 /// Whether a restart begins a lifetime depends on later lines and on other files, so events wait here until the input ends or
 /// `heldMaximum` of them have gathered. After that, they wait again only when a server appears or restarts.
-package struct LifetimeStage {
+package struct LifetimeStage<Batch: EventSource> {
   private struct Held {
     var events: [TraceEvent]
     /// For each event, the number of its span; -1 for a client's event, and empty if the source is not surveyed.
     var spans: [Int32]
-    var batch: TraceInput.Batch
+    var batch: Batch
   }
 
-  package static let heldMaximum = 1 << 15
+  package static var heldMaximum: Int { 1 << 14 }
 
   private let symbols: TraceSymbols
   private var survey: LifetimeSurvey
@@ -30,7 +37,7 @@ package struct LifetimeStage {
   }
 
   /// The number of restarts without earlier state, and of forced recoveries, so far.
-  var resetCount: Int { survey.resetCount }
+  package var resetCount: Int { survey.resetCount }
 
   /// Whether the lifetimes of a source's events have to be worked out.
   ///
@@ -44,8 +51,7 @@ package struct LifetimeStage {
   /// Takes in the events of a batch, which begin at `start`.
   ///
   /// - Returns: whether they have their lifetimes at once. Otherwise they are removed, and `next` returns them later.
-  package mutating func add(_ events: inout [TraceEvent], from start: Int, in batch: TraceInput.Batch) -> Bool
-  {
+  package mutating func add(_ events: inout [TraceEvent], from start: Int, in batch: Batch) -> Bool {
     spans.removeAll(keepingCapacity: true)
     if surveys(batch.dialect) {
       for i in start..<events.count {
@@ -77,7 +83,7 @@ package struct LifetimeStage {
   }
 
   /// Appends the events of the next batch that has its lifetimes.
-  package mutating func next(into events: inout [TraceEvent]) -> TraceInput.Batch? {
+  package mutating func next(into events: inout [TraceEvent]) -> Batch? {
     guard let held = ready.popLast() else { return nil }
     events += held.events
     return held.batch
@@ -99,14 +105,5 @@ package struct LifetimeStage {
       events[start + i].group = placement.group
       events[start + i].scope = placement.scope
     }
-  }
-}
-
-extension TraceInput.Batch {
-  /// A batch for events that come from no file; a gap, if there is one, follows them.
-  package init(source: Int, dialect: SourceDialect, endsInGap: Bool = false) {
-    self.init(file: source, source: source)
-    (self.dialect, self.endsInGap) = (dialect, endsInGap)
-    if endsInGap { notes = [(source, .gap(location: nil))] }
   }
 }
