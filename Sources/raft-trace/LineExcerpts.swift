@@ -81,9 +81,9 @@ struct LineExcerpts {
   mutating func complete(shows: ([Excerpt]) throws -> Bool) rethrows -> Bool {
     if try shows(excerpts) { return true }
     let needed = sources.map(\.kept)
-    var length = 1
+    var length = 0
     repeat {
-      length = min(length * 4, Self.contextLength)
+      length = min(max(length * 4, 1), Self.contextLength)
       for i in sources.indices {
         sources[i].kept = Set(
           needed[i].flatMap { max($0 - length, 1)...$0 }.filter { sources[i].texts[$0] != nil })

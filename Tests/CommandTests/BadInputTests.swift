@@ -61,7 +61,7 @@ struct BadInputTests {
   @Test("An empty file, or one of no known format, keeps no other from being judged")
   func refusedFiles() throws {
     let sandbox = try Sandbox()
-    let logs = "samples/etcd-two-leaders/n2.log samples/etcd-two-leaders/n3.log"
+    let logs = "samples/etcd-two-leaders/n?.log"
     let outcome = try sandbox.run(
       ": > empty.log; echo hello > x.txt; raft-trace check empty.log \(logs) x.txt")
     #expect(outcome.status == 1)
@@ -109,9 +109,10 @@ struct BadInputTests {
 
   @Test("A log of 100 MB in one line is passed over in bounded memory")
   func hugeLine() throws {
+    let log = "samples/etcd-leader-killed/n2.log"
     let outcome = try Sandbox().run(
       """
-      { head -n 100 \(Self.log); head -c 100000000 /dev/zero | tr '\\0' a; echo; tail -n 80 \(Self.log); } > bad.log
+      { head -n 100 \(log); head -c 100000000 /dev/zero | tr '\\0' a; echo; tail -n +101 \(log); } > bad.log
       ulimit -v 4000000; raft-trace check --keep-going bad.log
       """)
     #expect(outcome.status == 0, "\(outcome.errors)")

@@ -91,8 +91,8 @@ struct MinimizeTests {
   func excerpts(_ option: String) throws {
     let sandbox = try Sandbox()
     #expect(try sandbox.run("raft-trace minimize \(option) \(Self.logs) -o excerpts/").status == 0)
-    let text = try sandbox.text(of: "excerpts/n3.log")
-    let original = try PackageFile.text("\(Self.folder)/n3.log").split(separator: "\n")
+    let text = try sandbox.text(of: "excerpts/n1.log")
+    let original = try PackageFile.text("\(Self.folder)/n1.log").split(separator: "\n")
     var (next, kept) = (1, 0)
     for line in text.split(separator: "\n") {
       let words = line.drop { $0 == " " }.split(separator: " ", maxSplits: 1)
@@ -122,11 +122,11 @@ struct MinimizeTests {
   func excerptSources() throws {
     let sandbox = try Sandbox()
     let plain = try sandbox.run("raft-trace minimize --to logs \(Self.logs)")
-    #expect(plain.output.contains("==> \(Self.folder)/n3.log <==\n"))
+    #expect(plain.output.contains("==> \(Self.folder)/n1.log <==\n"))
     let piped = try sandbox.run(
-      "gzip -c \(Self.folder)/n3.log | raft-trace minimize --to logs \(Self.folder)/n1.log \(Self.folder)/n2.log -"
+      "gzip -c \(Self.folder)/n1.log | raft-trace minimize --to logs - \(Self.folder)/n2.log \(Self.folder)/n3.log"
     )
-    #expect(piped.output == plain.output.replacing("\(Self.folder)/n3.log <==", with: "standard input <=="))
+    #expect(piped.output == plain.output.replacing("\(Self.folder)/n1.log <==", with: "standard input <=="))
   }
 
   @Test("Lines of files that were not read have no excerpt")

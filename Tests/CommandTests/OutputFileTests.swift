@@ -3,12 +3,12 @@ import Testing
 
 @Suite("No command loses data", .serialized)
 struct OutputFileTests {
-  /// A folder `logs` with two logs that violate ElectionSafety, links to them, and an older output.
+  /// A folder `logs` with logs that violate ElectionSafety, links to them, and an older output.
   private func sandbox() throws -> Sandbox {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run(
       """
-      mkdir logs && cp samples/etcd-two-leaders/n[23].log logs && echo notes > logs/notes.txt && chmod u+w logs/* \
+      mkdir logs && cp samples/etcd-two-leaders/n?.log logs && echo notes > logs/notes.txt && chmod u+w logs/* \
       && cp samples/vote-forgotten/trace.ndjson t.svg && cp Tests/Fixtures/Released/drafted.yaml my.yaml \
       && chmod u+w t.svg my.yaml && ln -s t.svg soft.svg && ln t.svg hard.svg && ln -s logs other && echo old > old.ndjson
       """)

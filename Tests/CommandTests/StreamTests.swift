@@ -9,8 +9,8 @@ struct StreamTests {
   @Test(
     "Standard input and gzip are read as they are",
     arguments: [
-      "cat samples/etcd-two-leaders/n3.log | raft-trace check --only ElectionSafety - samples/etcd-two-leaders/n2.log",
-      "gzip -c samples/etcd-two-leaders/n3.log | raft-trace check --only ElectionSafety - samples/etcd-two-leaders/n2.log",
+      "cat samples/etcd-two-leaders/n3.log | raft-trace check --only ElectionSafety - samples/etcd-two-leaders/n[12].log",
+      "gzip -c samples/etcd-two-leaders/n3.log | raft-trace check --only ElectionSafety - samples/etcd-two-leaders/n[12].log",
     ])
   func standardInput(_ command: String) throws {
     let outcome = try Sandbox().run(command)

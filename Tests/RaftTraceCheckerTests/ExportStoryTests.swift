@@ -38,6 +38,6 @@ import TraceFormat
     var input = try TraceInput(paths: [folder.path + "/export.csv"], table: FormatTable(), symbols: symbols)
     let trace = RecordedTrace.read(&input).whole
     let target = try #require(ViolationTarget.all(of: trace.check(symbols: symbols)).first)
-    #expect(Minimizer(trace, symbols: symbols, target: target).run()?.before.servers == 2)
+    #expect(Minimizer(trace, symbols: symbols, target: target).run()?.before.servers == 3)
   }
 }

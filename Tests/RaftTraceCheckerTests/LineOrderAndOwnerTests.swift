@@ -209,6 +209,7 @@ struct LineOrderAndOwnerTests {
     let lines =
       run(1, at: 10, leads: false) + run(2, at: 10, leads: false) + run(0, at: 10, leads: true)
       + run(2, at: 20, leads: false) + run(1, at: 20, leads: true)
+      + [(0, "2031-03-07 10:21:00.250000 I | raft: raft.node: a1 elected leader b2 at term 2")]
     func log(_ pod: Int) -> [String] { lines.filter { $0.pod == pod }.map(\.line) }
     #expect(try check(["n1.log": log(0), "n2.log": log(1), "n3.log": log(2)]).verdict == .violates)
     #expect(try check(["all.log": lines.map { "[pod/etcd-\($0.pod)/etcd] \($0.line)" }]).verdict == .violates)

@@ -269,6 +269,7 @@ struct LiveCheckTests {
     }
     let (first, second) = (lines[..<102].joined(), lines[102...].joined())
     let files = [
+      "n1.log": try PackageFile.text("samples/etcd-two-leaders/n1.log"),
       "n2.log": try PackageFile.text("samples/etcd-two-leaders/n2.log"),
       "n3.log.1": isInOrder ? first : second, "n3.log": isInOrder ? second : first,
     ]

@@ -23,7 +23,7 @@ struct LongRecoveryTests {
     return try TraceChecker.check(sources: sources, options: CheckOptions())
   }
 
-  private let terms = 2...LifetimeStage.heldMaximum / 4
+  private let terms = 2...LifetimeStage<TraceInput.Batch>.heldMaximum / 4
 
   @Test("A wipe of all servers begins a lifetime, however many events come before and after it")
   func wipe() throws {
@@ -39,7 +39,15 @@ struct LongRecoveryTests {
   @Test("A log of the later lifetime that was checked with the earlier one proves nothing")
   func lateDecision() throws {
     let later = (1...3).map { lifetime(of: $0, leader: { ($0 + 1) % 3 + 1 }, terms: terms) }
-    let earlier = (1...2).map { lifetime(of: $0, leader: { $0 % 3 + 1 }, terms: terms) }
-    #expect(try check([earlier[0] + later[0], earlier[1] + later[1], later[2]]).verdict == .inconclusive)
+    let earlier = (1...3).map { lifetime(of: $0, leader: { $0 % 3 + 1 }, terms: terms) }
+    #expect(try check([later[0], earlier[1] + later[1], earlier[2] + later[2]]).verdict == .inconclusive)
+  }
+
+  @Test("A survivor whose log is read last still proves the violation")
+  func lateSurvivor() throws {
+    let first = (1...3).map { lifetime(of: $0, leader: { _ in 1 }, terms: terms) }
+    let second = (1...3).map { lifetime(of: $0, leader: { _ in 2 }, terms: 2...2) }
+    let survivor = first[2] + second[2].drop { $0 != "\n" }.dropFirst()
+    #expect(try check([first[0] + second[0], first[1] + second[1], survivor]).verdict == .violates)
   }
 }

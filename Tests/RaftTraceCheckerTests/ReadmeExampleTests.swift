@@ -26,7 +26,7 @@ struct ReadmeExampleTests {
     #expect(source.contains(block.map { "    \($0)\n" }.joined()))
 
     let folder = "\(PackageFile.root)/samples/etcd-two-leaders"
-    try example(["\(folder)/n2.log", "\(folder)/n3.log"])
+    try example(["\(folder)/n1.log", "\(folder)/n2.log", "\(folder)/n3.log"])
     #expect(printed.first == "ElectionSafety \(["\(folder)/n2.log:148", "\(folder)/n3.log:73"])")
   }
 }

@@ -47,6 +47,6 @@ struct ScyllaDBLogTests {
     let result = try check(Self.start("2025.2") + [Self.append(term: 9)] + recovered + recovered)
     #expect(result.report.groups == 2)
     #expect(result.violations.isEmpty)
-    #expect(result.diagnosis.warnings.isEmpty)
+    #expect(result.diagnosis.warnings.map(\.kind.name) == ["ClusterRecreated"])
   }
 }

@@ -42,7 +42,10 @@ struct ThreadedCheckTests {
 
   @Test("Each analysis sees every batch in order, with the symbols of that moment")
   func symbolsOfTheMoment() throws {
-    let lines = (0..<20_000).map { #"{"event":"observed","server":"n\#($0 / 3000)"}"# }
+    // The events of a complete trace do not wait for their lifetimes.
+    let lines =
+      [#"{"format":"raft-trace","version":1,"dialect":{"isComplete":true}}"#]
+      + (0..<20_000).map { #"{"event":"observed","server":"n\#($0 / 3000)"}"# }
     func seen(usesThreads: Bool) throws -> [[[Int]]] {
       let symbols = TraceSymbols()
       let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
@@ -57,7 +60,7 @@ struct ThreadedCheckTests {
       return [first, second]
     }
     let expected = try seen(usesThreads: false)
-    #expect(expected[0].first == [256, 1] && expected[0].last == [20_000, 7])
+    #expect(expected[0].first == [257, 1] && expected[0].last == [20_001, 7])
     #expect(try seen(usesThreads: true) == expected)
   }
 

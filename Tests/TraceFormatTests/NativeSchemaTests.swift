@@ -41,7 +41,9 @@ struct NativeSchemaTests {
       #""source":1"#, #""dialect":{}"#, #""server":"a""#, #""other":"b""#, #""name":"n""#, #""file":"f""#,
       #""reason":"r""#, #""at":"f:1""#,
     ]
-    var accepted = 0
+    let bare = #"{"directive":"\#(kind.rawValue)"}"#
+    var accepted = NativeReading.complaint(bare) == nil ? 1 : 0
+    #expect(schema.accepts(try JSONValue(bare)) == (accepted == 1))
     for (i, first) in members.enumerated() {
       for chosen in [[first]] + members[(i + 1)...].map({ [first, $0] }) {
         let line = #"{"directive":"\#(kind.rawValue)",\#(chosen.joined(separator: ","))}"#

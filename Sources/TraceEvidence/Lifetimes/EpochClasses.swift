@@ -115,6 +115,15 @@ struct EpochClasses {
     }
   }
 
+  /// Whether another class does not know a server, and the log of the server's first leader is missing.
+  ///
+  /// That leader may have been forced to found a cluster, which the server then joined.
+  func isUnknown(_ epoch: Int, to other: Int) -> Bool {
+    let leaders = epochs[epoch].elections.keys.filter { $0.term != nil && $0.voter == nil }
+    guard let first = leaders.min(), sequences[first.leader] == nil else { return false }
+    return !peers(of: other).contains { epochs[$0].peers(symbols).contains(epochs[epoch].server) }
+  }
+
   /// Whether an epoch's own lines show a reset, and it is not proven to continue the lifetime before it.
   func isOpenReset(_ epoch: Int) -> Bool {
     epochs[epoch].reset?.isShown == true && epochs[epoch].previous.map { !areUnited(epoch, $0) } ?? true

@@ -63,9 +63,11 @@ struct LifetimeDivision {
     }
   }
 
-  /// Whether a reset may be the start of a new server under a removed member's name (Raft §6).
+  /// Whether a reset may be the start of a server that joins under an earlier member's name (Raft §6).
   private func mayBeReplacement(_ reset: Int, _ removed: Set<ServerID>) -> Bool {
-    guard removed.contains(epochs[reset].server), epochs[reset].reset?.isShown == true else { return false }
+    guard epochs[reset].reset?.isShown == true else { return false }
+    if epochs[reset].spans.contains(where: \.isAdded) { return true }
+    guard removed.contains(epochs[reset].server) else { return false }
     // A server that learns of its removal only after the reset was still a member then.
     func reportsRemoval(_ epoch: Int?) -> Bool {
       epoch.map { epochs[$0].spans.contains(where: \.isRemoved) } ?? false
@@ -79,6 +81,7 @@ struct LifetimeDivision {
     if kinds.contains(.forcedCluster) { return .forcedCluster }
     if kinds.contains(.forcedMembership) { return .forcedMembership }
     if kinds.contains(.restored) { return .restore }
+    if resets.allSatisfy({ epochs[$0].spans.contains(where: \.isAdded) }) { return nil }
     // Servers that never had a leader have no earlier lifetime.
     let earlier = resets.compactMap { epochs[$0].previous }.flatMap(classes.peers(of:))
     guard earlier.contains(where: { !epochs[$0].elections.isEmpty }) else { return nil }
@@ -100,10 +103,10 @@ struct LifetimeDivision {
       if members.count == 1, !earlier.contains(where: \.isConfiguration) { return nil }
     }
     let before = resets.compactMap { epochs[$0].previous }.map(classes.root(of:))
-    // A log that begins with empty state may still be that of a survivor, if it shares an election with the earlier lifetime.
+    // A log that begins with empty state may be that of a survivor, unless it shows elections and none is of the earlier lifetime.
     func isWiped(_ epoch: Int) -> Bool {
-      epochs[epoch].reset?.isShown == true
-        || epochs[epoch].beginsEmpty
+      classes.isOpenReset(epoch)
+        || epochs[epoch].reset == nil && epochs[epoch].beginsEmpty && !epochs[epoch].elections.isEmpty
           && !epochs[epoch].elections.keys.contains { election in
             election.term != nil
               && classes.holders[election]?.contains { before.contains(classes.root(of: $0)) } == true

@@ -39,22 +39,26 @@ struct LifetimeProof {
 
   /// Whether an epoch knows no peer and no other server knows it as a candidate, in a cluster that has further servers.
   ///
-  /// A standalone server needs no further election and stays in its first term, so the lines that say so may be missing.
+  /// A standalone server elects itself at each start, and the lines that show its configuration may be missing.
   private static func wasStandalone(_ epoch: Int, _ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
     let own = epochs[epoch]
     guard own.peers(symbols).isEmpty, epochs.contains(where: { !$0.peers(symbols).isEmpty }) else {
       return false
     }
     if own.members(symbols) != nil { return true }
-    guard own.spans.allSatisfy({ $0.dialect.mixesClusters && $0.highestTerm <= Term(1) }),
-      own.spans.contains(where: { $0.highestTerm == Term(1) })
+    // It leads each term that it shows, and each of its restarts begins one.
+    let highest = own.spans.map(\.highestTerm).max() ?? .zero
+    guard own.spans.allSatisfy(\.dialect.mixesClusters), highest > .zero,
+      highest == Term(1)
+        || highest.rawValue <= own.spans.count && own.spans.allSatisfy({ $0.firstWin != nil })
     else { return false }
-    return !epochs.contains { other in
-      other.server != own.server
-        && other.spans.flatMap(\.elections.keys).contains {
-          $0.term == Term(1) && symbols.canonical($0.leader) == own.server
-        }
+    func wins(in epochs: [ServerEpoch]) -> Set<Term> {
+      let elections = epochs.flatMap(\.spans).flatMap(\.elections.keys)
+      return Set(elections.filter { symbols.canonical($0.leader) == own.server }.compactMap(\.term))
     }
+    let witnessed = wins(in: epochs.filter { $0.server != own.server })
+    let later = wins(in: epochs[(epoch + 1)...].filter { $0.server == own.server }).subtracting([Term(1)])
+    return !witnessed.subtracting(later).contains { $0 <= highest }
   }
 
   /// Whether an open reset may begin a lifetime that differs from that of other epochs.
@@ -110,13 +114,13 @@ struct LifetimeProof {
     }
     let isInDoubt = survivors.isEmpty && Self.mayBeFoundedTwice(epochs, classes.symbols)
     for root in roots.dropFirst() {
-      let fresh = [root, roots[0]].first {
-        side in
-        classes.peers(of: side).contains { epoch in
+      let fresh = [root, roots[0]].first { side in
+        let other = side == root ? roots[0] : root
+        return classes.peers(of: side).contains { epoch in
           guard !epochs[epoch].elections.isEmpty else { return false }
           return epochs[epoch].reset == .possible
             || epochs[epoch].mayBeginEmpty
-              && classes.contradicts(side == root ? roots[0] : root, ownLinesOf: epoch)
+              && (classes.contradicts(other, ownLinesOf: epoch) || classes.isUnknown(epoch, to: other))
         }
       }
       if isInDoubt, let fresh, classes.conflict(roots[0], root),

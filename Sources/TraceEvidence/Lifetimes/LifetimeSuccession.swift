@@ -134,7 +134,11 @@ struct LifetimeSuccession {
           servers: servers, line: ServerLine(epoch.server, position), isCertain: true)
       }
     }
-    guard let elected = leader.line.position.time?.nanoseconds else { return nil }
+    // A file that had to be divided into parts is out of order, so its lifetimes may only seem to overlap.
+    let files = Set((earlier + later).flatMap(\.spans).map(\.key.file))
+    guard let elected = leader.line.position.time?.nanoseconds,
+      Set(files.map(symbols.path(of:))).count == files.count
+    else { return nil }
     var own = earlier.last {
       $0.server == leader.epoch.server || Self.continues($0, as: leader.epoch, symbols)
     }

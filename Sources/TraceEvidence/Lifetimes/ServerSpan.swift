@@ -71,6 +71,8 @@ struct ServerSpan {
   private(set) var hasDeletedGroup = false
   /// Whether the server reports its own removal from the cluster.
   private(set) var isRemoved = false
+  /// Whether the server reports that it was added to an existing cluster.
+  private(set) var isAdded = false
   /// False if its timestamps go back by more than a second, so that they measure no duration.
   private(set) var hasSteadyClock = true
   private(set) var displayName: NameID?
@@ -146,6 +148,7 @@ struct ServerSpan {
     switch report.trouble {
     case .groupDeleted: hasDeletedGroup = true
     case .memberRemoved: if !report.peer.isKnown, !report.index.isKnown { isRemoved = true }
+    case .memberAdded: if !report.peer.isKnown, !report.index.isKnown { isAdded = true }
     case .misdirected: misdirection = line
     case .stopRequested: hasStopped = true
     case .leaderAssumed:

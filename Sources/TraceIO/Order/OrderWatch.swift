@@ -83,6 +83,8 @@ package struct OrderWatch {
   private var seams: [UInt32] = []
   /// Whether lines may be missing before the current file, and that doubt is not recorded yet.
   private var followsGap = false
+  /// Whether the log continues in another file; the pages of an export may divide the lines of an instant at random.
+  private var hasSeveralFiles = false
   private let file: FileID
   private var parts: [LineOwner: Part] = [:]
   private var partCount = 1
@@ -94,6 +96,7 @@ package struct OrderWatch {
   /// Records how the lines of the next file were ordered; their numbers begin after `offset`.
   package mutating func begin(_ unwrapping: Unwrapping, offset: Int, after seam: FileSeams.Seam? = nil) {
     instantsAreUnordered = unwrapping.isReversed || unwrapping.hasReversedLines || unwrapping.isOrderUncertain
+    hasSeveralFiles = offset > 0
     if case .byTime(let mayLackLines) = seam {
       seams.append(UInt32(clamping: offset + 1))
       followsGap = followsGap || mayLackLines
@@ -156,7 +159,8 @@ package struct OrderWatch {
 
   /// Whether a change of role or a vote certainly followed the previous one, which one thread logs in order.
   private func isInOrder(_ step: UInt64, at time: Int64, in part: inout Part) -> Bool {
-    let (isEarlier, isTied) = (time.stepBack(from: part.stepTime) > 0, time == part.stepTime)
+    let previous = hasSeveralFiles ? max(part.stepTime, part.latestTime) : part.stepTime
+    let (isEarlier, isTied) = (time.stepBack(from: previous) > 0, time == part.stepTime)
     if !isTied { part.steps.removeAll(keepingCapacity: true) }
     let isRepeated = isOfKnownSystem && part.steps.contains(step)
     if part.steps.count < Self.stepMaximum { part.steps.append(step) }

@@ -2,9 +2,9 @@ import TraceFormat
 
 /// Collects the restarts at which a server's term is lower than before.
 struct TermRegressions {
-  private var shown = SlotArray<Term?>(nil)
-  /// A start that no term has followed yet, the term before it, and whether it shows any recovered state.
-  private var starts = SlotArray<(position: SourcePosition, from: Term, isTold: Bool)?>(nil)
+  private var shown = SlotArray<(term: Term, scope: GroupID?)?>(nil)
+  /// A start that no term has followed yet, the term before it and its scope, and whether it shows any recovered state.
+  private var starts = SlotArray<(position: SourcePosition, from: Term, scope: GroupID?, isTold: Bool)?>(nil)
   private var found: [TermRegression] = []
 
   /// The most regressions that are reported.
@@ -18,12 +18,12 @@ struct TermRegressions {
       // A member that is re-created under its old name was stopped first, and starts with an empty log.
       let isOld = event.observation.lastLogIndex.value.map { $0 > .zero || !context.life.hasEnded } ?? false
       if !event.isUnseen, isOld || !context.mayBeNewServer(event), let from = shown[slot] {
-        starts[slot] = (event.position, from, !event.observation.isEmpty)
+        starts[slot] = (event.position, from.term, from.scope, !event.observation.isEmpty)
       }
       shown[slot] = nil
     }
     guard let term = event.observation.currentTerm.value else { return }
-    shown[slot] = term
+    shown[slot] = (term, event.scope)
     guard let start = starts[slot] else { return }
     starts[slot] = nil
     guard term < start.from, found.count < Self.maximum else { return }
@@ -32,6 +32,7 @@ struct TermRegressions {
     found.append(
       TermRegression(
         server: event.server, position: start.position, from: start.from, to: term,
+        mayBeNewCluster: !context.symbols.hasServerLogs && event.scope != start.scope,
         suggestsLostDisk: start.isTold && isFar && !context.dialect.isComplete))
   }
 
@@ -41,7 +42,7 @@ struct TermRegressions {
     let undecided = Set(lifetimes.undecided.flatMap(\.restarts).map(\.position))
     return found.filter { !told.contains($0.position) }.map { setback in
       var setback = setback
-      setback.mayBeNewCluster = undecided.contains(setback.position)
+      if undecided.contains(setback.position) { setback.mayBeNewCluster = true }
       return setback
     }
   }

@@ -73,7 +73,11 @@ extension CheckReport {
     // In an export, or a log that is known to be out of order, two lines of one instant may have been written in either order.
     let disordered = Set(
       orderDoubts.filter { $0.cause != .filesNotAdjacent }.map { symbols.path(of: $0.position.file) })
-    // Finds a tie: two witnesses of one server with the same timestamp, one of them in such a log.
+    func isReversed(_ a: SourcePosition, _ b: SourcePosition) -> Bool {
+      guard a.file == b.file, let first = a.time, let second = b.time else { return false }
+      return order.rank(a) < order.rank(b) && second < first
+    }
+    // Finds a tie: two witnesses of one server whose timestamps do not confirm their order, one of them in such a log.
     func tie(within witnesses: [Witness]) -> SourcePosition? {
       witnesses.first { a in
         a.position.time != nil
@@ -81,7 +85,7 @@ extension CheckReport {
             || symbols.unorderedEvents(in: a.position.file) == .ties)
           && witnesses.contains {
             symbols.canonical($0.server) == symbols.canonical(a.server) && $0.position != a.position
-              && $0.position.time == a.position.time
+              && ($0.position.time == a.position.time || isReversed(a.position, $0.position))
           }
       }?.position
     }
@@ -95,12 +99,17 @@ extension CheckReport {
       first = first ?? step
       return true
     }
+    // The pages of an export that could not be joined may divide the lines of one instant at random.
+    let hasSeveralFiles = !serversInSeveralFiles.isEmpty
+    func isOnPage(_ position: SourcePosition) -> Bool {
+      hasSeveralFiles && symbols.entryLocator(ofFile: symbols.path(of: position.file)) != nil
+    }
     // The replay of a complete source carries a server's whole state from line to line.
     let refutedFiles = Set((conformance?.refutations ?? []).map { symbols.path(of: $0.position.file) })
     if let doubt = orderDoubts.first(where: { refutedFiles.contains(symbols.path(of: $0.position.file)) }) {
       (conformance, first) = (nil, first ?? doubt.position)
     } else if let tied = conformance?.refutations.first(where: {
-      symbols.unorderedEvents(in: $0.position.file) == .ties
+      symbols.unorderedEvents(in: $0.position.file) == .ties || isOnPage($0.position)
     }) {
       (conformance, first) = (nil, first ?? tied.position)
     }

@@ -36,7 +36,7 @@ struct FoundationsTests {
     var trace = TraceBuilder()
     found(["n1", "n2", "n3"], leader: "n1", &trace)
     found(["n1", "n2", "n3"], leader: "n3", &trace)
-    #expect(trace.check().status(.electionSafety) == .notObservable)
+    #expect(trace.check().status(.electionSafety) == .held)
     expectViolations([], trace)
   }
 

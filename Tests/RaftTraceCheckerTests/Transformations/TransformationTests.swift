@@ -68,8 +68,9 @@ struct TransformationTests {
     var trace = try source.read()
     let expected = trace.check()
     var random = SeededRandom(seed: 1)
-    // These leave properties open: see DamagedLogTests.
-    let troubles = TroubleReport.Trouble.allCases.filter { $0 != .secondVote && $0 != .groupDeleted }
+    // These leave properties open or begin a lifetime: see DamagedLogTests and RecoveryTests.
+    let telling: [TroubleReport.Trouble] = [.secondVote, .groupDeleted, .newClusterForced, .membershipForced]
+    let troubles = TroubleReport.Trouble.allCases.filter { !telling.contains($0) }
     trace.lines = trace.lines.flatMap { line in
       var told = line
       told.event.kind = .troubleReported(

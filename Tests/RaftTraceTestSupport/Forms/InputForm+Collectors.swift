@@ -31,7 +31,7 @@ extension InputForm {
     merged("docker compose logs") { "\($0.pod)  | \($0.text)" },
     merged("docker compose logs --timestamps") { "\($0.pod) | \($0.isoWithNanoseconds) \($0.text)" },
     merged("Fluent Bit") {
-      #"{"date":\#($0.milliseconds / 1000).5,"stream":"stderr","log":\#($0.json),"kubernetes":{"host":"w1","pod_name":"\#($0.pod)"}}"#
+      #"{"date":\#($0.milliseconds / 1000)\#($0.clock.suffix(4)),"stream":"stderr","log":\#($0.json),"kubernetes":{"host":"w1","pod_name":"\#($0.pod)"}}"#
     },
   ]
 

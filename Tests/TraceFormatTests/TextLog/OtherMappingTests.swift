@@ -89,7 +89,7 @@ import Testing
         "2: roleChanged server=10.0.0.1:80 group=accounts after.currentTerm=2 role=preCandidate",
         "3: preVoteGranted server=10.0.0.2:80 group=accounts candidate=10.0.0.1:80 before.currentTerm=2 lastLogIndex=5 lastLogTerm=2 before.lastLogIndex=4 before.lastLogTerm=2",
         "4: campaignStarted server=10.0.0.1:80 group=accounts before.currentTerm=2",
-        "5: roleChanged server=10.0.0.1:80 group=accounts after.currentTerm=3 role=leader",
+        "5: roleChanged server=10.0.0.1:80 group=accounts after.currentTerm=3 role=leader voters=(10.0.0.1:80 10.0.0.2:80); configurationInUse server=10.0.0.1:80 group=accounts voters=(10.0.0.1:80 10.0.0.2:80)",
       ])
   }
 
