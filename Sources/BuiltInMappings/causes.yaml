@@ -132,7 +132,6 @@
     - failed to load any existing snapshots
     - failed to restore snapshot
     - "panic: log not found"
-    - failed to get log*log not found*index=1
     - failed to get last log at index
     - "load closed segment"
     - "closed segment*is past last snapshot"

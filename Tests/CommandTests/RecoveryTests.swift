@@ -60,6 +60,16 @@ struct RecoveryTests {
     let (text, status) = try check("\(system)-rolling-wipe", "--details *.gz")
     #expect(status != 1)
     #expect(!text.contains("lifetime"), "\(text)")
+    #expect(!text.contains("are removed") && !text.contains("is removed"), "\(text)")
+  }
+
+  @Test("A minimized proof does not blame the survivor's restart")
+  func survivorIsNoCause() throws {
+    let (text, status) = try report(
+      "raft-trace minimize Tests/Fixtures/RealClusters/etcd-3.5/s8-wipe-majority/n?.log* -o small.ndjson"
+        + " > /dev/null 2>&1; raft-trace check small.ndjson")
+    #expect(status == 1)
+    #expect(!text.contains("n1 restarted with less state"), "\(text)")
   }
 
   @Test("The same wipe of all servers at once is a new lifetime, also without terms")

@@ -141,10 +141,18 @@ struct CauseSearch {
       let election = elections.max(by: { !isNotAfter($1.position, $0.position) })
     else { return [] }
     let restarts = events.filter { event in
-      guard case .started = event.statement, isRestart(event.position) else { return false }
+      guard case .started(let recovered) = event.statement, isRestart(event.position),
+        !keepsDisputedTerm(recovered)
+      else { return false }
       return isNotAfter(event.position, election.position) && follows(event.position)
     }
     return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
+  }
+
+  /// Whether the proof is of two leaders of a term, and a restart recovers that term or a later one.
+  private func keepsDisputedTerm(_ recovered: Recovered) -> Bool {
+    guard let term = recovered.term.value else { return false }
+    return proof.allSatisfy { $0.leadership.map { $0.term <= term } ?? false }
   }
 
   private func isRestart(_ line: SourcePosition) -> Bool { restartLines.contains(line) }

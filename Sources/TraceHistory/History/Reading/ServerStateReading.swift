@@ -29,7 +29,8 @@ struct ServerStateReading {
     let lasting = failures.filter {
       $0.failure.symptom != .unknown && ($0.last.time ?? 0) &- ($0.first.time ?? 0) >= Self.failureMinimum
     }
-    if evidence.membership.isRemoved(id) {
+    // A host that rejoined under a new ID is ambiguous, and its later lines may be those of the new member.
+    if evidence.membership.isRemoved(id), !group.symbols.isDoubtful(id) {
       server.state = .removed
       server.stateLine = evidence.membership.changes.last { $0.change.server == id }?.at.stamp.position
     } else if let last = lifetimes.last, last.manner != nil || last.raftStopped != nil {
