@@ -76,11 +76,13 @@ extension CheckResult {
 extension CheckPass {
   /// Draws the conclusions from the events of an input.
   mutating func finish(_ input: some ReadInput) -> CheckResult {
+    // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
+    let isLarge = input.files.reduce(0) { $0 + $1.tally.events } > 10_000
+    if isLarge { Allocator.releaseFreeMemory() }
     let whole = checker.finish()
     // Replacing the checker frees its memory, just before the statistics need the most.
     (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
-    // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
-    if whole.events > 10_000 { Allocator.releaseFreeMemory() }
+    if isLarge { Allocator.releaseFreeMemory() }
     let report = options.properties.map(whole.restricted(to:)) ?? whole
     let assumedStarts = input.files.flatMap { file in
       file.tally.assumedStarts.map {

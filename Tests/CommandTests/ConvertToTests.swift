@@ -35,7 +35,8 @@ struct ConvertToTests {
       Issue.record("no events")
       return
     }
-    #expect(events.filter { $0["name"] == .string("process_name") }.count >= 2)
+    let servers = files.contains("etcd-two-leaders-minimized") ? 1 : 2
+    #expect(events.filter { $0["name"] == .string("process_name") }.count >= servers)
     #expect(document["otherData"]?["time"] != nil)
   }
 

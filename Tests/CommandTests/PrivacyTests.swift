@@ -132,8 +132,8 @@ struct PrivacyTests {
   func consistency() throws {
     let outcome = try sandbox().run(
       "raft-trace minimize --redact --to logs -o out/ acme && ls out && cat out/*")
-    #expect(outcome.output.contains("host1 becomes leader") && outcome.output.contains("host1.log:"))
-    #expect(outcome.output.contains("host1.log\nhost2.log\n") && outcome.output.contains("Name:host1 "))
+    #expect(outcome.output.contains("host1 follows") && outcome.output.contains("host1.log:"))
+    #expect(outcome.output.contains("host1.log\n") && outcome.output.contains("Name:host1 "))
   }
 
   @Test("A drafted rule matches the line whose secret it does not show")

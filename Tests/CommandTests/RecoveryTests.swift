@@ -52,7 +52,9 @@ struct RecoveryTests {
   @Test("A forced recovery is reported with the committed entries that it lost")
   func loss() throws {
     let (text, _) = try check("etcd-force-loses-entries")
-    #expect(text.contains("former n3 had committed index 15, so the recovery lost at least entries 14 to 15"))
+    #expect(
+      text.contains("former n3 had committed index 15, so the recovered log lacked at least entries 14 to 15")
+    )
   }
 
   @Test("Servers that are wiped one at a time keep their cluster", arguments: ["nomad", "nats"])

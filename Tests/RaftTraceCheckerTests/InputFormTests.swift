@@ -14,6 +14,11 @@ struct InputFormTests {
     if !forms.allSatisfy(\.citesLines) {
       (expected, outcome) = (expected.withoutWitnesses, outcome.withoutWitnesses)
     }
+    // Without timestamps, hashicorp's lines do not show that a member survived the wipe.
+    if sample.kind == .hashicorp, sample.violates, "\(forms)".contains("JSON with a trimmed start") {
+      #expect(outcome.verdict == .inconclusive, "\(sample) as \(forms)")
+      return
+    }
     #expect(outcome == expected, "\(sample) as \(forms)")
   }
 

@@ -115,12 +115,14 @@ struct EpochClasses {
     }
   }
 
-  /// Whether another class does not know a server, and the log of the server's first leader is missing.
+  /// Whether another class does not know a server, and the log of the server's first leader is missing or cut.
   ///
   /// That leader may have been forced to found a cluster, which the server then joined.
   func isUnknown(_ epoch: Int, to other: Int) -> Bool {
     let leaders = epochs[epoch].elections.keys.filter { $0.term != nil && $0.voter == nil }
-    guard let first = leaders.min(), sequences[first.leader] == nil else { return false }
+    guard let first = leaders.min(),
+      holders[first]?.contains(where: { epochs[$0].server == first.leader && epochs[$0].beginsEmpty }) != true
+    else { return false }
     return !peers(of: other).contains { epochs[$0].peers(symbols).contains(epochs[epoch].server) }
   }
 

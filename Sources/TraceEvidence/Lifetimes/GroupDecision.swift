@@ -24,7 +24,10 @@ struct GroupDecision {
     self.removed = Set(removed.map(symbols.canonical))
     placements = spans.map { _ in LifetimeSurvey.Placement(group: source) }
     // The lines that a process logs outside of its groups belong to no cluster.
-    guard spans.contains(where: { $0.hasSteps || $0.recoveredIndex != nil || $0.loggedGroup != source })
+    guard
+      spans.contains(where: {
+        $0.hasSteps || $0.recoveredIndex != nil && symbols.hasServerLogs || $0.loggedGroup != source
+      })
     else { return }
     if spans.contains(where: { $0.beginning == .groupReused }) {
       // Not every server logs the deletion, so no line can be assigned to one of the two groups.

@@ -155,6 +155,11 @@ struct LifetimeSuccession {
       guard let time = other.lastSpan.last.time,
         time &- (offsets.max() ?? 0) > elected &+ WallTime(nanoseconds: elected).uncertainty
       else { continue }
+      // A log that begins after the reset, with no earlier election, may be of the later lifetime.
+      let isLate = other.first.position.time.flatMap { own in
+        leader.epoch.first.position.time.map { $0 < own }
+      }
+      if offsets.isEmpty, isLate == true { continue }
       return ClusterLifetime.Split(
         servers: remaining.map(\.server).uniqued, line: other.last, isCertain: false)
     }

@@ -136,6 +136,8 @@ struct ServerSpan {
     case .stop, .crash: hasStopped = true
     case .serverNamed(let name): displayName = name
     case .observed: hasSteps = true
+    // A process logs this at the instant of its start, so an export may list it first.
+    case .roleChanged(.follower) where !event.observation.currentTerm.isKnown: hasSteps = true
     default: (hasRun, hasSteps) = (true, true)
     }
     last = line
