@@ -132,8 +132,9 @@ struct PrivacyTests {
   func consistency() throws {
     let outcome = try sandbox().run(
       "raft-trace minimize --redact --to logs -o out/ acme && ls out && cat out/*")
-    #expect(outcome.output.contains("host1 follows") && outcome.output.contains("host1.log:"))
-    #expect(outcome.output.contains("host1.log\n") && outcome.output.contains("Name:host1 "))
+    let name = try #require(outcome.output.firstMatch(of: /(host\d+) follows/)).1
+    #expect(outcome.output.contains("\(name).log:") && outcome.output.contains("\(name).log\n"))
+    #expect(outcome.output.contains("Name:\(name) "))
   }
 
   @Test("A drafted rule matches the line whose secret it does not show")

@@ -120,7 +120,7 @@ struct EpochClasses {
   /// That leader may have been forced to found a cluster, which the server then joined.
   func isUnknown(_ epoch: Int, to other: Int) -> Bool {
     let leaders = epochs[epoch].elections.keys.filter { $0.term != nil && $0.voter == nil }
-    guard let first = leaders.min(),
+    guard epochs[epoch].beginsEmpty, let first = leaders.min(), first.leader != epochs[epoch].server,
       holders[first]?.contains(where: { epochs[$0].server == first.leader && epochs[$0].beginsEmpty }) != true
     else { return false }
     return !peers(of: other).contains { epochs[$0].peers(symbols).contains(epochs[epoch].server) }

@@ -143,7 +143,7 @@ struct LifetimeSuccession {
       $0.server == leader.epoch.server || Self.continues($0, as: leader.epoch, symbols)
     }
     own?.collectElections(symbols)
-    for var other in remaining where other.hasSteadyClock {
+    for var other in remaining where other.hasSteadyClock && !symbols.isDoubtful(other.server) {
       other.collectElections(symbols)
       // The elections that both have seen show how their clocks differ.
       let offsets = (own?.elections ?? [:]).compactMap { election, sighting -> Int64? in

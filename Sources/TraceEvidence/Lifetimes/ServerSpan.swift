@@ -77,8 +77,8 @@ struct ServerSpan {
   private(set) var hasSteadyClock = true
   private(set) var displayName: NameID?
 
-  private(set) var recoveredTerm: Term?
-  private(set) var recoveredIndex: LogIndex?
+  var recoveredTerm: Term? { extras.first?.recoveredTerm }
+  var recoveredIndex: LogIndex? { extras.first?.recoveredIndex }
   /// The first term after 0; nil if that line also shows entries of a later term, because the server then has kept its log.
   private(set) var firstTerm: Term?
   private(set) var highestTerm = Term.zero
@@ -88,7 +88,7 @@ struct ServerSpan {
 
   /// The first line of each election.
   private(set) var elections: [Election: Line] = [:]
-  private var latestElections: (leader: Election?, vote: Election?)
+  private var latestLeadership: Election?
   /// The line at which the server won an election before it knew of any other leader.
   private(set) var firstWin: Line?
   private var knowsLeader = false
@@ -102,9 +102,24 @@ struct ServerSpan {
   /// The configuration that it showed last.
   private(set) var configuration: ConfigurationID?
   /// The first line with a commit index beyond the log, which a leader sends only if it remembers the lost entries.
-  private(set) var commitBeyondLog: Line?
+  var commitBeyondLog: Line? { extras.first?.commitBeyondLog }
   /// The last report of a message that was meant for another cluster or server.
-  private(set) var misdirection: Line?
+  var misdirection: Line? { extras.first?.misdirection }
+
+  /// What most spans lack; it is stored out of line, because a process may have thousands of groups.
+  private struct Extra {
+    var recoveredTerm: Term?
+    var recoveredIndex: LogIndex?
+    var commitBeyondLog: Line?
+    var misdirection: Line?
+  }
+
+  /// At most one element.
+  private var extras: [Extra] = []
+  private var extra: Extra {
+    get { extras.first ?? Extra() }
+    set { extras = [newValue] }
+  }
 
   init(_ event: borrowing TraceEvent, key: HistoryKey, dialect: SourceDialect, beginning: Beginning) {
     (self.key, self.dialect, self.beginning, loggedGroup) = (key, dialect, beginning, event.group)
@@ -132,7 +147,8 @@ struct ServerSpan {
       if event.observation.isEmpty { return }
     case .start:
       (hasStarted, hasRun) = (true, true)
-      (recoveredTerm, recoveredIndex) = (event.observation.currentTerm.value, event.observation.lastHeldIndex)
+      extra.recoveredTerm = event.observation.currentTerm.value
+      extra.recoveredIndex = event.observation.lastHeldIndex
     case .stop, .crash: hasStopped = true
     case .serverNamed(let name): displayName = name
     case .observed: hasSteps = true
@@ -151,7 +167,7 @@ struct ServerSpan {
     case .groupDeleted: hasDeletedGroup = true
     case .memberRemoved: if !report.peer.isKnown, !report.index.isKnown { isRemoved = true }
     case .memberAdded: if !report.peer.isKnown, !report.index.isKnown { isAdded = true }
-    case .misdirected: misdirection = line
+    case .misdirected: extra.misdirection = line
     case .stopRequested: hasStopped = true
     case .leaderAssumed:
       guard let leader = report.peer.value else { break }
@@ -168,7 +184,7 @@ struct ServerSpan {
     }
     guard let index = event.shownCommit else { return }
     if let last = event.observation.lastLogIndex.value, index > last, !event.isStart {
-      commitBeyondLog = commitBeyondLog ?? line
+      extra.commitBeyondLog = commitBeyondLog ?? line
     }
     if index > commit?.index ?? .zero { commit = (index, line) }
   }
@@ -194,8 +210,8 @@ struct ServerSpan {
 
   private mutating func note(leader: ServerID, in term: Term?, _ line: Line) {
     let election = Election(term: term, leader: leader)
-    guard election != latestElections.leader else { return }
-    (latestElections.leader, knowsLeader) = (election, true)
+    guard election != latestLeadership else { return }
+    (latestLeadership, knowsLeader) = (election, true)
     highestLedTerm = max(highestLedTerm, term ?? .zero)
     for shown in [election, Election(leader: leader)] where elections[shown] == nil {
       elections[shown] = line
@@ -205,9 +221,7 @@ struct ServerSpan {
 
   private mutating func note(voter: ServerID, for candidate: ServerID, in term: Term, _ line: Line) {
     let election = Election(term: term, leader: candidate, voter: voter)
-    guard voter != candidate, election != latestElections.vote else { return }
-    latestElections.vote = election
-    if elections[election] == nil { elections[election] = line }
+    if voter != candidate, elections[election] == nil { elections[election] = line }
   }
 
   private mutating func considerPeers(_ event: TraceEvent, _ line: Line, _ symbols: TraceSymbols) {
@@ -217,7 +231,14 @@ struct ServerSpan {
       configuration = id
       for member in symbols[id].voters + symbols[id].outgoingVoters + symbols[id].learners { mention(member) }
     }
-    if case .messageReceived(let message) = event.kind { contact(message.source, line) }
+    if case .messageReceived(let message) = event.kind {
+      // A program may log a failed call as a refused vote.
+      switch message.body {
+      case .requestVoteResponse(let response) where response.voteGranted == .known(false): break
+      case .preVoteResponse(let response) where response.voteGranted == .known(false): break
+      default: contact(message.source, line)
+      }
+    }
     if case .voteDecided(let vote) = event.kind { contact(vote.candidate, line) }
   }
 

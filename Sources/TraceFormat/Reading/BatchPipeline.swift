@@ -96,7 +96,10 @@ extension TraceInput {
     gate.wait = pipeline.drain
     defer { gate.wait = nil }
     var events: [TraceEvent] = []
+    // Another thread cannot reuse this one's memory, so the threads start only after as many events as have waited.
+    var waited = 0
     while let batch = read(into: &events) {
+      waited = batch.hasWaited ? waited + events.count : max(waited - events.count, 0)
       var hasClients = false
       for i in events.indices {
         events[i].position.time = events[i].time.value
@@ -108,8 +111,7 @@ extension TraceInput {
       // Client events are analyzed on this thread, because the reader changes the texts of their values.
       if hasClients { pipeline.drain() }
       pipeline.add(&events, in: batch)
-      // Memory that this thread allocates can be reused for the conclusions, unlike that of another thread.
-      if hasClients || batch.hasWaited || !usesThreads { pipeline.drain() }
+      if hasClients || waited > 0 || !usesThreads { pipeline.drain() }
     }
     pipeline.drain()
   }
