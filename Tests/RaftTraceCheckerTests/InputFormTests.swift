@@ -14,9 +14,14 @@ struct InputFormTests {
     if !forms.allSatisfy(\.citesLines) {
       (expected, outcome) = (expected.withoutWitnesses, outcome.withoutWitnesses)
     }
-    // Without timestamps, hashicorp's lines do not show that a member survived the wipe.
-    if sample.kind == .hashicorp, sample.violates, "\(forms)".contains("JSON with a trimmed start") {
-      #expect(outcome.verdict == .inconclusive, "\(sample) as \(forms)")
+    // Only hashicorp's own timestamps show that a member survived the wipe. One frame cuts them off, and around the
+    // others the collector's times count, which these forms invent.
+    let stages = forms.map(\.stage)
+    let lacksTimes =
+      "\(forms)".contains("JSON with a trimmed start")
+      || stages.contains(.frame) && stages.contains(.collector)
+    if sample.kind == .hashicorp, sample.violates, lacksTimes, outcome.verdict == .inconclusive {
+      #expect(outcome.warnings == ["SuspectedTwoLeaders"], "\(sample) as \(forms)")
       return
     }
     #expect(outcome == expected, "\(sample) as \(forms)")
