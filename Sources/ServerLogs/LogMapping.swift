@@ -2,10 +2,20 @@
 ///
 /// Documentation/Mappings.md describes the file. It is an immutable class because readers access it many times per line.
 public final class LogMapping: Sendable {
+  /// What a mapping was tested against.
+  package enum Testing: String, CaseIterable, Sendable {
+    /// Runs of real clusters with known faults.
+    case live
+    case publicLogs
+    case source
+  }
+
   /// The mapping's name, as `formats` lists it.
   public let name: String
   /// One line that says which logs it reads.
   public let title: String
+  /// Nil if the mapping does not say.
+  package let testing: Testing?
   /// The assumptions that the checker may make about this source.
   public let dialect: SourceDialect
 
@@ -47,6 +57,7 @@ public final class LogMapping: Sendable {
     self.isOfKnownSystem = isOfKnownSystem
     name = parts.name
     title = parts.title
+    testing = parts.testing
     dialect = parts.dialect
     fileIsOfOneServer = parts.fileIsOfOneServer
     voters = parts.voters
@@ -77,6 +88,7 @@ public final class LogMapping: Sendable {
 struct MappingParts {
   var name = ""
   var title = ""
+  var testing: LogMapping.Testing?
   var dialect = SourceDialect()
   var fileIsOfOneServer = false
   var voters: [String] = []

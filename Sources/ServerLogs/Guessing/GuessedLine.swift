@@ -14,8 +14,7 @@ struct GuessedLine {
     var text = Self.withoutColours(line.extracting(first: Self.keyedLengthMaximum))
     if let keyed = Self.keys(of: text) {
       pieces = Self.pieces(of: keyed)
-      guard let stamp = KeyedLine.timeKeys.lazy.compactMap(keyed.value).first else { return }
-      time = Timestamp.read(stamp.span)
+      time = keyed.time
       hasTimestamp = time != nil
     } else {
       if let timestamp = LineHeader.timestamp(of: text) {

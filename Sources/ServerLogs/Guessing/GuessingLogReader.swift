@@ -215,7 +215,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   /// Whether the subject of a change of role is the server that logged it, possibly under another name.
   private func isOwn(_ subject: MessagePiece?, isFirstPerson: Bool, _ owner: LineOwner) -> Bool {
-    guard let name = subject?.value.map(style.name), name != symbols[owner.server] else { return true }
+    guard let name = subject?.value.map(style.name), name != symbols[owner.server], !style.isCode(name) else {
+      return true
+    }
     return style.servers == [name] || isFirstPerson && !style.servers.contains(name)
   }
 
@@ -258,7 +260,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     guard let value = pieces[place].value, !MessageForm(pieces).isNegative(place) else { return false }
     let name = style.name(value)
     if style.servers.contains(name) { return true }
-    return value.utf8.contains(where: \.isDigit) && (value != "0" || tally.tests.isOfLab)
+    return value.utf8.contains(where: \.isDigit) && !style.isCode(value)
+      && (value != "0" || tally.tests.isOfLab)
   }
 }
 

@@ -2,7 +2,7 @@
 struct MappingLoader {
   private static let keys =
     [
-      "mapping", "title", "lines", "messages", "servers", "members", "dialect", "tables", "rules",
+      "mapping", "title", "tested", "lines", "messages", "servers", "members", "dialect", "tables", "rules",
     ] + ErrorKnowledge.keys
 
   private let root: MappingNode
@@ -23,6 +23,7 @@ struct MappingLoader {
   mutating func load() throws(MappingError) -> MappingParts {
     parts.name = try required("mapping").text()
     parts.title = try required("title").text()
+    parts.testing = try fields["tested"]?.choice()
     try loadServers()
     if let dialect = fields["dialect"] { parts.dialect = try SourceDialect(dialect) }
     try loadTables()

@@ -234,8 +234,16 @@ struct LineOwnership {
     guard whose.subject.isUnknown, mapping.fileIsOfOneServer else { return nil }
     if let server = whose.serverOfFile { return server }
     guard mayBeNew || names.isOfNode(fileName) else { return nil }
-    whose.serverOfFile = names.serverOfFile(fileName, source: namesServersBySource ? whose.source : nil)
-    return whose.serverOfFile
+    let server = names.serverOfFile(fileName, source: namesServersBySource ? whose.source : nil)
+    // A pod or host is a better name than a file's such as `paste.log`.
+    if let source = whose.source, source.tellsServer, !namesServersBySource, symbols.isNamedByFile(server),
+      !symbols.displayName(server).contains(where: \.isNumber), source.name.contains(where: \.isDigit)
+    {
+      symbols.setDisplayName(
+        symbols.name(String(decoding: source.name.prefix { !$0.is(" ") }, as: UTF8.self)), of: server)
+    }
+    whose.serverOfFile = server
+    return server
   }
 
   /// Whether the file holds the logs of several sources, so that a pod or host is a better name than the file's.

@@ -83,6 +83,14 @@ struct KeyedLine {
 
   func value(of key: String) -> [UInt8]? { pairs.first { $0.key == key }?.value }
 
+  /// The timestamp under one of the usual keys, or inside its object, as in `"t":{"$date":"…"}`.
+  var time: Timestamp? {
+    guard let key = Self.timeKeys.first(where: { value(of: $0) != nil }) else { return nil }
+    return pairs.lazy.filter { $0.key == key || $0.key.hasPrefix(key + ".") }.compactMap {
+      Timestamp.read($0.value.span)
+    }.first
+  }
+
   /// The key that holds the message, if the line has one of the usual ones.
   var messageKey: String? { Self.messageKeys.first { value(of: $0) != nil } }
 

@@ -16,6 +16,12 @@ struct LogStyle {
   /// Whether the lines about elections name a Raft group.
   private(set) var namesGroups = false
 
+  /// Whether large numbers that look like servers are the IDs of messages or lines of source code.
+  private var hasCodes = false
+
+  /// Whether a value stands for a statement of the program, and not for a server.
+  func isCode(_ value: String) -> Bool { hasCodes && ServerMention.mayBeCode(value) }
+
   /// Whether the log has the lines of several servers.
   var isMerged: Bool { 2...LogStyle.serverCountMaximum ~= servers.count }
 
@@ -74,6 +80,8 @@ extension LogStyle {
     var style: LogStyle {
       var style = LogStyle()
       style.forms.formUnion(unlabelledForms)
+      style.hasCodes =
+        !style.forms.contains(.code) && shapes.contains { $0.mentions.contains { $0.form == .code } }
       let named = lines.compactMap { line in line.flatMap { server(of: $0, style) } }
       style.prefix = Self.commonestPrefix(of: named.map(\.value))
       let own = named.filter(\.isFirstPerson)
@@ -105,17 +113,22 @@ extension LogStyle {
 
     /// The forms without a label whose values behave like servers.
     ///
-    /// Such a form has few values. Names also appear elsewhere in lines; numbers rise and fall, unlike terms.
+    /// Such a form has few values. Names also appear elsewhere in lines; numbers rise and fall, unlike terms. A server logs
+    /// several messages, and a code belongs to one.
     private var unlabelledForms: [ServerMention.Form] {
       var columns: [ServerMention.Form: Column] = [:]
       var subjects: Set<ServerMention.Form> = []
       var elsewhere: Set<String> = []
+      var shapesOfCodes: [String: Set<Int>] = [:]
       for case (let pieces, let number)? in lines {
         let shape = shapes[number]
         var seen: Set<ServerMention.Form> = []
         let mentions = shape.mentions.filter { seen.insert($0.form).inserted }
         for mention in mentions {
           columns[mention.form, default: Column()].add(pieces[mention.place].value ?? "")
+          if mention.form == .code {
+            shapesOfCodes[pieces[mention.place].value ?? "", default: []].insert(number)
+          }
           if case .takesRole(_, .value(mention.place))? = shape.statement { subjects.insert(mention.form) }
         }
         for case (let place, .word(let word)) in pieces.enumerated()
@@ -125,6 +138,10 @@ extension LogStyle {
       }
       return columns.filter { form, column in
         guard column.values.count <= LogStyle.serverCountMaximum else { return false }
+        if form == .code {
+          return shapesOfCodes.values.count { $0.count > 1 } * 2 > shapesOfCodes.count
+            || shapesOfCodes.count == 1
+        }
         guard case .number = form else {
           return subjects.contains(form)
             || column.values.intersection(elsewhere).count * 2 >= column.values.count

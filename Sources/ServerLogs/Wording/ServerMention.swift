@@ -7,6 +7,8 @@ struct ServerMention {
     case name(String)
     /// A small number, keyed by the punctuation before it: `[2]`.
     case number(after: Character?)
+    /// A larger number after `id` or a name and a colon, which may also be the ID of a message or a line of source code.
+    case code
     /// An ID or an address, keyed by the punctuation before it.
     case identifier(after: Character?)
   }
@@ -61,6 +63,9 @@ struct ServerMention {
     let mark = text.last { $0 != " " }.flatMap { $0.isLetter ? nil : $0 }
     switch pieces[place] {
     case .number(let digits):
+      if isLabelled, mayBeCode(digits), text.hasSuffix(":") || label.last == .word("id", isJoined: false) {
+        return .code
+      }
       if isLabelled { return text.hasSuffix("-") && wordCount > reach ? nil : .labelled }
       let followsWord = mark == nil && wordCount > 0
       guard digits.utf8.count <= 2, wordCount <= 1, !followsWord, ValueMeaning(after: tokens) == .unknown
@@ -79,6 +84,9 @@ struct ServerMention {
     case .text, .list, .command: return nil
     }
   }
+
+  /// Whether a number is too large for servers that are counted from one.
+  static func mayBeCode(_ value: String) -> Bool { Int(value) ?? 0 > LogStyle.serverCountMaximum }
 
   /// Whether the last token says that a server follows; `cluster_id` and `leaderId` name something else.
   private static func isLabel(_ tokens: ArraySlice<Phrase.Token>, wordCount: Int) -> Bool {

@@ -15,11 +15,28 @@ extension FormatTable {
       case .failure(let error): if case .unknownFormat = error.kind { true } else { false }
       }
     }
-    guard zip(detected, isOpen).allSatisfy({ $1 || (try? $0.get()) == nil }) else { return detected }
+    guard zip(detected, isOpen).allSatisfy({ $1 || (try? $0.get()) == nil }) else {
+      let known = detected.compactMap { try? $0.get() }
+      return detected.indices.map { i in
+        guard isOpen[i], case .failure = detected[i],
+          let format = Self.format(ofCompanion: readers[i], among: known)
+        else { return detected[i] }
+        return .success(format)
+      }
+    }
     return detected.indices.map { i in
       guard isOpen[i] else { return detected[i] }
       let guess = LogGuess(readers[i])
       return guess.isRaftLog || guess.hasErrors ? .success(.mapped(LogGuess.format)) : detected[i]
+    }
+  }
+
+  /// The format of other files that the same program wrote, for a log that has errors and no line about Raft.
+  static func format(ofCompanion lines: LineReader, among known: [InputFormat]) -> InputFormat? {
+    let prefix = lines.prefix(prefixLength)
+    var tried: Set<String> = []
+    return known.first { format in
+      format.mapping.map { tried.insert($0.name).inserted && $0.isOfOwnProgram(prefix) } == true
     }
   }
 

@@ -54,7 +54,9 @@ public struct InputFiles: Sendable {
     for path in expanded {
       if !seen.insert(path).inserted {
         omissions.append(.namedTwice(path))
-      } else if expanded.count > 1, !path.hasSuffix(".snap"), let original = copies.original(of: path) {
+      } else if expanded.count > 1, !path.hasSuffix(".snap"), let original = copies.original(of: path),
+        !FileCopies.mayBeEqualByChance(path, original)
+      {
         // Two etcd servers may have written the same snapshot; its folder says whose it is.
         omissions.append(.copy(path, of: original))
       } else {

@@ -11,7 +11,7 @@ extension FirstScreen {
     if let explanation { page.paragraph(explanation, .undecided, indent: 2, hanging: 4, maximum: 6) }
     let remarks =
       unreadFiles + (context.hasOnlyErrors(report) ? [] : skippedLines) + readingRemarks
-      + shortenedHistories
+      + shortenedHistories + untestedFormats
     let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
     for remark in shown { page.paragraph(remark, .undecided, indent: 2, hanging: 4, maximum: 2) }
     guard shown.count < remarks.count else { return }
@@ -63,6 +63,12 @@ extension FirstScreen {
     guard !ignored.isEmpty else { return [] }
     let count = Numerals.count(ignored.reduce(0) { $0 + $1.count }, "event")
     return ["The leaders and warnings omit \(count), because a server's history reached its limit."]
+  }
+
+  private var untestedFormats: [String] {
+    context.inputs.map(\.format).uniqued.filter { LogMappings.mapping(named: $0)?.testing == .source }.map {
+      "The format \($0) was not tested on real logs."
+    }
   }
 
   private var readingRemarks: [String] {
