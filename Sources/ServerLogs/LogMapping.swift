@@ -16,11 +16,15 @@ public final class LogMapping: Sendable {
   public let title: String
   /// Nil if the mapping does not say.
   package let testing: Testing?
+  /// Whether each server writes several kinds of log, some of them without a line about Raft.
+  package let hasCompanionLogs: Bool
   /// The assumptions that the checker may make about this source.
   public let dialect: SourceDialect
 
   /// Whether each file is the log of one server, which also owns the lines that name no server.
   let fileIsOfOneServer: Bool
+  /// Whether a line without a prefix is a further line of the message before it, and has its time.
+  let continuesLines: Bool
   /// The fixed voters that the mapping declares for every server.
   let voters: [String]
   /// The formats of whole lines, then those of the library's messages.
@@ -58,8 +62,10 @@ public final class LogMapping: Sendable {
     name = parts.name
     title = parts.title
     testing = parts.testing
+    hasCompanionLogs = parts.hasCompanionLogs
     dialect = parts.dialect
     fileIsOfOneServer = parts.fileIsOfOneServer
+    continuesLines = parts.continuesLines
     voters = parts.voters
     shapes = parts.shapes + parts.libraryShapes
     lineShapeCount = parts.shapes.count
@@ -91,6 +97,8 @@ struct MappingParts {
   var testing: LogMapping.Testing?
   var dialect = SourceDialect()
   var fileIsOfOneServer = false
+  var continuesLines = false
+  var hasCompanionLogs = false
   var voters: [String] = []
   var shapes: [LineShape] = []
   var libraryShapes: [LineShape] = []

@@ -11,7 +11,11 @@ extension TextLogReader: ErrorKeepingReader {
     position.time = time(ofError: bytes).map { WallTime(nanoseconds: $0) }
     let whose = owners.whose
     let server = whose.subject.isSeveral ? nil : whose.subject.server ?? whose.serverOfFile
-    errorLog.add(bytes, candidate, at: position, of: server)
+    let named = lastReading.followsRule ? facts.value(of: .event(.peer)) : nil
+    let peer = named.flatMap {
+      $0 == FieldKind.nobody ? nil : symbols[ServerID(UInt32(truncatingIfNeeded: $0))]
+    }
+    errorLog.add(bytes, candidate, at: position, of: server, about: peer)
   }
 
   /// The time of a line in nanoseconds, by the clock that the file's events use (see `hasCollectorTimes`).

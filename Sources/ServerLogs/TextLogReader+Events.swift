@@ -50,6 +50,12 @@ extension TextLogReader {
       facts.replaceTime(
         by: collectorTime.map { UInt64(bitPattern: symbols.calendar.placing(Int64(bitPattern: $0))) })
     }
+    // A line without a prefix continues the one before it.
+    if let time = facts.value(of: .time) {
+      latestOwnTime = time
+    } else if pattern != nil, matcher.mapping.shapes[shape].isBare, matcher.mapping.continuesLines {
+      facts.replaceTime(by: latestOwnTime)
+    }
     // After the file's first time, alignment is needed only if the input has times without a year.
     if years.first == nil || symbols.calendar.firstTimeWithoutYear != nil, let time = facts.value(of: .time),
       case let aligned = UInt64(bitPattern: years.aligned(Int64(bitPattern: time))), aligned != time

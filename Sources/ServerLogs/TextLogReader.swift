@@ -79,6 +79,8 @@ public struct TextLogReader: TraceReader {
   var carried: CarriedValues
   var held = HeldEvents()
   var blocks = MembershipBlocks()
+  /// The time of the latest line that had one.
+  var latestOwnTime: UInt64?
   var errorLog: ErrorLog
   /// Whether the lines are read only to survey them, so that their errors are not kept.
   var isTrial = false

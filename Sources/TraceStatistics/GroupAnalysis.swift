@@ -46,7 +46,9 @@ struct GroupAnalysis {
     guard errors != nil else { return nil }
     // The outages and the ends of leaderships are read from the history.
     let facts = answers.filter { ![.noLeader, .depositions].contains($0.question) }.flatMap(\.facts)
-    let failed = facts.all(FailedCampaign.self).reversed().filter { $0.namesCause || $0.votes != nil }
+    let failed = facts.all(FailedCampaign.self).reversed().filter {
+      $0.namesCause || $0.votes != nil || $0.cause == .endNotShown
+    }
     let campaigns = [any Fact](
       joining: failed.filter { [.staleLog, .leaderKnown, .notInConfiguration].contains($0.cause) },
       facts.all(Isolation.self).reversed(), diagnosis.history.ongoingElections, failed)

@@ -104,6 +104,8 @@ struct ErrorLog {
     if stated?.level == .routine { errors.hasRoutineLines = true }
     let level = stated.map { Self.continuesReport(line, after: $0.end) ? .routine : $0.level } ?? .routine
     let isContinuation = stated == nil && continuationsLeft > 0
+    // The reason of a Java exception follows any number of frames.
+    if isContinuation, Self.isStackFrame(line) { return nil }
     continuationsLeft =
       level > .routine ? Self.continuationMaximum : isContinuation ? continuationsLeft - 1 : 0
     if level > .routine { isLastErrorFatal = level == .fatal }
@@ -126,6 +128,11 @@ struct ErrorLog {
     }
   }
 
+  private static func isStackFrame(_ line: Span<UInt8>) -> Bool {
+    let start = line.skipping(from: 0) { $0 <= UInt8(ascii: " ") }
+    return start > 0 && line.matches("at ", at: start)
+  }
+
   /// Erlang's logger repeats the header on each line of a crash report, and indents or decorates the text.
   private static func continuesReport(_ line: Span<UInt8>, after levelEnd: Int) -> Bool {
     guard line.matches("] <", at: levelEnd),
@@ -135,8 +142,11 @@ struct ErrorLog {
   }
 
   /// Adds a line; its position has a time if the line has a timestamp.
+  ///
+  /// - Parameter peer: the other server that the line is about, if a rule of the mapping has read it.
   mutating func add(
-    _ bytes: Span<UInt8>, _ candidate: Candidate, at position: SourcePosition, of server: ServerID?
+    _ bytes: Span<UInt8>, _ candidate: Candidate, at position: SourcePosition, of server: ServerID?,
+    about peer: String? = nil
   ) {
     latestTime = position.time?.nanoseconds ?? latestTime
     let text = bytes.extracting(first: ErrorMessage.lengthMaximum).extracting(
@@ -149,6 +159,7 @@ struct ErrorLog {
       server: server)
     // Lines of different levels form separate groups.
     key.words.form &+= UInt64(candidate.level.rawValue) + (candidate.continuesFatalError ? 8 : 0)
+    key.words.peers = peer?.utf8.reduce(key.words.peers) { $0 &* 31 &+ UInt64($1) } ?? key.words.peers
     var known = places[key]
     let namesPeers = known != nil || peerCounts[key.words.form, default: 0] < Self.peerMaximum
     if !namesPeers {
@@ -177,7 +188,10 @@ struct ErrorLog {
       places[key] = .some(nil)
       return
     }
-    let (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
+    var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
+    if namesPeers, let peer, match?.cause.effect.isOfLink == true {
+      (names, address) = (([peer] + names).uniqued, address ?? peer)
+    }
     if let address, let match, match.cause.effect.isOfLink || match.side == .mirrored {
       Redaction.learn(peer: address)
     }

@@ -110,7 +110,7 @@ enum ErrorWords {
       } else if isIP || port != nil && !text[start].isDigit && !isClassName(name) {
         addresses.append(
           (
-            ["tcp", "to", "connect", "address", "peer", "not"].contains(before)
+            ["tcp", "ssl", "to", "connect", "address", "peer", "not"].contains(before)
               || start > 0 && text[start - 1] == UInt8(ascii: ">") ? 1 : 2, full
           ))
       }
@@ -147,6 +147,8 @@ enum ErrorWords {
     guard colon < text.count, text[colon] == UInt8(ascii: ":") else { return nil }
     let end = text.span.endOfDigits(from: colon + 1)
     guard 1...5 ~= end - colon - 1, end == text.count || !text[end].isLetter else { return nil }
+    // In `tcp:10.0.0.1:6643`, the digits after the first colon begin the address.
+    if end + 1 < text.count, text[end] == UInt8(ascii: "."), text[end + 1].isDigit { return nil }
     return Int(String(decoding: text[(colon + 1)..<end], as: UTF8.self))
   }
 

@@ -55,6 +55,7 @@ struct LineLevel {
   /// The level that a word names, if it appears where loggers put one.
   private static func level(ofWord word: Range<Int>, in line: Span<UInt8>) -> LogLevel? {
     let (before, after) = (byte(line, word.lowerBound - 1), byte(line, word.upperBound))
+    if word.count == 11, before == "<", line.matches("Information>", at: word.lowerBound) { return .routine }
     guard word.count > 1 else { return level(ofLetterAt: word.lowerBound, in: line) }
     guard let level = level(named: word, in: line), before != "_", after != "_", after != "." else {
       return nil
@@ -74,7 +75,7 @@ struct LineLevel {
     }
   }
 
-  /// The levels of glog (`E0506 08:14:02`) and capnslog (`W | rafthttp`), and one letter in brackets.
+  /// The levels of glog (`E0506 08:14:02`), capnslog (`W | rafthttp`) and MongoDB (`"s":"W"`), and one letter in brackets.
   private static func level(ofLetterAt offset: Int, in line: Span<UInt8>) -> LogLevel? {
     let level: LogLevel
     switch byte(line, offset) {
@@ -85,7 +86,7 @@ struct LineLevel {
     default: return nil
     }
     guard offset == 0 || !line[offset - 1].isWordByte else { return nil }
-    if line.matches(" | ", at: offset + 1) { return level }
+    if line.matches(" | ", at: offset + 1) || line.matches("\"s\":\"", at: offset - 5) { return level }
     if byte(line, offset - 1) == "[", byte(line, offset + 1) == "]" { return level == .fatal ? nil : level }
     let end = line.endOfDigits(from: offset + 1)
     // In glog, the letter is followed by a date of 4, 6 or 8 digits, a space and the hour.
@@ -107,9 +108,9 @@ struct LineLevel {
   }
 
   private static let names: [(packed: UInt64, level: LogLevel)] = [
-    (LogLevel.routine, "info debug trace inf dbg trc dbug debu trac notice noti fine"),
+    (LogLevel.routine, "info debug trace inf dbg trc dbug debu debg trac notice noti fine"),
     (.warning, "warn warning wrn"), (.error, "error err erro eror severe crit critical"),
-    (.fatal, "fatal fata ftl panic pani dpanic"),
+    (.fatal, "fatal fata fatl ftl panic pani dpanic"),
   ].flatMap { level, words in
     words.split(separator: " ").map { ($0.utf8.reduce(UInt64(0)) { $0 << 8 | UInt64($1) }, level) }
   }

@@ -2,7 +2,8 @@
 struct MappingLoader {
   private static let keys =
     [
-      "mapping", "title", "tested", "lines", "messages", "servers", "members", "dialect", "tables", "rules",
+      "mapping", "title", "tested", "lines", "multiline", "companions", "messages", "servers", "members",
+      "dialect", "tables", "rules",
     ] + ErrorKnowledge.keys
 
   private let root: MappingNode
@@ -24,6 +25,8 @@ struct MappingLoader {
     parts.name = try required("mapping").text()
     parts.title = try required("title").text()
     parts.testing = try fields["tested"]?.choice()
+    parts.continuesLines = try fields["multiline"]?.boolean() ?? false
+    parts.hasCompanionLogs = try fields["companions"]?.boolean() ?? false
     try loadServers()
     if let dialect = fields["dialect"] { parts.dialect = try SourceDialect(dialect) }
     try loadTables()

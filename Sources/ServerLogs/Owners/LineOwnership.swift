@@ -348,12 +348,15 @@ struct LineOwnership {
 }
 
 extension WaitingLines.Line {
-  /// Whether the line has no alias or state, and yields only diagnostics, election starts, crashes or stops.
+  /// Whether the line has no alias or state, and yields only diagnostics, failed starts, election starts, crashes or stops.
   fileprivate func showsNoState(_ mapping: LogMapping) -> Bool {
     let events = mapping.rules[rule].events
     let fields = facts.assignments.map(\.field) + events.flatMap { $0.settings.map(\.field) }
     return facts.aliases.isEmpty
-      && events.allSatisfy { [.troubleReported, .campaignStarted, .crash, .stop].contains($0.name) }
+      && events.allSatisfy {
+        [.troubleReported, .campaignStarted, .crash, .stop].contains($0.name)
+          || $0.name == .start && events.last?.name == .troubleReported
+      }
       && !fields.contains { if case .state = $0 { true } else { false } }
   }
 }

@@ -25,6 +25,8 @@ public struct RotatedName {
   private static let dateShapes: Set<[Int]> = [
     [8], [10], [12], [13], [14], [19], [8, 6], [8, 10], [4, 2, 2], [4, 2, 2, 2, 2, 2], [4, 2, 2, 2, 2, 2, 3],
     [4, 2, 2, 2, 2, 2, 9], [4, 2, 2, 2], [4, 2, 2, 2, 2], [8, 2], [8, 4],
+    // Logback adds an index to the date, and CockroachDB a process ID to the time.
+    [4, 2, 2, 1], [4, 2, 2, 2, 2, 2, 6], [4, 2, 2, 2, 2, 2, 7],
   ]
 
   /// The path of the file that is being written.

@@ -103,8 +103,11 @@ public final class ServerAliases {
   package func declare(_ name: Int, as server: ServerID) {
     switch meanings[name] {
     case .declared(let other):
-      if symbols.canonical(other) != symbols.canonical(server) { symbols.doubt(other, server) }
-      return
+      guard symbols.canonical(other) != symbols.canonical(server) else { return }
+      // A log may show only its server's address, and a later line the ID at that address.
+      let isUnidentified =
+        identities[other] == .some(nil) && symbols.isNamedByFile(other) && !symbols.isNamedByFile(server)
+      return isUnidentified ? identify(other, as: server) : symbols.doubt(other, server)
     case .none: break
     case .itself(let used):
       if symbols.canonical(used) != symbols.canonical(server), symbols.hasOtherName(used),

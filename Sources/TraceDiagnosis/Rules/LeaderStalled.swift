@@ -32,9 +32,10 @@ extension Rule {
     for change in changes {
       guard let party = change.subject else { continue }
       let own = delays.filter { report in
-        let begin = report.during.begin &- (report.problem.longest ?? 0)
-        return report.problem.reporter == party && begin <= change.during.end
-          && Interval(begin, report.during.end).overlaps(change.during, slack: Thresholds.staleReport)
+        report.problem.reporter == party
+          && report.problem.delays.contains {
+            $0.begin <= change.during.end && $0.overlaps(change.during, slack: Thresholds.staleReport)
+          }
       }
       let end = (change.fact as? ClusterHistory.LeadershipEnd).flatMap { $0.reason == .stalled ? $0 : nil }
       guard end != nil || !own.isEmpty else { continue }

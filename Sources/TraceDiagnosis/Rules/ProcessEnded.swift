@@ -69,7 +69,7 @@ private struct ProcessEnded {
     let clocks = [party, .server(ended.server)]
     let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks)
     let shown = isDated ? ended : process.serving ?? ended
-    let stop = ProcessStop(
+    var stop = ProcessStop(
       server: server, manner: manner, isLastLine: !isDated, isCrash: process.isCrashLogged,
       lines: [shown.stamp.position])
     guard let restart else {
@@ -77,12 +77,17 @@ private struct ProcessEnded {
       let fatal = reports.last {
         $0.problem.level == .fatal && $0.problem.lines.last == process.serving?.stamp.position
       }
+      if let line = fatal?.problem.lines.last { stop.lines = [line] }
       return addLast(
         from: min(fatal?.during.end ?? .max, seen.time(shown)), ended.stamp.position, premises, stop,
         to: &ledger)
     }
     // Without routine lines, a whole process may lie between two fatal errors.
-    guard next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true else {
+    // So may it between two files that are not known to continue each other.
+    let isInOneLog =
+      process.serving.map { $0.server != server || $0.stamp.position.file == restart.stamp.position.file }
+      ?? true
+    guard isInOneLog, next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true else {
       let moment = Interval(seen.time(shown), seen.time(shown))
       ledger.conclude(
         Proposition(.down, [party]), during: moment, from: premises, lines: [shown.stamp.position], fact: stop

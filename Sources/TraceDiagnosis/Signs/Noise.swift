@@ -5,12 +5,33 @@ struct Noise {
   let seen: Observations
 
   func contains(_ problem: Problem) -> Bool {
+    if isOfUnknownProcess(problem) || isOfEarlierSession(problem) { return true }
     guard problem.level != .fatal, problem.cause != Cause.memberRemoved else { return false }
     if problem.effect.isOfLink {
       return isOfShutdown(problem) || precedesJoin(problem) || isOfStartup(problem)
         || isOfFormerMember(problem)
     }
     return problem.effect == .excludes && isOfShutdown(problem)
+  }
+
+  /// Whether a process that never named itself failed long before the end; it may have been any of the named servers.
+  private func isOfUnknownProcess(_ problem: Problem) -> Bool {
+    guard case .file = problem.reporter, problem.level == .fatal, !seen.group.servers.isEmpty else {
+      return false
+    }
+    return !seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
+  }
+
+  /// Whether a restarted server was taken for a duplicate only until the session of its earlier process expired.
+  private func isOfEarlierSession(_ problem: Problem) -> Bool {
+    guard problem.cause == Cause.duplicateIdentity, problem.status == .ended, problem.level != .fatal else {
+      return false
+    }
+    let starts =
+      problem.reporter.server.flatMap { seen.evidence.lifetimes[$0] }?.compactMap(\.start?.time) ?? []
+    return starts.contains {
+      problem.interval.begin >= $0 &- Thresholds.startup && problem.interval.end <= $0 &+ Thresholds.pause
+    }
   }
 
   /// Whether a link failed only until its peer was started for the first time, or joined.

@@ -36,7 +36,13 @@ struct PeerDirectory {
     self.symbols = symbols
     var hosts: [String: Set<ServerID>] = [:]
     for server in members {
-      let display = symbols.isNamedByFile(server) ? [] : [symbols.displayName(server)]
+      // A file's name counts only if another log calls a peer exactly so.
+      let isCalled =
+        symbols.isNamedByFile(server)
+        && errors.contains {
+          $0.address == symbols.displayName(server) && $0.server.map(symbols.canonical) != server
+        }
+      let display = symbols.isNamedByFile(server) && !isCalled ? [] : [symbols.displayName(server)]
       for name in symbols.everyName(of: server) + display {
         servers[name] = server
         hosts[Self.host(of: name), default: []].insert(server)

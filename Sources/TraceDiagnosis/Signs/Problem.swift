@@ -42,6 +42,8 @@ package struct Problem: Hashable, Sendable {
   /// False if the limit on memory has joined lines between which the problem may have ended.
   var isContinuous = true
   var interval: Interval
+  /// The periods in which the delays that its lines state occurred.
+  var delays: [Interval] = []
 
   var effect: Cause.Effect { cause?.effect ?? .symptom }
 
@@ -60,6 +62,7 @@ package struct Problem: Hashable, Sendable {
     (count, level, interval) = (count + other.count, max(level, other.level), interval.union(other.interval))
     if takesText { (text, hasEarlierText, lines[0]) = (other.text, other.hasEarlierText, other.lines[0]) }
     longest = [longest, other.longest].compactMap { $0 }.max()
+    delays += other.delays
     address = address ?? other.address
     if other.status == .ongoing { status = .ongoing }
   }

@@ -128,7 +128,10 @@ struct ProblemReading {
       }
       let led = record.segments.filter { $0.isUp && $0.leader != nil }
       leaderSigns[.server(record.server), default: []] += led.map { sign($0.begin) }
-      for segment in led where segment.leader != record.server {
+      // A refused vote shows only that the server's timer has not expired since it heard from the leader.
+      let refusals = Set(
+        record.milestones.compactMap { if case .decided = $0.kind { $0.stamp.position } else { nil } })
+      for segment in led where segment.leader != record.server && !refusals.contains(segment.begin.position) {
         if let leader = segment.leader {
           connections[.server(leader), default: []].append(sign(segment.begin))
         }
@@ -171,6 +174,9 @@ struct ProblemReading {
       lines: [burst.first.position, burst.last.position].uniqued,
       interval: Interval(time(of: burst.first, reporter), time(of: burst.last, reporter)))
     problem.longestPause = burst.longestPause
+    if let longest = burst.longest {
+      problem.delays = [Interval(problem.interval.begin &- longest, problem.interval.end)]
+    }
     problem.hasEarlierText =
       burst.first.position != error.first.position && error.text.contains(where: \.isNumber)
     // A link error is about the peer and any other about the reporter; a mirrored line reverses that.

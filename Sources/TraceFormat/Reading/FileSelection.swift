@@ -35,6 +35,12 @@ struct FileSelection {
       chosen = Set(options.table.traces(among: candidates))
     }
     chosen.formUnion(candidates.filter { !chosen.contains($0) && Self.needsReport($0, options) })
+    // Jepsen writes each history twice.
+    let histories = Set(
+      chosen.map { RotatedName($0).log }.filter { $0.hasSuffix("history.edn") }.map {
+        $0.dropLast("edn".count) + "txt"
+      })
+    chosen = chosen.filter { !histories.contains(RotatedName($0).log[...]) }
     traces = listed.filter(chosen.contains)
     skippedNames = listed.filter { !chosen.contains($0) }.map(name)
   }

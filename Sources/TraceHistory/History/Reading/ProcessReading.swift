@@ -97,8 +97,11 @@ struct ProcessReading {
     }
     // A panic long after the end is that of a process that failed before it could start Raft.
     let failedStarts = own.filter { lifetime.ended?.stamp.duration(to: $0).value ?? 0 > Self.overlap }
+    // A process that is asked to stop much later has outlived the panic, which was that of a second process.
+    let request = lifetime.manner == .shutdown ? lifetime.serving?.stamp : nil
     let fatal = own.first { panic in
       !failedStarts.contains(panic)
+        && request.flatMap { panic.duration(to: $0).value } ?? 0 <= Self.disablingMaximum
         && (next != nil || lastRaftLine.flatMap { panic.duration(to: $0).value } ?? 0 <= Self.overlap)
     }
     if let fatal {

@@ -34,10 +34,25 @@ extension FirstScreen {
         // The events of a rotated log are attributed to an older file, so a later file may count none.
         let isSequel = context.symbols.isSequel(context.symbols.file(input.file))
         return input.tally.events == 0 && !context.hasOnlyTestResults(report)
-          && !context.hasOnlyErrors(report) && !isSequel
+          && !context.hasOnlyErrors(report) && !isSequel && !isCompanion(input)
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }
+  }
+
+  /// Whether a file is another kind of log than those with events, such as `health.log` beside `server.log`.
+  private func isCompanion(_ input: ReportContext.Input) -> Bool {
+    func parts(_ path: String) -> (folder: [Substring], kind: String) {
+      let components = RotatedName(path).log.split(separator: "/")
+      return (components.dropLast(), String(components.last?.filter(\.isLetter) ?? ""))
+    }
+    let own = parts(input.file)
+    let others = context.inputs.filter { $0.tally.events > 0 && $0.format == input.format }.map {
+      parts($0.file)
+    }
+    return LogMappings.mapping(named: input.format)?.hasCompanionLogs == true
+      && others.contains { $0.folder == own.folder }
+      && !others.contains { $0.kind == own.kind }
   }
 
   private var skippedLines: [String] {

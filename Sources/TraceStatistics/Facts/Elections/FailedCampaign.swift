@@ -83,7 +83,8 @@ package struct FailedCampaign: ServerFact {
       return others.isEmpty ? "a higher term began" : "it heard from \(them) in the same or a higher term"
     case .lostToAnother: return "\(them) won"
     case .endNotShown:
-      return others.isEmpty ? "the result is not logged" : "no result and no reply from \(them) is logged"
+      return others.isEmpty
+        ? "no line shows that it got a majority" : "no result and no reply from \(them) is logged"
     case .restarted: return "it stopped or restarted"
     case .unknown:
       return others.isEmpty
