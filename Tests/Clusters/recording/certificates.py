@@ -28,7 +28,7 @@ subjectAltName = {names}
 def create_certificates(folder: Path, addresses: list[str]) -> None:
     """Writes ca.pem, and key.pem with valid.pem, expired.pem and foreign.pem, which another authority has signed."""
     folder.mkdir()
-    names = ["DNS:server.global.nomad", "IP:127.0.0.1", *(f"IP:{address}" for address in addresses)]
+    names = ["DNS:server.global.nomad", "DNS:server.dc1.consul", "IP:127.0.0.1", *(f"IP:{address}" for address in addresses)]
     (folder / "ca.conf").write_text(AUTHORITY.format(names=", ".join(names)))
     (folder / "index.txt").touch()
 

@@ -33,6 +33,7 @@ def run(*command: str | Path, cwd: Path | None = None, stdin: str = "") -> str:
 class DebianPackage:
     name: str
     release: str
+    companions: tuple[str, ...] = ()  # further packages, which are unpacked into the same folder
 
     def install(self, prefix: Path) -> str:
         if not shutil.which("apt-get") or not KEYRING.exists():
@@ -50,10 +51,10 @@ class DebianPackage:
                 "-oAcquire::Languages=none",
             ]
             run("apt-get", *options, "update", "--error-on=any")
-            run("apt-get", *options, "download", f"{self.name}/{self.release}", cwd=folder)
-            archive = next(folder.glob("*.deb"))
-            run("dpkg-deb", "--extract", archive, prefix)
-            return run("dpkg-deb", "--field", archive, "Version").strip()
+            run("apt-get", *options, "download", *(f"{name}/{self.release}" for name in (self.name, *self.companions)), cwd=folder)
+            for archive in folder.glob("*.deb"):
+                run("dpkg-deb", "--extract", archive, prefix)
+            return run("dpkg-deb", "--field", next(folder.glob(f"{self.name}_*.deb")), "Version").strip()
 
 
 @dataclass(frozen=True)

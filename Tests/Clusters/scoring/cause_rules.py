@@ -64,7 +64,8 @@ ALSO_TRUE = {
     "CertificateRejected": {"expired-certificate", "foreign-certificate"},
     "TLSFailure": {"expired-certificate", "foreign-certificate"},
     "NotInConfiguration": {"empty-data-directory", "remove-member"},
-    "MemberRemoved": {"empty-data-directory", "pause", "partition", "kill", "stop"},  # Nomad removes a server that stays away
+    # Consul and Nomad remove a server that stays away.
+    "MemberRemoved": {"empty-data-directory", "pause", "partition", "kill", "stop", *UNREADABLE},
     "NeverBootstrapped": {"empty-data-directory"},
     "Sealed": {"empty-data-directory", "remove-member"},
 }

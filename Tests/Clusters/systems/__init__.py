@@ -3,9 +3,11 @@
 from dataclasses import dataclass
 
 from recording.installation import CondaPackage, DebianPackage
+from systems.consul import Consul
 from systems.etcd import Etcd
 from systems.nats import NATS
 from systems.nomad import Nomad
+from systems.ovn import COMPANIONS, OVN
 from systems.rabbitmq import RabbitMQ
 from systems.system import System
 from systems.vault import Vault
@@ -19,12 +21,14 @@ class Distribution:
 
 
 SYSTEMS = {
+    "consul": Distribution(Consul, DebianPackage("consul", "bullseye")),
     "etcd": Distribution(Etcd, DebianPackage("etcd-server", "trixie")),
     # This package has no etcdutl.
     "etcd-3.4": Distribution(Etcd, DebianPackage("etcd-server", "bookworm"), frozenset({"restore-snapshot"})),
     "nats": Distribution(NATS, DebianPackage("nats-server", "trixie")),
     "nats-2.9": Distribution(NATS, DebianPackage("nats-server", "bookworm")),
     "nomad": Distribution(Nomad, CondaPackage("nomad", "1.11.3")),
+    "ovn": Distribution(OVN, DebianPackage("openvswitch-common", "bookworm", COMPANIONS)),
     "rabbitmq": Distribution(RabbitMQ, CondaPackage("rabbitmq-server", "4.2.5")),
     "vault": Distribution(Vault, CondaPackage("vault", "2.0.1")),
 }
