@@ -79,6 +79,8 @@
   repair: Copy the data directory of {subject} before you repair or replace the disk.
   warnings: [DiskFailure]
   words: [input/output error, "error,eio}", structure needs cleaning, stale file handle, stale nfs file handle]
+  # Open vSwitch has this error for a TLS connection that was closed.
+  unless: ["receive error: input/output error", "send error: input/output error", connection dropped (input/output error)]
 
 - name: InconsistentData
   effect: blocksWrites
@@ -140,7 +142,7 @@
     hashicorp-raft: ["panic: log not found"]
     kafka: [inconsistent snapshot state]
     keeper: [checksums doesn't match for log, some records were lost*manual intervention]
-    ovn: [error reading record*skips past expected index, attempts to truncate log*but commit index is already]
+    ovn: [error reading record*skips past expected index, attempts to truncate log*but commit index is already, have sha-1 hash*but should have hash]
     rabbitmq: [wal_checksum_validation_failure, ra_log_segment_crc_check_failure, unable to recover wal data safely]
     rocksdb tikv: [block checksum mismatch, "corruption:", sst file size mismatch]
     vault:
@@ -297,7 +299,7 @@
   repair: Give the newer server a name, an ID and an address of its own.
   warnings: [WrongAddress]
   words:
-    consul: [conflicting node id, is reserved by node]
+    consul: [conflicting node id]
     etcd: [peer urls already exists, peerurl exists, has duplicate url]
     hashicorp-raft: [found duplicate address in configuration, found duplicate id in configuration]
     k3s: [duplicate node name found]
@@ -420,7 +422,7 @@
     - validity check failed
     - cert_expired
     - "invalid peer certificate: expired"
-  mirrored: ["remote error: tls: expired certificate", "received fatal alert: certificate_expired"]
+  mirrored: ["remote error: tls: expired certificate", "received fatal alert: certificate_expired", alert certificate expired]
 
 - name: CertificateName
   effect: cuts
@@ -980,7 +982,6 @@
       - etimedout
       - tls handshake timeout
     cockroachdb: [failed node liveness heartbeat]
-    consul: [error getting server health*deadline]
     consul nomad: [last request still outstanding]
     etcd: [prober detected unhealthy status, failed to reach*context deadline exceeded, peer*context deadline exceeded]
     hashicorp-raft: ["failed to contact*time=", "failed to contact * in "]
@@ -988,9 +989,11 @@
     memberlist: [no acks received]
     nats: [stale connection]
     nomad: [failed retrieving server health*deadline]
+    ovn: [":6643: no response to inactivity probe", ":6644: no response to inactivity probe", connection attempt timed out]
     rabbitmq: [net_tick_timeout, not responding **]
     vault: [failed to send answer*deadline exceeded]
-  unless: [quorum of nodes, ": eof", unexpected eof, reset by peer]
+  # Consul's WAN pool also has the servers of other clusters.
+  unless: [quorum of nodes, ": eof", unexpected eof, reset by peer, memberlist.wan]
 
 - name: Unreachable
   effect: silent
@@ -1015,6 +1018,7 @@
     keeper: [failed to send*request*is busy, rpc error response*failed to]
     nats: [error trying to connect]
     other: [unhealthy connection]
+    ovn: [connection attempt failed]
     rabbitmq: [timeout_waiting_for_tables]
     swarm: [error sending message to peer]
     tikv: [send raft msg fail, pd failed to respond]
@@ -1133,6 +1137,7 @@
     dqlite nats: [read error]
     etcd: [lost*tcp streaming connection]
     nats: [client closed]
+    ovn: ["receive error: input/output error", "send error: input/output error", connection dropped (input/output error)]
     rabbitmq: [connection_closed]
 
 # Symptoms
@@ -1253,6 +1258,7 @@
     etcd: [became active, established tcp streaming, established a tcp streaming]
     memberlist: ["serf: eventmemberjoin"]
     nats: [route connection created]
+    ovn: [learned remote address]
     rabbitmq: [rabbit on node * up]
 
 # Only one end logs these, so they do not show that both ends connected at that moment.

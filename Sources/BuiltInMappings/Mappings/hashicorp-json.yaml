@@ -139,6 +139,17 @@ rules:
     keys: {"@module": nomad}
     where: {$joins: 1}
     forget: joins
+  # Consul's first member may also be a peer that was quicker. It is the server itself if it is the first of both the WAN and the LAN.
+  - line: "serf: EventMemberJoin: {$firstMember:word}.{_}"
+    keys: {"@module": agent.server.serf.wan}
+    where: {$joins: 1}
+    forget: joins
+  - line: "Adding LAN server"
+    keys: {server: "{=firstMember:word} (Addr: tcp/{server.alias:word}) {_}"}
+    forget: firstMember
+  - line: "Adding LAN server"
+    keys: {server: "{peer.title} (Addr: tcp/{peer}) {_}"}
+    forget: [joins, firstMember]
   # These lines come after that one, and before other servers join.
   - line: ["starting scheduling worker(s)", "started scheduling worker(s)", "adding server"]
     forget: joins

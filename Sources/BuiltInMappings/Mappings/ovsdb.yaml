@@ -13,6 +13,8 @@ lines:
   - text: "ovs|{_:int}|{_:word}|{_:word}|{message}"
   # Errors about a database file, from ovsdb-tool or from a server that fails to start.
   - text: "ovsdb-tool: {message}"
+  - text: "ovsdb-server: I/O error: {message:line}"
+  - text: "ovsdb-server: syntax error: {message:line}"
   - text: "ovsdb-server: {message}"
 
 messages:
@@ -24,6 +26,12 @@ messages:
 servers:
   file: one
 
+# A shutdown by `ovs-appctl exit`, which ovn-ctl uses, has no line. A failed connection is logged three times, and then no more.
+habits:
+  logsReconnections: true
+  logsLostFollowers: true
+  retrySeconds: 86400
+
 dialect:
   durability: onEvidence
   configurationUse: onAppend
@@ -33,8 +41,6 @@ dialect:
 
 tables:
   transports: {tcp: true, ssl: true}
-  # OVN's server-to-server ports; clients use others.
-  ports: {"6643": true, "6644": true}
 
 # No rule declares alwaysLogs, because OVSDB limits the rate of its lines and drops the excess.
 rules:
@@ -62,16 +68,30 @@ rules:
 
   - line: "<--0000 {_}"
 
+  # A sole server elects itself before it logs its name, so a log without "opened log file" begins with that election. It is in term 1,
+  # or else shows the machine's uptime, which no election timer can be as long as.
+  - line: &firstElection
+      - "term {currentTerm}: {$waited} ms timeout expired, starting election"
+      - "term {currentTerm}: {$waited} ms timeout expired, starting election (vote)"
+    where: {currentTerm: 1}
+    events: &campaign
+      - event: campaignStarted
+      - event: roleChanged
+        set: {role: candidate}
+    mayPrecedeStart: true
+    ownerFollows: true
+  - line: *firstElection
+    where: {$waited: "> 601000"}
+    events: *campaign
+    mayPrecedeStart: true
+    ownerFollows: true
   # Elections. The term is the new one, except in a pre-vote.
   - line:
       - "term {currentTerm}: {_:int} ms timeout expired, starting election"
       - "term {currentTerm}: starting election"
       - "term {currentTerm}: {_:int} ms timeout expired, starting election (vote)"
       - "term {currentTerm}: starting election (vote)"
-    events:
-      - event: campaignStarted
-      - event: roleChanged
-        set: {role: candidate}
+    events: *campaign
     mayPrecedeStart: true
   - line:
       - "term {currentTerm}: {_:int} ms timeout expired, starting election (pre-vote)"
@@ -89,8 +109,12 @@ rules:
       - event: roleChanged
         set: {role: leader}
     mayPrecedeStart: true
+  - line: "adding {peer} ({_:word} at {_:transports}:{peer.alias:word}) to cluster {cluster} succeeded (completed)"
+    event: troubleReported
+    set: {trouble: memberAdded}
   - line:
       - "learned cluster ID {cluster}"
+      - "adding {peer} ({_:word} at {_:transports}:{peer.alias:word}) to cluster {_:word} failed (not leader)"
       - "adding {_:word} ({_}) to cluster {cluster} succeeded (completed)"
       - "adding {_:word} ({_}) to cluster {cluster} failed (in progress)"
       - "cluster {cluster}: installed snapshot on server {_}"
@@ -111,6 +135,7 @@ rules:
         set: {leader: $now, currentTerm: $term}
   # Only a leader logs this; the term is not shown.
   - line:
+      - "starting to add server {peer} ({_:word} at {_:transports}:{peer.alias:word}) to cluster {cluster}"
       - "starting to add server {_:word} ({_}) to cluster {cluster}"
       - "ignoring vote request received as leader"
     event: observed
@@ -248,6 +273,14 @@ rules:
         set: {after.commitIndex: $commit, after.lastLogIndex: $end-1}
       - event: logTruncated
 
+  # A process that cannot read its database ends before it logs its name.
+  - line: ["ovsdb-server: I/O error: {detail}", "ovsdb-server: syntax error: {detail}"]
+    events:
+      - event: start
+      - event: troubleReported
+        set: {trouble: panic}
+  # A server that has just replaced its file may sync the closed descriptor. That says nothing about the disk.
+  - line: "fsync failed (Invalid argument)"
   - line:
       - "{_:word}: write failed ({detail:text})"
       - "I/O error: {_:word}: write failed ({detail:text})"
@@ -265,11 +298,23 @@ rules:
   - line: "{_:text}RPC failed: wrong {detail}"
     event: troubleReported
     set: {trouble: misdirected}
+  # Connections, by the address of the other end. OVN's servers listen for each other on 6643 and 6644. Any other port belongs to a
+  # client, or to a peer that dialed this server.
+  - line: &anyConnection
+      - "{_:transports}:[{_:text}]:{$port}: {_:word} {_}"
+      - "{_:transports}:{_:word}:{$port}: {_:word} {_}"
+    where: {$port: "> 6644"}
+  - line: *anyConnection
+    where: {$port: "< 6643"}
+  - line: "{_:transports}:{peer.alias:word}: learned server ID {peer}"
+  # The details are "connection closed", "timed out", and "no response to inactivity probe after 2 seconds".
   - line:
       - "{_:word}: no connection to {peer}, cannot send RPC{_}"
-      - "{_:transports}:{peer}:{_:ports}: no response to inactivity probe {_}"
-      - "{_:transports}:{peer}:{_:ports}: connection attempt timed out"
-      - "{_:transports}:{peer}:{_:ports}: connection attempt failed ({detail})"
+      - "{_:transports}:{peer}: connection attempt failed ({detail})"
+      - "{_:transports}:{peer}: connection attempt {detail}"
+      - "{_:transports}:{peer}: connection dropped ({detail})"
+      - "{_:transports}:{peer}: {detail} by peer"
+      - "{_:transports}:{peer}: {detail}, disconnecting"
     event: troubleReported
     set: {trouble: peerUnreachable}
   # Other diagnostics. Lines are rate-limited by module and level, and one line reports how many were dropped.
@@ -284,7 +329,12 @@ rules:
   - line: "server {peer:word} added to configuration"
     event: troubleReported
     set: {trouble: memberAdded}
-  - line: "server {peer:word} removed from configuration"
+  - line: "request by {peer} to remove itself from cluster {_:word} succeeded (completed)"
+    event: troubleReported
+    set: {trouble: memberRemoved}
+  - line:
+      - "server {peer:word} removed from configuration"
+      - "request {_:text} to remove {peer:word} from cluster {_:word} succeeded (completed)"
     event: troubleReported
     set: {trouble: memberRemoved}
   - line: "{server:word} truncating {_:int} entries from end of log"

@@ -77,7 +77,8 @@ def is_symptom(claim: Claim) -> bool:
 def ends(claim: Claim, case: Case) -> list[str]:
     """The servers whose faults can produce a symptom."""
     names = [*claim.servers, *(claim.others or claim.authors)]
-    is_link = claim.cause not in GROUP_SYMPTOMS and len(set(names)) > 1 and case.knows(names)
+    # If the claim names no peer, the names are only those of its reporters.
+    is_link = bool(claim.servers) and claim.cause not in GROUP_SYMPTOMS and len(set(names)) > 1 and case.knows(names)
     return names if is_link else case.everyone
 
 

@@ -50,7 +50,8 @@ def possible_sources(effect: Claim, case: Case) -> list[Trouble]:
     if not case.knows(names):
         return []
     period = case.periods.of(effect, AFTERMATH if effect.kind in ("unreachable", "cutOff") else NOTICE)
-    began = onset_of(effect, case)
+    # A removal lasts longer than the fault that led to it.
+    began = case.periods.cited(effect)[0] if effect.kind == "removed" else onset_of(effect, case)
     # A group may lack a leader for a while after the fault that deposed the last one.
     troubles = case.servers.troubles(names, period if began is None else (min(period[0], began), period[1]))
     return [each for each in troubles if each.kind != "quota" or effect.kind in ("refusesWrites", "failing")]

@@ -81,13 +81,13 @@ class OVN(System):
             "-vconsole:off",
             "-vsyslog:off",
             "-vfile:info",
-            f"--log-file={server.log}",
+            f"--log-file={server.log.name}",
             f"--unixctl={self._control_socket(server)}",
             f"--remote=ptcp:{CLIENT_PORT}:{server.address}",
         ]
         if self.settings.uses_tls:
             options += ["--private-key=tls/key.pem", f"--certificate=tls/{server.certificate}.pem", "--ca-cert=tls/ca.pem"]
-        return [self.program("usr/sbin/ovsdb-server"), *options, str(server.data / FILE)]
+        return [self.program("usr/sbin/ovsdb-server"), *options, f"{server.name}/data/{FILE}"]
 
     def environment(self, server: Server) -> dict[str, str]:
         return {"LD_LIBRARY_PATH": ":".join(map(str, self.settings.installation.prefix.glob("usr/lib/*-linux-*")))}
