@@ -43,6 +43,9 @@ static const embedded_file files[] = {
   {"logcabin.yaml", (text){
 #embed "Mappings/logcabin.yaml"
   , 0}},
+  {"mongodb.yaml", (text){
+#embed "Mappings/mongodb.yaml"
+  , 0}},
   {"nats.yaml", (text){
 #embed "Mappings/nats.yaml"
   , 0}},

@@ -931,6 +931,17 @@
     hashicorp-raft kafka: [rejecting vote request]
     kafka: [supplied but isn't a known config]
     memberlist: [shutdown without a leave]
+    mongodb:
+      - responding to vote request
+      - access control is not enabled
+      - running this process as the root user
+      - soft rlimits for open file descriptors
+      - we suggest changing the contents
+      - we suggest setting the contents
+      - use of deprecated server parameter
+      - rollback id is not initialized yet
+      - failed to refresh query analysis configurations
+      - unable to retrieve storagestats
     nats: [plaintext passwords detected, duplicate route]
     nomad: [bootstrap mode enabled, error looking up nomad servers in consul]
     rabbitmq: [rebuilding indices from scratch]
@@ -1062,6 +1073,7 @@
   confirm: Check whether the cluster has been initialized. If {subject} had data before, check that its volume is mounted.
   words:
     hashicorp-raft: ["initial configuration: index=0 servers=[]", "initial configuration (index=0): []"]
+    mongodb: [did not find local replica set configuration document]
     nats: [jetstream*cluster bootstrapping]
     rabbitmq: ["db: virgin node"]
     vault: [security barrier not initialized, "stored unseal keys are supported, but none were found"]
@@ -1261,6 +1273,7 @@
   words:
     hashicorp-raft: [pipelining replication, "appendentries rejected, sending older logs"]
     memberlist: ["serf: eventmemberupdate"]
+    mongodb: [member is in new state]
 
 - name: Led
   effect: led

@@ -60,6 +60,7 @@ class DebianPackage:
 class CondaPackage:
     name: str
     version: str
+    companions: tuple[str, ...] = ()  # other packages to install in the same prefix
 
     def install(self, prefix: Path) -> str:
         if not shutil.which("micromamba"):
@@ -67,9 +68,8 @@ class CondaPackage:
                 f"{self.name} comes from conda-forge. Install micromamba (https://mamba.readthedocs.io) and put it on the PATH, "
                 "or use only Debian's servers: --systems etcd,etcd-3.4,nats,nats-2.9"
             )
-        run(
-            "micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", f"{self.name}={self.version}"
-        )
+        packages = [f"{self.name}={self.version}", *self.companions]
+        run("micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", *packages)
         return self.version
 
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from recording.installation import CondaPackage, DebianPackage
 from systems.etcd import Etcd
+from systems.mongodb import MongoDB
 from systems.nats import NATS
 from systems.nomad import Nomad
 from systems.rabbitmq import RabbitMQ
@@ -22,6 +23,7 @@ SYSTEMS = {
     "etcd": Distribution(Etcd, DebianPackage("etcd-server", "trixie")),
     # This package has no etcdutl.
     "etcd-3.4": Distribution(Etcd, DebianPackage("etcd-server", "bookworm"), frozenset({"restore-snapshot"})),
+    "mongodb": Distribution(MongoDB, CondaPackage("mongodb", "8.0.23", companions=("pymongo=4",))),
     "nats": Distribution(NATS, DebianPackage("nats-server", "trixie")),
     "nats-2.9": Distribution(NATS, DebianPackage("nats-server", "bookworm")),
     "nomad": Distribution(Nomad, CondaPackage("nomad", "1.11.3")),
