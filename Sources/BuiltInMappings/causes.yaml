@@ -415,6 +415,7 @@
     - certificate has expired
     - certificate expired
     - certificate is not yet valid
+    - certificate is expired or not yet valid
     - certificateexpiredexception
     - certificatenotyetvalidexception
     - validity check failed
@@ -452,6 +453,7 @@
     - unable to find valid certification path
     - pkix path building failed
     - unable to get local issuer certificate
+    - unable to verify the first certificate
     - self*signed certificate in certificate chain
     - unknownissuer
     - fatal - unknown ca
@@ -786,6 +788,7 @@
     hashicorp-raft jraft: [checksum failed]
     kafka: [error loading metadata log record, error while reading the quorum status]
     keeper: [corrupted_data, failure to load from latest snapshot]
+    mongodb: [unable to read the storage engine metadata file]
     nats: [error creating filestore wal, snapshot corrupt, storage directory is not writable]
     ovn: [error reading record*from*log, cannot identify file type, unexpected file format]
     rabbitmq: [missing_segment_header, not_a_dets_file, unknown_wal_file_format, ra_log_segment_unexpected_eof, corrupt_log]
@@ -997,6 +1000,10 @@
     hashicorp-raft: ["failed to contact*time=", "failed to contact * in "]
     kafka: [socket connection setup timeout, due to request timeout]
     memberlist: [no acks received]
+    mongodb:
+      - heartbeat failed*get a connection within the time limit
+      - "heartbeat failed*timed out, deadline was"
+      - timed out connecting to
     nats: [stale connection]
     nomad: [failed retrieving server health*deadline]
     rabbitmq: [net_tick_timeout, not responding **]
@@ -1287,4 +1294,5 @@
 - name: Started
   effect: started
   words:
+    mongodb: [initialized wire specification]
     vault: ["proxy environment: http_proxy", "core: initializing version history cache"]

@@ -13,11 +13,13 @@ servers:
 
 tables:
   one: {"1": 1}
+  zero: {"0": 0}
 
 # A new member has no vote until it has caught up.
 members:
-  - '{{"_id":{_:int},"host":"{voters:text}",{_:text}"votes":{_:one}}'
-  - '{{"_id":{_:int},"host":"{learners:text}",{_:text}"votes":{_:text}}'
+  - '{{"_id":{_:int},"host":{learners:quoted},"arbiterOnly":false,"newlyAdded":true,{_:text}"votes":{_:int}}'
+  - '{{"_id":{_:int},"host":{voters:quoted},{_:text}"votes":{_:one}}'
+  - '{{"_id":{_:int},"host":{learners:quoted},{_:text}"votes":{_:zero}}'
 
 habits:
   logsLostFollowers: true
@@ -33,8 +35,9 @@ dialect:
   mixesClusters: true
 
 rules:
-  # The process.
+  # The process. It recovers its storage before it listens, which can take minutes, so its start is that of replication.
   - line: "MongoDB starting"
+  - line: "Attempting to load local voted for document"
     event: start
     ownerFollows: true
   - line: "Found self in config"
@@ -46,33 +49,44 @@ rules:
     keys: {attr.exitCode: "0"}
     event: stop
   - line:
+      - "Error during global initialization"
       - "DBException in initAndListen, terminating"
       - "std::exception in initAndListen, terminating"
-      - "Error during global initialization"
       - "Error setting up listener"
-    keys: {attr.error: "{detail}"}
-    event: troubleReported
-    set: {trouble: panic}
-  - line: ["Fatal assertion", "Invariant failure"]
+      - "Fatal assertion"
+      - "Invariant failure"
     event: troubleReported
     set: {trouble: panic}
 
   # The membership. A vote names its candidate by the position in this list, so the first five hosts are kept.
   - line: "New replica set config in use"
     keys:
-      attr.config: '{_:text}{{"_id":{_:int},"host":"{$m0:text}"{_:text}{{"_id":{_:int},"host":"{$m1:text}"{_:text}{{"_id":{_:int},"host":"{$m2:text}"{_:text}{{"_id":{_:int},"host":"{$m3:text}"{_:text}{{"_id":{_:int},"host":"{$m4:text}"{_:rest}'
+      attr.config: '{_:text}"members":{_:text}{{"_id":{_:int},"host":"{$m0:text}"{_:text}{{"_id":{_:int},"host":"{$m1:text}"{_:text}{{"_id":{_:int},"host":"{$m2:text}"{_:text}{{"_id":{_:int},"host":"{$m3:text}"{_:text}{{"_id":{_:int},"host":"{$m4:text}"{_:rest}'
       attr.config.version: "{$version}"
       attr.config.term: "{$configTerm}"
       attr.config.members: "[{members}]"
     event: configurationInUse
   - line: "New replica set config in use"
     keys:
-      attr.config: '{_:text}{{"_id":{_:int},"host":"{$m0:text}"{_:text}{{"_id":{_:int},"host":"{$m1:text}"{_:text}{{"_id":{_:int},"host":"{$m2:text}"{_:rest}'
+      attr.config: '{_:text}"members":{_:text}{{"_id":{_:int},"host":"{$m0:text}"{_:text}{{"_id":{_:int},"host":"{$m1:text}"{_:text}{{"_id":{_:int},"host":"{$m2:text}"{_:rest}'
       attr.config.version: "{$version}"
       attr.config.term: "{$configTerm}"
       attr.config.members: "[{members}]"
     event: configurationInUse
     forget: [m3, m4]
+  - line: "New replica set config in use"
+    keys: {attr.config.term: "{$configTerm}", attr.config.members: "[{members}]"}
+    event: configurationInUse
+    forget: [version]
+  # A forced configuration has no term.
+  - line: "New replica set config in use"
+    keys: {attr.config.members: "[{members}]"}
+    where: {$configTerm: "> 0"}
+    events:
+      - event: troubleReported
+        set: {trouble: membershipForced}
+      - event: configurationInUse
+    forget: [version, configTerm]
   - line: "New replica set config in use"
     keys: {attr.config.members: "[{members}]"}
     event: configurationInUse
@@ -135,6 +149,10 @@ rules:
   - line: ["Not running for primary, {_:rest}", "Not becoming primary, {_:rest}"]
     event: roleChanged
     set: {role: follower}
+  - line: "Not starting an election, since we are not electable"
+    keys: {attr.reason: "{_:text}cannot see a majority{_:rest}"}
+    event: troubleReported
+    set: {trouble: quorumMissing}
   - line: "Replica set state transition"
     keys: {attr.oldState: PRIMARY}
     event: roleChanged

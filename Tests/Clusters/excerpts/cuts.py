@@ -12,6 +12,7 @@ from truth import Truth
 
 WARNING = re.compile(
     r'"@?level":"(warn|error|fatal|d?panic)"|\[(WARN|ERROR|WRN|ERR|FTL|warning|error|critical)\]|^\S+ \S+ ([WEC] \||WARN:)|^panic:'
+    r'|"s":"[WEF]"'
 )
 ZONES = [-8 * 3600, -5 * 3600, 3600, 2 * 3600, 5 * 3600 + 1800, 9 * 3600]
 

@@ -10,7 +10,7 @@ from truth import Truth
 
 # A line's own timestamp is a JSON field, or follows a short prefix such as a process ID.
 STAMP = re.compile(
-    r'(?:.*?"(?:ts|@timestamp)":"|.{0,12}?)'
+    r'(?:.*?"(?:ts|@timestamp|\$date)":"|.{0,12}?)'
     r"(?P<date>\d{4}[-/]\d\d[-/]\d\d)(?P<gap>[T ])(?P<time>\d\d:\d\d:\d\d)(?P<fraction>(?:\.\d+)?)(?P<zone>Z|\+00:00|)"
 )
 
