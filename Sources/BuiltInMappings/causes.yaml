@@ -415,13 +415,15 @@
     - certificate has expired
     - certificate expired
     - certificate is not yet valid
-    - certificate is expired or not yet valid
     - certificateexpiredexception
     - certificatenotyetvalidexception
     - validity check failed
     - cert_expired
     - "invalid peer certificate: expired"
-  mirrored: ["remote error: tls: expired certificate", "received fatal alert: certificate_expired"]
+  mirrored:
+    - "remote error: tls: expired certificate"
+    - "received fatal alert: certificate_expired"
+    - provided ssl certificate is expired or not yet valid
 
 - name: CertificateName
   effect: cuts
@@ -945,6 +947,7 @@
       - rollback id is not initialized yet
       - failed to refresh query analysis configurations
       - unable to retrieve storagestats
+      - getmore command executor error*interrupted
     nats: [plaintext passwords detected, duplicate route]
     nomad: [bootstrap mode enabled, error looking up nomad servers in consul]
     rabbitmq: [rebuilding indices from scratch]
@@ -1002,7 +1005,7 @@
     memberlist: [no acks received]
     mongodb:
       - heartbeat failed*get a connection within the time limit
-      - "heartbeat failed*timed out, deadline was"
+      - "timed out, deadline was*replsetheartbeat"
       - timed out connecting to
     nats: [stale connection]
     nomad: [failed retrieving server health*deadline]

@@ -36,7 +36,6 @@ dialect:
 
 rules:
   # The process. It recovers its storage before it listens, which can take minutes, so its start is that of replication.
-  - line: "MongoDB starting"
   - line: "Attempting to load local voted for document"
     event: start
     ownerFollows: true
