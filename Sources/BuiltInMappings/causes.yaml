@@ -423,7 +423,11 @@
     - validity check failed
     - cert_expired
     - "invalid peer certificate: expired"
-  mirrored: ["remote error: tls: expired certificate", "received fatal alert: certificate_expired", alert certificate expired]
+  mirrored:
+    - "remote error: tls: expired certificate"
+    - "received fatal alert: certificate_expired"
+    - provided ssl certificate is expired or not yet valid
+    - alert certificate expired
 
 - name: CertificateName
   effect: cuts
@@ -455,6 +459,7 @@
     - unable to find valid certification path
     - pkix path building failed
     - unable to get local issuer certificate
+    - unable to verify the first certificate
     - self*signed certificate in certificate chain
     - unknownissuer
     - fatal - unknown ca
@@ -789,6 +794,7 @@
     hashicorp-raft jraft: [checksum failed]
     kafka: [error loading metadata log record, error while reading the quorum status]
     keeper: [corrupted_data, failure to load from latest snapshot]
+    mongodb: [unable to read the storage engine metadata file]
     nats: [error creating filestore wal, snapshot corrupt, storage directory is not writable]
     ovn: [error reading record*from*log, cannot identify file type, unexpected file format]
     rabbitmq: [missing_segment_header, not_a_dets_file, unknown_wal_file_format, ra_log_segment_unexpected_eof, corrupt_log]
@@ -934,6 +940,18 @@
     hashicorp-raft kafka: [rejecting vote request]
     kafka: [supplied but isn't a known config]
     memberlist: [shutdown without a leave]
+    mongodb:
+      - responding to vote request
+      - access control is not enabled
+      - running this process as the root user
+      - soft rlimits for open file descriptors
+      - we suggest changing the contents
+      - we suggest setting the contents
+      - use of deprecated server parameter
+      - rollback id is not initialized yet
+      - failed to refresh query analysis configurations
+      - unable to retrieve storagestats
+      - getmore command executor error*interrupted
     nats: [plaintext passwords detected, duplicate route]
     nomad: [bootstrap mode enabled, error looking up nomad servers in consul]
     rabbitmq: [rebuilding indices from scratch]
@@ -988,6 +1006,10 @@
     hashicorp-raft: ["failed to contact*time=", "failed to contact * in "]
     kafka: [socket connection setup timeout, due to request timeout]
     memberlist: [no acks received]
+    mongodb:
+      - heartbeat failed*get a connection within the time limit
+      - "timed out, deadline was*replsetheartbeat"
+      - timed out connecting to
     nats: [stale connection]
     nomad: [failed retrieving server health*deadline]
     ovn: [":6643: no response to inactivity probe", ":6644: no response to inactivity probe", connection attempt timed out]
@@ -1067,6 +1089,7 @@
   confirm: Check whether the cluster has been initialized. If {subject} had data before, check that its volume is mounted.
   words:
     hashicorp-raft: ["initial configuration: index=0 servers=[]", "initial configuration (index=0): []"]
+    mongodb: [did not find local replica set configuration document]
     nats: [jetstream*cluster bootstrapping]
     rabbitmq: ["db: virgin node"]
     vault: [security barrier not initialized, "stored unseal keys are supported, but none were found"]
@@ -1268,6 +1291,7 @@
   words:
     hashicorp-raft: [pipelining replication, "appendentries rejected, sending older logs"]
     memberlist: ["serf: eventmemberupdate"]
+    mongodb: [member is in new state]
 
 - name: Led
   effect: led
@@ -1281,4 +1305,5 @@
 - name: Started
   effect: started
   words:
+    mongodb: [initialized wire specification]
     vault: ["proxy environment: http_proxy", "core: initializing version history cache"]
