@@ -53,6 +53,9 @@ lines:
   - text: "{time:date} {_:word} [info] raft: [{message}]"
   - text: "{time:date} {_:word} [{_:word}] rafthttp: [{message}]"
   - text: '[{time:date} {_}] [{_:word}] [{_}] ["{message}"]'
+  # TiDB logs "got signal" too, but from another source file.
+  - text: '[{time:date} {_}] [INFO] [main.go:{_:int}] ["got {message}'
+  - text: '[{time:date} {_}] [{_:word}] [{_:word}.go:{_:int}] ["{message}'
   - text: "{time:date} {_:word} [info] {message}"
   # CockroachDB before 1.0; each range is a group.
   - text: "{_:levels}{time:date} {_}[group {group}] {message}"
@@ -688,6 +691,46 @@ rules:
     keys: {wal-dir: "{_}"}
     event: troubleReported
     set: {trouble: backupRestored}
+
+  # PD logs the fields of etcd's lines in brackets after the message. The line format removes a final '"]'.
+  - line: 'Welcome to Placement Driver (PD){_:rest}'
+    beginsProcess: true
+  - line: ['Got signal to exit"] [signal={_:rest}', 'signal to exit"] [signal={_:rest}']
+    event: troubleReported
+    set: {trouble: stopRequested}
+  - line: 'closed etcd server"] [name={_:rest}'
+    event: stop
+  - line:
+      - 'run server failed"] [error="{detail}"]{_:rest}'
+      - 'run server failed"] [error="{detail}'
+      - 'create server failed"] [error="{detail}"]{_:rest}'
+      - 'create server failed"] [error="{detail}'
+      - 'join meet error"] [error="{detail}"]{_:rest}'
+      - 'join meet error"] [error="{detail}'
+    event: troubleReported
+    set: {trouble: panic}
+  - line: 'published local member to cluster through raft"] [local-member-id={server}] [local-member-attributes="{{Name:{name} ClientURLs:{_:rest}'
+    event: serverNamed
+  - line:
+      - 'lost TCP streaming connection with remote peer"] {_}[error="context canceled{_:rest}'
+      - 'peer became inactive (message send to peer failed)"] {_} (context canceled){_:rest}'
+  - line:
+      - 'lost TCP streaming connection with remote peer"] {_}[remote-peer-id={peer}] [error="{detail}'
+      - 'lost TCP streaming connection with remote peer"] {_}[remote-peer-id={peer}] [error={detail}]{_:rest}'
+      - 'peer became inactive (message send to peer failed)"] [peer-id={peer}] [error="{detail}'
+      - 'prober detected unhealthy status"] {_}[remote-peer-id={peer}] {_}[error="{detail}'
+      - 'failed to reach the peer URL"] {_}[remote-member-id={peer}] [error="{detail}'
+    event: troubleReported
+    set: {trouble: peerUnreachable}
+  - line: 'slow fdatasync"] [took={duration}]{_:rest}'
+    event: troubleReported
+    set: {trouble: slowDisk}
+  - line: 'leader failed to send out heartbeat on time{_}"] [to={peer}] {_}[exceeded-duration={duration}]{_:rest}'
+    event: troubleReported
+    set: {trouble: lateHeartbeat}
+  - line: 'initialized peer connections; fast-forwarding election ticks"] {_}[election-timeout={duration}]{_:rest}'
+    event: troubleReported
+    set: {trouble: electionTimeout}
 
   # Known lines without events, which identify the log as etcd's.
   - line:
