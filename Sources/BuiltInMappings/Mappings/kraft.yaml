@@ -13,6 +13,8 @@ lines:
   - text: "{time:date}  {_:word} {_:int} --- [{_}] {_} : {message}"
   # The first line of a stack trace.
   - text: "java.{message:line}"
+  # Its later lines, whose first words are not the name of another host.
+  - text: "Caused by: {message:line}"
 
 messages:
   - text: "{message}"
@@ -197,7 +199,27 @@ rules:
   - line: "[RaftManager {_:word}={server}] Did not receive fetch request from the majority of the voters within {_:rest}"
     event: troubleReported
     set: {trouble: quorumLost}
-  - line: "[RaftManager {_:word}={server}] Graceful shutdown completed{_:rest}"
+
+  # A broker whose start fails shuts down in the usual steps, although nobody asked it to.
+  - line: "[BrokerServer id={server}] Fatal error during broker startup{_:rest}"
+    event: troubleReported
+    set: {trouble: panic}
+    keep: {failed: 1}
+  - line:
+      - "[BrokerServer id={server}] Transition from STARTED to SHUTTING_DOWN{_:rest}"
+      - "[ControllerServer id={server}] shutting down{_:rest}"
+      - "[RaftManager {_:word}={server}] Graceful shutdown {_:rest}"
+    where: {$failed: 1}
+  # The line about the signal names no server, and several servers may share a file.
+  - line:
+      - "[BrokerServer id={server}] Transition from STARTED to SHUTTING_DOWN{_:rest}"
+      - "[ControllerServer id={server}] shutting down{_:rest}"
+    event: troubleReported
+    set: {trouble: stopRequested}
+  # A server that finds no new leader gives up waiting for one.
+  - line:
+      - "[RaftManager {_:word}={server}] Graceful shutdown completed{_:rest}"
+      - "[RaftManager {_:word}={server}] Graceful shutdown timed out after {_:rest}"
     event: stop
 
   # Offsets begin at 0, so the entry at offset N has index N + 1.
