@@ -33,8 +33,10 @@
   repair: Free disk space on {subject} or enlarge its volume. Do not delete files of the Raft log. Writes resume when the alarm clears.
   words:
     rabbitmq: [disk resource limit alarm set, free disk space is insufficient]
+    tikv: ["disk usage normal->almostfull", "disk usage normal->alreadyfull"]
   ends:
     rabbitmq: [disk resource limit alarm cleared, free disk space is sufficient]
+    tikv: ["disk usage almostfull->normal", "disk usage alreadyfull->normal"]
 
 - name: MemoryAlarm
   effect: blocksWrites
@@ -59,7 +61,7 @@
     dqlite other tikv: [disk is full, disk full]
     nats: [jetstream out of*resources]
     redpanda: [out of disk space]
-    tikv: [diskfull, "disk usage normal->almostfull"]
+    tikv: [diskfull]
   unless: [inotify]
 
 - name: ReadOnlyDisk
@@ -929,7 +931,9 @@
       - transport shutdown
       - raft is already shutdown
     hashicorp-raft kafka: [rejecting vote request]
-    kafka: [supplied but isn't a known config]
+    kafka:
+      - supplied but isn't a known config
+      - attempting to close networkclient that has already been closed
     memberlist: [shutdown without a leave]
     nats: [plaintext passwords detected, duplicate route]
     nomad: [bootstrap mode enabled, error looking up nomad servers in consul]
@@ -1268,6 +1272,7 @@
     consul nomad: [cluster leadership acquired]
     etcd: [published local member, ready to serve client requests]
     hashicorp-raft: [new leader elected, failed to get previous log]
+    kafka: [successfully registered broker]
     nats: [new metadata leader, self is new jetstream cluster metadata leader]
     vault: [post-unseal setup complete]
 

@@ -67,9 +67,19 @@ rules:
       - 'newRaft, raft_id: {server}, {_:text}last term: {after.lastLogTerm}, last index: {after.lastLogIndex}, applied: {lastApplied}, commit: {commitIndex}, term: {currentTerm}'
       - 'newRaft, {_:text}last term: {after.lastLogTerm}, last index: {after.lastLogIndex}, applied: {lastApplied}, commit: {commitIndex}, term: {currentTerm}, raft_id: {server}, {_:rest}'
     event: start
-  - line: '["receive signal {_:int}, stopping server..."]{_:rest}'
+  - line:
+      - '["receive signal {_:word}, stopping server..."]{_:rest}'
+      - '["receive signal {_:word}, starting graceful shutdown..."]{_:rest}'
     event: troubleReported
     set: {trouble: stopRequested}
+
+  # A peer logs its configuration before the state that it recovered. One without a snapshot has no voters, and does not match.
+  - line:
+      - '["switched to configuration"] [config="Configuration {{ voters: Configuration {{ incoming: Configuration {{ voters: {{{voters:[word]}} }, outgoing: Configuration {{ voters: {{} } }, learners: {{}, {_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+      - '["switched to configuration"] [config="Configuration {{ voters: Configuration {{ incoming: Configuration {{ voters: {{{voters:[word]}} }, outgoing: Configuration {{ voters: {{} } }, learners: {{{learners:[word]}}, {_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+      - '["switched to configuration"] [config="Configuration {{ voters: Configuration {{ incoming: Configuration {{ voters: {{{voters:[word]}} }, outgoing: Configuration {{ voters: {{{outgoingVoters:[word]}} } }, {_:text}[raft_id={server}]{_:text}[region_id={group:int}]{_:rest}'
+    event: configurationInUse
+    mayPrecedeStart: true
 
   # Roles.
   - line:
@@ -284,6 +294,17 @@ rules:
     event: troubleReported
     set: {trouble: readDropped}
 
+  # A store that cannot start. The line is fatal, and comes before any peer exists.
+  - line:
+      - '["failed to start node: {detail}"]{_:rest}'
+      - '["failed to start raft_server: {detail}"]{_:rest}'
+      - '["failed to start server: {detail}"]{_:rest}'
+      - '["failed to build server: {detail}"]{_:rest}'
+      - '["failed to create kv engine: {detail}"]{_:rest}'
+      - '["failed to bootstrap raft_server id: {detail}"]{_:rest}'
+    event: troubleReported
+    set: {trouble: panic}
+
   # Qdrant's Raft thread ends, and the process continues without it.
   - line: "Consensus stopped with error: {detail}"
     event: troubleReported
@@ -293,4 +314,6 @@ rules:
     set: {trouble: leaderUnknown}
 
   # Known lines without events.
-  - line: "{_:text}[raft_id={_:int}]{_:rest}"
+  - line:
+      - "{_:text}[raft_id={_:int}]{_:rest}"
+      - '["Welcome to TiKV"]{_:rest}'
