@@ -210,6 +210,9 @@ rules:
       - "[ControllerServer id={server}] shutting down{_:rest}"
       - "[RaftManager {_:word}={server}] Graceful shutdown {_:rest}"
     where: {$failed: 1}
+  # Before 3.5, no line is a start, which would clear the variable.
+  - line: "[BrokerServer id={server}] Transition from SHUTDOWN to STARTING{_:rest}"
+    forget: [failed]
   # The line about the signal names no server, and several servers may share a file.
   - line:
       - "[BrokerServer id={server}] Transition from STARTED to SHUTTING_DOWN{_:rest}"
