@@ -211,9 +211,11 @@ rules:
     event: troubleReported
     set: {trouble: panic, index: $commit, count: $commit-$last}
 
-  # The node's process, which is all that the default level shows. A node is n? until it has read or received its ID.
+  # The node's process, which is all that the default level shows. A node is n? until it has read or received its ID. The nodes
+  # have a group of their own, because replica IDs do not say on which node a replica is.
   - line: "{_}starting cockroach node"
     event: start
+    group: nodes
     ownerFollows: true
   - line: "F{_:date} {_}.go:{_:int} {_}] {_:int} !{_:rest}"
   - line: "F{_:date} {_}.go:{_:int} {_}] {_:int} +{_:rest}"
@@ -225,9 +227,11 @@ rules:
       - "Error: failed to start server: {detail}"
       - "{_}cockroach server exited with error: {detail}"
     event: troubleReported
+    group: nodes
     set: {trouble: panic}
   - line: "n?] {_}received signal '{_}'"
     event: troubleReported
+    group: nodes
     set: {trouble: stopRequested}
   - line: ["n?] {_:rest}", "n?,{_:rest}", "{_}advertising CockroachDB node at ‹×›"]
   - line:
@@ -237,18 +241,21 @@ rules:
       - "{_}time limit reached, initiating hard shutdown{_:rest}"
       - "{_}server drained and shutdown completed"
     event: stop
+    group: nodes
   - line:
       - "{server:word}] {_}received signal '{_}'"
       - "{server:word}] {_}initiating graceful shutdown of server"
       - "{_}received signal '{_}'"
       - "{_}initiating graceful shutdown of server"
     event: troubleReported
+    group: nodes
     set: {trouble: stopRequested}
   - line:
       - "{server:word}] {_}advertising CockroachDB node at ‹{server.alias:word}›"
       - "{server:word}] {_}advertising CockroachDB node at {server.alias:word}"
   - line: "{server:word}] {_}node connected via gossip{_:rest}"
     event: observed
+    group: nodes
   - line: "{server:word}] {_}runtime stats: {_:rest}"
 
   # Connections between nodes. From 22.2 on, the tags have the peer's address, unless the log is redacted.
@@ -260,6 +267,7 @@ rules:
       - "{server:word},rnode={_:int},raddr=‹{peer:word}›{_}] {_:int}  failed connection attempt{_}: {detail}"
       - "{server:word},rnode={_:int},raddr=‹{peer:word}›{_}] {_:int}  unable to connect (is the peer up and reachable?): {detail}"
     event: troubleReported
+    group: nodes
     set: {trouble: peerUnreachable}
 
   # Known lines without events.
