@@ -142,6 +142,7 @@
     keeper: [checksums doesn't match for log, some records were lost*manual intervention]
     ovn: [error reading record*skips past expected index, attempts to truncate log*but commit index is already]
     rabbitmq: [wal_checksum_validation_failure, ra_log_segment_crc_check_failure, unable to recover wal data safely]
+    ratis: [log entry corrupted, log header mismatched]
     rocksdb tikv: [block checksum mismatch, "corruption:", sst file size mismatch]
     vault:
       - "failed to open bolt file: invalid database"
@@ -182,6 +183,7 @@
     nomad: ["timed out while opening database, is another"]
     other: [cannot acquire directory lock]
     ovn: [cannot lock file because it is already locked]
+    ratis: [has already locked the storage directory]
     tikv: ["lock*failed, maybe another instance"]
     vault: ["failed to open bolt file: timeout"]
 
@@ -784,6 +786,7 @@
     etcd nomad swarm: [failed to open wal]
     hashicorp-raft: [failed to load any existing snapshots, failed to restore snapshot, failed to get last log at index]
     hashicorp-raft jraft: [checksum failed]
+    jraft: [initlogstorage failed, initmetastorage failed, initsnapshotstorage failed, is initialized with inconsistent log]
     kafka: [error loading metadata log record, error while reading the quorum status]
     keeper: [corrupted_data, failure to load from latest snapshot]
     nats: [error creating filestore wal, snapshot corrupt, storage directory is not writable]
@@ -828,6 +831,7 @@
     etcd: [failed to start etcd]
     kafka: [encountered fatal fault, exiting kafka due to fatal]
     kafka rabbitmq: [exception during startup]
+    ratis: [raftserverproxy has failed]
     vault: [error initializing storage of type, error initializing listener of type, "error initializing core:"]
 
 - name: Killed
@@ -929,11 +933,20 @@
       - transport shutdown
       - raft is already shutdown
     hashicorp-raft kafka: [rejecting vote request]
+    jraft:
+      - rpc server is not started in raftgroupservice
+      - no data for snapshot reader
+      - received invalid prevoteresponse
+      - received invalid requestvoteresponse
+      - this channel * has started shutting down
+      - "already destroyed, ignore error code"
+      - replicator*stops sending entries
     kafka: [supplied but isn't a known config]
     memberlist: [shutdown without a leave]
     nats: [plaintext passwords detected, duplicate route]
     nomad: [bootstrap mode enabled, error looking up nomad servers in consul]
     rabbitmq: [rebuilding indices from scratch]
+    ratis: [received inconsistency reply, wait interrupted by java.lang.interruptedexception]
     vault: [cluster listener is already started, "no `api_addr` value specified"]
   unless: [took too long, "time spent"]
 
@@ -989,6 +1002,7 @@
     nats: [stale connection]
     nomad: [failed retrieving server health*deadline]
     rabbitmq: [net_tick_timeout, not responding **]
+    ratis: [timed out appendentries, timed out heartbeat appendentries]
     vault: [failed to send answer*deadline exceeded]
   unless: [quorum of nodes, ": eof", unexpected eof, reset by peer]
 
@@ -1260,6 +1274,8 @@
   effect: connected
   words:
     hashicorp-raft: [pipelining replication, "appendentries rejected, sending older logs"]
+    jraft: [the channel * has successfully established, peer * is connected]
+    keeper: [recovered from rpc failure from peer]
     memberlist: ["serf: eventmemberupdate"]
 
 - name: Led

@@ -16,16 +16,23 @@ dialect:
   isComplete: false
   reusesIdentities: true
 
+# The last voter is followed by the old configuration, whose members discard the list unless it is empty.
+members: ["{voters},", "{voters} old_conf:"]
+
 tables:
   levels: {I: true, W: true, E: true, F: true}
 
 rules:
   # An empty disk starts in term 1, in which nobody votes; it corresponds to Raft's term 0.
-  - line: "init, term: 1 last_log_id: (index=0,term=0) conf: {_}"
-    event: start
-    set: {currentTerm: 0, after.lastLogIndex: 0}
-  - line: "init, term: {currentTerm} last_log_id: (index={after.lastLogIndex},term={after.lastLogTerm}) conf: {_}"
-    event: start
+  - line: "init, term: 1 last_log_id: (index=0,term=0) conf: {members}"
+    events:
+      - event: start
+        set: {currentTerm: 0, after.lastLogIndex: 0}
+      - event: configurationInUse
+  - line: "init, term: {currentTerm} last_log_id: (index={after.lastLogIndex},term={after.lastLogTerm}) conf: {members}"
+    events:
+      - event: start
+      - event: configurationInUse
   - line: "shutdown, current_term {_}"
     event: stop
   # An operator called reset_peers, which replaces the configuration outside of Raft.

@@ -31,8 +31,33 @@ tables:
   levels: {INFO: true, WARN: true, ERROR: true, DEBUG: true}
 
 rules:
+  # Members with an index, a priority or a learner's suffix are spelled differently from their servers' own names.
+  - line:
+      - "init, term={currentTerm}, lastLogId=LogId [index={after.lastLogIndex}, term={after.lastLogTerm}], conf={_}:{_:int}:{_:rest}"
+      - "init, term={currentTerm}, lastLogId=LogId [index={after.lastLogIndex}, term={after.lastLogTerm}], conf={_}/learner{_:rest}"
+    event: start
+  - line: "init, term={$term}, lastLogId=LogId [index={$index}, term={$last}], conf={voters:[word]}, oldConf=."
+    events:
+      - event: start
+        set: {currentTerm: $term, after.lastLogIndex: $index, after.lastLogTerm: $last}
+      - event: configurationInUse
   - line: "init, term={currentTerm}, lastLogId=LogId [index={after.lastLogIndex}, term={after.lastLogTerm}], {_:rest}"
     event: start
+  # A node that cannot load its storage gives up before it logs its state.
+  - line:
+      - "initLogStorage failed."
+      - "initMetaStorage failed."
+      - "initSnapshotStorage failed."
+      - "is initialized with inconsistent log, status={detail}"
+    events:
+      - event: start
+      - event: troubleReported
+        set: {trouble: panic}
+      - event: crash
+  # An operator called resetPeers, which replaces the configuration outside of Raft.
+  - line: "set peers from {_:rest}"
+    event: troubleReported
+    set: {trouble: membershipForced}
 
   - line: "shutdown, currTerm={_:rest}"
     event: stop
@@ -40,9 +65,9 @@ rules:
   - line: "path={_}/protocol/raft/{group}/meta-data, term={currentTerm}, votedFor={votedFor:text?}, cost time={_:rest}"
     event: observed
 
-  # Nacos logs this to a separate file, protocol-raft.log.
-  - line: "RaftEvent{{groupId='{group}', leader='{leader}', term={currentTerm}, {_:rest}"
-    event: leaderObserved
+  # Nacos logs this to a separate file, protocol-raft.log, which names no server. Its terms would be held against those of a cluster
+  # that was re-created meanwhile.
+  - line: "RaftEvent{{groupId='{group}', {_:rest}"
 
   # Roles. A candidate logs its line before it increments its term.
   - line: "term {currentTerm} start preVote."
@@ -50,7 +75,6 @@ rules:
     set: {role: preCandidate}
   - line: "start vote and grant vote self, term={before.currentTerm}."
     event: campaignStarted
-  # Members with an index, a priority or a learner's suffix are spelled differently from their servers' own names.
   - line:
       - "become leader of group, term={currentTerm}, conf={_}:{_:int}:{_:rest}"
       - "become leader of group, term={currentTerm}, conf={_}/learner{_:rest}"

@@ -7,9 +7,13 @@ lines:
   - text: "{time:date} [ {_:int} ] <{_:word}> NuRaft: {message}"
   - text: "{time:date} [ {_:int} ] {{{_:text}} <{_:word}> KeeperServer: {message}"
   - text: "{time:date} [ {_:int} ] {{{_:text}} <{_:word}> BaseDaemon: {message}"
+  - text: "{time:date} [ {_:int} ] {{{_:text}} <{_:word}> Application: Starting ClickHouse {message}"
+  # A ClickHouse server without Keeper writes such lines too, so they do not identify the format.
+  - text: "{time:date} [ {_:int} ] {{{_:text}} <{_:word}> Application: {message:line}"
   - json: message
     keys: {date_time: "{time:date}"}
   # The library's own logger, with the source location after the message.
+  - text: "{time:date} [{_}] [FATL] Segmentation {message:line}"
   - text: "{time:date} [{_}] [{_:levels}] {message:text}\t[{_}"
   - text: "{time:date} [{_}] [{_:levels}] {message}"
   # Some messages have several lines, and only the first has a prefix.
@@ -17,6 +21,10 @@ lines:
 
 messages:
   - text: "{message}"
+
+members:
+  - "{voters}: DC ID {_:int}, {_:word}, voting"
+  - "{voters}, DC ID {_:int}, {_:word}, voting"
 
 tables:
   levels: {SYS: true, FATL: true, ERRO: true, WARN: true, INFO: true, DEBG: true, TRAC: true}
@@ -27,10 +35,27 @@ servers:
 
 dialect:
   durability: onEvidence
-  configurationUse: onAppend
+  configurationUse: onApply
   isComplete: false
 
 rules:
+  # Keeper loads its data between this line and the start of Raft, and exits if that throws an exception.
+  - line: ["Keeper {$launched:word} (revision: {_}", "Keeper {$launched:word} with revision {_}"]
+    beginsProcess: true
+  - line: "{_}<Error> Application: Code: {_:int}. DB::{_:word}: {detail}"
+    where: {$launched: $launched}
+    events:
+      - event: start
+      - event: troubleReported
+        set: {trouble: panic}
+      - event: crash
+  - line: "{_}> Application: Received termination signal ({_:word})"
+    event: troubleReported
+    set: {trouble: stopRequested}
+  - line: "This instance is in recovery mode. {_}"
+    event: troubleReported
+    set: {trouble: membershipForced}
+
   # A new process with an empty disk logs this first.
   - line: "{$empty:word} config in log store and snapshot, probably it's initial run. {_}"
     event: start
@@ -44,28 +69,63 @@ rules:
       - "{_}=== INIT RAFT SERVER ===\ncommit index {_:int}\nterm {currentTerm}\n{_}log store start {_:int}, end {after.lastLogIndex}\n{_}"
       - "{_}=== INIT RAFT SERVER ===#012commit index {_:int}#012term {currentTerm}#012{_}log store start {_:int}, end {after.lastLogIndex}#012{_}"
     event: start
+  # Only the first of these lines has a time.
   - line: "{_}=== {$begins:word} RAFT SERVER ==={_}"
+    event: start
     beginsProcess: true
   - line: "term {currentTerm}"
     where: {$begins: $begins}
-    event: start
+    event: observed
+    forget: begins
   - line: "log store start {_:int}, end {after.lastLogIndex}"
     event: observed
-  # If the continuation lines were dropped, the next line of a new process marks its start.
+
+  # A server that joins first replays the configurations from before it was a member.
+  - line: "got join cluster req from leader {$joins}"
+    event: troubleReported
+    set: {trouble: memberAdded}
+  - line: "now this node is the part of cluster, {_}"
+    forget: joins
+  - line: ["server {_:int} is removed from cluster", "peer {_} member, {_}"]
+    where: {$joins: $joins}
+
+  # The voters are listed one per line, at a start and when a configuration is committed. The server's own ID ends the list.
+  - line: "new configuration: log idx {_:int}, prev log idx {_}"
+    membership: begins
+  - line: "peer {members} member, {_}"
+    membership: continues
+    keep: {listed: 1}
   - line:
-      - "global manager {_}"
-      - "skip initialization of election timer by {_}"
-      - "wait for HB, for {_}"
-      - "Election timeout, initiate leader election"
-      - "[BECOME FOLLOWER] {_}"
-    where: {$begins: $begins}
-    event: start
-  - line: "Server is elected as leader for term {$leads}"
-    where: {$begins: $begins}
+      - "my id: {server}, leader: {$leader:word}, term: {$term}"
+      - "my id: {server}, leader: {$leader:word}, term: {$term}\t[{_}"
+    where: {$listed: $listed, $leader: $server}
+    membership: ends
     events:
-      - event: start
-      - event: roleChanged
-        set: {role: leader, currentTerm: $leads}
+      - event: observed
+        set: {after.leader: $server}
+      - event: configurationInUse
+    forget: listed
+  - line: ["my id: {server}, leader: -1, term: {currentTerm}", "my id: {server}, leader: -1, term: {currentTerm}\t[{_}"]
+    where: {$listed: $listed}
+    membership: ends
+    event: configurationInUse
+    forget: listed
+  - line:
+      - "my id: {server}, leader: {$leader:word}, term: {$term}"
+      - "my id: {server}, leader: {$leader:word}, term: {$term}\t[{_}"
+    where: {$listed: $listed}
+    membership: ends
+    events:
+      - event: troubleReported
+        set: {trouble: leaderAssumed, peer: $leader, currentTerm: $term}
+      - event: configurationInUse
+    forget: listed
+  - line: "my id: {server}, {$named:word}"
+    where: {$listed: $listed}
+    membership: ends
+    event: configurationInUse
+    mayPrecedeStart: true
+    forget: listed
   # A server that names itself as leader may be standalone, before it joins a cluster.
   - line: ["my id: {server}, leader: {leader}, term: {_:int}", "my id: {server}, leader: {leader}, term: {_:int}\t[{_}"]
     where: {leader: $server}
@@ -260,6 +320,12 @@ rules:
       - "cancelled {count} blocking client requests from {_}"
     event: troubleReported
     set: {trouble: proposalDropped}
+  # The library's own logger handles the signal, and then ends the process.
+  - line: "{_}] [FATL] Segmentation fault\t[{_}"
+    events:
+      - event: troubleReported
+        set: {trouble: panic}
+      - event: crash
   - line: "shutting down raft core"
     event: stop
 
@@ -279,4 +345,3 @@ rules:
       - "pre-vote decision: {_}"
       - "decision: {_}"
       - "snapshot idx {_:int} log_term {_:int} created, {_}"
-      - "new configuration: log idx {_:int}, prev log idx {_}"

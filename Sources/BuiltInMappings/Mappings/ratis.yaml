@@ -8,6 +8,10 @@ lines:
   - text: "{time:date} {_}ServerState: {message}"
   - text: "{time:date} {_}LeaderElection: {message}"
   - text: "{time:date} {_}JvmPauseMonitor: {message}"
+  - text: "{time:date} {_}GrpcLogAppender: {message}"
+  - text: "{time:date} {_}.RaftServer: {message}"
+  - text: "{time:date} {_}.LifeCycle: {message}"
+  - text: "{time:date} {_}.StateMachineUpdater: {message}"
   - text: "[{_}] {_:levels} {_} - {message}"
 
 messages:
@@ -20,11 +24,32 @@ dialect:
   isComplete: false
   reusesIdentities: true
 
+# Ratis 3 follows a member's ID with its address, and Ratis 2 with all its addresses and its priority.
+members: ["[{voters}|{_:word},", "[{voters}|{_:word}]", "{voters}|{_:word},", "{voters}|{_:word}]"]
+
 tables:
   levels: {TRACE: true, DEBUG: true, INFO: true, WARN: true, ERROR: true}
 
 rules:
+  # A new process logs each configuration of its log while it loads the log, before it starts.
+  - line: "{server}: new RaftServerImpl for {group}:{_}"
+    keep: {loads: 1}
+  - line: "{server}@{group}: set configuration {_}"
+    where: {$loads: $loads}
+  - line:
+      - "{server}@{group}: set configuration conf: {{index: {_:int}, cur=peers:{members}|listeners:[{_}], old=null}"
+      - "{server}@{group}: set configuration {_:int}: peers:{members}|listeners:[{_}], old=null"
+      - "{server}@{group}: set configuration {_:int}: {members}, old=null"
+    event: configurationInUse
+
   # A server whose log has no configuration has an empty log; its next line shows its role and term.
+  - line:
+      - "{server}@{group}: start as a {$empty:word} conf=conf: {{index: -1, cur=peers:{members}|listeners:[{_}], old=null}"
+      - "{server}@{group}: start as a {$empty:word} conf=-1: peers:{members}|listeners:[{_}], old=null"
+    events:
+      - event: start
+        set: {currentTerm: 0}
+      - event: configurationInUse
   - line:
       - "{server}@{group}: start as a {$empty:word} conf=-1: {_}"
       - "{server}@{group}: start as a {$empty:word} conf=conf: {{index: -1, {_}"
@@ -37,8 +62,27 @@ rules:
   # Any other server also has no role before it starts, and has loaded its term by then.
   - line: "{server}@{group}: changes role from{_}null to {_:word} at term {currentTerm} for {_}"
     event: start
+  - line:
+      - "{server}@{group}: start as a {_:word} conf=conf: {{index: {_:int}, cur=peers:{members}|listeners:[{_}], old=null}"
+      - "{server}@{group}: start as a {_:word} conf={_:int}: peers:{members}|listeners:[{_}], old=null"
+    event: configurationInUse
+    mayPrecedeStart: true
   - line: "{server}@{group}: shutdown"
     event: stop
+  # A process that cannot load one of its groups or open its port starts none of them.
+  - line: "{server}-RaftServerProxy has failed (STARTING -> EXCEPTION)"
+    events:
+      - event: start
+      - event: troubleReported
+        set: {trouble: panic}
+      - event: crash
+  # The server closes the group after this line.
+  - line: "{server}@{group}-StateMachineUpdater caught a Throwable."
+    event: troubleReported
+    set: {trouble: panic}
+  - line: "{server}@{group}: Succeed to remove RaftStorageDirectory {_}"
+    event: troubleReported
+    set: {trouble: groupDeleted}
 
   # Roles. A candidate first requests pre-votes, unless they are disabled. A follower usually logs before its term changes.
   - line: "{server}@{group}: changes role from{_} to LEADER at term {currentTerm} for {_}"
@@ -109,6 +153,12 @@ rules:
   - line: "{server}@{group}-LeaderState{_}: Lost leadership on term: {currentTerm}. {_}"
     event: observed
     set: {after.role: leader}
+  # Any other failure of an append is an error that the follower returned.
+  - line:
+      - "{server}@{group}->{peer}-AppendLogResponseHandler: Failed appendEntries{_}StatusRuntimeException: UNAVAILABLE: {detail}"
+      - "{server}@{group}->{peer}-GrpcLogAppender: Timed out {_}appendEntries, {_}"
+    event: troubleReported
+    set: {trouble: peerUnreachable}
   - line: "Follower {server}@{group}->{detail}"
     event: troubleReported
     set: {trouble: quorumLost}

@@ -32,6 +32,11 @@ rules:
     ownerFollows: true
   # The recovery procedure creates a new group 0, whose terms begin again.
   - line: "raft_group0 - Server {server} is starting group 0 with id {cluster}"
+  - line: "init - Startup failed: {detail}"
+    events:
+      - event: troubleReported
+        set: {trouble: panic}
+      - event: crash
   - line: "init - Signal received; shutting down"
     event: troubleReported
     set: {trouble: stopRequested}
