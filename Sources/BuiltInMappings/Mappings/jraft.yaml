@@ -11,6 +11,7 @@ lines:
   - text: "{time:date} {_:levels} Fail to issue RPC {message}"
   - text: "{time:date} {_:levels} Fail to truncateSuffix {message}"
   - text: "{time:date} {_:levels} This Raft event changes : {message}"
+  - text: "{time:date} {_:levels} start to close old {message}"
   - text: "{_}Node <{group:text}/{server:text}> {message}"
 
 messages:
@@ -171,6 +172,9 @@ rules:
       - "got error: Error [type=ERROR_TYPE_META, status={detail}"
     event: troubleReported
     set: {trouble: diskFailed}
+
+  # Nacos 1.4 first elects a leader with its older protocol, in naming-raft.log. That election has terms of its own.
+  - line: "raft protocol!!!"
 
   # Known lines without events, which identify the library.
   - line:

@@ -69,16 +69,28 @@ rules:
       - "{_}=== INIT RAFT SERVER ===\ncommit index {_:int}\nterm {currentTerm}\n{_}log store start {_:int}, end {after.lastLogIndex}\n{_}"
       - "{_}=== INIT RAFT SERVER ===#012commit index {_:int}#012term {currentTerm}#012{_}log store start {_:int}, end {after.lastLogIndex}#012{_}"
     event: start
-  # Only the first of these lines has a time.
   - line: "{_}=== {$begins:word} RAFT SERVER ==={_}"
-    event: start
     beginsProcess: true
   - line: "term {currentTerm}"
     where: {$begins: $begins}
-    event: observed
-    forget: begins
+    event: start
   - line: "log store start {_:int}, end {after.lastLogIndex}"
     event: observed
+  # If the continuation lines were dropped, the next line of a new process marks its start.
+  - line:
+      - "global manager {_}"
+      - "skip initialization of election timer by {_}"
+      - "wait for HB, for {_}"
+      - "Election timeout, initiate leader election"
+      - "[BECOME FOLLOWER] {_}"
+    where: {$begins: $begins}
+    event: start
+  - line: "Server is elected as leader for term {$leads}"
+    where: {$begins: $begins}
+    events:
+      - event: start
+      - event: roleChanged
+        set: {role: leader, currentTerm: $leads}
 
   # A server that joins first replays the configurations from before it was a member.
   - line: "got join cluster req from leader {$joins}"
