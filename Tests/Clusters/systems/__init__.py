@@ -2,8 +2,10 @@
 
 from dataclasses import dataclass
 
+from recording.debian_tree import DebianTree
 from recording.installation import CondaPackage, DebianPackage
 from systems.etcd import Etcd
+from systems.incus import COMPANIONS, Incus
 from systems.nats import NATS
 from systems.nomad import Nomad
 from systems.rabbitmq import RabbitMQ
@@ -22,6 +24,7 @@ SYSTEMS = {
     "etcd": Distribution(Etcd, DebianPackage("etcd-server", "trixie")),
     # This package has no etcdutl.
     "etcd-3.4": Distribution(Etcd, DebianPackage("etcd-server", "bookworm"), frozenset({"restore-snapshot"})),
+    "incus": Distribution(Incus, DebianTree("incus-base", "trixie", COMPANIONS)),
     "nats": Distribution(NATS, DebianPackage("nats-server", "trixie")),
     "nats-2.9": Distribution(NATS, DebianPackage("nats-server", "bookworm")),
     "nomad": Distribution(Nomad, CondaPackage("nomad", "1.11.3")),
