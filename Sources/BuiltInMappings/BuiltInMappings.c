@@ -31,6 +31,9 @@ static const embedded_file files[] = {
   {"dragonboat.yaml", (text){
 #embed "Mappings/dragonboat.yaml"
   , 0}},
+  {"incus.yaml", (text){
+#embed "Mappings/incus.yaml"
+  , 0}},
   {"jraft.yaml", (text){
 #embed "Mappings/jraft.yaml"
   , 0}},

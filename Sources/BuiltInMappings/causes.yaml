@@ -929,6 +929,13 @@
       - transport shutdown
       - raft is already shutdown
     hashicorp-raft kafka: [rejecting vote request]
+    incus:
+      - apparmor support has been
+      - couldn't find the cgroup
+      - instance type not operational
+      - error reading host's cpuset.cpus
+      - only privileged containers will be functional
+      - unable to access device nodes
     kafka: [supplied but isn't a known config]
     memberlist: [shutdown without a leave]
     nats: [plaintext passwords detected, duplicate route]
@@ -1011,6 +1018,7 @@
       - is unreachable
     braft jraft: [fail to connect, channel init failed, fail to issue rpc to]
     etcd: [could not get cluster response, failed to get cluster response]
+    incus: [cluster member isn't responding]
     kafka: [could not be established, broker may not be available, channel manager timed out]
     keeper: [failed to send*request*is busy, rpc error response*failed to]
     nats: [error trying to connect]
@@ -1185,6 +1193,7 @@
     dqlite: [no known leader, no available dqlite leader]
     etcd: ["etcdserver: no leader"]
     etcd-raft jraft tikv: [no leader at term]
+    incus: [no available cowsql leader]
     jraft: [did not find the leader node, could not find leader, protocol is temporarily unavailable]
     jraft redpanda: [no leader for]
     kafka:

@@ -125,6 +125,18 @@ nats:
   workloads: [' - cid:']
   advice: [nats]
 
+incus:
+  signs:
+    - " - Couldn't find the CGroup "
+    - 'Instance type not operational'
+    - "Cluster member isn't responding"
+    - 'Failed connecting to global database'
+    - 'no available cowsql leader'
+    - 'LXD is starting'
+    - ' incusd['
+    - ' lxd.daemon['
+  includes: [dqlite]
+
 rabbitmq:
   signs:
     - 'rabbit on node '
