@@ -99,6 +99,9 @@ static const embedded_file advice[] = {
   {"etcd.yaml", (text){
 #embed "Advice/etcd.yaml"
   , 0}},
+  {"incus.yaml", (text){
+#embed "Advice/incus.yaml"
+  , 0}},
   {"k3s.yaml", (text){
 #embed "Advice/k3s.yaml"
   , 0}},

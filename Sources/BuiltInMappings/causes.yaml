@@ -936,6 +936,7 @@
       - error reading host's cpuset.cpus
       - only privileged containers will be functional
       - unable to access device nodes
+      - rejecting heartbeat request as shutting down
     kafka: [supplied but isn't a known config]
     memberlist: [shutdown without a leave]
     nats: [plaintext passwords detected, duplicate route]
@@ -1179,6 +1180,8 @@
     etcd: [request stats*time spent]
     nats: [readloop processing time, internal subscription on]
     other: [raft.ready took too long]
+  # Incus waits for its peers there.
+  unless: [cluster heartbeat took too long]
 
 - name: NoLeader
   effect: noLeader

@@ -136,6 +136,7 @@ incus:
     - ' incusd['
     - ' lxd.daemon['
   includes: [dqlite]
+  advice: [incus]
 
 rabbitmq:
   signs:

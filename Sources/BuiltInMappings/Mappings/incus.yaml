@@ -1,5 +1,5 @@
 mapping: incus
-title: Incus and LXD, daemon log; it shows no terms or votes, which need the trace of dqlite
+title: Incus and LXD, daemon log; it shows no leaders, terms or votes
 programs: [incus]
 
 lines:
@@ -60,8 +60,11 @@ rules:
     keys: {err: "{detail}"}
     event: troubleReported
     set: {trouble: panic}
-  # Only --verbose shows a shutdown.
-  - line: "Starting shutdown sequence"
+  # At the default level, a shutdown shows only if something goes wrong during it.
+  - line:
+      - "Starting shutdown sequence"
+      - "Rejecting heartbeat request as shutting down"
+      - "Could not handover member's responsibilities"
     event: troubleReported
     set: {trouble: stopRequested}
     keep: {isStopping: 1}
@@ -69,10 +72,8 @@ rules:
     where: {$isStopping: 1}
     event: stop
 
-  # Only the leader begins a round of heartbeats. It reports a failed one many seconds later, when it may no longer lead.
-  - line: "Starting instant heartbeat round"
-    event: observed
-    set: {role: leader}
+  # Only a leader sends heartbeats, but no rule claims that: it may report a failure after it has stepped down, and no line shows
+  # a step down or a member that responds again.
   - line: "Cluster member isn't responding"
     keys: {name: "{peer}"}
     event: troubleReported
@@ -88,6 +89,17 @@ rules:
     set: {trouble: peerUnreachable}
 
   # The daemon asked every member of the database for the leader, including itself.
-  - keys: {err: "{_:text}no available {_:word} leader server found"}
-    event: troubleReported
-    set: {trouble: leaderUnknown}
+  - keys: {err: "{_:text}no available cowsql leader server found"}
+    events:
+      - event: observed
+        set: {after.leader: none}
+      - event: troubleReported
+        set: {trouble: leaderUnknown}
+  # Other programs have LXD's error too.
+  - line: "Failed connecting to global database"
+    keys: {err: "{_:text}no available dqlite leader server found"}
+    events:
+      - event: observed
+        set: {after.leader: none}
+      - event: troubleReported
+        set: {trouble: leaderUnknown}
