@@ -11,6 +11,7 @@ from timeline import clock
 from truth import Truth
 
 WARNING = re.compile(
+    r' level=(warning|error|fatal) |'
     r'"@?level":"(warn|error|fatal|d?panic)"|\[(WARN|ERROR|WRN|ERR|FTL|warning|error|critical)\]|^\S+ \S+ ([WEC] \||WARN:)|^panic:'
 )
 ZONES = [-8 * 3600, -5 * 3600, 3600, 2 * 3600, 5 * 3600 + 1800, 9 * 3600]

@@ -9,6 +9,7 @@ from excerpts.periods import NOTICE, overlap
 from excerpts.troubles import ready_time
 from excerpts.verdict import UNDECIDED, Maybe, Verdict, some
 from scoring.cause_rules import AFTERMATH
+from scoring.quiet_logs import has_quiet_logs, reset
 from scoring.score import TOLERANCE, between
 from truth import Process, ServerTruth
 
@@ -23,6 +24,7 @@ def started(claim: Claim, case: Case) -> Verdict:
     def judge(name: str) -> Verdict:
         server, cited = case.truth["servers"][name], case.periods.cited(claim)
         starts = [(process["start"] - TOLERANCE, end_of_start(process, server) + NOTICE) for process in server["processes"]]
+        starts.append(reset(name, case.truth))
         return Verdict(any(overlap(start, cited) for start in starts), f"no process of {name} was starting from {between(cited)}")
 
     return case.for_each_server(claim, judge)
@@ -35,8 +37,17 @@ def runs(claim: Claim, case: Case) -> Verdict:
 
 
 def down(claim: Claim, case: Case) -> Verdict:
+    def state(name: str, time: float) -> Maybe:
+        first, last = reset(name, case.truth)
+        if first <= time <= last:
+            return None
+        # The last line before a downtime may be one of the start, and its whole second begins before the process does.
+        if has_quiet_logs(case.truth) and claim.cited and not claim.is_current and time < claim.cited[0] + 1:
+            return None if case.servers.is_down(name, time) else False
+        return case.servers.is_down(name, time)
+
     return case.for_each_server(
-        claim, lambda name: case.periods.throughout(claim, partial(case.servers.is_down, name), f"{name} ran at its address")
+        claim, lambda name: case.periods.throughout(claim, partial(state, name), f"{name} ran at its address")
     )
 
 

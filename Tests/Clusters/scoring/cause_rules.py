@@ -5,6 +5,7 @@ import math
 from recording.faults import FAULTS
 from scoring.conditions import Conditions
 from scoring.leader_rules import RECENT
+from scoring.quiet_logs import has_quiet_logs
 from scoring.report import JSON, Names, reported_names, seconds
 from scoring.score import Outcome, Score, Topic
 from truth import Fault, Truth
@@ -83,6 +84,9 @@ def score_incidents(report: JSON, screen: str | None, truth: Truth, score: Score
     for fault in truth["faults"]:
         if not FAULTS[fault["fault"]].is_routine and "refused" not in fault:
             score_fault(fault, report, names, screen, score)
+            # Such a log says that a peer does not answer, and not why.
+            if has_quiet_logs(truth) and "linesShowingCause" not in fault and score.marks[-1].outcome == Outcome.MISSING:
+                score.add(Topic.CAUSE, Outcome.UNDECIDED, f"{score.marks.pop().text}, which no line shows")
     score_writes(report, truth, score)
 
 

@@ -12,6 +12,7 @@ from scoring.lifetimes import joined_lifetimes
 from scoring.membership_rules import Membership
 from scoring.outage_rules import score_outages
 from scoring.peer_evidence import peers_noticed
+from scoring.quiet_logs import excuse_omissions, last_line
 from scoring.report import JSON, ClaimedGroup, read_groups, reported_names
 from scoring.score import Outcome, Score, Topic
 from scoring.server_rules import score_missing_restarts, score_processes, score_state
@@ -45,7 +46,7 @@ def score_report(report: JSON, truth: Truth, lost_connections: dict[str, list[fl
             shown.setdefault(server.name, set()).update(score_processes(server, truth, score))
             # A server that was wiped may appear once for each identity, and only the last describes it when the logs end.
             if sum(other.name == server.name for other in main.servers) == 1:
-                score_state(server, membership.final, truth, score)
+                score_state(server, membership.final, truth, score, last_line(report, truth))
     score.group = ""
     score_missing_restarts(shown, truth, score)
     score_incidents(report, screen, truth, score)
@@ -55,6 +56,7 @@ def score_report(report: JSON, truth: Truth, lost_connections: dict[str, list[fl
         if not any(re.search(pattern, other.name) for pattern in truth["groups"].values()):
             outcome = Outcome.WRONG if other.leaderships else Outcome.UNDECIDED
             score.add(Topic.LEADER, outcome, f"the cluster has no group '{other.name}'")
+    excuse_omissions(score, truth)
     return score
 
 

@@ -2,6 +2,7 @@
 
 from scoring.conditions import Conditions, end_window
 from scoring.leader_rules import RECENT
+from scoring.quiet_logs import has_quiet_logs, reset
 from scoring.report import ClaimedServer, End, latest_time
 from scoring.score import TOLERANCE, Outcome, Score, Topic
 from timeline import clock
@@ -13,6 +14,10 @@ def score_processes(claimed: ClaimedServer, truth: Truth, score: Score) -> set[i
     name, server = claimed.name, truth["servers"][claimed.name]
     processes = server["processes"]
     positions: list[int] = []
+    unseen = reset(name, truth)
+    if any(claim.start and unseen[0] <= latest_time(claim.start) <= unseen[1] for claim in claimed.processes):
+        score.add(Topic.RESTART, Outcome.UNDECIDED, f"{name} restarted within its process when it was removed")
+        return set(range(len(processes)))
     for claim in claimed.processes:
         if claim.start is None:
             position = positions[-1] + 1 if positions else 0
@@ -26,7 +31,9 @@ def score_processes(claimed: ClaimedServer, truth: Truth, score: Score) -> set[i
     for claim, first, following in zip(claimed.processes, positions, [*positions[1:], len(processes)], strict=False):
         # If the report missed a restart, its process stands for several. One that it invented has been counted already.
         if claim.end and first < following:
-            score_end(name, claim.end, processes[first:following], server, score)
+            # Such a log has no message about a shutdown either, so that "killed" tells nothing.
+            is_moot = claim.end.how == "killed" and has_quiet_logs(truth)
+            score_end(name, End("unknown", claim.end.moment) if is_moot else claim.end, processes[first:following], server, score)
     return set(positions)
 
 
@@ -63,8 +70,8 @@ def score_missing_restarts(shown: dict[str, set[int]], truth: Truth, score: Scor
                 score.add(Topic.RESTART, Outcome.MISSING, f"{name} restarted at {clock(process['start'])}")
 
 
-def score_state(claimed: ClaimedServer, members: set[str], truth: Truth, score: Score) -> None:
-    name, state, end = claimed.name, claimed.state, truth["end"][0]
+def score_state(claimed: ClaimedServer, members: set[str], truth: Truth, score: Score, end: float) -> None:
+    name, state = claimed.name, claimed.state
     if state == "unknown":
         return
     conditions, final = Conditions(truth), truth["final"]["servers"][name]

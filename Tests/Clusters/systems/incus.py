@@ -47,8 +47,6 @@ class Incus(System):
         "expired-certificate",
         "foreign-certificate",
         "wrong-permissions",
-        "too-many-open-files",
-        "damaged-wal",
         "duplicate-id",
         "restore-snapshot",
         "forced-recovery",
@@ -59,6 +57,11 @@ class Incus(System):
     share_of_five = 0.0
     failover = 12.0  # the leader asks for a sign of life every ten seconds
     patience = 40.0
+    wal = "database/global/open-1"
+    too_few_files = 20
+    dialed_ports = (PORT,)
+    logs_only_problems = True
+    restarts_when_removed = True
 
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings)

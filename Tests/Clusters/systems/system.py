@@ -50,6 +50,8 @@ class System(ABC):
     dialed_ports: tuple[int, ...] = ()  # the peer ports, unless two servers share one connection for both directions
     restores_offline = False
     forces_offline = True
+    logs_only_problems = False  # see scoring/quiet_logs.py
+    restarts_when_removed = False
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
