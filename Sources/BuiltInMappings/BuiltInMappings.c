@@ -31,6 +31,9 @@ static const embedded_file files[] = {
   {"dragonboat.yaml", (text){
 #embed "Mappings/dragonboat.yaml"
   , 0}},
+  {"incus.yaml", (text){
+#embed "Mappings/incus.yaml"
+  , 0}},
   {"jraft.yaml", (text){
 #embed "Mappings/jraft.yaml"
   , 0}},
@@ -98,6 +101,9 @@ static const embedded_file advice[] = {
   , 0}},
   {"etcd.yaml", (text){
 #embed "Advice/etcd.yaml"
+  , 0}},
+  {"incus.yaml", (text){
+#embed "Advice/incus.yaml"
   , 0}},
   {"k3s.yaml", (text){
 #embed "Advice/k3s.yaml"

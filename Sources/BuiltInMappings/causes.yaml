@@ -944,6 +944,14 @@
       - transport shutdown
       - raft is already shutdown
     hashicorp-raft kafka: [rejecting vote request]
+    incus:
+      - apparmor support has been
+      - couldn't find the cgroup
+      - instance type not operational
+      - error reading host's cpuset.cpus
+      - only privileged containers will be functional
+      - unable to access device nodes
+      - rejecting heartbeat request as shutting down
     jraft:
       - rpc server is not started in raftgroupservice
       - no data for snapshot reader
@@ -1055,6 +1063,7 @@
       - is unreachable
     braft jraft: [fail to connect, channel init failed, fail to issue rpc to]
     etcd: [could not get cluster response, failed to get cluster response]
+    incus: [cluster member isn't responding]
     kafka: [could not be established, broker may not be available, channel manager timed out]
     keeper: [failed to send*request*is busy, rpc error response*failed to]
     nats: [error trying to connect]
@@ -1218,6 +1227,8 @@
     etcd: [request stats*time spent]
     nats: [readloop processing time, internal subscription on]
     other: [raft.ready took too long]
+  # Incus waits for its peers there.
+  unless: [cluster heartbeat took too long]
 
 - name: NoLeader
   effect: noLeader
@@ -1232,6 +1243,7 @@
     dqlite: [no known leader, no available dqlite leader]
     etcd: ["etcdserver: no leader"]
     etcd-raft jraft tikv: [no leader at term]
+    incus: [no available cowsql leader]
     jraft: [did not find the leader node, could not find leader, protocol is temporarily unavailable]
     jraft redpanda: [no leader for]
     kafka:

@@ -2,13 +2,17 @@
 
 from dataclasses import dataclass
 
+from recording.debian_tree import DebianTree
 from recording.installation import CondaPackage, DebianPackage
 from systems.consul import Consul
 from systems.etcd import Etcd
+from systems.incus import COMPANIONS as INCUS_COMPANIONS
+from systems.incus import Incus
 from systems.mongodb import MongoDB
 from systems.nats import NATS
 from systems.nomad import Nomad
-from systems.ovn import COMPANIONS, OVN
+from systems.ovn import COMPANIONS as OVN_COMPANIONS
+from systems.ovn import OVN
 from systems.rabbitmq import RabbitMQ
 from systems.system import System
 from systems.vault import Vault
@@ -26,11 +30,12 @@ SYSTEMS = {
     "etcd": Distribution(Etcd, DebianPackage("etcd-server", "trixie")),
     # This package has no etcdutl.
     "etcd-3.4": Distribution(Etcd, DebianPackage("etcd-server", "bookworm"), frozenset({"restore-snapshot"})),
+    "incus": Distribution(Incus, DebianTree("incus-base", "trixie", INCUS_COMPANIONS)),
     "mongodb": Distribution(MongoDB, CondaPackage("mongodb", "8.0.23", companions=("pymongo=4",))),
     "nats": Distribution(NATS, DebianPackage("nats-server", "trixie")),
     "nats-2.9": Distribution(NATS, DebianPackage("nats-server", "bookworm")),
     "nomad": Distribution(Nomad, CondaPackage("nomad", "1.11.3")),
-    "ovn": Distribution(OVN, DebianPackage("openvswitch-common", "bookworm", COMPANIONS)),
+    "ovn": Distribution(OVN, DebianPackage("openvswitch-common", "bookworm", OVN_COMPANIONS)),
     "rabbitmq": Distribution(RabbitMQ, CondaPackage("rabbitmq-server", "4.2.5")),
     "vault": Distribution(Vault, CondaPackage("vault", "2.0.1")),
 }
