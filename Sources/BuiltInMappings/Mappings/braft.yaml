@@ -1,5 +1,6 @@
 mapping: braft
 title: braft, log of the class NodeImpl (node.cpp)
+tested: publicLogs
 
 lines:
   - text: "{_:levels}{time:date} {_}] node {group}:{server} {message}"

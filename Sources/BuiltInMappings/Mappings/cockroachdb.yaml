@@ -1,5 +1,7 @@
 mapping: cockroachdb
 title: CockroachDB 1 to 26, logs of a node; each range is a group in which each replica is a server
+tested: publicLogs
+companions: true
 
 lines:
   # Lines about a range. Most are not about Raft, so the tag names the server only if the message does not.

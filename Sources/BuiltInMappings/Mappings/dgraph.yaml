@@ -1,5 +1,6 @@
 mapping: dgraph
 title: Dgraph Zero and Alpha, all versions; other programs that log etcd's Raft library with glog or with source locations
+tested: source
 
 lines:
   - text: "{time:date} {_:word}: {_:levels}: {message}"

@@ -1,5 +1,6 @@
 mapping: dqlite
 title: dqlite (LXD, MicroK8s, k3s) with C-raft 0.15 and later, trace written with LIBRAFT_TRACE=1 or LIBDQLITE_TRACE=1
+tested: live
 
 # From C-raft 0.18.1 on, a line has a process ID, date, thread, level and function. Later, the library is part of dqlite.
 lines:

@@ -1,5 +1,6 @@
 mapping: dragonboat
 title: Dragonboat 3 and 4, lines of its raft package in any layout; each shard is a group
+tested: source
 
 # Each message is preceded by the replica's state: first and last index, last log term, commit index and applied index. The last
 # log term is 0 if that entry is only in the snapshot.

@@ -1,5 +1,6 @@
 mapping: hashicorp-json
 title: hashicorp/raft 1.1 to 1.7 in Consul, Nomad, Vault and others, log in JSON
+tested: live
 programs: [consul, nomad, vault]
 
 lines:

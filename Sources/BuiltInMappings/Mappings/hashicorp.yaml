@@ -1,5 +1,6 @@
 mapping: hashicorp
 title: hashicorp/raft 0.1 to 1.7 in Consul, Nomad, Vault and others, log in plain text
+tested: live
 programs: [consul, nomad, vault]
 
 lines:

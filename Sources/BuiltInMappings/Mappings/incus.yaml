@@ -1,5 +1,6 @@
 mapping: incus
 title: Incus and LXD, daemon log; it shows no leaders, terms or votes
+tested: live
 programs: [incus]
 
 lines:

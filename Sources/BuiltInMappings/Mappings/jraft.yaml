@@ -1,5 +1,7 @@
 mapping: jraft
 title: SOFAJRaft 1.3 in Nacos, Seata and others, log of the class NodeImpl in any layout
+tested: publicLogs
+companions: true
 
 lines:
   - text: "{time:date} {_}Node <{group:text}/{server:text}> {message}"

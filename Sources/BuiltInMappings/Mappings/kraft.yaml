@@ -1,5 +1,7 @@
 mapping: kraft
 title: Kafka 3.3 to 4.3 without ZooKeeper (KRaft), log of a controller or broker
+tested: publicLogs
+companions: true
 programs: [kafka]
 
 lines:

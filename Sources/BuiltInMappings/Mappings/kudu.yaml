@@ -1,5 +1,6 @@
 mapping: kudu
 title: Apache Kudu and YugabyteDB, log of a master or tablet server; each tablet is a group
+tested: source
 
 lines:
   - text: "{_:levels}{time:date} {_}] T {group} P {server}: {message}"

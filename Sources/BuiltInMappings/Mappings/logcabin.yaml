@@ -1,5 +1,6 @@
 mapping: logcabin
 title: LogCabin 1, server log
+tested: source
 
 lines:
   # Only for this function does the message include the thread, because the main thread logs the recovered state.

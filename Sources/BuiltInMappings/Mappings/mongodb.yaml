@@ -1,5 +1,6 @@
 mapping: mongodb
 title: MongoDB replica sets, the JSON log of 4.4 and later
+tested: live
 
 # MongoDB elects its primary as Raft does, with a dry run as the pre-vote. Its oplog has timestamps in place of indices, secondaries
 # pull it from any member, and a former primary rolls entries back. So no rule reads a log position or a commit point.

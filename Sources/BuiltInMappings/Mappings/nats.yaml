@@ -1,5 +1,6 @@
 mapping: nats
 title: NATS JetStream, nats-server 2.2 to 2.15, preferably with -D (one file holds many groups)
+tested: live
 programs: [nats]
 
 lines:

@@ -1,5 +1,8 @@
 mapping: nuraft
 title: NuRaft in ClickHouse Keeper and RaftKeeper, text or JSON log, and NuRaft's own log format
+tested: publicLogs
+companions: true
+multiline: true
 
 lines:
   - text: "{time:date} [ {_:int} ] {{{_:text}} <{_:word}> RaftInstance: {message}"

@@ -1,5 +1,6 @@
 mapping: openraft
 title: openraft 0.9.14 to 0.10 in Databend and others, log in text or JSON
+tested: source
 
 lines:
   # tracing-subscriber. Spans appear at the debug level only, and one of them names the server.

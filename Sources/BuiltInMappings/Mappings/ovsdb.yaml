@@ -1,5 +1,6 @@
 mapping: ovsdb
 title: Clustered OVSDB, Open vSwitch 2.9 to 3.x, file log (votes, appends and commits with -vraft:file:dbg)
+tested: live
 programs: [ovn]
 
 lines:
@@ -13,6 +14,8 @@ lines:
   - text: "ovs|{_:int}|{_:word}|{_:word}|{message}"
   # Errors about a database file, from ovsdb-tool or from a server that fails to start.
   - text: "ovsdb-tool: {message}"
+  - text: "ovsdb-server: I/O error: {message:line}"
+  - text: "ovsdb-server: syntax error: {message:line}"
   - text: "ovsdb-server: {message}"
 
 messages:
@@ -271,6 +274,12 @@ rules:
         set: {after.commitIndex: $commit, after.lastLogIndex: $end-1}
       - event: logTruncated
 
+  # A process that cannot read its database ends before it logs its name.
+  - line: ["ovsdb-server: I/O error: {detail}", "ovsdb-server: syntax error: {detail}"]
+    events:
+      - event: start
+      - event: troubleReported
+        set: {trouble: panic}
   # A server that has just replaced its file may sync the closed descriptor. That says nothing about the disk.
   - line: "fsync failed (Invalid argument)"
   - line:

@@ -1,5 +1,6 @@
 mapping: pysyncobj
 title: PySyncObj 0.3, application log of status, state changes and applied entries
+tested: live
 
 lines:
   - text: "{time:date} {_:word} {_:word} [{life}]: {message}"

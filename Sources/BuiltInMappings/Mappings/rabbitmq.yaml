@@ -1,5 +1,6 @@
 mapping: rabbitmq
 title: RabbitMQ 3.8 to 4.x (Ra), quorum queues and other Raft groups, server log in text or JSON
+tested: live
 programs: [rabbitmq]
 
 lines:

@@ -1,5 +1,6 @@
 mapping: ratis
 title: Apache Ratis 1 to 3 in Ozone, IoTDB, Alluxio and others, lines of the server's classes in any layout
+tested: publicLogs
 
 lines:
   - text: "{time:date} {_} - {message}"

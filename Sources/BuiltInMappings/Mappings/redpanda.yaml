@@ -1,5 +1,6 @@
 mapping: redpanda
 title: Redpanda, broker log
+tested: source
 
 lines:
   - text: "{_:word} {time:date} [shard {_}] raft - {message}"

@@ -1,5 +1,6 @@
 mapping: tikv
 title: TiKV 1 to 8 and TiFlash, server log (each region is a group and each peer is a server); Qdrant and other programs that use raft-rs
+tested: publicLogs
 
 lines:
   - text: "[{time:date} {_}] [{_:word}] [{_}] {message}"

@@ -1,5 +1,6 @@
 mapping: zeebe
 title: Atomix Raft in Zeebe (Camunda 8) and others, broker log; each partition is a group
+tested: source
 
 lines:
   # The thread name identifies the server. The text before it is matched word by word, so that it excludes a collector's prefix.

@@ -85,7 +85,7 @@ import Testing
       """
     #expect(
       try lines(log, "jraft") == [
-        "1: start server=10.0.0.1:80 group=accounts after.currentTerm=2 after.lastLogIndex=5 after.lastLogTerm=2",
+        "1: start server=10.0.0.1:80 group=accounts after.currentTerm=2 after.lastLogIndex=5 after.lastLogTerm=2 voters=(10.0.0.1:80 10.0.0.2:80); configurationInUse server=10.0.0.1:80 group=accounts voters=(10.0.0.1:80 10.0.0.2:80)",
         "2: roleChanged server=10.0.0.1:80 group=accounts after.currentTerm=2 role=preCandidate",
         "3: preVoteGranted server=10.0.0.2:80 group=accounts candidate=10.0.0.1:80 before.currentTerm=2 lastLogIndex=5 lastLogTerm=2 before.lastLogIndex=4 before.lastLogTerm=2",
         "4: campaignStarted server=10.0.0.1:80 group=accounts before.currentTerm=2",
