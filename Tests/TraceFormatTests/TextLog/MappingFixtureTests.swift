@@ -6,11 +6,7 @@ import Testing
 
 /// Logs with a line for each rule of a mapping, and what `formats --test` says of each; `RECORD=1` writes that anew.
 @Suite struct MappingFixtureTests {
-  private static let names = [
-    "braft", "cockroachdb", "dgraph", "dqlite", "dragonboat", "etcd", "hashicorp", "hashicorp-json",
-    "jraft", "kraft", "kudu", "logcabin", "nats", "nuraft", "openraft", "ovsdb", "pysyncobj", "rabbitmq",
-    "ratis", "redpanda", "scylladb", "tikv", "zeebe",
-  ]
+  private static let names = LogMappings.builtIn.map(\.name)
 
   @Test("Each line of a mapping's log is read as written down beside it", arguments: names)
   func lines(name: String) throws {
@@ -33,5 +29,12 @@ import Testing
     let log = try PackageFile.text("Tests/Fixtures/Mappings/\(name).log")
     let mapping = try #require(LogMappings.builtIn.first { $0.name == name })
     #expect(try TextLogFixtures.rulesWithoutLine(log, mapping) == [])
+  }
+
+  @Test("Only a mapping that was tested on live clusters draws conclusions from silence", arguments: names)
+  func silence(name: String) throws {
+    let text = try PackageFile.text("Sources/BuiltInMappings/Mappings/\(name).yaml")
+    let testing = try #require(LogMappings.mapping(named: name)?.testing)
+    #expect(testing == .live || !text.contains("\nhabits:") && !text.contains(" alwaysLogs:"))
   }
 }
