@@ -23,6 +23,8 @@ public final class LogMapping: Sendable {
 
   /// Whether each file is the log of one server, which also owns the lines that name no server.
   let fileIsOfOneServer: Bool
+  /// Whether a process has another server ID in each of its groups.
+  let hasServerPerGroup: Bool
   /// Whether a line without a prefix is a further line of the message before it, and has its time.
   let continuesLines: Bool
   /// The fixed voters that the mapping declares for every server.
@@ -65,6 +67,7 @@ public final class LogMapping: Sendable {
     hasCompanionLogs = parts.hasCompanionLogs
     dialect = parts.dialect
     fileIsOfOneServer = parts.fileIsOfOneServer
+    hasServerPerGroup = parts.hasServerPerGroup
     continuesLines = parts.continuesLines
     voters = parts.voters
     shapes = parts.shapes + parts.libraryShapes
@@ -97,6 +100,7 @@ struct MappingParts {
   var testing: LogMapping.Testing?
   var dialect = SourceDialect()
   var fileIsOfOneServer = false
+  var hasServerPerGroup = false
   var continuesLines = false
   var hasCompanionLogs = false
   var voters: [String] = []

@@ -10,7 +10,8 @@ extension TextLogReader: ErrorKeepingReader {
     var position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
     position.time = time(ofError: bytes).map { WallTime(nanoseconds: $0) }
     let whose = owners.whose
-    let server = whose.subject.isSeveral ? nil : whose.subject.server ?? whose.serverOfFile
+    let stated = lastReading.followsRule ? facts.server : nil
+    let server = whose.subject.isSeveral ? stated : whose.subject.server ?? whose.serverOfFile
     let named = lastReading.followsRule ? facts.value(of: .event(.peer)) : nil
     let peer = named.flatMap {
       $0 == FieldKind.nobody ? nil : symbols[ServerID(UInt32(truncatingIfNeeded: $0))]

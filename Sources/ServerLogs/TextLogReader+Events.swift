@@ -68,6 +68,7 @@ extension TextLogReader {
     ofRule number: Int, _ line: Int, to events: inout [TraceEvent]
   ) throws(LineFault) {
     lastReading = .rule(line: matcher.mapping.rules[number].line)
+    isFailedStart = matcher.mapping.rules[number].isStart && matcher.mapping.rules[number].reportsPanic
     rulesByLine?[line] = matcher.mapping.rules[number].line
     if recordsEvents { followedRules.insert(number) }
     if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }

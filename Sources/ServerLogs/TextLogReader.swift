@@ -79,6 +79,8 @@ public struct TextLogReader: TraceReader {
   var carried: CarriedValues
   var held = HeldEvents()
   var blocks = MembershipBlocks()
+  /// Whether the latest line shows a process that failed as it started.
+  var isFailedStart = false
   /// The time of the latest line that had one.
   var latestOwnTime: UInt64?
   var errorLog: ErrorLog
@@ -208,7 +210,12 @@ public struct TextLogReader: TraceReader {
           isTrial
           ? nil
           : errorLog.candidate(bytes, number: lineOffset + line.number, tag: lines.origin.source?.program)
-        defer { if let error { keep(error, bytes, line) } }
+        isFailedStart = false
+        defer {
+          if let error = isFailedStart && !isTrial ? errorLog.failedStart(error) : error {
+            keep(error, bytes, line)
+          }
+        }
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
           let text = isOfPage ? PageText.line(joined.span) : joined
           try read(text.span, line, lines.origin, isCertain: true, into: &events)

@@ -136,7 +136,6 @@ rules:
         set: {leader: $now, currentTerm: $term}
   # Only a leader logs this; the term is not shown.
   - line:
-      - "starting to add server {peer} ({_:word} at {_:transports}:{peer.alias:word}) to cluster {cluster}"
       - "starting to add server {_:word} ({_}) to cluster {cluster}"
       - "ignoring vote request received as leader"
     event: observed

@@ -29,6 +29,7 @@ messages:
 # Every TiKV line names a peer. Qdrant's own lines name none, but its process has only one.
 servers:
   file: one
+  perGroup: true
 
 dialect:
   durability: onEvidence
@@ -73,6 +74,8 @@ rules:
       - '["receive signal {_:word}, starting graceful shutdown..."]{_:rest}'
     event: troubleReported
     set: {trouble: stopRequested}
+  - line: '["Storage stopped."]{_:rest}'
+    event: stop
 
   # A peer logs its configuration before the state that it recovered. One without a snapshot has no voters, and does not match.
   - line:

@@ -120,6 +120,13 @@ struct ErrorLog {
       continuesFatalError: isContinuation && isLastErrorFatal)
   }
 
+  /// The candidate for a line that the mapping reads as a failed start, which is fatal whatever level it states.
+  mutating func failedStart(_ candidate: Candidate?) -> Candidate {
+    (continuationsLeft, isLastErrorFatal) = (Self.continuationMaximum, true)
+    return Candidate(
+      level: .fatal, headerEnd: candidate?.headerEnd ?? 0, hasNoLevel: false, continuesFatalError: false)
+  }
+
   private mutating func tuneSearch(to line: Span<UInt8>) {
     if sample == nil { sample = KeywordSearch.Sample() }
     sample?.add(line)
@@ -190,7 +197,8 @@ struct ErrorLog {
     }
     var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
     if namesPeers, let peer, match?.cause.effect.isOfLink == true {
-      (names, address) = (([peer] + names).uniqued, address ?? peer)
+      // The quoted request may also have the sender's address.
+      (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? peer)
     }
     if let address, let match, match.cause.effect.isOfLink || match.side == .mirrored {
       Redaction.learn(peer: address)

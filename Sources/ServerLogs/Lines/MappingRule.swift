@@ -33,6 +33,17 @@ struct MappingRule: Sendable {
   /// The steps that a process logs without exception if it writes such a line.
   let alwaysLogs: LoggedSteps
 
+  var reportsPanic: Bool {
+    events.contains { event in
+      event.settings.contains { setting in
+        guard setting.field == .event(.trouble), case .constant(let value) = setting.source else {
+          return false
+        }
+        return value == UInt64(TroubleReport.Trouble.panic.rawValue)
+      }
+    }
+  }
+
   /// Whether a line that matches the templates may still fail the rule.
   var isConditional: Bool {
     needsLife || !conditions.isEmpty || keys.contains { $0.template.isConditional }

@@ -73,7 +73,8 @@ struct MappingLoader {
 
   private mutating func loadServers() throws(MappingError) {
     guard let node = fields["servers"] else { return }
-    let servers = try node.fields(["type", "file", "voters", "lengthMaximum"])
+    let servers = try node.fields(["type", "file", "perGroup", "voters", "lengthMaximum"])
+    parts.hasServerPerGroup = try servers["perGroup"]?.boolean() ?? false
     if let node = servers["lengthMaximum"] {
       let text = try node.text()
       guard let length = Int(text), length > 0 else {

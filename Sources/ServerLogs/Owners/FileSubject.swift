@@ -12,6 +12,14 @@ struct FileSubject {
   /// The alias that each rule gave to the file's server.
   private var ownNames: [Int: Int] = [:]
 
+  /// The first group that a line named; it stands for a process that has another server in each group.
+  private var firstGroup: GroupID?
+
+  mutating func isFirst(_ group: GroupID) -> Bool {
+    firstGroup = firstGroup ?? group
+    return firstGroup == group
+  }
+
   /// Whether no line has shown a server yet.
   var isUnknown: Bool { server == nil && !isSeveral }
 

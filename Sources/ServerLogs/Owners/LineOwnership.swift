@@ -125,6 +125,9 @@ struct LineOwnership {
     let isOfOther = whose.numbering.isOfOtherProcess(facts, at: line, begins: isTold)
     if mapping.rules[rule].isStart, whose.serverOfFile != nil { whose.hasNewProcess = true }
     let named = facts.server
+    if let named, mapping.hasServerPerGroup, let group = group(of: facts), !whose.subject.isFirst(group) {
+      return .server(named)
+    }
     if named == nil, !facts.isOfUnnamedServer, isTold || isOfOther || whose.waiting.isWaiting,
       !whose.subject.isSeveral
     {

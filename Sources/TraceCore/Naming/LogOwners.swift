@@ -20,6 +20,9 @@ package struct LogOwners {
     }
   }
 
+  /// The servers that wrote a line, as far as they are recorded.
+  package var writers: [ServerID] { servers.values.flatMap { $0 } }
+
   /// The short name of each server's log, such as `n1` for `logs/n1.log.gz`, by canonical server.
   ///
   /// Only a server with exactly one log that it shares with no other server has a name. A single log says nothing about its

@@ -35,6 +35,9 @@ public struct RotatedName {
   /// False if a date was removed from before the extension, where it could also be part of a server's name.
   package let keepsStem: Bool
 
+  /// The letters of the log's file name, which the same kind of log has on every server.
+  package var kind: String { String(log.split(separator: "/").last?.filter(\.isLetter) ?? "") }
+
   /// Whether a path has the ending of a log, ignoring the suffixes of rotation and compression.
   package static func isOfLog(_ path: String) -> Bool {
     (endings + otherEndings).contains(where: RotatedName(path).log.hasSuffix)

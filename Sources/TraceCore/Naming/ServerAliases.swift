@@ -106,7 +106,8 @@ public final class ServerAliases {
       guard symbols.canonical(other) != symbols.canonical(server) else { return }
       // A log may show only its server's address, and a later line the ID at that address.
       let isUnidentified =
-        identities[other] == .some(nil) && symbols.isNamedByFile(other) && !symbols.isNamedByFile(server)
+        identities[other] == .some(nil) && identities[server] == nil
+        && symbols[symbols.canonical(other)].hasPrefix(FileServers.prefix)
       return isUnidentified ? identify(other, as: server) : symbols.doubt(other, server)
     case .none: break
     case .itself(let used):

@@ -112,7 +112,9 @@ private struct MissingVoters {
       }
       return conditions.compactMap { condition in
         guard let cause = ledger.cause(of: condition), let explanation = ledger.explanation(of: condition),
-          cause.extent != .ended
+          cause.extent != .ended,
+          condition.kind != .failing || cause.isCurrent
+            || cause.during.overlaps(effect.during, slack: Thresholds.silence)
         else { return nil }
         let isDirect = condition.isCurrent && (condition.kind == .removed || condition.kind == .unreachable)
         return Candidate(

@@ -29,6 +29,7 @@ extension Rule {
     for report in reports
     where report.problem.level == .fatal
       && !duplicates.contains(where: { $0.line.file == report.problem.lines[0].file })
+      && !seen.isOutlived(report)
     {
       ProcessEnded(party: report.problem.reporter, seen: seen, reports: reports).add(
         fatal: report, to: &ledger)
@@ -201,6 +202,17 @@ extension [Report] {
 }
 
 extension Observations {
+  /// Whether a server was asked to stop long after a fatal error and with no start between, so that a second process failed.
+  fileprivate func isOutlived(_ report: Report) -> Bool {
+    let processes = report.problem.reporter.server.flatMap { evidence.lifetimes[$0] } ?? []
+    return processes.contains { process in
+      guard process.manner == .shutdown, let start = process.start, let request = process.serving else {
+        return false
+      }
+      return time(start) <= report.during.begin && time(request) > report.during.end &+ Thresholds.shutdown
+    }
+  }
+
   /// The first line that shows a server running after its process had ended at a time.
   func signOfLife(of party: Party, after time: Int64) -> Coverage.Mark? {
     let contact = errors.contacts(with: party).first { $0.time > time &+ Thresholds.reaction }

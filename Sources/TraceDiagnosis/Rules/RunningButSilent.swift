@@ -18,6 +18,14 @@ extension Rule {
         ledger.all(.suffers, about: party, during: effect.during).allSatisfy({ $0.says.cause != Cause.paused }
         )
       else { continue }
+      let areOthersAtFault = effect.says.others.allSatisfy { other in
+        !ledger.all(.down, about: other, during: effect.during).isEmpty
+          || ledger.reports.contains {
+            $0.problem.reporter == other && $0.problem.cause == Cause.paused
+              && $0.problem.delays.contains { $0.overlaps(effect.during) }
+          }
+      }
+      if effect.kind == .cutOff, !effect.says.others.isEmpty, areOthersAtFault { continue }
       // A server that was paused logs its timeouts only when it resumes.
       let early = Interval(
         effect.during.begin &- Thresholds.staleReport, effect.during.end &- Thresholds.reaction)

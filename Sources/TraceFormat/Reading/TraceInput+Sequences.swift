@@ -40,8 +40,11 @@ extension InputFormat {
   /// A log that its mapping declares complete is never joined, because one of its files may be missing.
   func logFile(_ lines: LineReader, number: Int, examined: ExaminedLines) -> LogFile? {
     guard let mapping, !mapping.dialect.isComplete else { return nil }
+    // The kinds of log that one server writes side by side do not continue each other.
+    let kind = mapping.hasCompanionLogs ? " " + RotatedName(lines.name).kind : ""
     return LogFile(
       lines, number: number, examined: examined, format: name, isOfKnownSystem: mapping.isOfKnownSystem,
-      isAboutRaft: RaftWords.occur(in:), server: { OwnerSurvey.onlyServer(of: lines, mapping) })
+      isAboutRaft: RaftWords.occur(in:),
+      server: { OwnerSurvey.onlyServer(of: lines, mapping).map { $0 + kind } })
   }
 }

@@ -10,7 +10,14 @@ struct FamiliarNames {
   private let names: [String]
 
   init(_ symbols: TraceSymbols) {
-    let own = UniqueNames(symbols)
+    // A server with a log keeps its name if other lines only mention that word.
+    let writers = Set(symbols.logOwners.writers.map(symbols.canonical))
+    let mentions = Set(
+      symbols.servers.filter {
+        !writers.isEmpty && !writers.contains(symbols.canonical($0)) && symbols.displayName($0) == symbols[$0]
+          && !Self.isID(symbols[$0])
+      })
+    let own = UniqueNames(symbols, yielding: mentions)
     let logs = symbols.logOwners.names(symbols)
     let wanted = symbols.servers.map { server -> String in
       let (name, known) = (own[server], symbols.canonical(server))
@@ -31,7 +38,8 @@ struct FamiliarNames {
     }
     var claims: [String: Set<ServerID>] = [:]
     // Servers named only after a file claim no name, so an identified server can use the file's name.
-    for (server, name) in zip(symbols.servers, wanted) where !symbols.isNamedByFile(server) {
+    for (server, name) in zip(symbols.servers, wanted)
+    where !symbols.isNamedByFile(server) && !mentions.contains(server) {
       for claimed in [name, own[server]] { claims[claimed, default: []].insert(symbols.canonical(server)) }
     }
     names = zip(symbols.servers, wanted).map { server, wanted in

@@ -7,10 +7,11 @@ package import TraceFormat
 package struct UniqueNames {
   private let names: [String]
 
-  package init(_ symbols: TraceSymbols) {
+  /// - Parameter yielding: the servers that may share their name with another.
+  package init(_ symbols: TraceSymbols, yielding: Set<ServerID> = []) {
     let servers = symbols.servers
     var claims: [String: Set<ServerID>] = [:]
-    for server in servers where !symbols.isNamedByFile(server) {
+    for server in servers where !symbols.isNamedByFile(server) && !yielding.contains(server) {
       let known = symbols.canonical(server)
       claims[symbols.displayName(server), default: []].insert(known)
       claims[symbols[server], default: []].insert(known)

@@ -27,6 +27,21 @@ struct GuessingLogReaderTests {
   }
 
   @Test(
+    "The ID of a message, a line of source code and a port are not servers; % is the number and # the role",
+    arguments: [
+      #"{"t":{"$date":"2031-03-04T05:06:07.000+00:00"},"s":"I","id":%,"msg":"became #","attr":{"term":2}}"#,
+      "2031-03-04 05:06:07.000 INFO RaftServer:% - became # at term 2 port=7001",
+      "2031-03-04 05:06:07.000 INFO [raft.cc:%] became # at term 2",
+      "2031-03-04 05:06:07.000 INFO id=% became # at term 2",
+    ])
+  func codes(_ form: String) throws {
+    let lines = [("812", "candidate"), ("933", "leader"), ("601", "follower")].map {
+      form.replacing("%", with: $0).replacing("#", with: $1)
+    }
+    #expect(try leaders(lines.joined(separator: "\n")) == ["log0@2"])
+  }
+
+  @Test(
     "Several servers in one file; % is the server and # its term",
     arguments: [
       ("000120 LEAD S% Achieved Majority for T#, converting to Leader", "S"),

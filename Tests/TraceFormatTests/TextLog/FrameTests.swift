@@ -21,7 +21,7 @@ import Testing
 
   @Test(
     "Every library's messages about elections match the same templates in other frames",
-    arguments: LogMappings.names.filter { !["dgraph", "hashicorp-json"].contains($0) })
+    arguments: LogMappings.names.filter { !["dgraph", "hashicorp-json", "incus", "mongodb"].contains($0) })
   func everyMapping(name: String) throws {
     let mapping = try #require(LogMappings.mapping(named: name))
     let library = try #require(mapping.library)

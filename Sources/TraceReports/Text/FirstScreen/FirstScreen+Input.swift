@@ -43,8 +43,8 @@ extension FirstScreen {
   /// Whether a file is another kind of log than those with events, such as `health.log` beside `server.log`.
   private func isCompanion(_ input: ReportContext.Input) -> Bool {
     func parts(_ path: String) -> (folder: [Substring], kind: String) {
-      let components = RotatedName(path).log.split(separator: "/")
-      return (components.dropLast(), String(components.last?.filter(\.isLetter) ?? ""))
+      let name = RotatedName(path)
+      return (name.log.split(separator: "/").dropLast(), name.kind)
     }
     let own = parts(input.file)
     let others = context.inputs.filter { $0.tally.events > 0 && $0.format == input.format }.map {
