@@ -36,7 +36,7 @@ struct IncidentEvidence {
     ).uniqued
     incident.address = incident.culprits.count == 1 ? addresses.first : nil
 
-    let quotations = quotations(of: problems, for: incident.cause)
+    let quotations = quotations(of: problems, for: incident.cause, about: incident.culprits)
     let notes = causes.filter { $0.says.cause == incident.cause }.sorted { $0.id < $1.id }.compactMap(\.fact)
       .filter { !($0 is Problem) }
     var events = Array(notes.prefix(1)) + events(of: incident, effects, problems)
@@ -86,10 +86,12 @@ struct IncidentEvidence {
   }
 
   /// One quotation for each cause, starting with the incident's own.
-  private func quotations(of problems: [Problem], for main: Cause?) -> [Problem] {
+  private func quotations(of problems: [Problem], for main: Cause?, about culprits: [Party]) -> [Problem] {
     let causes = problems.compactMap(\.cause).uniqued.sorted(by: Self.isMoreSpecific)
     return (causes.filter { $0 == main } + causes.filter { $0 != main }).compactMap { cause in
-      var quotation = ProblemReading.merged(problems.filter { $0.cause == cause })
+      let all = problems.filter { $0.cause == cause }
+      let own = all.filter { cause == main && $0.effect.isOfLink && $0.culprit.map(culprits.contains) == true }
+      var quotation = ProblemReading.merged(own.isEmpty ? all : own)
       quotation?.isLabelled =
         cause != main && [.stops, .excludes, .empty, .cuts, .slows].contains(cause.effect)
       return quotation

@@ -114,7 +114,7 @@ private struct MissingVoters {
         guard let cause = ledger.cause(of: condition), let explanation = ledger.explanation(of: condition),
           cause.extent != .ended,
           condition.kind != .failing || cause.isCurrent
-            || cause.during.overlaps(effect.during, slack: Thresholds.silence)
+            || cause.during.overlaps(effect.during, slack: Thresholds.staleReport)
         else { return nil }
         let isDirect = condition.isCurrent && (condition.kind == .removed || condition.kind == .unreachable)
         return Candidate(

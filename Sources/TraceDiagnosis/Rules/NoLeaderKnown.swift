@@ -20,7 +20,7 @@ extension Rule {
       guard last?.leader == nil else { continue }
       let own = reports[party] ?? []
       guard let server = party.server, let last, last.isCampaigning else {
-        if !own.isEmpty, !seen.isOfEndedElection(own, of: party) {
+        if !own.isEmpty, !seen.isOfEndedElection(own, of: party), !seen.hasStart(after: own.period.end) {
           ledger.conclude(
             Proposition(.lacksLeader, [party]), during: Interval(own.period.begin, seen.end), .current,
             from: own.support)
@@ -63,6 +63,11 @@ extension Rule {
 extension Observations {
   fileprivate var candidates: [Party] {
     group.servers.filter { $0.segments.last?.isCampaigning == true }.map { .server($0.server) }
+  }
+
+  /// Whether a server started well after a time, and so may have restored the majority.
+  fileprivate func hasStart(after time: Int64) -> Bool {
+    evidence.lifetimes.values.contains { $0.last?.start?.time ?? .min > time &+ Thresholds.reaction }
   }
 
   /// Whether a leader stepped down, and no log of any server shows a successor.

@@ -25,7 +25,9 @@ extension Rule {
               && $0.problem.delays.contains { $0.overlaps(effect.during) }
           }
       }
-      if effect.kind == .cutOff, !effect.says.others.isEmpty, areOthersAtFault { continue }
+      // A server that still reaches a majority is not the one that is cut off.
+      let hasMajority = seen.voters(at: effect.during.begin).map(\.count) ?? seen.group.servers.count > 2 * effect.says.others.count
+      if effect.kind == .cutOff, !effect.says.others.isEmpty, areOthersAtFault || hasMajority { continue }
       // A server that was paused logs its timeouts only when it resumes.
       let early = Interval(
         effect.during.begin &- Thresholds.staleReport, effect.during.end &- Thresholds.reaction)

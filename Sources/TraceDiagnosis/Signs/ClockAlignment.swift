@@ -93,6 +93,9 @@ package struct ClockAlignment {
       newServers.insert(server)
     }
     var start: Stamp?
+    // Candidates that are cut off from each other pass through the same terms at unrelated times.
+    let campaigns = Set(
+      track.milestones.prefix(Thresholds.clockKeys).compactMap { if case .role(.candidate) = $0.kind { $0.term?.rawValue } else { nil } })
     for milestone in track.milestones.prefix(Thresholds.clockKeys) {
       let line = milestone.stamp.position
       if case .configuration(let id, _) = milestone.kind, founders[server] == nil, !symbols[id].voters.isEmpty
@@ -117,7 +120,10 @@ package struct ClockAlignment {
       case .follows(let leader):
         add(.leadership(track.group, symbols.canonical(leader), milestone.term), line, of: server)
       case .termRaised, .role(.candidate):
-        if let term = milestone.term, term.rawValue > 1 { add(.term(track.group, term), line, of: server) }
+        guard let term = milestone.term, term.rawValue > 1,
+          !campaigns.isSuperset(of: [term.rawValue - 1, term.rawValue])
+        else { break }
+        add(.term(track.group, term), line, of: server)
       default: break
       }
     }

@@ -18,6 +18,6 @@ package struct OngoingElection: ServerFact {
         "\(words.name(server)) was still waiting for votes \(time.map { "for \($0)" } ?? "at the end of its log")."
     }
     return
-      "\(words.name(server)) tried \(words.times(attempts)) to be elected \(time.map { "in \($0)" } ?? "at the end of its log"), without success."
+      "\(words.name(server)) tried at least \(words.times(attempts)) to be elected \(time.map { "in \($0)" } ?? "at the end of its log"), without success."
   }
 }

@@ -84,7 +84,9 @@ struct IncidentSections {
       EventRows.Row(position: $0.start, text: [TextSpan($0.headline(words))])
     }
     var date = shown.first?.start?.time.flatMap(rows.clock.date)
-    if list.contains(where: { $0.position?.time.flatMap(rows.clock.date) != date }) { date = nil }
+    // An earlier section may have printed another date.
+    let lines = list.map(\.position) + group.incidents.map(\.start) + group.history.leaderships.map(\.start)
+    if lines.compactMap({ $0?.time }).contains(where: { rows.clock.date($0) != date }) { date = nil }
     rows.write(list, maximum: 2, date: &date, to: &page)
   }
 
