@@ -3,7 +3,9 @@ package rafttrace
 import (
 	"fmt"
 	"path/filepath"
+	"reflect"
 	"runtime"
+	"strings"
 )
 
 // Process records the events of one server between two restarts.
@@ -17,7 +19,7 @@ type Process struct {
 	lastRPC   uint64
 	// version counts the sent messages and the states, which a state that is being read must not be older than.
 	version   uint64
-	lastState *State
+	lastState map[string]interface{}
 }
 
 // State is a server's state at one moment.
@@ -29,6 +31,52 @@ type State struct {
 	LastLogIndex uint64
 	LastLogTerm  uint64
 	CommitIndex  uint64
+	// LastApplied is nil if it is unknown; see Index.
+	LastApplied *uint64
+	// Role is empty if it is unknown.
+	Role Role
+}
+
+// Role is a server's role. Case is ignored, and a value that is none of the constants counts as unknown.
+type Role string
+
+// The roles of the trace format.
+const (
+	Follower     Role = "follower"
+	PreCandidate Role = "preCandidate"
+	Candidate    Role = "candidate"
+	Leader       Role = "leader"
+	Learner      Role = "learner"
+)
+
+// Index returns a value for an optional index, such as State.LastApplied. A negative index is unknown.
+func Index(index int) *uint64 {
+	if index < 0 {
+		return nil
+	}
+	value := uint64(index)
+	return &value
+}
+
+func (s State) fields() map[string]interface{} {
+	fields := map[string]interface{}{
+		"currentTerm": s.Term, "lastLogIndex": s.LastLogIndex, "lastLogTerm": s.LastLogTerm, "commitIndex": s.CommitIndex,
+	}
+	if !s.HasVoted {
+		fields["votedFor"] = nil
+	}
+	if s.LastLogIndex == 0 {
+		fields["snapshotIndex"] = 0
+	}
+	if s.LastApplied != nil {
+		fields["lastApplied"] = *s.LastApplied
+	}
+	for _, role := range []Role{Follower, PreCandidate, Candidate, Leader, Learner} {
+		if strings.EqualFold(string(s.Role), string(role)) {
+			fields["role"] = role
+		}
+	}
+	return fields
 }
 
 type configuration struct {
@@ -101,25 +149,30 @@ func (p *Process) Observe(read func() State) {
 	if isStopped {
 		return
 	}
-	state := read()
+	state := read().fields()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if version != p.version || p.lastState != nil && *p.lastState == state {
-		return
+	if version == p.version && !reflect.DeepEqual(p.lastState, state) {
+		p.observed(state)
 	}
+}
+
+// Alive records that the process still runs, so that a trace without messages shows the passing of time.
+// state is nil if it is unknown. It is recorded even if it is unchanged, and must be newer than the last sent message.
+func (p *Process) Alive(state *State) {
+	p.recorder.mu.Lock()
+	defer p.recorder.mu.Unlock()
+	if state == nil {
+		p.write(event{Event: "observed"})
+	} else {
+		p.observed(state.fields())
+	}
+}
+
+func (p *Process) observed(state map[string]interface{}) {
 	p.version++
-	p.lastState = &state
-	after := map[string]interface{}{
-		"currentTerm": state.Term, "lastLogIndex": state.LastLogIndex, "lastLogTerm": state.LastLogTerm,
-		"commitIndex": state.CommitIndex,
-	}
-	if !state.HasVoted {
-		after["votedFor"] = nil
-	}
-	if state.LastLogIndex == 0 {
-		after["snapshotIndex"] = 0
-	}
-	p.write(event{Event: "observed", After: after})
+	p.lastState = state
+	p.write(event{Event: "observed", After: state})
 }
 
 // Stop records that the process was killed. Whatever its goroutines still do is dropped.

@@ -29,6 +29,10 @@ type Recorder struct {
 	processes int
 	latest    map[string]*Process
 	isPartial bool
+
+	unrecorded   map[string]bool
+	downLinks    map[[2]string]bool
+	isUnreliable bool
 }
 
 type dialect struct {
@@ -39,13 +43,13 @@ type dialect struct {
 
 // New begins a trace. Each line is one call of out.Write, so a test that exits abruptly leaves a readable trace.
 func New(out io.Writer) *Recorder {
-	r := &Recorder{out: out, latest: map[string]*Process{}}
+	r := &Recorder{out: out, latest: map[string]*Process{}, unrecorded: map[string]bool{}, downLinks: map[[2]string]bool{}}
 	r.write(struct {
 		Format   string  `json:"format"`
 		Version  int     `json:"version"`
 		Dialect  dialect `json:"dialect"`
 		Producer string  `json:"producer"`
-	}{"raft-trace", 3, dialect{"whole", true, true}, "rafttrace (Go)"})
+	}{"raft-trace", 4, dialect{"whole", true, true}, "rafttrace (Go)"})
 	return r
 }
 
@@ -123,6 +127,7 @@ var tests = struct {
 var unsafeInFileName = regexp.MustCompile(`[^\pL\pN_.-]+`)
 
 // ForTest returns the recorder of a test. The first call creates traces/TestName.ndjson, and the end of the test closes it.
+// If the test has a method Failed, as testing.TB does, its failure is recorded.
 // A test that runs again in the same process gets TestName-2.ndjson, and so on.
 func ForTest(t Test) *Recorder {
 	tests.Lock()
@@ -161,6 +166,9 @@ func newForTest(t Test) *Recorder {
 	}
 	r := New(file)
 	t.Cleanup(func() {
+		if outcome, ok := t.(interface{ Failed() bool }); ok && outcome.Failed() {
+			r.Fail(t.Name(), lastMessage(t))
+		}
 		for _, err := range []error{r.Close(), file.Close()} {
 			if err != nil {
 				t.Errorf("rafttrace: %v", err)
