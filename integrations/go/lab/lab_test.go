@@ -1,98 +1,35 @@
 package lab
 
 import (
+	"bytes"
+	"encoding/gob"
 	"encoding/json"
+	"fmt"
 	"io/ioutil"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"reflect"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"rafttrace"
-	"rafttrace/internal/fields"
 )
 
-type voteArgs struct{ Term, LastLogIndex, LastLogTerm int }
-
-type voteReply struct {
-	Term        int
-	VoteGranted bool
-}
-
-type entry struct {
-	Term    int32
-	Command interface{}
-}
-
-type appendArgs struct {
-	Term, PrevLogIndex, PrevLogTerm int
-	Logs                            []entry
-	LeaderCommit                    int
-}
-
-// A history is an election, a first entry, its commit and a second election, in one lab's way of counting.
-func history(emptyIndex, emptyTerm, emptyLast, emptyCommit int) []interface{} {
-	return []interface{}{
-		voteArgs{1, emptyLast, emptyTerm},
-		appendArgs{1, emptyIndex, emptyTerm, []entry{{1, "x"}}, emptyCommit},
-		appendArgs{1, emptyIndex + 1, 1, nil, emptyIndex + 1},
-		voteArgs{2, emptyLast + 1, 1},
-	}
-}
-
-func TestWaysOfCounting(t *testing.T) {
-	known := []rafttrace.Message{
-		rafttrace.RequestVote{Term: 1},
-		rafttrace.AppendEntries{Term: 1, Entries: []rafttrace.Entry{{Term: 1, Payload: "x"}}},
-		rafttrace.AppendEntries{Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, LeaderCommit: 1},
-		rafttrace.RequestVote{Term: 2, LastLogIndex: 1, LastLogTerm: 1},
-	}
-	withPlaceholder := history(0, 0, 0, 0)
-	withPlaceholder[1] = appendArgs{1, -1, 0, []entry{{0, nil}, {1, "x"}}, 0}
-	for name, c := range map[string]struct {
-		calls []interface{}
-		want  []rafttrace.Message
-	}{
-		"from 1":              {history(0, 0, 0, 0), known},
-		"from 0":              {history(-1, -1, -1, -1), known},
-		"commit starts at -1": {history(0, -1, 0, -1), known},
-		"placeholder is sent": {withPlaceholder, known},
-		"last index in doubt": {history(0, 0, 1, 0), append(known[:3:3], rafttrace.RequestVote{Term: 2, IsLogUnknown: true})},
-		"commit never exceeds its first value": {history(-1, 0, -1, 0), []rafttrace.Message{
-			known[0], known[1], rafttrace.AppendEntries{Term: 1, PrevLogIndex: 1, PrevLogTerm: 1}, known[3],
-		}},
-	} {
-		var r reader
-		for i, args := range c.calls {
-			method := "Raft.AppendEntries"
-			if _, ok := args.(voteArgs); ok {
-				method = "Raft.RequestVote"
-			}
-			if got, err := r.request(method, fields.Of(reflect.ValueOf(args))); err != nil || !reflect.DeepEqual(got, c.want[i]) {
-				t.Errorf("%s, call %d: got %+v, %v; want %+v", name, i, got, err, c.want[i])
-			}
-		}
-	}
-}
-
-func TestPayloadIsTheSameAfterGob(t *testing.T) {
-	type command struct {
-		Key    string
-		Values []int
-		local  int
-	}
-	before := payload(fields.Of(reflect.ValueOf(entry{1, &command{"k", []int{}, 7}})))
-	after := payload(fields.Of(reflect.ValueOf(entry{1, command{Key: "k"}})))
-	if before != after || before != "Key:k" {
-		t.Errorf("got %q and %q", before, after)
-	}
-}
+// network and end have the fields of labrpc's types that the adapter reads.
+type network struct{ endCh chan int }
 
 type end struct {
 	endname interface{}
 	ch      chan int
+}
+
+// ends returns the ClientEnds of one of two servers, named PREFIX0 and PREFIX1.
+func (n *network) ends(prefix string) []*end {
+	return []*end{{prefix + "0", n.endCh}, {prefix + "1", n.endCh}}
 }
 
 type node struct{ dead int32 }
@@ -100,70 +37,287 @@ type node struct{ dead int32 }
 // RequestVote leaves the reply's term unset.
 func (*node) RequestVote(_ *voteArgs, reply *voteReply) { reply.VoteGranted = true }
 
-func (*node) TraceState() rafttrace.State { return rafttrace.State{Term: 1, HasVoted: true} }
-
-// record runs two servers, of which the first calls the second, and returns the lines after the header and the starts.
-func record(t *testing.T, run func(call func(method string), caller *node)) []map[string]interface{} {
-	dir := t.TempDir()
-	defer os.Setenv(rafttrace.DirVariable, os.Getenv(rafttrace.DirVariable))
-	os.Setenv(rafttrace.DirVariable, dir)
-	network, nodes := make(chan int), []*node{{}, {}}
-	for i, name := range []string{"a", "b"} {
-		Start(t, i, []*end{{name + "0", network}, {name + "1", network}}).Attach(nodes[i])
-	}
-	run(func(method string) {
-		args, reply, ok := &voteArgs{Term: 1}, &voteReply{}, true
-		defer Call("a1", method, args, reply)(&ok)
-		if atomic.LoadInt32(&nodes[0].dead) == 0 {
-			defer Handle("a1", method, reflect.ValueOf(nodes[1]), reflect.ValueOf(args), reflect.ValueOf(reply))()
-			nodes[1].RequestVote(args, reply)
-		}
-	}, nodes[0])
-	files, _ := filepath.Glob(filepath.Join(dir, "*.ndjson"))
-	text, err := ioutil.ReadFile(files[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	var lines []map[string]interface{}
-	for _, line := range strings.Split(strings.TrimSpace(string(text)), "\n")[3:] {
-		var object map[string]interface{}
-		if err := json.Unmarshal([]byte(line), &object); err != nil {
-			t.Fatal(err)
-		}
-		lines = append(lines, object)
-	}
-	return lines
+type statefulNode struct {
+	node
+	mu   sync.Mutex
+	term uint64
 }
 
-func TestCallIsRecordedOnBothSides(t *testing.T) {
-	lines := record(t, func(call func(string), _ *node) { call("Raft.RequestVote") })
-	for i, want := range []string{"messageSent", "messageReceived", "messageSent", "observed", "messageReceived"} {
-		if lines[i]["event"] != want {
-			t.Errorf("line %d is %v, want %s", i, lines[i], want)
+func (n *statefulNode) TraceState() rafttrace.State {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return rafttrace.State{Term: n.term, HasVoted: true, LastApplied: rafttrace.Index(0)}
+}
+
+type line map[string]interface{}
+
+// traceOf returns a function that reads the lines after the header, as far as they are written.
+func traceOf(t *testing.T) func() []line {
+	dir := t.TempDir()
+	setenv(t, rafttrace.DirVariable, dir)
+	return func() []line {
+		files, _ := filepath.Glob(filepath.Join(dir, "*.ndjson"))
+		text, err := ioutil.ReadFile(files[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		var lines []line
+		rows := strings.Split(string(text), "\n")
+		for _, row := range rows[1 : len(rows)-1] {
+			var l line
+			if err := json.Unmarshal([]byte(row), &l); err != nil {
+				t.Fatal(err)
+			}
+			lines = append(lines, l)
+		}
+		return lines
+	}
+}
+
+// outline tells the lines in a few words each, without the observations, which depend on the clock.
+func outline(lines []line) string {
+	var all []string
+	for _, l := range lines {
+		var words []string
+		for _, key := range []string{"event", "directive", "server", "other", "state", "reason"} {
+			if word, ok := l[key].(string); ok {
+				words = append(words, word)
+			}
+		}
+		if l["event"] != "observed" {
+			all = append(all, strings.Join(words, " "))
 		}
 	}
-	if grant := lines[2]["message"].(map[string]interface{}); grant["term"] != 1.0 || lines[2]["rpc"] != lines[1]["rpc"] {
-		t.Errorf("the grant is %v", lines[2])
+	return strings.Join(all, ", ")
+}
+
+func await(t *testing.T, read func() []line, accepts func([]line) bool) {
+	t.Helper()
+	for deadline := time.Now().Add(20 * time.Second); !accepts(read()); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("got %v", read())
+		}
 	}
-	if !strings.HasPrefix(lines[2]["caller"].(string), "lab_test.go:") {
-		t.Errorf("the handler is at %v", lines[2]["caller"])
+}
+
+func awaitOutline(t *testing.T, read func() []line, want string) {
+	t.Helper()
+	await(t, read, func(lines []line) bool { return outline(lines) == want })
+}
+
+// observations returns the states of a server as text, with "<nil>" for a line without one.
+func observations(lines []line, server string) []string {
+	var states []string
+	for _, l := range lines {
+		if l["event"] == "observed" && l["server"] == server {
+			states = append(states, fmt.Sprint(l["after"]))
+		}
+	}
+	return states
+}
+
+// pair is two servers, of which the first has no state and calls the second.
+type pair struct {
+	network *network
+	caller  *node
+	callee  *statefulNode
+	read    func() []line
+}
+
+const starts = "start 0, start 1, "
+
+func startPair(t *testing.T) pair {
+	p := pair{&network{make(chan int)}, &node{}, &statefulNode{term: 1}, traceOf(t)}
+	Start(t, 0, p.network.ends("a")).Attach(p.caller)
+	Start(t, 1, p.network.ends("b")).Attach(p.callee)
+	return p
+}
+
+func (p pair) call(method string, args interface{}) {
+	reply, ok := &voteReply{}, true
+	defer Call("a1", method, args, reply)(&ok)
+	if atomic.LoadInt32(&p.caller.dead) == 0 {
+		defer Handle("a1", method, reflect.ValueOf(p.callee), reflect.ValueOf(args), reflect.ValueOf(reply))()
+		p.callee.RequestVote(nil, reply)
+	}
+}
+
+func (p pair) vote() { p.call("Raft.RequestVote", &voteArgs{Term: 1}) }
+
+func TestCallIsRecordedOnBothSides(t *testing.T) {
+	p := startPair(t)
+	p.vote()
+	awaitOutline(t, p.read, starts+"messageSent 0, messageReceived 1, messageSent 1, messageReceived 0")
+	var messages []line
+	for _, l := range p.read() {
+		if l["message"] != nil {
+			messages = append(messages, l)
+		}
+	}
+	if grant := messages[2]["message"].(map[string]interface{}); grant["term"] != 1.0 || messages[2]["rpc"] != messages[1]["rpc"] {
+		t.Errorf("the grant is %v", messages[2])
+	}
+	if got := handler(reflect.ValueOf(p.caller), "Raft.RequestVote"); !strings.HasPrefix(got, "lab_test.go:") {
+		t.Errorf("the handler is at %v", got)
 	}
 }
 
 func TestKilledInstanceIsSilent(t *testing.T) {
-	lines := record(t, func(call func(string), caller *node) {
-		atomic.StoreInt32(&caller.dead, 1)
-		call("Raft.RequestVote")
-		call("Raft.RequestVote")
-	})
-	if len(lines) != 1 || lines[0]["event"] != "crash" {
-		t.Errorf("got %v", lines)
-	}
+	p := startPair(t)
+	atomic.StoreInt32(&p.caller.dead, 1)
+	p.vote()
+	p.vote()
+	awaitOutline(t, p.read, starts+"crash 0")
+	atomic.StoreInt32(&p.callee.dead, 1)
+	awaitOutline(t, p.read, starts+"crash 0, crash 1")
 }
 
-func TestUnknownCallMakesTheTracePartial(t *testing.T) {
-	lines := record(t, func(call func(string), _ *node) { call("Raft.Gossip") })
-	if len(lines) != 1 || lines[0]["directive"] != "source" {
-		t.Errorf("got %v", lines)
+func TestDeletedServerPromisesNothing(t *testing.T) {
+	p := startPair(t)
+	args, reply := reflect.ValueOf(&voteArgs{Term: 1}), reflect.ValueOf(&voteReply{1, true})
+	respond := Handle("a1", "Raft.RequestVote", reflect.ValueOf(p.callee), args, reply)
+	DeleteServer(p.network, "server-0-1")
+	respond()
+	awaitOutline(t, p.read, starts+"messageReceived 1, crash 1")
+}
+
+func TestUnreadCallIsExplainedOnce(t *testing.T) {
+	p := startPair(t)
+	for i := 0; i < 2; i++ {
+		p.call("Raft.AppendEntries", reflect.New(structOf("Term Anchor PrevLogTerm Entries:log")).Interface())
+	}
+	awaitOutline(t, p.read, starts+"source, unrecorded the arguments of Raft.AppendEntries are not recorded: no field for prevLogIndex")
+}
+
+func TestFaultsOfTheTester(t *testing.T) {
+	read, n := traceOf(t), &network{make(chan int)}
+	Reliable(n, false)
+	Start(t, 0, n.ends("a"))
+	Reliable(&network{make(chan int)}, true)
+	Enable("a1", true)
+	Enable("a0", false)
+	Enable("client", false)
+	Start(t, 0, n.ends("c"))
+	Enable("c1", true)
+	Enable("a1", false)
+	Reliable(n, true)
+	awaitOutline(t, read, "network unreliable, start 0, crash 0, start 0, link 0 1 down, link 0 1 up, network reliable")
+}
+
+func TestIdleServersShowTheirState(t *testing.T) {
+	p := startPair(t)
+	p.callee.mu.Lock()
+	p.callee.term = 2
+	p.callee.mu.Unlock()
+	await(t, p.read, func(lines []line) bool {
+		stateless, states := observations(lines, "0"), observations(lines, "1")
+		return len(stateless) > 0 && stateless[0] == "<nil>" && strings.Count(strings.Join(states, ""), "currentTerm:2") >= 2
+	})
+}
+
+func TestHangingServerBlocksNothing(t *testing.T) {
+	p := startPair(t)
+	p.callee.mu.Lock()
+	defer p.callee.mu.Unlock()
+	for i := 0; i < 3*readMaximum; i++ {
+		p.vote()
+	}
+	await(t, p.read, func(lines []line) bool {
+		states := observations(lines, "1")
+		return len(states) > 0 && states[len(states)-1] == "<nil>"
+	})
+}
+
+const serverVariable = "RAFT_TRACE_TEST_SERVER"
+
+// TestMain also plays a server in a process of its own. Server 0 writes a request to its output and reads the reply
+// from its input; server 1 does the opposite. Each runs until its input ends.
+func TestMain(m *testing.M) {
+	me := os.Getenv(serverVariable)
+	if me == "" {
+		os.Exit(m.Run())
+	}
+	raft := &statefulNode{term: 1}
+	Join(int(me[0]-'0'), (&network{}).ends("from"+me+"to")).Attach(raft)
+	in, out := gob.NewDecoder(os.Stdin), gob.NewEncoder(os.Stdout)
+	var encoded []byte
+	args, reply := &voteArgs{}, &voteReply{}
+	if me == "0" {
+		args.Term = 1
+		finish := Call("from0to1", "Raft.RequestVote", args, reply)
+		var buffer bytes.Buffer
+		ok := gob.NewEncoder(&buffer).Encode(args) == nil && out.Encode(buffer.Bytes()) == nil && in.Decode(reply) == nil
+		finish(&ok)
+	} else if out.Encode(true) == nil && in.Decode(&encoded) == nil && gob.NewDecoder(bytes.NewReader(encoded)).Decode(args) == nil {
+		finish := Handle(Sender(encoded), "Raft.RequestVote", reflect.ValueOf(raft), reflect.ValueOf(args), reflect.ValueOf(reply))
+		raft.RequestVote(args, reply)
+		finish()
+		_ = out.Encode(reply)
+	}
+	_, _ = ioutil.ReadAll(os.Stdin)
+}
+
+// forward runs both servers and passes one call between them. It returns the process of the caller.
+func forward(t *testing.T, sign func(interface{}, []byte) []byte) *os.Process {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	start := func(me string) (*os.Process, *gob.Encoder, *gob.Decoder) {
+		server := exec.Command(os.Args[0])
+		server.Env = append(os.Environ(), serverVariable+"="+me)
+		in, err := server.StdinPipe()
+		must(err)
+		out, err := server.StdoutPipe()
+		must(err)
+		must(server.Start())
+		t.Cleanup(func() {
+			in.Close()
+			_ = server.Wait()
+		})
+		return server.Process, gob.NewEncoder(in), gob.NewDecoder(out)
+	}
+	var request []byte
+	var reply voteReply
+	_, toCallee, fromCallee := start("1")
+	must(fromCallee.Decode(new(bool)))
+	process, toCaller, fromCaller := start("0")
+	must(fromCaller.Decode(&request))
+	must(toCallee.Encode(sign("from0to1", request)))
+	must(fromCallee.Decode(&reply))
+	must(toCaller.Encode(reply))
+	return process
+}
+
+func TestProcessesShareOneTrace(t *testing.T) {
+	read := traceOf(t)
+	Listen(t)
+	process := forward(t, Sign)
+	const call = "start 1, start 0, messageSent 0, messageReceived 1, messageSent 1, messageReceived 0"
+	awaitOutline(t, read, call)
+	await(t, read, func(lines []line) bool {
+		return strings.Contains(strings.Join(observations(lines, "1"), ""), "lastApplied:0")
+	})
+	Enable("from1to0", false)
+	Reliable(&network{make(chan int)}, false)
+	if err := process.Kill(); err != nil {
+		t.Fatal(err)
+	}
+	awaitOutline(t, read, call+", link 1 0 down, network unreliable, crash 0")
+}
+
+func TestMissingSignatureIsReported(t *testing.T) {
+	read := traceOf(t)
+	Listen(t)
+	forward(t, func(_ interface{}, args []byte) []byte { return args })
+	await(t, read, func(lines []line) bool { return strings.Contains(outline(lines), "unrecorded the sender of") })
+}
+
+func TestJoinWithoutATesterRecordsNothing(t *testing.T) {
+	Join(0, (&network{}).ends("a")).Attach(&node{})
+	if _, ok := linkOf("a1"); ok {
+		t.Error("the server is traced")
 	}
 }
