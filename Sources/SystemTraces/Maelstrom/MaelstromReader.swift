@@ -1,6 +1,6 @@
 /// Reads the messages of a Raft implementation that runs under Maelstrom.
 ///
-/// `github.com/jepsen-io/maelstrom`, `doc/protocol.md`. A line is a message as JSON or EDN, as in a node's log or in the
+/// `github.com/jepsen-io/maelstrom`, `doc/protocol.md`. A line is a message, as in a node's log or in the
 /// output of `--log-net-send`. An `init` message is the start of its node, and `msg_id` pairs requests with responses.
 package struct MaelstromReader: TraceReader {
   /// What must be added to each kind of index, because some implementations count entries from 0.
@@ -20,6 +20,7 @@ package struct MaelstromReader: TraceReader {
   private let symbols: TraceSymbols
   private let file: FileID
   private var offsets = Offsets()
+  private var printed = PrintedMessages()
   /// Whether sending and receiving have separate lines; otherwise one line stands for both.
   private let hasBothDirections: Bool
 
@@ -42,27 +43,38 @@ package struct MaelstromReader: TraceReader {
 
   private static func messages(in prefix: [UInt8]) -> [MaelstromLine] {
     // Every file is tested for this format, so most must be ruled out without parsing.
-    let isJSON = Platform.firstOffset(of: #""dest""#, in: prefix.span) != nil
-    guard isJSON || Platform.firstOffset(of: ":dest ", in: prefix.span) != nil else { return [] }
-    return prefix.split(separator: UInt8(ascii: "\n")).compactMap { MaelstromLine(Array($0).span) }
+    let keys: [StaticString] = [#""dest""#, ":dest ", ":dest=>", "'dest'", " dest: "]
+    guard keys.contains(where: { Platform.firstOffset(of: $0, in: prefix.span) != nil }) else { return [] }
+    var printed = PrintedMessages()
+    return prefix.split(separator: UInt8(ascii: "\n")).compactMap { line in
+      (printed.add(Array(line), number: 0) ?? printed.completed()).flatMap { MaelstromLine($0.text.span) }
+    }
   }
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     for _ in 0..<Self.batchLineCount {
-      guard let place = try nextLine() else { return false }
-      let (line, isDamaged) = lines.withBytes(of: place) { bytes in
-        let line = MaelstromLine(bytes)
-        return (line, line == nil && MaelstromLine.isDamaged(bytes))
+      guard let place = try nextLine() else {
+        guard let number = printed.unfinishedLine else { return false }
+        printed = PrintedMessages()
+        throw incomplete(number)
       }
-      if isDamaged {
-        throw malformed("an incomplete message", expected: "a JSON or EDN object", place.number)
-      }
+      let bytes = lines.withBytes(of: place) { $0.withUnsafeBufferPointer { Array($0) } }
       let before = events.count
-      if let line { try append(line, place.number, to: &events) }
+      if let (text, number) = printed.add(bytes, number: place.number) ?? printed.completed() {
+        if let line = MaelstromLine(text.span) {
+          try append(line, number, to: &events)
+        } else if MaelstromLine.isDamaged(text.span) || number != place.number {
+          throw incomplete(number)
+        }
+      }
       tally.events += events.count - before
       if events.count == before { tally.linesWithoutEvents += 1 }
     }
     return true
+  }
+
+  private mutating func incomplete(_ line: Int) -> ReadingError {
+    malformed("an incomplete message", expected: "a JSON, EDN, Ruby or Python object", line)
   }
 
   private mutating func nextLine() throws(ReadingError) -> LineReader.Line? {

@@ -1,4 +1,4 @@
-/// A value of a Maelstrom message, which the nodes write as JSON and Maelstrom itself logs as EDN.
+/// A value of a Maelstrom message, which nodes log as JSON or as a Ruby or Python literal, and Maelstrom itself as EDN.
 indirect enum MaelstromValue {
   /// A string, keyword, number or boolean.
   case text(String)
@@ -6,13 +6,17 @@ indirect enum MaelstromValue {
   case object([(key: String, value: MaelstromValue)])
   case null
 
-  /// Parses the object that begins at the start of the bytes; nil if it is neither JSON nor EDN.
+  /// Parses the object that begins at the start of the bytes; nil if it has none of these syntaxes.
   init?(_ bytes: Span<UInt8>) {
     var (json, edn) = (JSONScanner(), EDNScanner())
     if let value = try? Self(&json, bytes) {
       self = value
+    } else if let value = LiteralParser.value(in: bytes), value["src"] != nil {
+      self = value
     } else if let value = try? edn.nextValue(bytes) {
       self.init(value, bytes)
+    } else if let value = LiteralParser.value(in: bytes) {
+      self = value
     } else {
       return nil
     }
