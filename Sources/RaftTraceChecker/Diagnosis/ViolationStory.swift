@@ -67,7 +67,7 @@ public struct ViolationStory: Sendable {
   init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
     var seen: Set<PropertyName> = []
     var isConsequence: (Violation) -> Bool
-    if let refutation = report.conformance?.refutations.first {
+    if let refutation = report.leadingRefutation {
       let wrong = Witness(
         position: refutation.position, server: refutation.server, statement: refutation.shown)
       let search = CauseSearch(proof: refutation.causes + [wrong], in: refutation.group, report, statistics)

@@ -192,8 +192,9 @@ struct SequenceDiagramBuilder {
   private func witness(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
     guard selection.marks == nil else {
       guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context else { return nil }
+      let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(
-        numbers: mark.number.map { [$0] } ?? [], locations: [mark.location], word: mark.word)
+        numbers: mark.number.map { [$0] } ?? [], locations: [mark.location], word: mark.word + caller)
     }
     var mark = SequenceDiagram.WitnessMark(numbers: [], locations: [])
     for position in places.map({ events[$0].event.position }) {

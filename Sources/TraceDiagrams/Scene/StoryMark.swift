@@ -20,7 +20,7 @@ package struct StoryMark: Sendable {
   package var part: Part
   /// Counted from 1 in the order of the report, or for warnings of the diagram; nil for context and consequences.
   package var number: Int?
-  /// The report's word for the part: "proof", "cause", "suspect", "warning", or "violates" with a property.
+  /// The report's word for the part: "proof", "cause", "trigger", "suspect", "warning", or "violates" with a property.
   package var word: String
   /// What the line shows, in the report's words and without a full stop.
   package var sentences: [String]

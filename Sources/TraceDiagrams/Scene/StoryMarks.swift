@@ -143,10 +143,15 @@ package struct StoryMarks: Sendable {
         position: step.position, server: step.server, part: part, word: part.rawValue,
         sentences: [words.sentence(step)], location: lines.location(step.position, isNamed: true))
       if case .restarts = story.cause, part == .cause { mark.word = "suspect" }
+      if case .refutation(let refutation) = story.subject, step.position == refutation.trigger?.position {
+        mark.word = "trigger"
+      }
       switch step.content {
       case .statement(let statement):
         mark.statements = [statement]
-        mark.sentences = [words.sentences.sentence(statement, of: step.server)]
+        mark.sentences = [
+          words.sentences.sentence(statement, of: step.server) + words.sentences.caller(of: step.position)
+        ]
       case .restart(let recovered): mark.statements = [.started(recovered)]
       case .finding: break
       }

@@ -21,7 +21,13 @@ extension MessageReplay {
     _ message: Message, isDoubtful: Bool, dropping dropped: [OpenRequest], _ line: Line
   ) {
     let s = line.slot
-    for request in dropped { servers[s].possible.offer(request.message) }
+    for request in dropped {
+      servers[s].possible.offer(request.message)
+      servers[s].commits.settled = max(servers[s].commits.settled, servers[s].learnedCommit)
+    }
+    if !message.body.comesFromLeader {
+      servers[s].askedTerm = max(servers[s].askedTerm, message.term.value ?? .zero)
+    }
     guard let term = message.term.value, message.body.comesFromLeader else { return }
     // A value that the request does not show may be arbitrarily high.
     var (reach, commit) = (LogIndex(.max), LogIndex(.max))
@@ -31,13 +37,24 @@ extension MessageReplay {
       noteNewEntries(of: request, line)
     } else if case .installSnapshotRequest(let request) = message.body {
       (reach, commit) = (request.snapshot.lastIncludedIndex, request.snapshot.lastIncludedIndex)
+      servers[s].commits.settled = max(servers[s].commits.settled, commit)
+      servers[s].commits.snapshot = request.snapshot.lastIncludedTerm.value.map {
+        (LogPosition(term: $0, index: reach), line.event.witness(.received(message)))
+      }
     }
     offerOpenRequests(line)
     servers[s].learn(commit: commit, at: line.event.position)
     if let held = servers[s].held, term > held.term, append?.names(held) != true { servers[s].held = nil }
     if isDoubtful { (servers[s].held, servers[s].promises.acknowledged) = (nil, nil) }
-    if term > servers[s].following.term { servers[s].following = MessageServer.Following(term: term) }
-    guard term == servers[s].following.term else { return }
+    if term > servers[s].following.term {
+      servers[s].commits.settled = followerCommitBound(line)
+      (servers[s].commits.matched, servers[s].commits.unfounded) = (.zero, nil)
+      servers[s].following = MessageServer.Following(term: term)
+    }
+    guard term == servers[s].following.term else {
+      // The request of a former leader may be handled before the one that deposes it.
+      return servers[s].commits.settled = max(servers[s].commits.settled, min(commit, reach))
+    }
     // A heartbeat that names no entry is usually handled without a look at the log.
     if reach < servers[s].following.reach, reach > .zero || servers[s].following.leaderCommit == .zero {
       servers[s].following.shortRequest = (reach, line.event.witness(.received(message)))
@@ -69,6 +86,11 @@ extension MessageReplay {
     entry.index == .zero || servers[line.slot].possible.mayHaveGot(entry) || mayPredate(entry.term, line)
   }
 
+  /// Whether the server may have had an entry other than through a snapshot.
+  func mayHaveHeld(_ entry: LogPosition, _ line: Line) -> Bool {
+    servers[line.slot].possible.mayHaveGotAsEntry(entry) || mayPredate(entry.term, line)
+  }
+
   /// Whether the server may have had entries of a term before its first start.
   private func mayPredate(_ term: Term, _ line: Line) -> Bool {
     guard term <= servers[line.slot].possible.initialTerm else { return false }
@@ -93,8 +115,11 @@ extension MessageReplay {
     _ message: Message, as original: Message, to requests: [OpenRequest], _ line: Line
   ) {
     let s = line.slot
-    guard let term = message.term.value else { return }
     let witness = line.event.witness(.sent(original))
+    if case .appendEntriesResponse(let response) = message.body, response.success != .known(false) {
+      noteMatch(response.matchIndex.value, of: requests, witness, line)
+    }
+    guard let term = message.term.value else { return }
     // After a restart, a response without a request may come from the killed process.
     guard !requests.isEmpty || servers[s].restart == nil else { return }
     switch message.body {
@@ -169,7 +194,7 @@ extension MessageReplay {
   func storage(of match: Promises.Match, through index: LogIndex, mustBeFirst: Bool, _ line: Line)
     -> MessageFinding.Condition?
   {
-    guard match.restart != nil, line.dialect.durability != .atOnce else { return nil }
+    guard match.restart != nil, !match.isCounted, line.dialect.durability != .atOnce else { return nil }
     return .acknowledgementDelivered(match.term, index, mustBeFirst: mustBeFirst)
   }
 
@@ -228,7 +253,9 @@ extension MessageReplay {
     tested(.acknowledgesOnlyVerified, line)
     let reach = servers[s].following.reach
     // What is committed agrees with every leader, and may be older than the trace.
-    guard match > reach, match > servers[s].learnedCommit, match >= servers[s].firstNewIndex else { return }
+    let firstNew = min(
+      servers[s].firstNewIndex, groups[line.group].electionLogs[term]?.next ?? LogIndex(.max))
+    guard match > reach, match > servers[s].learnedCommit, match >= firstNew else { return }
     let miss = NearMiss(of: .acknowledgesOnlyVerified, expected: .index(reach), found: .index(match))
     record(
       finding(line, response.statement, miss, term: term, because: [request.witness(at: line.event.server)]),
@@ -284,7 +311,18 @@ extension MessageReplay {
   mutating func checkState(_ line: Line) {
     let (s, shown) = (line.slot, line.event.observation)
     guard let term = shown.currentTerm.value, line.event.isStart || !line.dialect.isComplete else { return }
-    if let commit = shown.commitIndex.value, !line.event.isStart { checkShownCommit(commit, term, line) }
+    if shown.role == .known(.leader), !line.event.isStart, let k = servers[s].campaign(term) {
+      lead(k, line.event.witness(.leads(term)), line)
+    }
+    defer { servers[s].shown = (shown, line.event.witness(.logEnd(shown.logEnd))) }
+    checkShownMembership(term, line)
+    checkShownLog(term, line)
+    checkShownSnapshot(term, line)
+    checkShownVote(term, line)
+    if let commit = shown.commitIndex.value, !line.event.isStart {
+      checkShownCommit(commit, term, line)
+      checkFollowerCommit(commit, term, line)
+    }
     if let held = servers[s].held, held.isAcknowledged, let last = shown.lastHeldIndex {
       tested(.acknowledgedEntryIsKept, line)
       if last < held.index { reportLoss(of: held, endingAt: last, term, line) }
@@ -317,6 +355,7 @@ extension MessageReplay {
     let miss = NearMiss(of: .acknowledgedEntryIsKept, expected: .index(held.index), found: .index(last))
     var finding = finding(
       line, .logEnd(line.event.observation.logEnd), miss, term: term, because: [held.witness, cause])
+    if held.restart == nil { finding.refutation.add(trigger: cause) }
     finding.index = held.index
     finding.condition = storage(of: held, through: last.next, mustBeFirst: true, line)
     record(finding, line)

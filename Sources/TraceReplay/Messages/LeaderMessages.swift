@@ -43,6 +43,9 @@ extension MessageReplay {
   {
     let s = line.slot
     guard servers[s].campaigns[k].leads == nil else { return }
+    if let last = request.lastLog.value {
+      checkSnapshotTerm(last, isCommitted: false, witness.statement, servers[s].campaigns[k].term, line)
+    }
     guard servers[s].campaigns[k].request == nil else {
       // A crash may have undone an earlier campaign in the same term.
       if request.lastLog.value != servers[s].campaigns[k].lastLog { servers[s].campaigns[k].lastLog = nil }
@@ -68,14 +71,15 @@ extension MessageReplay {
     servers[s].campaigns[k].reaches[call] = max(servers[s].campaigns[k].reaches[call] ?? .zero, reach)
   }
 
-  /// The first request of a leader shows that it has won the election.
-  private mutating func lead(_ k: Int, _ witness: Witness, _ line: Line) {
+  /// The first request of a leader, or its role, shows that it has won the election.
+  mutating func lead(_ k: Int, _ witness: Witness, _ line: Line) {
     let (s, server) = (line.slot, line.event.server)
     guard servers[s].campaigns[k].leads == nil else { return }
     servers[s].campaigns[k].leads = witness
     let campaign = servers[s].campaigns[k]
     servers[s].possible.noteMayLead(campaign.term)
     groups[line.group].elections[campaign.term] = campaign.moment
+    if line.dialect.isOrdered { groups[line.group].electionLogs[campaign.term] = campaign.lastLog?.index }
     if let last = campaign.lastLog, last.index > .zero, servers[s].possible.hasSeen(last) {
       servers[s].campaigns[k].lastOlder = last
     }
@@ -97,7 +101,16 @@ extension MessageReplay {
     var finding = finding(
       line, witness.statement, miss, term: campaign.term, because: [campaign.request] + votes)
     (finding.voterCount, finding.needsFixedMembership) = (voters.count, true)
+    finding.refutation.add(trigger: lastReply(line))
     record(finding, line)
+  }
+
+  /// The server's latest message, if that is a reply.
+  private func lastReply(_ line: Line) -> Witness? {
+    guard let input = servers[line.slot].lastInput, case .received(let message) = input.statement else {
+      return nil
+    }
+    return message.body.isResponse ? input : nil
   }
 
   /// A leader sends only entries that it was elected with, and after them only entries of its own term.
@@ -122,7 +135,10 @@ extension MessageReplay {
       if let older, !mayHold(older, line) {
         miss = NearMiss(of: .entriesSentAreOwn, found: .position(older))
       } else if let own, let last = servers[s].campaigns[k].lastOlder, own.index <= last.index {
-        miss = NearMiss(of: .leaderKeepsLog, expected: .position(last), found: .position(own))
+        // A wrong prevLogTerm does not show that the log has changed.
+        miss = NearMiss(
+          of: own == previous ? .entriesSentAreOwn : .leaderKeepsLog, expected: .position(last),
+          found: .position(own))
       }
       if let miss {
         var finding = finding(
@@ -201,7 +217,7 @@ extension MessageReplay {
     }
   }
 
-  private func holds(_ server: ServerID, _ index: LogIndex, _ k: Int, _ line: Line) -> Bool {
+  func holds(_ server: ServerID, _ index: LogIndex, _ k: Int, _ line: Line) -> Bool {
     server == line.event.server
       || servers[line.slot].campaigns[k].acknowledgements.contains {
         $0.server == server && $0.index >= index
@@ -235,7 +251,10 @@ extension MessageReplay {
     let term = servers[s].campaigns[k].term
     tested(.commitNeedsQuorum, line)
     tested(.commitNeedsCurrentTerm, line)
-    guard commit > groups[line.group].commitLimits[term] ?? .zero else { return }
+    guard commit > groups[line.group].commitLimits[term] ?? .zero else {
+      checkCounted(commit, k, shown, line)
+      return noteCounted(commit, k, shown, line)
+    }
     let voters = votersWithoutQuorum(commit, k, line)
     let campaign = servers[s].campaigns[k]
     let miss =
@@ -250,9 +269,43 @@ extension MessageReplay {
     let acknowledgements = campaign.acknowledgements.map { $0.acknowledgement(to: line.event.server) }
     var finding = finding(line, shown, miss, term: term, because: [campaign.request] + acknowledgements)
     (finding.index, finding.voterCount, finding.needsFixedMembership) = (commit, voters?.count ?? 0, true)
+    finding.refutation.add(trigger: lastReply(line))
     // Some implementations pass on the commit index in other messages too.
     if term > .zero { finding.condition = .neverCommitted(commit, through: Term(term.rawValue - 1)) }
     record(finding, line)
+  }
+
+  /// Blames a follower if a commit needs its acknowledgement of an entry that it cannot have.
+  private mutating func checkCounted(_ commit: LogIndex, _ k: Int, _ shown: Statement, _ line: Line) {
+    let term = servers[line.slot].campaigns[k].term
+    let claims = groups[line.group].unfounded.filter { $0.key.term == term && $0.value.matched < commit }
+    guard
+      let first = claims.values.filter({ $0.previous.index >= commit }).min(by: {
+        $0.response.position < $1.response.position
+      }),
+      let configuration = groups[line.group].configuration,
+      Quorum.votersWithoutMajority(
+        in: symbols[configuration],
+        by: { holds($0, commit, k, line) && claims[.init(server: $0, term: term)] == nil }) != nil
+    else { return }
+    var finding = MessageFinding(
+      refutation: first.refutation(in: line.event.group, effect: line.event.witness(shown)), term: term)
+    (finding.index, finding.needsFixedMembership) = (commit, true)
+    record(finding, line)
+    groups[line.group].unfounded[.init(server: first.response.server, term: term)] = nil
+  }
+
+  /// Records a committed entry of the leader's term that its followers alone do not give a majority.
+  private mutating func noteCounted(_ commit: LogIndex, _ k: Int, _ shown: Statement, _ line: Line) {
+    let campaign = servers[line.slot].campaigns[k]
+    guard let last = campaign.lastLog, commit > last.index,
+      let configuration = groups[line.group].configuration,
+      Quorum.votersWithoutMajority(
+        in: symbols[configuration], by: { $0 != line.event.server && holds($0, commit, k, line) }) != nil
+    else { return }
+    servers[line.slot].counted = Promises.Match(
+      term: campaign.term, index: commit, entryTerm: campaign.term, witness: line.event.witness(shown),
+      isCounted: true)
   }
 
   /// Tests the commit index in a server's state.

@@ -21,6 +21,12 @@ struct MessageGroup {
   private(set) var stranger: ServerID?
   /// When the campaign of each term's leader began, in an ordered input.
   var elections: [Term: MessageServer.Moment] = [:]
+  /// The last index with which each term's leader was elected, in an ordered input; no later entry was committed before.
+  var electionLogs: [Term: LogIndex] = [:]
+  /// The heartbeats that followers have accepted without the previous entry, unless a later request has brought it.
+  var unfounded: [ServerTerm: FollowerCommits.Unfounded] = [:]
+  /// Whether some state shows that a server may have voted.
+  var showsVotes = false
   /// The highest index that the leader of each term may have committed.
   var commitLimits: [Term: LogIndex] = [:]
   var deliveredAcknowledgements: [ServerTerm: Delivery] = [:]

@@ -64,6 +64,7 @@ package struct MessageReplay {
       corrected = send(message, line).map { .messageSent($0) }
     case .messageReceived(let message) where message.source != event.server:
       corrected = receive(message, line).map { .messageReceived($0) }
+    case .configurationProposed(let change) where servers[slot].isFollowed: propose(change, line)
     default: break
     }
     if servers[slot].isFollowed, event.observation.moment == .after { checkState(line) }
@@ -194,6 +195,11 @@ package struct MessageReplay {
   private mutating func start(_ line: Line) {
     let (s, shown) = (line.slot, line.event.observation)
     if line.dialect.reusesIdentities { servers[s] = MessageServer() }
+    (servers[s].shown, servers[s].proposal) = (nil, nil)
+    let (bound, commit) = (followerCommitBound(line), shown.commitIndex.value ?? .zero)
+    (servers[s].commits.settled, servers[s].commits.shown, servers[s].lastInput) = (
+      max(bound, commit), nil, nil
+    )
     servers[s].input = line.input
     servers[s].open = OpenRequests()
     servers[s].sender = OutdatedTerms.Sender()
@@ -220,6 +226,10 @@ package struct MessageReplay {
     servers[s].promises.acknowledged?.restart = restart
     servers[s].held?.restart = restart
     if servers[s].held?.isAcknowledged == false { servers[s].held = nil }
+    servers[s].counted?.restart = restart
+    if let counted = servers[s].counted.take(), counted.term >= servers[s].held?.term ?? .zero {
+      servers[s].held = counted
+    }
     for k in servers[s].campaigns.indices { servers[s].campaigns[k].otherVote?.restart = restart }
   }
 
@@ -236,7 +246,7 @@ package struct MessageReplay {
     guard let message = event.message else { return }
     if line.dialect.isComplete && event.observation.currentTerm.isKnown {
       servers[line.slot].isFollowed = false
-    } else if let destination = message.destination.value, message.term.isKnown || !message.body.isChecked {
+    } else if let destination = message.destination.value, message.term.isKnown || !message.body.isRequest {
       groups[line.group].noteMember(message.source == event.server ? destination : message.source, symbols)
       messageCount += 1
     } else {
@@ -282,6 +292,7 @@ package struct MessageReplay {
     let s = line.slot
     guard original.body.isChecked else { return nil }
     var message = original
+    if servers[s].isFollowed { servers[s].lastInput = line.event.witness(.received(original)) }
     let isChanged = outdatedTerms.correct(received: &message, by: &servers[s].sender, line.event)
     if message.body.isRequest {
       var request = OpenRequest(message: original, position: line.event.position, rpc: line.event.rpc)

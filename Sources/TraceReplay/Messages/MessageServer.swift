@@ -12,6 +12,8 @@ struct MessageServer {
     var shortRequest: (reach: LogIndex, witness: Witness)?
     /// Whether the server has rejected a request although it had acknowledged the preceding entry.
     var hasRejected = false
+    /// Whether the server was already reported for staying in an earlier term.
+    var hasKeptTerm = false
   }
 
   /// The server's election in one term, and what follows from it.
@@ -68,6 +70,19 @@ struct MessageServer {
   var held: Promises.Match?
   var possible = PossibleLog()
   var following = Following()
+  var commits = FollowerCommits()
+  /// The latest term in which it has received a vote request.
+  var askedTerm = Term.zero
+  /// The latest state of the running process.
+  var shown: (state: Observation, witness: Witness)?
+  /// Whether the log in its state was already reported.
+  var hasWrongLog = false
+  var proposal: MessageReplay.Proposal?
+  var lastChange: (term: Term, index: LogIndex, witness: Witness)?
+  /// The latest message that it has received, which may have triggered its next step.
+  var lastInput: Witness?
+  /// The latest entry that it has committed as leader by counting its own copy, which was therefore on its disk.
+  var counted: Promises.Match?
   /// The highest commit index that a leader or a start has given the server; it may have compacted its log up to there.
   private(set) var learnedCommit = LogIndex.zero
   /// The line that raised `learnedCommit` last, and the highest value in any other line.

@@ -10,6 +10,7 @@ struct PossibleLog {
   private var lastIndices: [Term: LogIndex] = [:]
   /// Any entry up to this index may have arrived in a snapshot, or in a request that does not list its entries.
   private var unlistedIndex = LogIndex.zero
+  private var hasUnlistedEntries = false
   private var ledTerms: Set<Term> = []
 
   mutating func limitInitialTerm(to term: Term) { initialTerm = min(initialTerm, term) }
@@ -23,6 +24,9 @@ struct PossibleLog {
       unlistedIndex = max(unlistedIndex, request.snapshot.lastIncludedIndex)
     case .appendEntriesRequest(let request):
       if !request.entries.isWhole { unlistedIndex = max(unlistedIndex, request.reach ?? LogIndex(.max)) }
+      if !request.entries.isWhole || request.entries.entries.contains(where: { !$0.term.isKnown }) {
+        hasUnlistedEntries = true
+      }
       var later: Term?
       for entry in request.entries.entries.reversed() {
         guard let term = entry.term.value else {
@@ -38,6 +42,11 @@ struct PossibleLog {
 
   /// Whether a message has shown the server this entry or a later one of the same term.
   func hasSeen(_ entry: LogPosition) -> Bool { lastIndices[entry.term] ?? .zero >= entry.index }
+
+  /// Whether the server may have got an entry since its first start, other than in a snapshot.
+  func mayHaveGotAsEntry(_ entry: LogPosition) -> Bool {
+    hasUnlistedEntries || hasSeen(entry) || ledTerms.contains(entry.term)
+  }
 
   /// Whether the server may have got an entry since its first start.
   func mayHaveGot(_ entry: LogPosition) -> Bool {

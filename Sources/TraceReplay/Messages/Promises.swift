@@ -20,6 +20,8 @@ struct Promises {
     var witness: Witness
     /// False for the entries that a leader has sent, which it need not have stored yet.
     var isAcknowledged = true
+    /// Whether a leader has counted its own copy toward a commit, which proves it durable.
+    var isCounted = false
     /// The restart since then, after which the promise counts only if it was on disk.
     var restart: Witness?
   }

@@ -13,6 +13,8 @@ public struct Refutation: Hashable, Sendable {
   public var causes: [Witness]
   /// For a source that logs only some steps, the step that would explain the event if it had a line.
   public var missingStep: MissingStep?
+  /// The one of the causes that is the message on which the server probably acted.
+  package private(set) var trigger: Witness?
 
   public init(
     group: GroupID, server: ServerID, position: SourcePosition, shown: Statement, nearMisses: [NearMiss],
@@ -24,6 +26,13 @@ public struct Refutation: Hashable, Sendable {
     self.shown = shown
     self.nearMisses = nearMisses
     self.causes = causes
+  }
+
+  mutating func add(trigger line: Witness?) {
+    guard let line, line.position != position else { return }
+    trigger = line
+    causes.removeAll { $0.position == line.position }
+    causes.append(line)
   }
 
   /// Refutes an event; causes on the event's own line are left out.

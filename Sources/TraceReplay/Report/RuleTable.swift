@@ -72,6 +72,7 @@ enum RuleTable: String, CaseIterable, Hashable, Sendable {
   case staleRequestIsRejected
   case responseOfRequestTerm
   case requestOfOneTerm
+  case installKeepsTerm
 
   /// A step of Raft, by the name of its file in the model.
   struct Step {
@@ -634,6 +635,16 @@ enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "log(i) holds every entry that i acknowledged", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The leader can commit an entry that no quorum has stored.",
         messageFile: "FollowerMessages", releasedAs: .truncateOnlyOnConflict)
+    case .installKeepsTerm:
+      Row(
+        step: Step(.handleInstallSnapshotRequest),
+        sentence: "a server that installs a snapshot keeps the term of its last entry",
+        fault: "has another term for the last entry of a snapshot than its leader sent",
+        formula: "the term of log(i)′ at lastIncludedIndex = lastIncludedTerm",
+        reference: "Raft §7, Figure 13",
+        harm:
+          "The server can vote for a candidate that lacks committed entries, or win an election without them.",
+        messageFile: "FollowerCommits", releasedAs: .installIsExplained)
     case .staleRequestIsRejected:
       Row(
         step: Step(.receive), sentence: "a server rejects a request from an earlier term than its own",

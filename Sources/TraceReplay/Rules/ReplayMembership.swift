@@ -109,7 +109,7 @@ extension Replay {
 
 extension Configuration {
   /// Whether the change is a single step: it changes learners or one voter, or enters or leaves a joint configuration.
-  fileprivate func isOneStep(to new: Configuration) -> Bool {
+  func isOneStep(to new: Configuration) -> Bool {
     if isJoint { return !new.isJoint && new.voters == voters }
     if new.isJoint { return new.outgoingVoters == voters }
     return RaftCondition.isSingleServerChange(from: voters, to: new.voters)

@@ -37,7 +37,12 @@ extension Sentences {
   /// What the server of a refuted line did wrong, in words and without a full stop.
   package func fault(_ refutation: Refutation) -> String {
     guard let nearest = refutation.nearMisses.first else { return sentence(refutation) }
-    return "\(name(refutation.server)) \(nearest.rule.fault)"
+    if let suspects = suspects(of: refutation) { return suspects.fault }
+    let isLost =
+      nearest.rule.name == "acknowledgedEntryIsKept"
+      && refutation.causes.contains { if case .started = $0.statement { true } else { false } }
+    return
+      "\(name(refutation.server)) \(isLost ? "restarted without an entry that it had to persist" : nearest.rule.fault)"
   }
 
   /// What a refuted line shows that Raft does not allow.

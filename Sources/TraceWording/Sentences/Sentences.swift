@@ -74,7 +74,7 @@ public struct Sentences {
   }
 
   /// The place in the implementation that produced a line, to follow its sentence; empty if the line does not say.
-  func caller(of position: SourcePosition) -> String {
+  package func caller(of position: SourcePosition) -> String {
     position.caller.map { " (at \(VisibleText.escaped(symbols[$0])))" } ?? ""
   }
 

@@ -16,6 +16,9 @@ extension StatisticsSentences {
     switch story.cause {
     case .unknown: return nil
     case .wrongStep(let witness):
+      if case .refutation(let refutation) = story.subject, let suspects = sentences.suspects(of: refutation) {
+        return CauseWords(text: suspects.cause, isCertain: true)
+      }
       var step = sentences.sentence(witness.statement, of: witness.server)
       if case .refutation(let refutation) = story.subject { step = sentences.wrongStep(of: refutation) }
       step += sentences.caller(of: witness.position)

@@ -9,6 +9,8 @@ struct StorySections {
   private var room: ScreenRoom { screen.room }
   private var sentences: Sentences { screen.sentences }
 
+  private var isOfStep: Bool { if case .refutation = story.subject { true } else { false } }
+
   init(_ screen: FirstScreen, _ story: ViolationStory) {
     self.screen = screen
     self.story = story
@@ -52,8 +54,13 @@ struct StorySections {
         }
         return
       }
-      page.flow([TextSpan(cause.label, .heading), TextSpan(cause.text)], hanging: 2, maximum: room.textLines)
+      page.flow(
+        [TextSpan(cause.label, .heading), TextSpan(cause.text)], hanging: 2,
+        maximum: isOfStep ? .max : room.textLines)
       guard case .refutation(let refutation) = story.subject else { return }
+      if let trigger = sentences.trigger(of: refutation) {
+        page.flow([TextSpan("Trigger:", .heading), TextSpan(trigger)], hanging: 2)
+      }
       for (i, nearMiss) in refutation.nearMisses.prefix(room.nearMisses).enumerated() {
         let requirement = nearMiss.rule
         let contrast = sentences.contrast(nearMiss)
@@ -79,7 +86,7 @@ struct StorySections {
         EventRows.Row(
           position: step.position, text: [TextSpan(screen.words.sentence(step))],
           mark: step.part == .context
-            ? nil : TextSpan(mark(step.part), step.part == .cause ? .violated : .remark))
+            ? nil : TextSpan(mark(step), step.part == .cause ? .violated : .remark))
       }
       var date: String?
       screen.rows.write(rows, maximum: room.stepLines, date: &date, to: &page)
@@ -91,9 +98,12 @@ struct StorySections {
   }
 
   /// Restarts are only suspects if the logs do not show which of them lost state.
-  private func mark(_ part: ViolationStory.Step.Part) -> String {
-    if case .restarts = story.cause, part == .cause { return "suspect" }
-    return part.rawValue
+  private func mark(_ step: ViolationStory.Step) -> String {
+    if case .restarts = story.cause, step.part == .cause { return "suspect" }
+    if case .refutation(let refutation) = story.subject, step.position == refutation.trigger?.position {
+      return "trigger"
+    }
+    return step.part.rawValue
   }
 
   /// The steps that fit, by priority: the last cause, both ends of the proof, other causes, proof, context.
@@ -109,16 +119,21 @@ struct StorySections {
   /// The other violated properties: first those with the same cause.
   var otherViolations: TextPage {
     screen.section { page in
-      var isOfStep = false
-      if case .refutation = story.subject { isOfStep = true }
       // Two lists would suggest two causes, which the trace does not show.
       if !isOfStep, !story.others.isEmpty {
         return write(
           story.consequences + story.others, "Also violated:", rows: story.consequences.isEmpty, to: &page)
       }
+      // The sentence of a consequence may blame a server that only trusted the faulty one.
+      var spansServers = false
+      if case .refutation(let refutation) = story.subject, refutation.trigger != nil {
+        spansServers = story.consequences.contains {
+          $0.witnesses.contains { $0.server != refutation.server }
+        }
+      }
       write(
         story.consequences, isOfStep ? "Violated here or later:" : "Also violated, by the same cause:",
-        rows: isOfStep, to: &page)
+        rows: isOfStep && !spansServers, to: &page)
       write(story.others, "Also violated:", rows: true, to: &page)
     }
   }

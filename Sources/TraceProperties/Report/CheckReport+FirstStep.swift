@@ -1,0 +1,14 @@
+import TraceFormat
+
+extension CheckReport {
+  /// The event that no step of Raft explains, if a report leads with it.
+  ///
+  /// Messages show only some steps, so a property may find an earlier wrong step than the replay does.
+  package var leadingRefutation: Refutation? {
+    guard let first = conformance?.refutations.first else { return nil }
+    guard conformance?.checkedMessages ?? 0 > 0, let line = violations.first?.firstUnexplained,
+      line.file == first.position.file
+    else { return first }
+    return line < first.position ? nil : first
+  }
+}
