@@ -67,6 +67,7 @@ public struct Minimizer {
     case .rerun: return rerun(report, &effort, progress)
     case .automatic: break
     }
+    if trace.isOfMessages { return ofMessages(report, &effort, progress) }
     // An incomplete trace cannot be re-executed.
     guard trace.dialects.allSatisfy(\.isComplete) else { return evidence(report, &effort, progress) }
     if trace.dialects.allSatisfy(\.isOrdered) {
@@ -117,6 +118,27 @@ public struct Minimizer {
       again.before = best.before
       best = again
     }
+    return best
+  }
+
+  /// A recording of messages that keeps more events than this is tried with only the servers that the proof cites.
+  private static let fewMessages = 30
+
+  /// Removes exchanges from a recording of messages.
+  ///
+  /// A follower's receipt needs the entries before it, and so a chain of earlier exchanges. Without its lines, no chain is needed.
+  private func ofMessages(
+    _ report: CheckReport, _ effort: inout Effort, _ progress: @escaping (MinimizationProgress) -> Bool
+  ) -> Minimization {
+    let cited = Set(target.witnesses(in: report).first?.map(\.server) ?? [])
+    let part = trace.part(trace.lines.indices.filter { cited.contains(trace.lines[$0].event.server) })
+    var best = lines(report, &effort, progress)
+    guard best.after.events > Self.fewMessages, !effort.isStopped, part.lines.count < trace.lines.count,
+      case let partReport = part.check(symbols: symbols), target.isShown(by: partReport)
+    else { return best }
+    let own = Minimizer(part, symbols: symbols, target: target).lines(partReport, &effort, progress)
+    if own.after.events < best.after.events { best = own }
+    (best.before, best.oracleCalls) = (TraceSize(of: trace, symbols), effort.calls)
     return best
   }
 

@@ -9,14 +9,15 @@ public enum ViolationTarget: Hashable, Sendable {
 
   /// The violations of a report: the leading one, then those of properties, then the other non-conforming events.
   ///
-  /// If the leading event also violates a property by itself, the property is preferred, because it says more.
+  /// If the leading event also violates a property by itself, the property is preferred, because it says more,
+  /// unless the event has a trigger, which only its requirement keeps.
   public static func all(of report: CheckReport) -> [ViolationTarget] {
     var targets: [ViolationTarget] = []
-    if let first = report.conformance?.refutations.first {
+    if let first = report.leadingRefutation {
       let harm = report.violations.first {
         $0.firstUnexplained == first.position && $0.group == first.group
       }
-      if let harm {
+      if let harm, first.trigger == nil {
         targets.append(.property(harm.property, harm.clash.kind))
       } else if let nearest = first.nearMisses.first {
         targets.append(.step(nearest.requirement))

@@ -5,6 +5,7 @@ import TraceFormat
 /// - A line needs the start of its incarnation, and every start between two kept lines of a server stays
 ///   (`Documentation/TraceFormat.md`). A restart may lose volatile and unpersisted state, so without it the lines could conflict.
 /// - A receipt needs its sending, if the trace has it.
+/// - In a recording of messages, a response needs its request.
 /// - A faulty line needs the request that its server was handling.
 /// - A restart without the earlier state needs the line that shows a survivor, because it would otherwise begin a new lifetime.
 /// - A line needs one that gives its server's name, if the trace has it.
@@ -36,6 +37,7 @@ struct EvidenceNeeds {
     servers = trace.lines.map(\.event.server)
     isStart = trace.lines.map(\.event.isStart)
     causes = MessageSendings(trace).sendings
+    if trace.isOfMessages { Self.addRequests(of: trace, to: &causes) }
     for (fault, request) in FaultCauses(trace).requests { causes[fault] = request }
     for survivor in symbols.lifetimes.survivors {
       let restart = trace.lines.firstIndex {
@@ -61,6 +63,25 @@ struct EvidenceNeeds {
       if event.isStart { starts[number].append(place) }
       if case .serverNamed(let name) = event.kind, symbols[name] == symbols.displayName(event.server) {
         namings[event.server, default: []].append(place)
+      }
+    }
+  }
+
+  /// Makes each response depend on the receipt of its request; without `rpc` numbers, on the peer's latest.
+  private static func addRequests(of trace: RecordedTrace, to causes: inout [Int?]) {
+    struct Call: Hashable {
+      var ends: [ServerID?]
+      var rpc: UInt64?
+    }
+    var requests: [Call: Int] = [:]
+    for (place, line) in trace.lines.enumerated() {
+      switch line.event.kind {
+      case .messageReceived(let message) where !message.body.isResponse:
+        requests[Call(ends: [message.source, line.event.server], rpc: line.event.rpc)] = place
+      case .messageSent(let message) where message.body.isResponse:
+        causes[place] =
+          requests[Call(ends: [message.destination.value, line.event.server], rpc: line.event.rpc)]
+      default: break
       }
     }
   }

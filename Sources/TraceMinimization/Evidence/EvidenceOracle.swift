@@ -13,6 +13,8 @@ struct EvidenceOracle {
   private let knownDeviations: Set<ReplayRule>
   /// The whole trace's instances of the target, one of which a subset must show; nil if any instance will do.
   private let anchors: Set<Anchor>?
+  /// For a recording of messages, the lines at which the whole trace has a finding; nil for other traces.
+  private let faults: Set<Fault>?
   private let progress: (MinimizationProgress) -> Bool
 
   /// The current pass, for progress reports.
@@ -27,6 +29,19 @@ struct EvidenceOracle {
   private enum Anchor: Hashable {
     case violation(Violation)
     case refutation(Refutation)
+  }
+
+  /// A rule or property, and a line that breaks it.
+  private struct Fault: Hashable {
+    var name: String
+    var line: SourcePosition?
+
+    static func all(in report: CheckReport) -> [Fault] {
+      report.violations.map { Fault(name: $0.property.rawValue, line: $0.witnesses.map(\.position).max()) }
+        + (report.conformance?.refutations ?? []).map {
+          Fault(name: $0.nearMisses.first?.rule.name ?? "", line: $0.position)
+        }
+    }
   }
 
   /// - Parameters:
@@ -47,6 +62,7 @@ struct EvidenceOracle {
     known = Set(ViolationTarget.all(of: whole))
     knownDeviations = Set(whole.deviations.map(\.rule))
     anchors = isAnchored ? Self.anchors(of: target, in: whole) : nil
+    faults = trace.isOfMessages ? Set(Fault.all(in: whole)) : nil
     smallest = trace.lines.count
   }
 
@@ -68,6 +84,7 @@ struct EvidenceOracle {
       return nil
     }
     if let anchors, anchors.isDisjoint(with: Self.anchors(of: target, in: report)) { return nil }
+    if let faults, !faults.isSuperset(of: Fault.all(in: report)) { return nil }
     smallest = min(smallest, places.count)
     return report
   }

@@ -8,7 +8,8 @@ public import TraceFormat
 /// - It shows the violation, and none that the whole trace does not show.
 /// - It keeps what its lines depend on (`EvidenceNeeds`), above all every start between two lines of a server.
 /// - It creates no false absence. A claim of completeness is withdrawn if the violation does not need it, and any line may then
-///   go (`EvidenceSearch`). Otherwise the claim must stay true (`CompleteEvidenceSearch`).
+///   go (`EvidenceSearch`). Otherwise the claim must stay true (`CompleteEvidenceSearch`). A recording of messages may lose any
+///   exchange, if every finding in the rest is one of the whole trace.
 ///
 /// The result is a single input if one file can hold it, so that what is written is what was checked. Each line keeps its
 /// original position.
@@ -108,7 +109,7 @@ public struct EvidenceReduction {
   private func search(
     _ oracle: EvidenceOracle, _ report: CheckReport
   ) -> (places: [Int], oracle: EvidenceOracle, isOneMinimal: Bool) {
-    if oracle.trace.claims.contains(.isComplete) {
+    if oracle.trace.claims.contains(.isComplete), !oracle.trace.isOfMessages {
       var search = CompleteEvidenceSearch(oracle, symbols: symbols, target: target)
       return search.run(report)
     }

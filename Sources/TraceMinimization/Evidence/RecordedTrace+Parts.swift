@@ -54,6 +54,13 @@ extension RecordedTrace {
   /// Whether the source of a line shows every message.
   func showsMessages(of place: Int) -> Bool { dialects[lines[place].input].showsMessages }
 
+  /// Whether the trace is a recording of every message, without the state at each step.
+  ///
+  /// Such a trace without some exchanges is the recording of a run in which they did not take place.
+  var isOfMessages: Bool {
+    dialects.allSatisfy { $0.showsMessages && $0.coverage == .whole && !$0.isComplete }
+  }
+
   /// The claims of completeness that any of the sources makes.
   var claims: TraceClaims {
     var claims: TraceClaims = []
