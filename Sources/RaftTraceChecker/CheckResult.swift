@@ -89,6 +89,7 @@ extension CheckPass {
         SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))
       }
     }
+    collector?.hasFailedTest = !ClusterWarning.failedTests(in: input.files, symbols).isEmpty
     let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
       report: report,

@@ -71,6 +71,13 @@ package struct TesterOutput: Hashable, Sendable {
     return kind
   }
 
+  /// Records a failure that a trace itself notes.
+  package mutating func noteFailure(of test: String, message: String?, line: Int) {
+    record(
+      Failure(
+        test: Redaction.quotation(test), group: "", line: line, message: message.map(Redaction.quotation)))
+  }
+
   private mutating func kind(of bytes: Span<UInt8>, line: Int) -> LineKind {
     guard bytes.count > 6, isActive || bytes[0] == UInt8(ascii: "=") || bytes[0] == UInt8(ascii: "T"),
       Self.mayBeOfTester(bytes)

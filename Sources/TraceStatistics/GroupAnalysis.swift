@@ -34,9 +34,20 @@ struct GroupAnalysis {
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
       WarningEvidence(group, history, answers, incidents: report.incidents, divergences: divergences).warnings
+    report.warnings += progressWarnings(diagnosis.ledger)
     report.keyEvents = keyEvents
     report.discontinuities = [any Fact](joining: history.restarts, operatorActions)
     return report
+  }
+
+  /// One warning for each kind of missing step, in the order of the ledger.
+  private func progressWarnings(_ ledger: Ledger) -> [ClusterWarning] {
+    let failures = ledger.all(.noProgress).compactMap { $0.fact as? ProgressFailure }.filter {
+      group.period.overlaps($0.lines)
+    }
+    return failures.map(\.warningKind).uniqued.map { kind in
+      ClusterWarning(kind, group: group.group, facts: failures.filter { $0.warningKind == kind })
+    }
   }
 
   /// The incidents, with the facts about elections that illustrate them.

@@ -13,10 +13,13 @@ public struct StatisticsCollector {
   private let options: StatisticsOptions
   private var recorder: TrackRecorder
   private var missingEntries: [GroupID: MissingEntries] = [:]
+  private var progress: [GroupID: ProgressWatch] = [:]
   /// For the events that are passed one by one, which may not have their lifetimes yet.
   private var stage: LifetimeStage<Source>
   private var usesStage = false
   private var events = 0
+  /// Whether a tester's output beside the trace reports a failure.
+  package var hasFailedTest = false
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
 
@@ -67,6 +70,9 @@ public struct StatisticsCollector {
   private mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
     recorder.follow(event, dialect)
     missingEntries[event.group, default: MissingEntries()].consider(event)
+    if ProgressWatch.watches(dialect) || !progress.isEmpty && progress[event.group] != nil {
+      progress[event.group, default: ProgressWatch()].consider(event, dialect, symbols)
+    }
   }
 
   private var tracks: [ServerTrack] { recorder.tracks }
@@ -118,11 +124,14 @@ public struct StatisticsCollector {
           allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum
         ).report)
     }
+    var test = symbols.testNotes
+    if hasFailedTest { test.failure = test.failure ?? ("", nil) }
     let sharedTracks = symbols.lifetimes.later.isEmpty ? [] : byGroup[TraceSymbols.defaultGroup] ?? []
     let answered = groups.enumerated().map { place, group in
       let places = byGroup[group] ?? []
-      let record = record(
+      var record = record(
         of: places.map { tracks[$0] }, group, processes: processes, period, &hosts, &alignment)
+      record.progress = progress[group]?.failures(test)
       // A host's lines in one lifetime say nothing about its state in another.
       let allHosts = hosts
       defer { hosts = allHosts }
@@ -137,6 +146,9 @@ public struct StatisticsCollector {
       var answers = analyze(
         record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
       answers.add(symbols.lifetimes, in: period)
+      (answers.isOfTest, answers.firstPartialLine) = (
+        record.progress != nil, progress[group]?.firstPartialLine
+      )
       answers.isOneOfSeveral = clusterCounts[symbols.source(of: group)] != 1
       for i in places where group != TraceSymbols.defaultGroup { recorder.releaseHistory(ofTrack: i) }
       return answers

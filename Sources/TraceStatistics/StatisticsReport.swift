@@ -9,6 +9,10 @@ public struct StatisticsReport: Sendable {
     public var group: GroupID
     /// Whether other clusters use the same group name, so that only the servers identify this one.
     public var isOneOfSeveral = false
+    /// Whether the trace is a recording of a test's messages, whose faults are deliberate.
+    package var isOfTest = false
+    /// The line from which that recording lacks messages.
+    package var firstPartialLine: SourcePosition?
     /// The servers that have lines of their own, by name.
     public var servers: [ServerID]
     /// In the order of `StatisticsQuestion`.

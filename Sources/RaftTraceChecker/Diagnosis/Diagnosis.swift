@@ -81,9 +81,7 @@ public struct Diagnosis: Sendable {
     Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.kind == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
-    self.warnings = (warnings + Self.missingSteps(report)).sorted {
-      $0.kind < $1.kind
-    }
+    self.warnings = (warnings + Self.missingSteps(report)).sorted { $0.precedes($1) }
   }
 
   /// Adds the suspicions whose lines no warning of the same name cites yet.

@@ -1,10 +1,24 @@
 import TraceFormat
 
 extension ClusterWarning {
-  /// One warning for each test that failed, if the input is the output of a lab's tester or was guessed.
+  /// One warning for each test that failed, according to a tester's output, a guessed log or a recorder's note.
   static func failedTests(in files: [TraceInput.File], _ symbols: TraceSymbols) -> [ClusterWarning] {
-    files.filter { $0.tally.tests.isOfLab || $0.format.name == LogGuess.format.name }.flatMap { file in
-      file.tally.tests.failures.map { failure in
+    let traces = files.filter { $0.tally.events > 0 }.compactMap { $0.name.split(separator: "/").last }
+    // A recorder names a trace after its test, and the tester's output may have other tests too.
+    func isOfTrace(_ test: String) -> Bool {
+      !traces.allSatisfy { $0.hasPrefix("Test") } || !test.hasPrefix("Test")
+        || traces.contains { $0.hasPrefix(test + ".") || $0.hasPrefix(test + "-") }
+    }
+    let printed = files.filter(\.format.isOfTester).flatMap { $0.tally.tests.failures.map(\.test) }
+    return files.flatMap { file in
+      let failures = file.tally.tests.failures.filter { failure in
+        if file.format.isOfTester { return isOfTrace(failure.test) }
+        if file.format.name == InputFormat.native.name {
+          return printed.isEmpty || !printed.contains(where: isOfTrace)
+        }
+        return file.tally.tests.isOfLab || file.format.name == LogGuess.format.name
+      }
+      return failures.map { failure in
         let fact = TestFailure(
           test: FailedTest(name: failure.test, message: failure.message),
           lines: [SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: failure.line))])

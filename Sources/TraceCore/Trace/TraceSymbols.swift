@@ -32,6 +32,7 @@ public final class TraceSymbols {
     /// The pairs of servers that shared a name, such as an address that was reassigned; its earlier owner comes first.
     var doubtful: [(ServerID, ServerID)] = []
     var groups = GroupTables()
+    var testNotes = TestNotes()
   }
 
   package let gate = ChangeGate()

@@ -90,7 +90,12 @@ struct IncidentEvidence {
     let causes = problems.compactMap(\.cause).uniqued.sorted(by: Self.isMoreSpecific)
     return (causes.filter { $0 == main } + causes.filter { $0 != main }).compactMap { cause in
       let all = problems.filter { $0.cause == cause }
-      let own = all.filter { cause == main && $0.effect.isOfLink && $0.culprit.map(culprits.contains) == true }
+      let own = all.filter { problem in
+        guard cause == main, problem.effect.isOfLink, let server = problem.culprit?.server else {
+          return true
+        }
+        return culprits.contains(.server(server))
+      }
       var quotation = ProblemReading.merged(own.isEmpty ? all : own)
       quotation?.isLabelled =
         cause != main && [.stops, .excludes, .empty, .cuts, .slows].contains(cause.effect)

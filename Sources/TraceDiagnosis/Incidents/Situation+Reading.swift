@@ -7,6 +7,8 @@ extension Situation {
     campaigns: [any Fact]
   ) {
     self.init()
+    // The faults of a test are deliberate.
+    guard seen.group.progress == nil else { return }
     let (period, evidence) = (
       seen.group.period, IncidentEvidence(ledger, seen, history, campaigns: campaigns)
     )
@@ -67,7 +69,7 @@ extension Situation {
     }
     let members = group.withoutLog.filter {
       history.server($0)?.state != .removed && !group.symbols.lifetimes.formerServers.contains($0)
-        && !evidence.writers.contains($0)
+        && !evidence.writers.contains($0) && !group.symbols.isDoubtful($0)
     }
     // An address may be that of a member, or of the server of a file that never names itself.
     let addresses = (worst.culprits + worst.effects.flatMap(\.says.others)).uniqued.filter {

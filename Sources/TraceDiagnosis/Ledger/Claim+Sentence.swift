@@ -70,6 +70,7 @@ extension Claim {
       return "one more failure \(probably)\(isCurrent ? "stops" : "would have stopped") the cluster"
     case .refusesWrites: return "the cluster \(probably)\(isCurrent ? "refuses" : "refused") writes"
     case .acceptsWrites: return "writes are \(probably)possible"
+    case .noProgress: return (fact as? ProgressFailure)?.headline(words) ?? ""
     case .suffers:
       let text =
         says.cause.map { Cause.sentence($0.says, subjects, reporters: says.others, address: nil, words) }

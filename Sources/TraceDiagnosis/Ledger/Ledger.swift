@@ -15,12 +15,16 @@ package struct Ledger: Sendable {
   private var bySubject: [Party: [Proposition.Kind: [Int]]] = [:]
   /// For each effect, the claim that explains it.
   private var explanations: [Int: Int] = [:]
-  /// False for a lifetime that a later one has replaced, about which nothing is current.
+  /// False for a lifetime that a later one has replaced, or a test that has been torn down, about which nothing is current.
   private let hasPresent: Bool
+
+  /// The servers whose logs may be those of two servers with one ID, so that what a process did may not be theirs.
+  private let doubled: Set<Party>
 
   /// Applies every rule once, in order.
   init(_ seen: Observations) {
-    hasPresent = !seen.isReplaced
+    hasPresent = !seen.isReplaced && seen.group.progress == nil
+    doubled = Set(seen.group.servers.map { Party.server($0.server) }.filter(seen.hasSurplusLog))
     let (symbols, group) = (seen.group.symbols, seen.group.group)
     groupName = symbols.isUnnamed(group) ? nil : symbols[symbols.source(of: group)]
     seen.enter(into: &self)
@@ -38,7 +42,16 @@ package struct Ledger: Sendable {
     _ says: Proposition, during: Interval, _ extent: Claim.Extent = .ended, lines: [SourcePosition],
     fact: (any Fact)? = nil
   ) -> Claim {
-    append(says, .observed, during, extent, lines, fact)
+    guard says.kind == .started, rule != nil, isOfDoubledServer(says) else {
+      return append(says, .observed, during, extent, lines, fact)
+    }
+    return conclude(says, during: during, extent, from: [], lines: lines, fact: fact)
+  }
+
+  private func isOfDoubledServer(_ says: Proposition) -> Bool {
+    let isOfProcess =
+      [.started, .down].contains(says.kind) || says.kind == .suffers && says.cause?.effect != .cuts
+    return isOfProcess && says.subjects.contains(where: doubled.contains)
   }
 
   /// Adds a conclusion of the current rule.
@@ -51,7 +64,9 @@ package struct Ledger: Sendable {
   ) -> Claim {
     guard let rule else { preconditionFailure("only a rule draws conclusions") }
     let ids = premises.map(\.id).uniqued
-    let doubt = assumption ?? premises.lazy.compactMap(\.assumption).first
+    let doubt =
+      assumption ?? premises.lazy.compactMap(\.assumption).first
+      ?? (isOfDoubledServer(says) ? .oneServer : nil)
     let basis: Claim.Basis =
       doubt.map { .guessed(rule, from: ids, assuming: $0) } ?? .inferred(rule, from: ids)
     return append(says, basis, during, extent, lines, fact)

@@ -40,6 +40,8 @@ package struct Proposition: Hashable, Sendable {
     case bareMajority
     case refusesWrites
     case acceptsWrites
+    /// The subject did not take a step that Raft requires, which the claim's fact describes.
+    case noProgress
     /// `cause` holds for the subjects, as the others report.
     case suffers
     /// The claim's first premise is the cause of its second.

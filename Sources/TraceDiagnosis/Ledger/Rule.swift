@@ -12,7 +12,7 @@ package struct Rule: Sendable {
     .endOfLeadership, .outageBounds, .leaderStalled, .failedLinks, .addedWithoutAnswer, .runningButSilent,
     .noLeaderKnown,
     .leaderInOffice, .ownErrors, .unansweredCandidate, .signOfLife, .votersLeft,
-    .lastError, .faultOfTheServer, .missingVoters,
+    .lastError, .faultOfTheServer, .missingVoters, .requiredStep,
   ]
 
   package let name: String

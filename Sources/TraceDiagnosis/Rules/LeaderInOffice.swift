@@ -35,8 +35,11 @@ extension Rule {
     // Some programs report the loss of a quorum only as an error.
     let isAtEnd =
       seen.seesErrors && log.map { $0.isComplete || seen.coverage.isNearEnd($0.last.time) } == true
+    // A leader that was left without a majority after its log ends may have stepped down.
+    let away = Set(ledger.all(.down).filter { $0.during.end > log?.last.time ?? .min }.compactMap(\.subject))
     let isWatched =
       seen.seesErrors && seen.evidence.hasAllLogs
+      && members.count { !away.contains($0) } >= Quorum.majority(of: members.count)
       && members.allSatisfy { seen.coverage.logs[$0]?.hasRoutineLines == true }
     let isCertain =
       own?.leads == true && (isAtEnd || isWatched) && !isDoubted && !lacksQuorum && hasLaterTerm != true

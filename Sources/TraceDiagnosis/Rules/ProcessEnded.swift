@@ -146,8 +146,7 @@ private struct ProcessEnded {
     let support = refusals.isEmpty ? (isAtEnd ? ledger.clocksAtEnd(of: party, seen) : []) : refusals.support
     ledger.conclude(
       says, during: Interval(time, seen.end), .current, from: premises + support,
-      assuming: isCertain
-        ? (stop?.manner == .fatalError && seen.hasSurplusLog(party) ? .oneServer : nil) : .notRestarted,
+      assuming: isCertain ? nil : .notRestarted,
       lines: [line], fact: stop)
   }
 

@@ -1,5 +1,7 @@
 /// Applies the directives of a converted trace, so that it is checked exactly as the original files were.
 struct DirectiveInterpreter {
+  private static let unrecordedMaximum = 16
+
   /// The dialect of the sources that declare none.
   var headerDialect = SourceDialect()
   var section = TraceSection()
@@ -35,6 +37,17 @@ struct DirectiveInterpreter {
     case .alias: symbols.addOtherName(strings[.name] ?? "", of: server)
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
+    case .link where strings[.state] == "up":
+      symbols.testNotes.cutLinks.remove(.init(from: server, to: other))
+    case .link: symbols.testNotes.cutLinks.insert(.init(from: server, to: other))
+    case .network: symbols.testNotes.isUnreliable = strings[.state] == "unreliable"
+    case .testFailed:
+      symbols.testNotes.failure = (strings[.name] ?? "", strings[.reason])
+      tally.tests.noteFailure(of: strings[.name] ?? "", message: strings[.reason], line: line)
+    case .unrecorded:
+      if symbols.testNotes.unrecorded.count < Self.unrecordedMaximum {
+        symbols.testNotes.unrecorded.append(strings[.reason] ?? "")
+      }
     case .serverLogs: symbols.recordServerLogs()
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
     case .tied: symbols.doubtOrder(of: .ties, in: symbols.file(strings[.file] ?? ""))

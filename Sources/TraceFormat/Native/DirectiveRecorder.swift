@@ -83,6 +83,21 @@ struct DirectiveRecorder {
     if case .serverNamed(let name) = event.kind { displayNames[symbols.canonical(event.server)] = name }
   }
 
+  /// The directives for what a recorder had noted when its test ended.
+  func testDirectives() -> [NativeDirective] {
+    let notes = symbols.testNotes
+    let links = notes.cutLinks.map { (symbols.legibleName($0.source), symbols.legibleName($0.destination)) }
+    var directives = notes.unrecorded.map { NativeDirective(.unrecorded, [.reason: $0]) }
+    for (server, other) in links.sorted(by: <) {
+      directives.append(NativeDirective(.link, [.server: server, .other: other, .state: "down"]))
+    }
+    if notes.isUnreliable { directives.append(NativeDirective(.network, [.state: "unreliable"])) }
+    if let (name, reason) = notes.failure {
+      directives.append(NativeDirective(.testFailed, [.name: name, .reason: reason]))
+    }
+    return directives
+  }
+
   /// The directives for the display names that no event gives.
   func displayNameDirectives() -> [NativeDirective] {
     let servers = symbols.servers.filter {

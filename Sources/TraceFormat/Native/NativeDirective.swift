@@ -4,13 +4,16 @@
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
     case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,
-      reversed, tied, unordered, serverLogs
+      reversed, tied, unordered, serverLogs, link, network, testFailed, unrecorded
 
     fileprivate var required: [DirectiveKey] {
       switch self {
       case .source: [.dialect]
       case .gap, .assumedStart, .unreadElection, .serverLogs: []
-      case .unread: [.reason]
+      case .unread, .unrecorded: [.reason]
+      case .link: [.server, .other, .state]
+      case .network: [.state]
+      case .testFailed: [.name]
       case .sameServer, .ambiguous: [.server, .other]
       case .alias: [.server, .name]
       case .displayName: [.server]
@@ -23,12 +26,20 @@ struct NativeDirective: Equatable {
       case .source: [.source]
       case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
-      case .unread, .sameServer, .alias, .ambiguous, .reversed, .tied, .unordered, .serverLogs: []
+      case .testFailed: [.reason]
+      case .unread, .sameServer, .alias, .ambiguous, .reversed, .tied, .unordered, .serverLogs, .link,
+        .network, .unrecorded:
+        []
       }
     }
 
+    /// The values of the key `state`.
+    fileprivate var states: [String] { self == .link ? ["up", "down"] : ["reliable", "unreliable"] }
+
     /// The version of the format that introduced the directive.
-    var version: UInt8 { [.tied, .unordered, .serverLogs].contains(self) ? 4 : 2 }
+    var version: UInt8 {
+      [.tied, .unordered, .serverLogs, .link, .network, .testFailed, .unrecorded].contains(self) ? 4 : 2
+    }
   }
 
   var kind: Kind
@@ -63,12 +74,17 @@ struct NativeDirective: Equatable {
       case .directive: kind = try scanner.word(of: Self.kinds, line)
       case .source: source = try scanner.smallNumber(line)
       case .dialect: dialect = try NativeHeader.dialect(&scanner, line)
-      case .server, .other, .name, .file, .reason, .at: strings[key] = try scanner.string(line).text(in: line)
+      case .server, .other, .name, .file, .reason, .at, .state:
+        strings[key] = try scanner.string(line).text(in: line)
       }
     }
     try scanner.end(line)
     if let missing = kind.required.first(where: { !seen.contains($0) }) {
       throw NativeScanner.malformed("\"\(kind.rawValue)\" without \"\(missing.name)\"", expected: "this key")
+    }
+    if let state = strings[.state], kind.required.contains(.state), !kind.states.contains(state) {
+      throw NativeScanner.malformed(
+        "the state \"\(ReadingError.escape(state))\"", expected: kind.states.joined(separator: " or "))
     }
     let allowed = [.directive] + kind.required + kind.optional
     if let stray = DirectiveKey.allCases.first(where: { seen.contains($0) && !allowed.contains($0) }) {

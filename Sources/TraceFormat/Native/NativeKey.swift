@@ -70,7 +70,7 @@ enum HeaderKey: UInt8, NativeKey {
 
 /// The keys of a directive, in the order in which they are written.
 enum DirectiveKey: UInt8, NativeKey {
-  case directive, source, dialect, server, other, name, file, reason, at
+  case directive, source, dialect, server, other, name, file, reason, at, state
 
   static var title: String { "a key of a directive" }
 }

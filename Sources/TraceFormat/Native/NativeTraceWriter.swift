@@ -92,6 +92,7 @@ public struct NativeTraceWriter {
     guard expectsBatches else { return }
     expectsBatches = false
     writeDisplayNames()
+    writeTestNotes()
   }
 
   package mutating func write(
@@ -125,6 +126,10 @@ public struct NativeTraceWriter {
 
   mutating func writeIdentityChanges() {
     for directive in recorder.identityDirectives() { write(directive) }
+  }
+
+  mutating func writeTestNotes() {
+    for directive in recorder.testDirectives() { write(directive) }
   }
 
   mutating func writeDisplayNames() {

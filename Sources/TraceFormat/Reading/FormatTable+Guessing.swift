@@ -17,7 +17,11 @@ extension FormatTable {
     }
     guard zip(detected, isOpen).allSatisfy({ $1 || (try? $0.get()) == nil }) else {
       let known = detected.compactMap { try? $0.get() }
+      let hasTrace = known.contains { $0.mapping == nil }
       return detected.indices.map { i in
+        if isOpen[i], hasTrace, TesterReader.recognizes(readers[i].prefix(LineReader.probeLength)) {
+          return .success(.tester)
+        }
         guard isOpen[i], case .failure = detected[i],
           let format = Self.format(ofCompanion: readers[i], among: known)
         else { return detected[i] }

@@ -60,10 +60,17 @@ public enum InputFormat: Sendable {
     }
   }
 
-  /// The mapping through which a log is read; nil for other formats, including Maelstrom's placeholder.
+  /// The mapping through which a log is read; nil for other formats, including the placeholders.
   var mapping: LogMapping? {
-    if case .mapped(let mapping) = self, mapping !== Self.maelstromName { mapping } else { nil }
+    if case .mapped(let mapping) = self, mapping !== Self.maelstromName, mapping !== Self.testerName {
+      mapping
+    } else {
+      nil
+    }
   }
+
+  /// Whether the file has only the results of tests.
+  package var isOfTester: Bool { name == Self.testerName.name }
 
   /// Whether a line of the format can identify a leader.
   package var mayShowLeader: Bool { mapping?.mayShowLeader ?? true }
@@ -162,6 +169,7 @@ public enum InputFormat: Sendable {
     case .etcdWALDump: EtcdWALDumpReader(lines, symbols: symbols, names: aliases)
     case .etcdSnapshot: EtcdSnapshotReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping) where mapping === Self.maelstromName: MaelstromReader(lines, symbols: symbols)
+    case .mapped(let mapping) where mapping === Self.testerName: TesterReader(lines)
     case .mapped(let mapping) where mapping === LogGuess.format:
       GuessingLogReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping): TextLogReader(lines, mapping: mapping, symbols: symbols, names: aliases)

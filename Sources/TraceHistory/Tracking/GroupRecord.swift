@@ -36,6 +36,8 @@ package struct GroupRecord {
   package let latest: ConfigurationID?
   /// Members and participants without lines of their own.
   package let withoutLog: [ServerID]
+  /// The required steps that did not happen; nil unless the trace is a recording of a test, whose faults are deliberate.
+  package var progress: [ProgressFailure]?
   private let serverPlaces: [ServerID: Int]
   private let campaignsByServer: [ServerID: [Int]]
   /// The campaigns that are not pre-votes, by term and by their first line.

@@ -12,6 +12,8 @@ extension CheckReport {
     case timeGoesBack(file: String, line: Int)
     /// A violation appeared that the lines of a killed process would explain.
     case killedInstance(KilledInstance)
+    /// The recorder could not read some messages, for this reason.
+    case unrecorded(String)
     /// The files seem to be traces of separate runs.
     case separateRuns(String, String)
     /// Restarts violate a property, or a step of the replay if it is nil, unless they began a new lifetime.
@@ -38,6 +40,8 @@ extension CheckReport {
     } else if reservation == nil, let first = doubts.unread.min(by: { $0.file < $1.file }) {
       let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
       reservation = .unreadElectionLines(count: count, file: first.file, first: first.lines)
+    } else if reservation == nil, let reason = symbols.testNotes.unrecorded.first {
+      reservation = .unrecorded(reason)
     }
     decide()
   }

@@ -88,7 +88,14 @@ package struct ClusterRow: Sendable {
     if let incident = result.diagnosis.leadingIncident {
       return (incident.cause?.name, incident.headline(StatisticsSentences(context)) + reservation)
     }
-    if let warning = result.diagnosis.warnings.first {
+    let warnings = result.diagnosis.warnings
+    if let failed = warnings.first, failed.kind == .testFailed,
+      let step = warnings.first(where: { $0.missingStep != nil })
+    {
+      let words = StatisticsSentences(context)
+      return (step.kind.name, "\(words.title(failed)): \(words.title(step))\(reservation)")
+    }
+    if let warning = warnings.first {
       let deviations = DeviationSentences.summary(of: report).map { "; \($0)" } ?? ""
       return (warning.kind.name, StatisticsSentences(context).title(warning) + reservation + deviations)
     }

@@ -19,7 +19,8 @@ struct Timers {
 
   var answer: StatisticsAnswer {
     let settings = group.servers.compactMap(setting)
-    let timers = group.servers.compactMap(electionTimer)
+    // A recorder logs a vote request when it leaves, which may be long after the timer fired.
+    let timers = group.progress == nil ? group.servers.compactMap(electionTimer) : []
     let timeout = settings.map(\.timeout).min() ?? timers.compactMap(\.duration.lower.value).min()
     let measures = group.servers.flatMap {
       [any Fact](joining: heartbeats(of: $0, timeout).asList, roundTrips(of: $0, timeout).asList)

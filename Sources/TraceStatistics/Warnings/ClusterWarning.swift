@@ -27,7 +27,7 @@ public struct ClusterWarning: Hashable, Sendable {
 
   /// A clause that says what is wrong, with the servers that it is about.
   package func title(_ words: any Wording) -> String {
-    if let title = kind.title(self, words) { return title }
+    if let title = missingStep?.headline(words) ?? kind.title(self, words) { return title }
     let (summary, servers) = (kind.summary, servers)
     // Names replace the summary's subject, unless its singular wording would not fit several servers.
     guard !servers.isEmpty, let subject = ["a server ", "a leader "].first(where: summary.hasPrefix),
@@ -37,7 +37,15 @@ public struct ClusterWarning: Hashable, Sendable {
   }
 
   /// The clause that follows the verdict if this is the most serious warning.
-  package func outcome(_ words: any Wording) -> String { kind.outcome(self, words) ?? kind.summary }
+  package func outcome(_ words: any Wording) -> String {
+    missingStep?.headline(words) ?? kind.outcome(self, words) ?? kind.summary
+  }
+
+  /// Whether a report lists this warning before another; missing steps keep the order in which they were due.
+  package func precedes(_ other: ClusterWarning) -> Bool {
+    let kinds = [self, other].map { $0.missingStep == nil ? $0.kind : .requestsUnanswered }
+    return kinds[0] != kinds[1] ? kinds[0] < kinds[1] : missingStep?.rank ?? 0 < other.missingStep?.rank ?? 0
+  }
 
   public static func == (a: Self, b: Self) -> Bool {
     a.kind == b.kind && a.group == b.group && a.facts.elementsEqual(b.facts) { $0.isSame(as: $1) }

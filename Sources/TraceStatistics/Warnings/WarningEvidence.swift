@@ -29,6 +29,8 @@ struct WarningEvidence {
   /// Most serious first.
   var warnings: [ClusterWarning] {
     WarningKind.all.filter { !isGuess || $0.holdsForGuess }.compactMap { kind in
+      // A tester's partitions and crashes cause the other warnings on purpose.
+      guard group.progress == nil || kind.category == .suspectedViolation else { return nil }
       let facts = kind.rule(self)
       return facts.isEmpty ? nil : ClusterWarning(kind, group: group.group, facts: facts)
     }

@@ -21,6 +21,8 @@ public struct WarningKind: Hashable, Comparable, Sendable {
     .suspectedLostWrites,
     .panic, .forcedNewCluster, .forcedMembership, .restoredFromBackup, .clusterRecreated, .stateLost,
     .clusterMismatch,
+    .requestsUnanswered, .noElection, .voteRefused, .votesNotRequested, .votesNotCounted, .leaderSilent,
+    .staleLeader,
     .notAMember, .emptyVoterSet, .wrongAddress, .electableServerIdle, .timeoutsNotRandomized, .noQuorum,
     .splitVotes, .electionStorm, .leaderless, .writesRefused, .serverUnavailable, .commitStalled,
     .followerStuck, .snapshotLoop, .applyStalled,

@@ -72,6 +72,11 @@ package struct InconclusiveReason {
         detail:
           "continues the state from before the restart in line \(symbols.located(instance.start).line). "
           + "Stop logging once a server is killed, or name the process on every line.")
+    case .unrecorded(let reason):
+      self.init(
+        "unrecorded", "the recorder could not read some messages",
+        detail:
+          "It says “\(VisibleText.escaped(Redaction.quotation(reason)))”. Give it the names of your fields.")
     case .separateRuns(let first, let second):
       self.init(
         "separateRuns", "the files are separate runs; check them with --each",

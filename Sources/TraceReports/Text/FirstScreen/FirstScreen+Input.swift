@@ -11,7 +11,7 @@ extension FirstScreen {
     if let explanation { page.paragraph(explanation, .undecided, indent: 2, hanging: 4, maximum: 6) }
     let remarks =
       unreadFiles + (context.hasOnlyErrors(report) ? [] : skippedLines) + readingRemarks
-      + shortenedHistories + untestedFormats
+      + shortenedHistories + untestedFormats + partialRecordings
     let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
     for remark in shown { page.paragraph(remark, .undecided, indent: 2, hanging: 4, maximum: 2) }
     guard shown.count < remarks.count else { return }
@@ -34,7 +34,7 @@ extension FirstScreen {
         // The events of a rotated log are attributed to an older file, so a later file may count none.
         let isSequel = context.symbols.isSequel(context.symbols.file(input.file))
         return input.tally.events == 0 && !context.hasOnlyTestResults(report)
-          && !context.hasOnlyErrors(report) && !isSequel && !isCompanion(input)
+          && !context.hasOnlyErrors(report) && !isSequel && !isCompanion(input) && input.format != "tester"
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }

@@ -108,7 +108,7 @@ package struct FirstScreen {
     guard let cluster, let lifetime = context.symbols.lifetimes.beginning(of: cluster.group),
       let split = lifetime.split, split.isOngoing,
       let earlier = groups.first(where: { $0.group == lifetime.predecessor })
-    else { return situation?.writeState(to: &page) ?? () }
+    else { return isOfTest ? writeTesterFaults(to: &page) : situation?.writeState(to: &page) ?? () }
     func side(_ group: StatisticsReport.Group, _ servers: [ServerID]) -> String {
       let last = group.history.leaderships.last.flatMap { servers.contains($0.leader) ? $0 : nil }
       let leader = last.map {
@@ -127,6 +127,11 @@ package struct FirstScreen {
 
   /// Without a violation: the state at the end, the leading incident or the warnings, the other incidents, and the leaders.
   private var health: [TextPage] {
+    if isOfTest {
+      let showsLeaders =
+        room.showsLeadersBesideIncident || diagnosis.warnings.allSatisfy { $0.missingStep == nil }
+      return [warnings, section(writeTesterFaults)] + (showsLeaders ? leaders : [])
+    }
     guard let situation, let cluster, diagnosis.warnings.first?.kind != .testFailed else {
       return [warnings] + leaders
     }
@@ -214,6 +219,11 @@ package struct FirstScreen {
     if mixesRuns || isUndecided { return "" }
     if let incident { return "\(but) \(incident.headline(words))" }
     let worst = diagnosis.warnings.first
+    if let worst, worst.kind == .testFailed,
+      let step = diagnosis.warnings.lazy.compactMap(\.missingStep).first
+    {
+      return "\(but) \(worst.outcome(words)): \(step.headline(words))"
+    }
     let outage = diagnosis.warnings.first { $0.kind == .leaderless }
     if let warning = worst?.kind.category == .noLeader ? outage ?? worst : worst {
       return "\(but) \(warning.outcome(words))"

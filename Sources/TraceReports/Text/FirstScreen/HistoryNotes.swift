@@ -92,7 +92,8 @@ struct HistoryNotes {
 
   private var ending: [TextSpan]? {
     let lastOutage = group.answer(.noLeader)?.facts.last { $0 is ClusterHistory.Outage }
-    guard let outage = lastOutage as? ClusterHistory.Outage, outage.next == nil,
+    // A tester ends all servers when it cleans up.
+    guard !group.isOfTest, let outage = lastOutage as? ClusterHistory.Outage, outage.next == nil,
       let line = outage.mainLine,
       let last = history.leaderships.last, last.rivals.isEmpty, let end = last.end
     else { return nil }

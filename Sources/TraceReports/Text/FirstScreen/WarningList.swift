@@ -38,7 +38,14 @@ struct WarningList {
         EventRows.Row(
           position: finding.mainLine, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
-      rows.write(findings, maximum: room.findingLines, date: &date, to: &page)
+      rows.write(
+        findings, maximum: warning.missingStep?.rank == 0 ? .max : room.findingLines, date: &date, to: &page)
+      if let step = warning.missingStep {
+        guard step.rank == 0 || i < room.explainedWarnings else { continue }
+        page.paragraph("Rule: \(step.rule).", indent: 2)
+        page.flow([TextSpan("To fix it:", .heading), TextSpan(step.hint)], indent: 2)
+        continue
+      }
       if i < room.explainedWarnings, warning.kind != .testFailed, !(warning.facts[0] is Contradiction) {
         page.paragraph(warning.kind.causes, indent: 2)
       }
@@ -65,8 +72,9 @@ struct WarningList {
     let current = warnings.filter {
       $0.kind.category == .guaranteesSuspended || !words.sentences.symbols.lifetimes.isReplaced($0.group)
     }
-    return Array(
-      current.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.prefix(room.warnings))
+    // The first missing step is in the headline.
+    return current.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.enumerated()
+      .filter { $0.offset < room.warnings || $0.element.missingStep?.rank == 0 }.map(\.element)
   }
 
   /// References to a finding's other lines, with `--details` or if the finding needs all of its lines.

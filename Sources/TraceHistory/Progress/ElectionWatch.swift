@@ -1,0 +1,165 @@
+import TraceCore
+
+/// Finds a server that starts no election, that does not request or count its votes, or whose elections keep ending in a split vote.
+///
+/// Raft §5.2 and Figure 2 (Followers, Candidates).
+struct ElectionWatch {
+  private struct Campaign {
+    var term: Term
+    var begin: Stamp
+    var asked: Set<ServerID>
+    var grants: Set<ServerID> = []
+    var refusals: Set<ServerID> = []
+    var rivals: Set<ServerID> = []
+    /// The line of the vote that completed a majority.
+    var won: Stamp?
+    /// Whether a majority has answered.
+    var isHeard = false
+    var hasLed = false
+    /// Whether a message has shown a leader or a later term.
+    var isOver = false
+  }
+
+  /// Consecutive elections in which another candidate refused its vote, and the times between them.
+  private struct Splits {
+    var first: Stamp
+    var last: Stamp
+    var term: Term
+    var rival: ServerID?
+    var count = 1
+    var waits: ClosedRange<Int64>?
+  }
+
+  /// A timer may fire while the deciding vote is handled; it has been handled after this many nanoseconds.
+  private static let handlingMaximum: Int64 = 20_000_000
+  /// Randomized timeouts split so many consecutive elections very rarely; fewer suffice if the timeouts are equal.
+  private static let splitMinimum = 7
+  private static let equalSplitMinimum = 4
+
+  /// The longest time that the server has waited before an election, in nanoseconds.
+  private(set) var longestWait: Int64 = 0
+  /// The latest line at which the election timer may have been reset.
+  private var timerReset: Stamp
+  private var current: Campaign?
+  private var splits: Splits?
+  private var uncounted: ProgressFailure?
+  private var unasked: ProgressFailure?
+  private let server: ServerID
+
+  init(_ server: ServerID, at stamp: Stamp) { (self.server, timerReset) = (server, stamp) }
+
+  mutating func resetTimer(_ stamp: Stamp) { timerReset = stamp }
+
+  mutating func restart(at stamp: Stamp) {
+    (timerReset, splits) = (stamp, nil)
+    current?.isOver = true
+  }
+
+  /// Whether the server may be the leader of a term.
+  func mayLead(_ term: Term) -> Bool { current.map { $0.term == term && !$0.grants.isEmpty } ?? false }
+
+  /// Takes in a vote request of the server, and returns whether it begins an election.
+  mutating func campaign(in term: Term, asking voter: ServerID, voters: Int, _ stamp: Stamp) -> Bool {
+    if term == current?.term { current?.asked.insert(voter) }
+    guard term > current?.term ?? .zero else { return false }
+    longestWait = max(longestWait, timerReset.duration(to: stamp).value ?? 0)
+    if let current { conclude(current, voters: voters, at: stamp) }
+    (current, timerReset) = (Campaign(term: term, begin: stamp, asked: [voter]), stamp)
+    return true
+  }
+
+  private mutating func conclude(_ campaign: Campaign, voters: Int, at stamp: Stamp) {
+    if campaign.asked.count + 1 < voters, campaign.won == nil, !campaign.isOver,
+      campaign.begin.duration(to: stamp).value ?? 0 >= Self.handlingMaximum
+    {
+      unasked = ProgressFailure(
+        .votesNotRequested, of: server, in: campaign.term, count: (unasked?.count ?? 0) + 1,
+        lines: [campaign.begin.position, stamp.position])
+      unasked?.voters = campaign.asked.sorted()
+    }
+    abandon(at: stamp)
+    guard campaign.isHeard, campaign.won == nil,
+      let rival = campaign.refusals.intersection(campaign.rivals).min()
+    else { return }
+    var run = splits ?? Splits(first: campaign.begin, last: stamp, term: campaign.term, count: 0)
+    (run.last, run.term, run.rival, run.count) = (stamp, campaign.term, rival, run.count + 1)
+    if let wait = campaign.begin.duration(to: stamp).value {
+      run.waits = min(wait, run.waits?.lowerBound ?? wait)...max(wait, run.waits?.upperBound ?? wait)
+    }
+    splits = run
+  }
+
+  private func uncounted(_ campaign: Campaign, won: Stamp, until next: Stamp, count: Int) -> ProgressFailure {
+    var failure = ProgressFailure(
+      .votesNotCounted, of: server, in: campaign.term, count: count, lines: [won.position, next.position])
+    failure.voters = campaign.grants.sorted()
+    return failure
+  }
+
+  mutating func noteRival(_ candidate: ServerID, in term: Term) {
+    if term == current?.term { current?.rivals.insert(candidate) }
+  }
+
+  mutating func count(
+    _ vote: RequestVoteResponse, from voter: ServerID, in term: Term, voters: Int, _ stamp: Stamp
+  ) {
+    guard var campaign = current, campaign.term == term else { return }
+    if vote.voteGranted == .known(true) {
+      campaign.grants.insert(voter)
+    } else {
+      campaign.refusals.insert(voter)
+    }
+    let needed = voters > 0 ? Quorum.majority(of: voters) - 1 : .max
+    campaign.isHeard = campaign.grants.union(campaign.refusals).count >= needed
+    if campaign.grants.count >= needed, !campaign.isOver { campaign.won = campaign.won ?? stamp }
+    current = campaign
+  }
+
+  mutating func lead(_ term: Term, _ stamp: Stamp) {
+    if term == current?.term { current?.hasLed = true }
+    // The first request of a leader may be logged late.
+    if term == uncounted?.term, uncounted?.count == 1 { uncounted = nil }
+    (timerReset, splits) = (stamp, nil)
+  }
+
+  mutating func follow(_ stamp: Stamp) {
+    (timerReset, splits) = (stamp, nil)
+    abandon(at: stamp)
+  }
+
+  /// Ends the current election.
+  mutating func abandon(at stamp: Stamp) {
+    if let campaign = current, let won = campaign.won, !campaign.hasLed, !campaign.isOver,
+      won.duration(to: stamp).value ?? 0 >= Self.handlingMaximum
+    {
+      uncounted = uncounted(campaign, won: won, until: stamp, count: (uncounted?.count ?? 0) + 1)
+    }
+    current?.isOver = true
+  }
+
+  /// The failure of a server that is not a leader and has done nothing for too long.
+  func idleness(until last: Stamp, patience: Int64) -> ProgressFailure? {
+    guard let silence = timerReset.duration(to: last).value, silence > patience else { return nil }
+    if let current, let won = current.won, !current.hasLed, !current.isOver {
+      var failure = uncounted(current, won: won, until: last, count: 1)
+      failure.duration = won.duration(to: last).value
+      return failure
+    }
+    return ProgressFailure(
+      .noElection, of: server, in: current?.term ?? .zero, duration: silence,
+      lines: [timerReset.position, last.position])
+  }
+
+  var failures: [ProgressFailure] {
+    let failures = uncounted.asList + unasked.asList
+    guard let splits else { return failures }
+    let isEqual = splits.waits.map { $0.upperBound / 11 <= $0.lowerBound / 10 } ?? false
+    guard splits.count >= (isEqual ? Self.equalSplitMinimum : Self.splitMinimum) else { return failures }
+    var failure = ProgressFailure(
+      isEqual ? .equalTimeouts : .splitVotes, of: server, peer: splits.rival, in: splits.term,
+      count: splits.count,
+      lines: [splits.first.position, splits.last.position])
+    failure.waits = splits.waits
+    return failures + [failure]
+  }
+}

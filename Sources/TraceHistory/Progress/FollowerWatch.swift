@@ -1,0 +1,165 @@
+import TraceCore
+
+/// Finds a follower that rejects matching entries, does not commit or apply, or times out although it hears from its leader.
+///
+/// Raft §5.2, §5.3 and Figure 2 (AppendEntries RPC, All Servers, Followers).
+struct FollowerWatch {
+  /// The requests that the server has answered in its leader's term.
+  private struct Contact {
+    var leader: ServerID
+    var term: Term
+    var last: Stamp
+    var isLastEmpty: Bool
+    /// The time between the last two; nil after the first.
+    var pause: Int64?
+  }
+
+  /// Something that has not changed although it should have, with the indices before and after the missing step.
+  private struct Standstill {
+    var repetition: Repetition
+    var term: Term
+    var peer: ServerID?
+    var shown: LogIndex
+    var due: LogIndex
+  }
+
+  private static let intervalMaximum = 32
+  /// A server may refuse votes for this long after it heard from a leader, in nanoseconds.
+  static let leaseMaximum: Int64 = 3_000_000_000
+  /// An entry is applied within this many nanoseconds of its commit.
+  private static let applyMaximum: Int64 = 1_000_000_000
+
+  /// The last entry of the log; nil if it may have changed since a line showed it.
+  private(set) var logEnd: LogPosition?
+  private var contact: Contact?
+  /// The latest times between two heartbeats.
+  private var intervals: [Int64] = []
+  private(set) var earlyElections: ProgressFailure?
+  private var commit: LogIndex?
+  private var rejections: Standstill?
+  private var commits: Standstill?
+  /// `commits` as it was at the latest line that showed the old commit index.
+  private var shownCommits: Standstill?
+  private var applies: Standstill?
+  /// Whether the first process has shown no log and no term yet.
+  private var isNew = false
+  private let server: ServerID
+
+  init(_ server: ServerID) { self.server = server }
+
+  mutating func restart(isFirst: Bool) {
+    (logEnd, contact, commit, rejections, commits, applies) = (nil, nil, nil, nil, nil, nil)
+    (shownCommits, isNew) = (nil, isFirst)
+  }
+
+  mutating func forgetLog() { (logEnd, isNew) = (nil, false) }
+
+  mutating func forgetLeader() { contact = nil }
+
+  /// A server whose first message is of term 1 has an empty log.
+  mutating func noteTerm(_ term: Term) {
+    if isNew, term == Term(1), logEnd == nil { logEnd = .zero }
+    isNew = false
+  }
+
+  func hasLeader(at stamp: Stamp) -> Bool {
+    contact.map { $0.last.duration(to: stamp).value ?? 0 < Self.leaseMaximum } ?? false
+  }
+
+  mutating func receive(_ message: Message) {
+    guard case .appendEntriesRequest(let request) = message.body else { return forgetLog() }
+    // A request that follows the last entry changes the log only if it is accepted.
+    if request.prevLog.value != logEnd { forgetLog() }
+  }
+
+  mutating func answer(_ request: HandlerWatch.Request, _ response: AppendEntriesResponse, _ stamp: Stamp) {
+    guard case .appendEntriesRequest(let body) = request.message.body, let term = request.message.term.value
+    else {
+      return
+    }
+    let (leader, isEmpty) = (request.message.source, body.entries.count == .known(0))
+    hear(leader, in: term, isEmpty: isEmpty, stamp)
+    guard response.success == .known(false) else {
+      if !isEmpty { forgetLog() }
+      if !isEmpty || body.prevLogIndex.value != rejections?.shown { rejections = nil }
+      guard let commit, let leaderCommit = body.leaderCommit.value, let reach = body.reach,
+        case let due = min(leaderCommit, reach), due > commit
+      else { return }
+      commits =
+        commits
+        ?? Standstill(repetition: Repetition(stamp), term: term, peer: leader, shown: commit, due: due)
+      commits?.repetition.add(stamp)
+      return
+    }
+    guard let logEnd, body.prevLog.value == logEnd else { return }
+    rejections =
+      rejections
+      ?? Standstill(
+        repetition: Repetition(request.stamp), term: term, peer: leader, shown: logEnd.index,
+        due: logEnd.index)
+    rejections?.repetition.add(stamp)
+  }
+
+  private mutating func hear(_ leader: ServerID, in term: Term, isEmpty: Bool, _ stamp: Stamp) {
+    let previous = contact.flatMap { $0.term == term ? $0 : nil }
+    let pause = previous?.last.duration(to: stamp).value
+    if let pause, isEmpty, previous?.isLastEmpty == true {
+      intervals = intervals.suffix(Self.intervalMaximum - 1) + [pause]
+    }
+    contact = Contact(leader: leader, term: term, last: stamp, isLastEmpty: isEmpty, pause: pause)
+  }
+
+  /// Takes in the first vote request of an election.
+  mutating func campaign(in term: Term, log: LogPosition?, _ stamp: Stamp) {
+    defer { (contact, logEnd, isNew) = (nil, log, false) }
+    // The median is used because lost heartbeats make some intervals longer.
+    guard let contact, contact.term.rawValue &+ 1 == term.rawValue, let pause = contact.pause,
+      intervals.count > 1,
+      let silence = contact.last.duration(to: stamp).value,
+      case let interval = intervals.sorted()[(intervals.count - 1) / 2], silence <= interval,
+      // After a longer pause, the timer may have fired just before the last request arrived.
+      pause / 5 <= interval / 4
+    else { return }
+    var failure =
+      earlyElections
+      ?? ProgressFailure(
+        .timerNotReset, of: server, peer: contact.leader, in: contact.term, count: 0, duration: silence,
+        lines: [contact.last.position, stamp.position])
+    failure.waits = failure.waits ?? interval...interval
+    (failure.count, failure.lastsToEnd) = (failure.count + 1, false)
+    earlyElections = failure
+  }
+
+  mutating func observe(_ state: Observation, isLogSettled: Bool, _ stamp: Stamp) {
+    if let last = state.lastLog.value { (logEnd, isNew) = (isLogSettled ? last : nil, false) }
+    guard let shown = state.commitIndex.value else { return }
+    if shown != commit { commits = nil }
+    shownCommits = commits
+    commit = shown
+    guard let applied = state.lastApplied.value, max(applied, state.snapshotIndex.value ?? .zero) < shown
+    else { return applies = nil }
+    if applies?.shown != applied {
+      applies = Standstill(
+        repetition: Repetition(stamp), term: state.currentTerm.value ?? .zero, shown: applied, due: shown)
+    }
+    applies?.repetition.add(stamp)
+  }
+
+  var failures: [ProgressFailure] {
+    func failure(_ kind: ProgressFailure.Kind, _ standstill: Standstill?, if isLasting: (Standstill) -> Bool)
+      -> ProgressFailure?
+    {
+      guard let standstill, isLasting(standstill) else { return nil }
+      return ProgressFailure(
+        kind, of: server, peer: standstill.peer, in: standstill.term, standstill.repetition,
+        indices: [standstill.shown, standstill.due])
+    }
+    return [
+      failure(.entriesRejected, rejections) { $0.repetition.isLasting },
+      failure(.commitIgnored, shownCommits) { $0.repetition.isLasting },
+      failure(.applyStalled, applies) {
+        $0.repetition.first.duration(to: $0.repetition.last).value ?? 0 >= Self.applyMaximum
+      },
+    ].compactMap { $0 }
+  }
+}

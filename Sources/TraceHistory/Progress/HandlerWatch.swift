@@ -1,0 +1,57 @@
+import TraceCore
+
+/// Pairs a server's responses with its requests, and finds a server that has stopped answering.
+struct HandlerWatch {
+  struct Request {
+    var message: Message
+    var rpc: UInt64?
+    var stamp: Stamp
+  }
+
+  private static let openMaximum = 256
+  /// A handler is blocked if it has run this long when the trace ends, in nanoseconds.
+  private static let blockedMinimum: Int64 = 1_000_000_000
+  /// Without `rpc` numbers or timestamps, a server may have ignored a request on purpose, so this many must be unanswered.
+  private static let unpairedMinimum = 10
+
+  private var requests: [Request] = []
+  /// The first request since the server's last response that it had to answer, and the number of requests from there on.
+  private var unanswered: (first: Request, count: Int)?
+
+  /// Whether a request that may change the log is being handled.
+  var isReplicating: Bool { requests.contains { $0.rpc != nil && $0.message.body.isReplication } }
+
+  /// - Parameter isDue: false for a request that a correct server may ignore.
+  mutating func open(_ message: Message, rpc: UInt64?, isDue: Bool, _ stamp: Stamp) {
+    let request = Request(message: message, rpc: rpc, stamp: stamp)
+    if rpc == nil {
+      requests.removeAll { $0.message.source == message.source && $0.message.body.type == message.body.type }
+    }
+    if requests.count == Self.openMaximum { requests.removeFirst() }
+    requests.append(request)
+    if isDue || unanswered != nil {
+      unanswered = (unanswered?.first ?? request, (unanswered?.count ?? 0) + 1)
+    }
+  }
+
+  /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
+  mutating func answer(_ response: Message, to peer: ServerID, rpc: UInt64?) -> Request? {
+    unanswered = nil
+    let isOfVote = response.body.type == .requestVoteResponse
+    let place = requests.firstIndex {
+      $0.rpc == rpc && $0.message.source == peer && ($0.message.body.type == .requestVoteRequest) == isOfVote
+    }
+    return place.map { requests.remove(at: $0) }
+  }
+
+  func failure(of server: ServerID, until last: Stamp) -> ProgressFailure? {
+    guard let (first, count) = unanswered, case let duration = first.stamp.duration(to: last).value,
+      duration ?? .max >= Self.blockedMinimum,
+      first.rpc != nil && duration != nil || count >= Self.unpairedMinimum
+    else { return nil }
+    return ProgressFailure(
+      .unanswered, of: server, peer: first.message.source, in: first.message.term.value ?? .zero,
+      count: count, duration: duration, request: first.message.body.type,
+      lines: [first.stamp.position, last.position])
+  }
+}

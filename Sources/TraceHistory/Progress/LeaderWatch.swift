@@ -1,0 +1,255 @@
+import TraceCore
+
+/// Finds a leader that stops sending, does not bring a follower up to date, does not commit, or ignores a later term.
+///
+/// Raft §5.1 to §5.4.2 and Figure 2 (Leaders). Replies may be late, so only the reply to a request that was sent after the leader
+/// knew better counts against it.
+struct LeaderWatch {
+  private struct Call {
+    var previous: LogIndex?
+    var reach: LogIndex?
+    var isSnapshot: Bool
+    /// Its place among the leader's requests.
+    var number: Int
+  }
+
+  /// Replies that should have changed what the leader sends.
+  private struct Run {
+    var index: LogIndex
+    /// The number of requests that had been sent when the first of them arrived.
+    var since: Int
+    var repetition: Repetition
+  }
+
+  private struct Follower {
+    var calls: [UInt64?: Call] = [:]
+    var lastSent: Stamp
+    var lastNumber = 0
+    var isAnswered = false
+    var isLastEmpty = false
+    /// The time between the latest two consecutive heartbeats.
+    var interval: Int64?
+    var highestSent = LogIndex.zero
+    var match = LogIndex.zero
+    /// The rejections that have not led to a lower prevLogIndex, and those that led to the next lower one.
+    var rejections: Run?
+    var steps: Repetition?
+    var snapshots: Run?
+    var withheld: Run?
+    /// How often it has acknowledged the entry that is due to be committed.
+    var confirmations = 0
+  }
+
+  private static let callMaximum = 4096
+  /// The shortest pause that counts as silence, in nanoseconds; the paper's election timeouts are 150 to 300 ms.
+  private static let silenceMinimum: Int64 = 200_000_000
+  /// A leader may discard a reply as outdated, so each server of the majority must have acknowledged this often.
+  private static let confirmationMinimum = 3
+
+  let term: Term
+  private(set) var isInOffice = true
+  private let server: ServerID
+  private var followers: [ServerID: Follower] = [:]
+  private var sentCount = 0
+  private var firstOwnEntry: LogIndex?
+  private var sentCommit: LogIndex?
+  private var state = Observation()
+  private var stall: Run?
+  private var pause: ProgressFailure?
+  /// The requests since a reply with a later term.
+  private var overdue: (peer: ServerID, repetition: Repetition)?
+
+  init(_ server: ServerID, term: Term) { (self.server, self.term) = (server, term) }
+
+  /// Whether the server has sent a request so recently that it may still refuse votes.
+  func isRecent(at stamp: Stamp) -> Bool {
+    followers.values.contains { $0.lastSent.duration(to: stamp).value ?? 0 < FollowerWatch.leaseMaximum }
+  }
+
+  mutating func depose() { isInOffice = false }
+
+  mutating func observe(_ shown: Observation) { state = shown }
+
+  mutating func send(
+    _ message: Message, to peer: ServerID, rpc: UInt64?, _ stamp: Stamp, _ voters: [ServerID]
+  ) {
+    sentCount += 1
+    overdue?.repetition.add(stamp)
+    var call = Call(isSnapshot: true, number: sentCount)
+    if case .appendEntriesRequest(let request) = message.body {
+      call = Call(
+        previous: request.prevLogIndex.value, reach: request.reach, isSnapshot: false, number: sentCount)
+      note(request)
+    } else if case .installSnapshotRequest(let request) = message.body {
+      call.reach = request.isDone == .known(false) ? .zero : request.snapshot.lastIncludedIndex
+    }
+    var follower = followers.removeValue(forKey: peer) ?? Follower(lastSent: stamp)
+    let isEmpty = !call.isSnapshot && call.reach == call.previous
+    if isEmpty, follower.isLastEmpty { follower.interval = follower.lastSent.duration(to: stamp).value }
+    (follower.lastSent, follower.lastNumber, follower.isAnswered) = (stamp, sentCount, false)
+    follower.isLastEmpty = isEmpty
+    if call.reach ?? LogIndex(.max) > follower.highestSent {
+      (follower.highestSent, follower.withheld) = (call.reach ?? LogIndex(.max), nil)
+    }
+    if follower.calls.count == Self.callMaximum { follower.calls = [:] }
+    follower.calls[rpc] = call
+    followers[peer] = follower
+  }
+
+  private mutating func note(_ request: AppendEntriesRequest) {
+    let own =
+      request.prevLog.value.flatMap { $0.term == term ? $0.index : nil }
+      ?? request.entries.entries.first { $0.term == .known(term) }?.index
+    if let own { firstOwnEntry = min(firstOwnEntry ?? own, own) }
+    guard let commit = request.leaderCommit.value, sentCommit.map({ commit > $0 }) ?? true else { return }
+    (sentCommit, stall) = (commit, nil)
+  }
+
+  mutating func receive(_ message: Message, rpc: UInt64?, _ stamp: Stamp, _ voters: [ServerID]) {
+    guard let received = message.term.value ?? (rpc != nil && message.body.isResponse ? term : nil),
+      received >= term
+    else { return }
+    guard received == term else { return yield(to: message, stamp, voters) }
+    let (success, match): (Observed<Bool>, LogIndex?)
+    switch message.body {
+    case .appendEntriesResponse(let response):
+      (success, match) = (response.success, response.matchIndex.value)
+    case .installSnapshotResponse(let response):
+      (success, match) = (response.success.or(.known(true)), response.matchIndex.value)
+    default: return
+    }
+    let peer = message.source
+    guard isInOffice,
+      let call = rpc == nil ? followers[peer]?.calls[nil] : followers[peer]?.calls.removeValue(forKey: rpc)
+    else { return }
+    if call.number == followers[peer]?.lastNumber { followers[peer]?.isAnswered = true }
+    if success == .known(false) {
+      reject(call, by: peer, stamp)
+    } else if success == .known(true), let reach = match ?? (rpc == nil ? nil : call.reach) {
+      accept(call, through: reach, by: peer, stamp)
+      watchCommit(call, through: reach, by: peer, stamp, voters)
+    } else {
+      followers[peer]?.rejections = nil
+      followers[peer]?.steps = nil
+    }
+  }
+
+  /// Takes in a message of a later term.
+  private mutating func yield(to message: Message, _ stamp: Stamp, _ voters: [ServerID]) {
+    if message.body.type == .appendEntriesResponse {
+      overdue = overdue ?? (message.source, Repetition(stamp))
+    }
+    defer { isInOffice = false }
+    // A leader without a majority may have stepped down, and one without a reply may still be waiting for it.
+    guard isInOffice, message.body.type == .requestVoteRequest,
+      message.term.value?.rawValue == term.rawValue &+ 1,
+      hasMajority(of: voters, where: \.isAnswered), let follower = followers[message.source],
+      follower.isAnswered,
+      let silence = follower.lastSent.duration(to: stamp).value,
+      silence >= Self.silenceMinimum, silence / 2 >= follower.interval ?? 0
+    else { return }
+    pause = ProgressFailure(
+      .leaderSilent, of: server, peer: message.source, in: term, duration: silence,
+      lines: [follower.lastSent.position, stamp.position])
+    pause?.lastsToEnd = false
+  }
+
+  private func hasMajority(of voters: [ServerID], where holds: (Follower) -> Bool) -> Bool {
+    !voters.isEmpty
+      && voters.count { $0 == server || followers[$0].map(holds) == true }
+        >= Quorum.majority(of: voters.count)
+  }
+
+  private mutating func reject(_ call: Call, by peer: ServerID, _ stamp: Stamp) {
+    guard let previous = call.previous, var follower = followers.removeValue(forKey: peer) else { return }
+    if let run = follower.rejections, previous >= run.index {
+      let isInstalling = follower.calls.values.contains(where: \.isSnapshot)
+      if call.number > run.since, !isInstalling { follower.rejections?.repetition.add(stamp) }
+    } else {
+      follower.steps = previous.next == follower.rejections?.index ? follower.steps ?? Repetition(stamp) : nil
+      follower.steps?.add(stamp)
+      follower.rejections = Run(index: previous, since: sentCount, repetition: Repetition(stamp))
+    }
+    followers[peer] = follower
+  }
+
+  private mutating func accept(_ call: Call, through reach: LogIndex, by peer: ServerID, _ stamp: Stamp) {
+    guard var follower = followers.removeValue(forKey: peer) else { return }
+    if reach > follower.match || reach >= follower.rejections?.index ?? .zero {
+      (follower.rejections, follower.steps) = (nil, nil)
+    }
+    if !call.isSnapshot || call.reach == .zero {
+      follower.snapshots = nil
+    } else if let run = follower.snapshots, run.index == reach {
+      if call.number > run.since { follower.snapshots?.repetition.add(stamp) }
+    } else {
+      follower.snapshots = Run(index: reach, since: sentCount, repetition: Repetition(stamp))
+    }
+    follower.match = max(follower.match, reach)
+    if let last = state.lastLogIndex.value, last > follower.highestSent,
+      follower.match >= follower.highestSent
+    {
+      follower.withheld =
+        follower.withheld ?? Run(index: last, since: sentCount, repetition: Repetition(stamp))
+      if call.number > follower.withheld?.since ?? .max { follower.withheld?.repetition.add(stamp) }
+    }
+    followers[peer] = follower
+  }
+
+  private mutating func watchCommit(
+    _ call: Call, through reach: LogIndex, by peer: ServerID, _ stamp: Stamp, _ voters: [ServerID]
+  ) {
+    if let stall {
+      guard call.number > stall.since, reach >= stall.index else { return }
+      followers[peer]?.confirmations += 1
+      self.stall?.repetition.add(stamp)
+    } else if let firstOwnEntry, let sentCommit, sentCommit.rawValue < .max,
+      case let due = max(sentCommit.next, firstOwnEntry), hasMajority(of: voters, where: { $0.match >= due })
+    {
+      stall = Run(index: due, since: sentCount, repetition: Repetition(stamp))
+      for peer in followers.keys { followers[peer]?.confirmations = 0 }
+    }
+  }
+
+  /// The failure of a leader that has sent nothing for too long, although it waits for no reply.
+  func silence(until last: Stamp, patience: Int64) -> ProgressFailure? {
+    guard followers.values.allSatisfy(\.isAnswered),
+      let sent = followers.values.max(by: { $0.lastNumber < $1.lastNumber })?.lastSent,
+      let silence = sent.duration(to: last).value, silence > patience
+    else { return nil }
+    return ProgressFailure(
+      .leaderSilent, of: server, in: term, duration: silence, lines: [sent.position, last.position])
+  }
+
+  func failures(_ voters: [ServerID]) -> [ProgressFailure] {
+    var failures: [ProgressFailure] = []
+    func add(
+      _ kind: ProgressFailure.Kind, _ peer: ServerID?, _ repetition: Repetition?, _ indices: [LogIndex?]
+    ) {
+      guard let repetition, repetition.isLasting else { return }
+      failures.append(
+        ProgressFailure(
+          kind, of: server, peer: peer, in: term, repetition, indices: indices.compactMap { $0 }))
+      failures[failures.count - 1].lastsToEnd = isInOffice || kind == .staleLeader
+    }
+    for (peer, follower) in followers.sorted(by: { $0.key < $1.key }) {
+      add(.nextIndexStuck, peer, follower.rejections?.repetition, [follower.rejections?.index])
+      add(.slowBackoff, peer, follower.steps, [follower.rejections?.index])
+      add(.snapshotRepeated, peer, follower.snapshots?.repetition, [follower.snapshots?.index])
+      add(
+        .entriesNotSent, peer, follower.withheld?.repetition,
+        [follower.highestSent, follower.withheld?.index])
+    }
+    add(.staleLeader, overdue?.peer, overdue?.repetition, [])
+    if let stall, stall.repetition.isLasting,
+      hasMajority(of: voters, where: { $0.confirmations >= Self.confirmationMinimum })
+    {
+      let isCommitted = state.commitIndex.value ?? .zero >= stall.index
+      let kind: ProgressFailure.Kind =
+        isCommitted ? .commitNotSent : state.commitIndex.isKnown ? .commitStalled : .commitNotShown
+      add(kind, nil, stall.repetition, [sentCommit, stall.index])
+      failures[failures.count - 1].voters = followers.filter { $0.value.match >= stall.index }.keys.sorted()
+    }
+    return failures + pause.asList
+  }
+}

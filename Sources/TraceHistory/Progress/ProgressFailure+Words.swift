@@ -1,0 +1,169 @@
+import TraceCore
+
+extension ProgressFailure {
+  /// A clause that names the server and what it did not do.
+  package func headline(_ words: any Wording) -> String {
+    let (who, other) = (words.name(server), peer.map(words.name) ?? "its followers")
+    return switch kind {
+    case .unanswered:
+      "\(who) received \(count == 1 ? "a request and never answered it" : "requests and never answered them")"
+    case .noElection: "\(who) heard from no leader and started no election"
+    case .voteRefused: "\(who) refused a vote that Figure 2 grants"
+    case .votesNotRequested: "\(who) did not ask all other servers for their votes"
+    case .votesNotCounted: "\(who) had the votes of a majority and sent nothing as leader"
+    case .splitVotes: "\(who) and \(other) kept splitting the vote"
+    case .equalTimeouts: "\(who) and \(other) kept splitting the vote, after nearly equal timeouts"
+    case .timerNotReset: "\(who) started an election although it heard from its leader"
+    case .leaderSilent: "leader \(who) stopped sending heartbeats"
+    case .staleLeader: "leader \(who) did not step down after a reply with a later term"
+    case .nextIndexStuck: "leader \(who) did not lower nextIndex for \(other)"
+    case .slowBackoff: "leader \(who) lowered nextIndex for \(other) by only one entry at a time"
+    case .snapshotRepeated: "leader \(who) kept sending \(other) a snapshot that it had installed"
+    case .entriesRejected: "\(who) rejected AppendEntries that match its log"
+    case .entriesNotSent: "leader \(who) did not send \(other) its new entries"
+    case .commitStalled: "leader \(who) did not commit an entry that a majority had acknowledged"
+    case .commitNotShown:
+      "leader \(who) did not announce the commit of an entry that a majority had acknowledged"
+    case .commitNotSent: "leader \(who) did not send its commit index to its followers"
+    case .commitIgnored: "\(who) did not advance its commit index to its leader's"
+    case .applyStalled: "\(who) did not apply a committed entry"
+    }
+  }
+
+  package func sentence(_ words: any Wording) -> String {
+    let (who, other) = (words.name(server), peer.map(words.name) ?? "any follower")
+    let length = duration.map { words.duration($0) }
+    let (span, during) = (length.map { " in \($0)" } ?? "", length.map { " for \($0)" } ?? "")
+    let (shown, due) = (indices.first ?? .zero, indices.last ?? .zero)
+    let again = count > 1 ? " This happened \(words.times(count))." : ""
+    switch kind {
+    case .unanswered:
+      let place = lines[0].caller.map { " at \(words.text($0))" } ?? ""
+      let name = request?.rawValue.dropLast("Request".count) ?? ""
+      return "The handler\(place) for \(other)'s \(name) did not return\(span)."
+        + (count > 1 ? " \(who) left \(words.count(count, "request")) unanswered." : "")
+    case .noElection:
+      return "From this line on, \(who) heard from no leader, granted no vote and requested none\(during)."
+    case .voteRefused:
+      let ends = logs.map { $0.index == .zero ? "is empty" : "ends at entry \($0.index) (term \($0.term))" }
+      return
+        "\(who) refused \(other) its vote in term \(term), although no message shows another vote in that term. "
+        + "The candidate's log \(ends[0]), and its own \(ends[1]).\(again)"
+    case .votesNotRequested:
+      return
+        "In term \(term), \(who) had asked only \(words.names(voters)) when it started the next election.\(again)"
+    case .votesNotCounted:
+      let next = length == nil ? "sent nothing until that term ended" : "sent nothing\(during)"
+      return
+        "\(who) received the votes of \(words.names(voters)) in term \(term), a majority with its own, and \(next).\(again)"
+    case .splitVotes, .equalTimeouts:
+      let range = waits.map {
+        " It waited \(words.duration($0.lowerBound)) to \(words.duration($0.upperBound)) between them."
+      }
+      return
+        "In \(words.count(count, "election")) up to term \(term), \(who) was refused by another candidate.\(range ?? "")"
+    case .timerNotReset:
+      let usual = waits.map { ", whose heartbeats came every \(words.duration($0.lowerBound))" } ?? ""
+      return
+        "\(who) requested votes \(length ?? "right") after it had answered leader \(other)\(usual).\(again)"
+    case .leaderSilent:
+      return "In term \(term), \(who) sent nothing to \(other)\(during) after this request was answered"
+        + (peer == nil ? "." : ", until \(other) started an election.") + again
+    case .staleLeader:
+      return
+        "After this reply of \(other), \(who) sent \(words.count(count, "more request")) of term \(term)\(span)."
+    case .nextIndexStuck:
+      return
+        "\(other) rejected prevLogIndex \(shown) in term \(term), and then \(words.count(count, "more request"))\(span), none with a lower one."
+    case .slowBackoff:
+      return
+        "\(other) rejected \(words.count(count, "request"))\(span), down to prevLogIndex \(shown), and had not caught up when the trace ends."
+    case .snapshotRepeated:
+      return
+        "\(other) acknowledged the snapshot up to entry \(shown), and was sent it again \(words.times(count))\(span)."
+    case .entriesRejected:
+      return
+        "The log of \(who) ends at entry \(shown), but it rejected \(words.count(count, "request"))\(span) that named exactly this entry as the previous one."
+    case .entriesNotSent:
+      return
+        "The log of \(who) reached entry \(due), but \(words.count(count, "request")) to \(other)\(span) went no further than entry \(shown)."
+    case .commitStalled, .commitNotSent, .commitNotShown:
+      let own = kind == .commitNotSent ? ", and \(who) committed it" : ""
+      return
+        "\(words.names(voters)) acknowledged entry \(due) of the current term \(term)\(own), but leaderCommit stayed at \(shown)\(during)."
+    case .commitIgnored:
+      return
+        "\(who) accepted \(words.count(count, "request"))\(span) that commit entry \(due), but its commit index stayed at \(shown)."
+    case .applyStalled:
+      return "\(who) had committed entry \(due), but lastApplied stayed at \(shown)\(during)."
+    }
+  }
+
+  /// What Raft requires, with its source.
+  package var rule: String {
+    switch kind {
+    case .unanswered: "a server responds to every RPC (Raft §5.1, Figure 2)"
+    case .noElection:
+      "a server starts an election when its election timeout elapses, also as a candidate (Raft §5.2, Figure 2)"
+    case .voteRefused:
+      "a server that has not voted in the term votes for a candidate whose log is at least as up-to-date (Raft §5.4.1, Figure 2)"
+    case .votesNotRequested:
+      "a candidate sends RequestVote to all other servers in parallel (Raft §5.2, Figure 2)"
+    case .votesNotCounted:
+      "a candidate with the votes of a majority becomes leader and sends heartbeats (Raft §5.2, Figure 2)"
+    case .splitVotes, .equalTimeouts:
+      "election timeouts are drawn at random, so that split votes are rare (Raft §5.2)"
+    case .timerNotReset:
+      "a follower starts an election only if it has not heard from the leader for an election timeout (Raft §5.2, Figure 2)"
+    case .leaderSilent:
+      "an idle leader repeats heartbeats, to prevent election timeouts (Raft §5.2, Figure 2)"
+    case .staleLeader: "a server becomes a follower if a reply has a later term (Raft §5.1, Figure 2)"
+    case .nextIndexStuck, .slowBackoff:
+      "after a rejection, the leader lowers nextIndex and retries (Raft §5.3, Figure 2)"
+    case .snapshotRepeated: "after a success, the leader updates nextIndex and matchIndex (Raft §7, Figure 2)"
+    case .entriesRejected:
+      "a follower accepts a request of its term if its log has the previous entry (Raft §5.3, Figure 2)"
+    case .entriesNotSent: "a leader sends each follower its entries from nextIndex on (Raft §5.3, Figure 2)"
+    case .commitStalled, .commitNotShown:
+      "a leader commits an entry of its term once a majority stores it (Raft §5.3, Figure 2)"
+    case .commitNotSent: "every AppendEntries carries the leader's commit index (Raft §5.3, Figure 2)"
+    case .commitIgnored:
+      "a follower raises its commit index to leaderCommit, up to the request's last entry (Raft §5.3, Figure 2)"
+    case .applyStalled: "a server applies the entries up to its commit index (Raft §5.3, Figure 2)"
+    }
+  }
+
+  /// Where an implementer should look.
+  package var hint: String {
+    switch kind {
+    case .unanswered:
+      "This is probably a deadlock. Dump the stacks, and look for a lock that is taken twice, or held while sending on a channel."
+    case .noElection:
+      "Check that the timer is restarted after it fires, and reset only by the leader's requests and by granting a vote."
+    case .voteRefused:
+      "Check that votedFor is cleared in a new term, and that an equal log counts as up-to-date."
+    case .votesNotRequested: "Do not wait for one reply before sending the next request."
+    case .votesNotCounted:
+      "Check that the candidate counts its own vote, needs no more than a majority, and does not wait for all replies."
+    case .splitVotes, .equalTimeouts:
+      "Draw a new timeout for each election, from a range that is much longer than a round trip."
+    case .timerNotReset:
+      "Reset the timer on every AppendEntries from the current leader, also on a heartbeat or one that is rejected."
+    case .leaderSilent:
+      "Check that the heartbeat loop keeps running, at an interval well below the election timeout."
+    case .staleLeader: "Compare the term of every reply with currentTerm."
+    case .nextIndexStuck:
+      "Check the code that handles a failed AppendEntries, and the conflict index that the follower returns."
+    case .slowBackoff:
+      "Let the follower return its conflicting term and that term's first index, and skip to it."
+    case .snapshotRepeated: "Check the code that handles the reply to InstallSnapshot."
+    case .entriesRejected: "Check the comparison of prevLogIndex with the end of the log."
+    case .entriesNotSent: "Check how the entries of a request are taken from the log."
+    case .commitStalled, .commitNotShown:
+      "Check that the leader updates matchIndex, counts itself, needs no more than a majority, and sets leaderCommit."
+    case .commitNotSent: "Check the leaderCommit of heartbeats."
+    case .commitIgnored: "Check that heartbeats also advance the commit index."
+    case .applyStalled: "Check that every change of the commit index wakes the code that applies entries."
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package import TraceCore
+
+/// A step that Raft requires of a server and that did not happen.
+package struct ProgressFailure: ServerFact {
+  package enum Kind: CaseIterable, Sendable {
+    case unanswered
+    case noElection
+    case voteRefused
+    case votesNotRequested
+    case votesNotCounted
+    case splitVotes
+    case equalTimeouts
+    case timerNotReset
+    case leaderSilent
+    case staleLeader
+    case nextIndexStuck
+    case slowBackoff
+    case snapshotRepeated
+    case entriesRejected
+    case entriesNotSent
+    case commitStalled
+    case commitNotSent
+    /// One of the two, in a trace without the leader's state.
+    case commitNotShown
+    case commitIgnored
+    case applyStalled
+  }
+
+  package var kind: Kind
+  package var server: ServerID
+  var peer: ServerID?
+  package var term: Term
+  var count: Int
+  /// In nanoseconds, on the server's clock.
+  var duration: Int64?
+  /// The first request that was not answered.
+  var request: MessageType?
+  /// The index that the server shows, and then the one that is due.
+  var indices: [LogIndex] = []
+  /// The last entries of the candidate and of the voter.
+  var logs: [LogPosition] = []
+  /// The other servers that were asked, voted or acknowledged.
+  var voters: [ServerID] = []
+  /// The times between elections or heartbeats, in nanoseconds.
+  var waits: ClosedRange<Int64>?
+  package var lastsToEnd = true
+  /// The line from which the step was due, and the last one that shows it missing.
+  package var lines: [SourcePosition]
+  /// The place among the failures of its group.
+  package var rank = 0
+
+  package var needsAllLines: Bool { true }
+
+  init(
+    _ kind: Kind, of server: ServerID, peer: ServerID? = nil, in term: Term, count: Int = 1,
+    duration: Int64? = nil,
+    request: MessageType? = nil, lines: [SourcePosition]
+  ) {
+    (self.kind, self.server, self.peer, self.term, self.count) = (kind, server, peer, term, count)
+    (self.duration, self.request, self.lines) = (duration, request, lines.uniqued)
+  }
+
+  init(
+    _ kind: Kind, of server: ServerID, peer: ServerID?, in term: Term, _ repetition: Repetition,
+    indices: [LogIndex]
+  ) {
+    self.init(
+      kind, of: server, peer: peer, in: term, count: repetition.count,
+      duration: repetition.first.duration(to: repetition.last).value, lines: repetition.lines)
+    self.indices = indices
+  }
+}

@@ -1,0 +1,165 @@
+import TraceCore
+
+/// Passes the lines of one server to the watches of its duties.
+struct WatchedServer {
+  private static let endedMaximum = 16
+
+  private let server: ServerID
+  /// The highest term that the server has sent, received or shown.
+  private var term = Term.zero
+  /// The latest line that shows the process running.
+  private var last: Stamp
+  private var hasStarted = false
+  private var handlers = HandlerWatch()
+  private(set) var election: ElectionWatch
+  private var voting = VoterWatch()
+  private var following: FollowerWatch
+  private var leading: LeaderWatch?
+  /// The failures of earlier processes and leaderships.
+  private var ended: [ProgressFailure] = []
+
+  init(_ event: TraceEvent) {
+    (server, last, election) = (event.server, Stamp(event), ElectionWatch(event.server, at: Stamp(event)))
+    following = FollowerWatch(server)
+  }
+
+  mutating func consider(_ event: TraceEvent, voters: [ServerID]) {
+    let stamp = Stamp(event)
+    switch event.kind {
+    // A recorder may notice the end of a process long after it.
+    case .stop, .crash: return
+    case .start: start(stamp, voters)
+    default: break
+    }
+    last = stamp
+    if event.observation.moment == .before { observe(event.observation, stamp) }
+    switch event.kind {
+    case .messageSent(let message) where message.source == server: send(message, event.rpc, stamp, voters)
+    case .messageReceived(let message) where message.source != server:
+      receive(message, event.rpc, stamp, voters)
+    default: break
+    }
+    if event.observation.moment == .after { observe(event.observation, stamp) }
+  }
+
+  /// - Parameter patience: for how many nanoseconds a correct server may be idle.
+  func failures(patience: Int64, voters: [ServerID]) -> [ProgressFailure] {
+    let isLeader = leading?.isInOffice == true
+    let idleness =
+      isLeader
+      ? leading?.silence(until: last, patience: patience)
+      : voters.contains(server) && voters.count > 1 ? election.idleness(until: last, patience: patience) : nil
+    return ended + failuresOfProcess(voters) + idleness.asList + election.failures
+      + voting.failure(of: server).asList + following.earlyElections.asList
+  }
+
+  private func failuresOfProcess(_ voters: [ServerID]) -> [ProgressFailure] {
+    handlers.failure(of: server, until: last).asList + following.failures
+      + (leading?.failures(voters) ?? [])
+  }
+
+  private mutating func end(_ failures: [ProgressFailure]) {
+    for var failure in failures {
+      failure.lastsToEnd = false
+      if failure.kind == .leaderSilent, let i = ended.firstIndex(where: { $0.kind == .leaderSilent }) {
+        ended[i].count += failure.count
+      } else if ended.count < Self.endedMaximum {
+        ended.append(failure)
+      }
+    }
+  }
+
+  private mutating func start(_ stamp: Stamp, _ voters: [ServerID]) {
+    if hasStarted {
+      end(failuresOfProcess(voters))
+      // It may have voted for itself just before it crashed.
+      voting.bind(to: Term(term.rawValue &+ 1))
+    }
+    following.restart(isFirst: !hasStarted)
+    election.restart(at: stamp)
+    (handlers, leading, hasStarted) = (HandlerWatch(), nil, true)
+  }
+
+  private mutating func observe(_ state: Observation, _ stamp: Stamp) {
+    guard let shown = state.currentTerm.value else { return }
+    term = max(term, shown)
+    if shown == leading?.term { leading?.observe(state) }
+    if shown > leading?.term ?? shown || state.role == .known(.follower) { leading?.depose() }
+    // A leader appends entries without a line, and so may a request that is being handled.
+    following.observe(state, isLogSettled: !election.mayLead(shown) && !handlers.isReplicating, stamp)
+  }
+
+  private mutating func send(_ message: Message, _ rpc: UInt64?, _ stamp: Stamp, _ voters: [ServerID]) {
+    guard let peer = message.destination.value else { return }
+    let request = message.body.isResponse ? handlers.answer(message, to: peer, rpc: rpc) : nil
+    // Some handlers leave the term of a response unset.
+    let sent = message.term.value ?? .zero
+    switch message.body {
+    case .preVoteRequest: return election.resetTimer(stamp)
+    case .preVoteResponse: return
+    case .requestVoteRequest(let request):
+      voting.bind(to: sent)
+      guard election.campaign(in: sent, asking: peer, voters: voters.count, stamp) else { break }
+      leading?.depose()
+      following.campaign(in: sent, log: request.lastLog.value, stamp)
+    case .requestVoteResponse(let response):
+      guard let request, let asked = request.message.term.value else { break }
+      if response.voteGranted != .known(false) {
+        voting.bind(to: asked)
+        election.resetTimer(stamp)
+      } else if asked == term, sent == asked || sent < asked && !hasLeader(at: stamp),
+        let log = following.logEnd
+      {
+        voting.refuse(request, ownLog: log, stamp)
+      }
+    case .appendEntriesRequest, .installSnapshotRequest:
+      if sent > leading?.term ?? .zero, sent >= term {
+        end(leading?.failures(voters) ?? [])
+        leading = LeaderWatch(server, term: sent)
+      }
+      election.lead(sent, stamp)
+      following.forgetLog()
+      if sent == leading?.term { leading?.send(message, to: peer, rpc: rpc, stamp, voters) }
+    case .appendEntriesResponse(let response):
+      guard let request,
+        response.success != .known(false) || request.message.term.value == message.term.value ?? term
+      else { break }
+      election.follow(stamp)
+      following.answer(request, response, stamp)
+    default: break
+    }
+    term = max(term, sent)
+  }
+
+  /// Whether the server may refuse a vote because it has a leader (dissertation §4.2.3).
+  private func hasLeader(at stamp: Stamp) -> Bool {
+    leading?.isRecent(at: stamp) == true || following.hasLeader(at: stamp)
+  }
+
+  private mutating func receive(_ message: Message, _ rpc: UInt64?, _ stamp: Stamp, _ voters: [ServerID]) {
+    let received = message.term.value ?? .zero
+    following.noteTerm(received)
+    switch message.body {
+    case .preVoteRequest, .preVoteResponse, .readIndexRequest, .readIndexResponse: return
+    case .timeoutNow: following.forgetLeader()
+    case .requestVoteRequest:
+      handlers.open(message, rpc: rpc, isDue: received >= term && !hasLeader(at: stamp), stamp)
+      election.noteRival(message.source, in: received)
+    case .appendEntriesRequest, .installSnapshotRequest:
+      handlers.open(message, rpc: rpc, isDue: received >= term, stamp)
+      following.receive(message)
+      guard received >= term else { break }
+      voting.noteLeader(in: received)
+      election.follow(stamp)
+    case .requestVoteResponse(let response):
+      if response.voteGranted != .known(false) { following.forgetLog() }
+      election.count(response, from: message.source, in: received, voters: voters.count, stamp)
+    case .appendEntriesResponse, .installSnapshotResponse: break
+    }
+    // The timer of a former leader starts now.
+    if leading?.isInOffice == true { election.resetTimer(stamp) }
+    leading?.receive(message, rpc: rpc, stamp, voters)
+    if received > term { election.abandon(at: stamp) }
+    term = max(term, received)
+  }
+}
