@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The first screen tells what happened to each system", .serialized)
+@Suite("The first screen tells what happened to each system and lab", .serialized)
 struct SystemTests {
   /// The `expected.json` beside the logs of a situation.
   private struct Expectation: Decodable {
@@ -10,16 +10,20 @@ struct SystemTests {
     var unsaid: [String]
   }
 
-  private static let folder = "Tests/Fixtures/Systems"
+  private static func situations() throws -> [String] {
+    try ["Tests/Fixtures/Systems", "Tests/Fixtures/Labs"].flatMap { folder in
+      try FileManager.default.contentsOfDirectory(atPath: "\(PackageFile.root)/\(folder)").sorted()
+        .filter { !$0.hasSuffix(".md") }.map { "\(folder)/\($0)" }
+    }
+  }
 
-  @Test(
-    arguments: try FileManager.default.contentsOfDirectory(atPath: "\(PackageFile.root)/\(folder)").sorted())
+  @Test(arguments: try situations())
   func situation(_ name: String) throws {
     let sandbox = try Sandbox()
     let expected = try JSONDecoder().decode(
-      Expectation.self, from: Data(sandbox.bytes(of: "\(Self.folder)/\(name)/expected.json")))
+      Expectation.self, from: Data(sandbox.bytes(of: "\(name)/expected.json")))
     let outcome = try sandbox.run(
-      "cd \(Self.folder)/\(name) && raft-trace check $(ls | grep -vx expected.json)")
+      "cd \(name) && raft-trace check $(ls | grep -vx expected.json)")
     let screen = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     for text in expected.said { #expect(screen.contains(text), "\(outcome)") }
     for text in expected.unsaid { #expect(!screen.contains(text), "\(outcome)") }

@@ -39,13 +39,20 @@ struct NativeSchemaTests {
   func directiveKeysAgree(kind: NativeDirective.Kind) throws {
     let members = [
       #""source":1"#, #""dialect":{}"#, #""server":"a""#, #""other":"b""#, #""name":"n""#, #""file":"f""#,
-      #""reason":"r""#, #""at":"f:1""#,
+      #""reason":"r""#, #""at":"f:1""#, #""state":"reliable""#,
+      kind == .link ? #""server":"a","other":"b","state":"up""# : #""state":"up""#,
     ]
     let bare = #"{"directive":"\#(kind.rawValue)"}"#
     var accepted = NativeReading.complaint(bare) == nil ? 1 : 0
     #expect(schema.accepts(try JSONValue(bare)) == (accepted == 1))
     for (i, first) in members.enumerated() {
       for chosen in [[first]] + members[(i + 1)...].map({ [first, $0] }) {
+        // The last member repeats keys of others.
+        if chosen.count > 1, chosen[1] == members.last,
+          ["server", "other", "state"].contains(where: first.contains)
+        {
+          continue
+        }
         let line = #"{"directive":"\#(kind.rawValue)",\#(chosen.joined(separator: ","))}"#
         let isRead = NativeReading.complaint(line) == nil
         #expect(schema.accepts(try JSONValue(line)) == isRead, "\(line)")

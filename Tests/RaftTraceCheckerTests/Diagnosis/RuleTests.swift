@@ -193,7 +193,9 @@ import TraceFormat
   }
 
   @Test func everyRuleHasAnExample() {
-    #expect(Set(Self.examples.map { String($0.claim.prefix { $0 != " " }) }) == Set(Rule.all.map(\.name)))
+    // RequiredStep needs a recording of messages, which `ProgressTests` makes.
+    let names = Self.examples.map { String($0.claim.prefix { $0 != " " }) } + ["RequiredStep"]
+    #expect(Set(names) == Set(Rule.all.map(\.name)))
   }
 
   @Test(arguments: [90.0, -90, 7200, -18_000], 1...3)

@@ -35,4 +35,25 @@ import TraceFormat
     }
     #expect(testedCommits > 0)
   }
+
+  @Test func `The state after all steps, or after some, raises no alarm`() {
+    for seed in 1...Self.seedCount {
+      var random = SeededRandom(seed: seed)
+      let model = RaftModel.random(using: &random)
+      var walk = WeightedWalk(model, seed: seed)
+      var recording = MessageRecording((0..<250).compactMap { _ in walk.next() }, of: model, showsState: true)
+      func expectNoAlarm(_ form: String) {
+        let report = recording.check()
+        let found =
+          "\(report.conformance?.departures.first?.nearMisses as Any) \(report.violations.first?.clash as Any)"
+        #expect(report.verdict != .violates && report.deviations.isEmpty, "seed \(seed), \(form): \(found)")
+      }
+      expectNoAlarm("after each step")
+      recording.hideSomeStates(using: &random)
+      recording.blurOrder(using: &random)
+      if seed.isMultiple(of: 4) { recording.hideMatchIndices() }
+      if seed.isMultiple(of: 5) { recording.groupByServer() }
+      expectNoAlarm("now and then")
+    }
+  }
 }

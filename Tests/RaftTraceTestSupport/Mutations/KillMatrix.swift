@@ -34,6 +34,8 @@ public struct KillMatrix: Sendable {
     public var inEtcdLogs = ""
     /// What `check` finds in a trace that has only starts and messages.
     public var inMessages = ""
+    /// The same with the state after each step; nil if it finds nothing.
+    public var withState: Recorded?
     public var distinctCount: Int
 
     /// How a layer or an invariant sees it.
@@ -71,7 +73,10 @@ extension KillMatrix.Row {
     }
     blame = KillMatrix.Refuted(runs.map { Blame($0, of: mutation.model) })
     inEtcdLogs = KillMatrix.cellOfEtcdLogs(runs, of: mutation.model)
-    if withMessages { inMessages = KillMatrix.cellOfMessages(runs, of: mutation.model) }
+    if withMessages {
+      inMessages = KillMatrix.cellOfMessages(runs, of: mutation.model)
+      withState = KillMatrix.recorded(runs, of: mutation.model)
+    }
     guard mutation.model.rules.options.membershipChange == .none else { return }
     blameInEtcd = KillMatrix.Refuted(runs.map { Blame($0, of: mutation.model, as: .etcd) })
   }
@@ -124,8 +129,8 @@ extension KillMatrix {
 
   private func markdown(notes: [String: String]) -> String {
     var lines = [
-      "| mutation | conformance | accounting | Figure 3 | blame | blame, etcd | etcd logs | messages only | expected: here (published) | note |",
-      "|---|---|---|---|---|---|---|---|---|---|",
+      "| mutation | conformance | accounting | Figure 3 | blame | blame, etcd | etcd logs | messages only | messages and state | expected: here (published) | note |",
+      "|---|---|---|---|---|---|---|---|---|---|---|",
     ]
     for row in rows {
       var cells = [row.mutation.name, row.kill(.conformance)?.depthText ?? "?"]
@@ -136,7 +141,7 @@ extension KillMatrix {
       }
       cells.append(row.blame.text)
       cells.append(row.blameInEtcd?.text ?? "")
-      cells += [row.inEtcdLogs, row.inMessages]
+      cells += [row.inEtcdLogs, row.inMessages, row.withState?.text ?? "–"]
       let expected = row.mutation.description.expected.map { expectation in
         let here = row.kill(.invariant(expectation.invariant))?.depthText ?? "?"
         return "\(expectation.invariant) \(here)" + (expectation.depth.map { " (\($0))" } ?? "")

@@ -2,26 +2,77 @@ public import RaftModel
 public import RaftTraceChecker
 import TraceFormat
 
-/// A run as a recorder at the network layer writes it: starts, memberships and messages, without any state.
+/// A run as a recorder at the network layer writes it: starts, memberships and messages, and at most the state after each step.
 public struct MessageRecording {
   public let symbols = TraceSymbols()
-  public private(set) var events: [TraceEvent]
+  public private(set) var events: [TraceEvent] = []
   public var dialect = SourceDialect()
+  /// The names of the model's servers, which start in the order of their numbers.
+  private(set) var names: [ServerID] = []
+  private var configurations: [ServerID: Observed<ConfigurationID>] = [:]
 
-  public init(_ steps: [Step], of model: RaftModel) {
+  /// For each step, the number of events up to its end; the first element counts the starts.
+  public private(set) var ends: [Int] = []
+
+  /// - Parameter showsState: whether each step is followed by its server's state, as a lab's `TraceState` gives it.
+  public init(_ steps: [Step], of model: RaftModel, showsState: Bool = false) {
     var trace = BehaviorTrace(of: model, symbols: symbols)
-    trace.begin(model.initialState)
-    for step in steps { trace.record(step) }
-    events = trace.events.compactMap { whole in
-      var event = TraceEvent(server: whole.server, position: whole.position, kind: whole.kind)
-      switch whole.kind {
-      case .start: event.observation.configuration = whole.observation.configuration
-      case .messageSent, .messageReceived, .configurationProposed: break
-      default: return nil
-      }
-      return event
-    }
     (dialect.showsMessages, dialect.coverage, dialect.isOrdered) = (true, .whole, true)
+    for i in model.initialState.allServers {
+      trace.begin(model.initialState, servers: [i])
+      take(&trace.events, state: showsState ? model.initialState[i] : nil)
+    }
+    ends = [events.count]
+    for step in steps {
+      trace.record(step)
+      take(&trace.events, state: showsState ? step.action.server.map { step.after[$0] } : nil)
+    }
+  }
+
+  /// A recording to which `take` adds the steps.
+  init() { (dialect.showsMessages, dialect.coverage, dialect.isOrdered) = (true, .whole, true) }
+
+  /// Moves the events of one step into the recording, without what a recorder does not see.
+  mutating func take(_ step: inout [TraceEvent], state: ServerState?) {
+    for whole in step {
+      if whole.observation.configuration.isKnown {
+        configurations[whole.server] = whole.observation.configuration
+      }
+      if case .configurationInUse(let change) = whole.kind {
+        configurations[whole.server] = .known(change.configuration)
+      }
+      var event = TraceEvent(
+        server: whole.server, position: whole.position, kind: whole.kind, time: whole.time)
+      event.rpc = whole.rpc
+      switch whole.kind {
+      case .start:
+        event.observation.configuration = whole.observation.configuration
+        if !names.contains(whole.server) { names.append(whole.server) }
+      case .messageSent, .messageReceived, .configurationProposed: break
+      default: continue
+      }
+      add(event)
+    }
+    if let state, let last = step.last {
+      var event = TraceEvent(server: last.server, position: last.position, kind: .observed, time: last.time)
+      event.observation.currentTerm = .known(state.currentTerm)
+      event.observation.role = .known(state.role)
+      event.observation.lastLogIndex = .known(state.lastLog.index)
+      event.observation.lastLogTerm = .known(state.lastLog.term)
+      event.observation.commitIndex = .known(state.commitIndex)
+      event.observation.lastApplied = .known(state.lastApplied)
+      event.observation.snapshotIndex = .known(state.log.snapshot.position.index)
+      event.observation.configuration = configurations[last.server] ?? .unknown
+      event.observation.votedFor = .known(state.votedFor.map { names[Int($0.rawValue)] })
+      add(event)
+    }
+    step.removeAll(keepingCapacity: true)
+    ends.append(events.count)
+  }
+
+  private mutating func add(_ event: TraceEvent) {
+    events.append(event)
+    events[events.count - 1].position.line = UInt32(events.count)
   }
 
   public func check() -> CheckReport {
@@ -42,6 +93,11 @@ public struct MessageRecording {
     }
   }
 
+  /// Removes two thirds of the states, as a recorder that polls misses them.
+  public mutating func hideSomeStates(using random: inout SeededRandom) {
+    events.removeAll { $0.kind == .observed && Int.random(in: 0..<3, using: &random) > 0 }
+  }
+
   /// Removes the `matchIndex` that Figure 2's response does not have.
   public mutating func hideMatchIndices() {
     for i in events.indices {
@@ -58,36 +114,5 @@ public struct MessageRecording {
   public mutating func groupByServer() {
     events = Set(events.map(\.server)).sorted().flatMap { server in events.filter { $0.server == server } }
     dialect.isOrdered = false
-  }
-}
-
-extension KillMatrix {
-  private static let continuationCount: UInt64 = 60
-  private static let continuationLength = 40
-
-  /// The cell of the column "messages": the violation that `check` finds in the messages of a run or of a random continuation.
-  ///
-  /// A fault inside a server shows only in its later messages, so a star marks a mutant that needs a continuation.
-  static func cellOfMessages(_ runs: [[Step]], of model: RaftModel) -> String {
-    func violation(_ steps: [Step]) -> String? {
-      let report = MessageRecording(steps, of: model).check()
-      return report.conformance?.refutations.first?.nearMisses.first?.rule.name
-        ?? report.violations.first?.property.rawValue
-    }
-    if let name = runs.lazy.compactMap(violation).first { return name }
-    var free = model
-    free.bounds = Bounds()
-    free.bounds.termMaximum = 1_000
-    free.bounds.restartMaximum = 100
-    free.bounds.logLengthMaximum = ServerLog.capacity
-    free.bounds.messageMaximum = Network.capacity
-    let longestFirst = runs.sorted { $0.count > $1.count }
-    for seed in 0..<continuationCount where !runs.isEmpty {
-      var steps = longestFirst[Int(seed) % min(runs.count, 2)]
-      var walk = WeightedWalk(free, seed: seed, from: steps.last?.after)
-      for _ in 0..<continuationLength { steps += walk.next().map { [$0] } ?? [] }
-      if let name = violation(steps) { return name + " \\*" }
-    }
-    return "–"
   }
 }
