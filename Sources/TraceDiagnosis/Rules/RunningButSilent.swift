@@ -26,7 +26,8 @@ extension Rule {
           }
       }
       // A server that still reaches a majority is not the one that is cut off.
-      let hasMajority = seen.voters(at: effect.during.begin).map(\.count) ?? seen.group.servers.count > 2 * effect.says.others.count
+      let voters = seen.voters(at: effect.during.begin)?.count ?? seen.group.servers.count
+      let hasMajority = voters > 2 * effect.says.others.count
       if effect.kind == .cutOff, !effect.says.others.isEmpty, areOthersAtFault || hasMajority { continue }
       // A server that was paused logs its timeouts only when it resumes.
       let early = Interval(

@@ -95,7 +95,9 @@ package struct ClockAlignment {
     var start: Stamp?
     // Candidates that are cut off from each other pass through the same terms at unrelated times.
     let campaigns = Set(
-      track.milestones.prefix(Thresholds.clockKeys).compactMap { if case .role(.candidate) = $0.kind { $0.term?.rawValue } else { nil } })
+      track.milestones.prefix(Thresholds.clockKeys).compactMap {
+        if case .role(.candidate) = $0.kind { $0.term?.rawValue } else { nil }
+      })
     for milestone in track.milestones.prefix(Thresholds.clockKeys) {
       let line = milestone.stamp.position
       if case .configuration(let id, _) = milestone.kind, founders[server] == nil, !symbols[id].voters.isEmpty
