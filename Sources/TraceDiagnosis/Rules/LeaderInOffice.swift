@@ -37,8 +37,14 @@ extension Rule {
       seen.seesErrors && log.map { $0.isComplete || seen.coverage.isNearEnd($0.last.time) } == true
     // A leader that was left without a majority after its log ends may have stepped down.
     let away = Set(ledger.all(.down).filter { $0.during.end > log?.last.time ?? .min }.compactMap(\.subject))
+    // After a later campaign it may lead another term, which not every program's followers log.
+    let isChallenged = seen.group.servers.contains { server in
+      server.segments.last(where: \.isCampaigning).map {
+        seen.time($0.begin, of: server.server) > log?.last.time ?? .min
+      } == true
+    }
     let isWatched =
-      seen.seesErrors && seen.evidence.hasAllLogs
+      seen.seesErrors && seen.evidence.hasAllLogs && !isChallenged
       && members.count { !away.contains($0) } >= Quorum.majority(of: members.count)
       && members.allSatisfy { seen.coverage.logs[$0]?.hasRoutineLines == true }
     let isCertain =
