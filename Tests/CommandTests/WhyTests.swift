@@ -34,6 +34,21 @@ struct WhyTests {
     #expect(outcome.status == 64 && outcome.errors.contains("--why explains"))
   }
 
+  @Test(arguments: ["n1 n2 n3", "n3 n2 n1", "n2 n1 n3"])
+  func joinedLogsGiveTheProofOfSeparateFiles(order: String) throws {
+    let files = order.split(separator: " ").map { "samples/etcd-two-leaders/\($0).log" }.joined(
+      separator: " ")
+    func story(_ command: String) throws -> [String] {
+      let output = try Sandbox().run(command).output
+      return output.matches(of: /(?m)^(Cause: .*)|(n\d (?:becomes leader|restarts|votes for n2))/).map {
+        String($0.0)
+      }
+    }
+    let separate = try story("raft-trace check \(files)")
+    #expect(separate.count == 6)
+    #expect(try story("cat \(files) | raft-trace check -") == separate)
+  }
+
   @Test func aLineWithoutTheCollectorsPrefixIsAnotherServers() throws {
     let sandbox = try Sandbox()
     try sandbox.write(

@@ -1,4 +1,4 @@
-import TraceFormat
+package import TraceFormat
 
 /// Looks for the cause of a violation among the restarts, votes and operator actions of its group.
 ///
@@ -19,6 +19,8 @@ struct CauseSearch {
   /// The restarts, losses of state and operator actions of that group.
   private let discontinuities: [any Fact]
   private let restartLines: Set<SourcePosition>
+  /// Whether one file may hold several servers' logs, one after the other, and so shows no order between them.
+  private let mayJoinLogs: Bool
 
   init(proof: [Witness], in group: GroupID, _ report: CheckReport, _ statistics: StatisticsReport?) {
     self.proof = proof
@@ -31,17 +33,15 @@ struct CauseSearch {
     events = own.flatMap(\.keyEvents)
     discontinuities = own.flatMap(\.discontinuities)
     restartLines = Set(discontinuities.all(ServerRestart.self).compactMap { $0.lines.first })
+    mayJoinLogs = statistics?.clusters.isEmpty == false
   }
 
   func cause(of violation: Violation) -> ViolationStory.Cause {
     if Self.needsDurability.contains(violation.property) {
       let story = proof + context
       let losses = discontinuities.filter { loss in
-        let line = loss.datingLines[0]
         // A later line of the same log gives the order even if the clocks disagree.
-        let isEarlier =
-          precedes(line) || story.contains { $0.position.file == line.file && isNotAfter(line, $0.position) }
-        return isEarlier && explains(loss, violation.clash)
+        (precedes(loss.line) || hasLaterLine(story, than: loss.line)) && explains(loss, violation.clash)
       }
       if !losses.isEmpty {
         return .lostState(losses.map { Finding($0) }, isCertain: losses.contains(where: isProven))
@@ -95,31 +95,38 @@ struct CauseSearch {
 
   /// Whether a violation cites the loss, and a later line of the same server is part of the story.
   private func isProven(_ loss: any Fact) -> Bool {
-    let line = loss.datingLines[0]
-    return report.violations.contains { $0.witnesses.contains { $0.position == line } }
-      && (proof + context).contains { $0.position.file == line.file && isNotAfter(line, $0.position) }
+    report.violations.contains { $0.witnesses.contains { $0.position == loss.line.position } }
+      && hasLaterLine(proof + context, than: loss.line)
   }
 
-  /// Compares lines of one file by their order, and lines of different files by their timestamps; false if there are none.
-  private func isNotAfter(_ line: SourcePosition, _ other: SourcePosition) -> Bool {
-    if line.file == other.file { return report.lineOrder.rank(line) <= report.lineOrder.rank(other) }
-    guard let time = line.time, let otherTime = other.time else { return false }
-    return time <= otherTime
+  private func hasLaterLine(_ witnesses: [Witness], than line: Line) -> Bool {
+    witnesses.contains { log(of: $0.line) == log(of: line) && isNotAfter(line, $0.line) }
+  }
+
+  private func log(of line: Line) -> Log {
+    Log(file: line.position.file, server: mayJoinLogs ? line.server : nil)
+  }
+
+  /// Compares lines of different logs by their timestamps, and otherwise by their order in a file; false if there is neither.
+  private func isNotAfter(_ line: Line, _ other: Line) -> Bool {
+    let (a, b) = (line.position, other.position)
+    if log(of: line) != log(of: other), let time = a.time, let otherTime = b.time { return time <= otherTime }
+    return a.file == b.file && report.lineOrder.rank(a) <= report.lineOrder.rank(b)
   }
 
   /// Whether a line is not after the last line of the proof.
-  private func precedes(_ line: SourcePosition) -> Bool { proof.contains { isNotAfter(line, $0.position) } }
+  private func precedes(_ line: Line) -> Bool { proof.contains { isNotAfter(line, $0.line) } }
 
   /// The elections that the proof rests on; if it names none, the last one before its end.
   private var elections: [Witness] {
     let all = events.filter { $0.leadership != nil }
     let named = all.filter { event in proof.contains { $0.leadership == event.leadership } }
     guard named.isEmpty else { return named }
-    return Array(all.filter { precedes($0.position) && follows($0.position) }.suffix(1))
+    return Array(all.filter { precedes($0.line) && follows($0.line) }.suffix(1))
   }
 
   /// Whether a line comes after the beginning of the proof.
-  private func follows(_ line: SourcePosition) -> Bool { proof.contains { isNotAfter($0.position, line) } }
+  private func follows(_ line: Line) -> Bool { proof.contains { isNotAfter($0.line, line) } }
 
   /// The `elections`, and the votes of other servers that decided them.
   private var context: [Witness] {
@@ -138,13 +145,13 @@ struct CauseSearch {
   /// There are none in a complete trace, because the replay would have found state that was lost.
   private var suspectRestarts: [Witness] {
     guard report.conformance?.completeEvents ?? 0 == 0,
-      let election = elections.max(by: { !isNotAfter($1.position, $0.position) })
+      let election = elections.max(by: { !isNotAfter($1.line, $0.line) })
     else { return [] }
     let restarts = events.filter { event in
       guard case .started(let recovered) = event.statement, isRestart(event.position),
         !keepsDisputedTerm(recovered)
       else { return false }
-      return isNotAfter(event.position, election.position) && follows(event.position)
+      return isNotAfter(event.line, election.line) && follows(event.line)
     }
     return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
   }
@@ -187,19 +194,28 @@ struct CauseSearch {
     lines.allSatisfy { $0.time != nil } || lines.allSatisfy { $0.file == lines[0].file }
   }
 
-  /// Merges the files by timestamp and keeps each file's lines in order; without timestamps, the proof keeps its own order.
+  /// Merges the logs by timestamp and keeps each log's lines in order; without timestamps, the proof keeps its own order.
   private func ordered(_ steps: [ViolationStory.Step]) -> [ViolationStory.Step] {
     guard Self.canOrder(steps.map(\.position)) else { return steps }
-    var latest: [FileID: WallTime] = [:]
+    var latest: [Log: WallTime] = [:]
     let byLine = steps.sorted { report.lineOrder.rank($0.position) < report.lineOrder.rank($1.position) }
-    guard Set(steps.map(\.position.file)).count > 1 else { return byLine }
+    guard steps.allSatisfy({ $0.position.time != nil }) else { return byLine }
     let keyed = byLine.map { step -> (time: WallTime, step: ViolationStory.Step) in
       let own = step.position.time ?? WallTime(nanoseconds: 0)
-      let time = max(own, latest[step.position.file] ?? own)
-      latest[step.position.file] = time
+      let log = log(of: (step.position, step.server))
+      let time = max(own, latest[log] ?? own)
+      latest[log] = time
       return (time, step)
     }
     return keyed.sorted { $0.time < $1.time }.map(\.step)
+  }
+
+  fileprivate typealias Line = (position: SourcePosition, server: ServerID?)
+
+  /// Lines that a file lists in the order in which they happened.
+  private struct Log: Hashable {
+    var file: FileID
+    var server: ServerID?
   }
 
   /// A leader and its term.
@@ -209,7 +225,13 @@ struct CauseSearch {
   }
 }
 
+extension Fact {
+  fileprivate var line: CauseSearch.Line { (datingLines[0], subject) }
+}
+
 extension Witness {
+  fileprivate var line: CauseSearch.Line { (position, server) }
+
   fileprivate var leadership: CauseSearch.Election? {
     switch statement {
     case .becameLeader(let term), .leads(let term): CauseSearch.Election(leader: server, term: term)
@@ -231,7 +253,7 @@ extension Clash {
   }
 
   /// The highest index that must have been on a majority's disks.
-  fileprivate var index: LogIndex? {
+  package var index: LogIndex? {
     switch self {
     case .committedEntryLost(_, let index, _), .leaderLacksCommitted(_, _, _, let index, _, _),
       .differentEntriesCommitted(let index, _, _), .commitBeyondLog(_, let index, _),

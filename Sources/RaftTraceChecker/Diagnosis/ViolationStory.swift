@@ -49,7 +49,7 @@ public struct ViolationStory: Sendable {
 
   public let subject: Subject
   public let cause: Cause
-  /// In the order of the lines of each file; timestamps interleave the files, for display only.
+  /// In the order of the lines of each log; timestamps interleave the logs, for display only.
   public let steps: [Step]
   /// The first violation of each other property that the same cause explains.
   public let consequences: [Violation]
