@@ -19,6 +19,21 @@ struct PictureTests {
     #expect(text.contains("participant n2 as ip-10-0-2-17\n"))
   }
 
+  @Test(
+    "A state graph has a column for the index that the proof is about",
+    arguments: [
+      ("etcd-3.4/s8b-wipe-one-loses-commits", 147), ("nats-2.15/s8c-restored-backup-loses-commits", 64),
+    ])
+  func citedEntries(run: String, index: Int) throws {
+    #expect(try render("--as dot", "Tests/Fixtures/RealClusters/\(run)").contains("<B>\(index)</B>"))
+  }
+
+  @Test("No row of the viewer only repeats a server's name")
+  func bookkeeping() throws {
+    let page = try render("--as html", "samples/etcd-leader-killed/*.log")
+    #expect(!page.contains(/n\d (is named|logs its name)/))
+  }
+
   @Test("A reply joins the request of its own round")
   func rounds() throws {
     let data = try ViewerPageData(page: try render("--as html", "\(Self.inputs)/arrow-across-terms"))

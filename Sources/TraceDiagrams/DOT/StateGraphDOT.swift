@@ -23,7 +23,8 @@ struct StateGraphDOT {
 
   init(_ graph: StateGraph) {
     self.graph = graph
-    let table = StateTable(graph.nodes.flatMap { $0.rows.map(\.server) }, columns: graph.columns)
+    let table = StateTable(
+      graph.nodes.flatMap { $0.rows.map(\.server) }, columns: graph.columns, cited: graph.citedIndices)
     let tables = graph.nodes.map { table.label($0.rows) }
     let least = max((tables.map(\.width).max() ?? 0) + StateCard.margins, Self.cardWidths.lowerBound)
     let room = GraphPage.contentWidth + Self.gap

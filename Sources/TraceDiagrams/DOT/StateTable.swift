@@ -8,12 +8,15 @@ struct StateTable {
   private let nameWidth: Int
   private let widths: [Int]
   private let variants: StateLogs.Variants
+  /// The indices that the proof is about, which are shown however narrow the table is.
+  private let cited: [LogIndex]
 
   /// The most that the columns of a log take together: what is left of a third of the page, within limits.
   private var logWidth: Int { min(max(250 - nameWidth - widths.reduce(0, +), 70), 150) }
 
   /// - Parameter servers: every row of every table that will be drawn.
-  init(_ servers: [StateSketch.Server], columns shown: [StateColumn]? = nil) {
+  init(_ servers: [StateSketch.Server], columns shown: [StateColumn]? = nil, cited: [LogIndex] = []) {
+    self.cited = cited
     let informative = shown ?? StateColumn.informative(about: servers)
     let columns = informative.filter { $0 != .log }
     self.columns = columns
@@ -31,9 +34,11 @@ struct StateTable {
   func label(_ rows: [StateRow]) -> Label {
     var label = Label()
     guard !rows.isEmpty else { return label }
-    let log = showsLogs ? fitting(StateLogs(rows, variants: variants).columns) : []
+    let log = showsLogs ? fitting(StateLogs(rows, variants: variants, cited: cited).columns) : []
     let headings = zip(columns, widths).map { Self.centred($0.heading, .faint, width: $1) }
-    let indexes = log.map { Self.centred($0?.heading ?? "…", .faint, width: Self.width(of: $0)) }
+    let indexes = log.map {
+      Self.centred($0?.heading ?? "…", $0?.isCited == true ? .bold : .faint, width: Self.width(of: $0))
+    }
     label.add(spaced: [Label.Cell(width: nameWidth)] + headings + gutter("log") + indexes)
     for (i, row) in rows.enumerated() {
       let name = Label.Cell(text: row.server.name, width: nameWidth, style: .bold)
@@ -46,7 +51,9 @@ struct StateTable {
   /// The sentences that explain the signs in these tables.
   func legend(_ tables: [[StateRow]]) -> [String] {
     let rows = tables.joined()
-    let cells = showsLogs ? tables.flatMap { StateLogs($0, variants: variants).columns.flatMap(\.cells) } : []
+    let cells =
+      showsLogs
+      ? tables.flatMap { StateLogs($0, variants: variants, cited: cited).columns.flatMap(\.cells) } : []
     let hasUnknown =
       cells.contains(.unknown) || rows.contains { showsLogs && $0.server.mayHaveMoreEntries }
       || rows.contains { row in columns.contains { !row[$0].isKnown } }
@@ -65,6 +72,7 @@ struct StateTable {
         "A log that ends in ? may have changed since the trace showed it.",
         showsLogs && rows.contains { $0.server.isLogOutdated && $0.server.log.lastKnownIndex > .zero }
       ),
+      ("The proof is about the indices in bold.", !cells.isEmpty && !cited.isEmpty),
       ("×: removed.", cells.contains(.removed)),
       ("S: in a snapshot.", cells.contains(.snapshot)),
       ("1a, 1b: same index and term, different commands.", !cells.isEmpty && !variants.isEmpty),
@@ -139,7 +147,7 @@ struct StateTable {
     var used = 0
     for i in ranked {
       used += Self.width(of: columns[i]) + 1
-      if used > logWidth, !kept.isEmpty { break }
+      if used > logWidth, !kept.isEmpty, !columns[i].isCited { break }
       kept.insert(i)
     }
     return columns.indices.filter { kept.contains($0) || $0 == 0 || kept.contains($0 - 1) }
@@ -151,7 +159,7 @@ struct StateTable {
     let labels = column.cells.map {
       if case .entry(_, let text, _) = $0 { LabelStyle.bold.width(of: text) + 3 } else { 0 }
     }
-    return max(16, labels.max() ?? 0, LabelStyle.faint.width(of: column.heading))
+    return max(16, labels.max() ?? 0, (column.isCited ? LabelStyle.bold : .faint).width(of: column.heading))
   }
 
   private static func centred(_ text: String, _ style: LabelStyle, width: Int) -> Label.Cell {

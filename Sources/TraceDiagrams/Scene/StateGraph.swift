@@ -77,6 +77,8 @@ public struct StateGraph: Sendable {
   public let omission: Omission
 
   let marks: StoryMarks?
+  /// The log indices that the proof is about.
+  let citedIndices: [LogIndex]
   /// How many unmarked events a node lists.
   let listMaximum: Int
   /// The end of the summary, beginning with "; ", if states had to be merged; otherwise empty.
@@ -157,8 +159,9 @@ public struct StateGraph: Sendable {
     violations = path.violations
     furtherViolations = selection.context.furtherViolations
     let rows = nodes.flatMap { $0.rows.map(\.server) }
-    columns =
-      selection.health == nil ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)
+    citedIndices = selection.marks?.violatedIndices ?? []
+    let showsAll = selection.health == nil || !citedIndices.isEmpty
+    columns = showsAll ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)
     omission = selection.omission
     marks = selection.marks
     self.listMaximum = listMaximum

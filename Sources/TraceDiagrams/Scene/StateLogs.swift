@@ -21,13 +21,15 @@ struct StateLogs {
     var indices: ClosedRange<LogIndex>
     /// One per server.
     var cells: [Cell]
+    /// Whether the proof is about this index.
+    var isCited = false
 
     var heading: String {
       let (first, last) = (indices.lowerBound, indices.upperBound)
       return first == last ? "\(last)" : first == LogIndex(1) ? "≤\(last)" : "\(first)–\(last)"
     }
 
-    /// Higher for the columns that a narrow table should keep: changes first, then disagreements.
+    /// Higher for the columns that a narrow table should keep: the proof's, then changes, then disagreements.
     var interest: Int {
       let hasChange = cells.contains {
         if case .entry(_, _, let isChanged) = $0 { isChanged } else { $0 == .removed }
@@ -35,7 +37,8 @@ struct StateLogs {
       let labels = cells.compactMap { cell -> String? in
         if case .entry(_, let label, _) = cell { label } else { nil }
       }
-      return (hasChange ? 4 : 0) + (Set(labels).count > 1 ? 2 : 0) + (labels.isEmpty ? 0 : 1)
+      return (isCited ? 8 : 0) + (hasChange ? 4 : 0) + (Set(labels).count > 1 ? 2 : 0)
+        + (labels.isEmpty ? 0 : 1)
     }
   }
 
@@ -69,18 +72,21 @@ struct StateLogs {
 
   let columns: [Column]
 
-  init(_ rows: [StateRow], variants: Variants) {
+  /// - Parameter cited: the indices that a proof is about; each gets a column of its own.
+  init(_ rows: [StateRow], variants: Variants, cited: [LogIndex] = []) {
     let top = rows.map { max($0.server.log.lastKnownIndex, $0.removedThrough) }.max() ?? .zero
-    var ends = Set(rows.flatMap { $0.columnEnds(variants) })
+    var ends = Set(rows.flatMap { $0.columnEnds(variants) } + cited.flatMap { [$0.previous, $0] })
     if top.rawValue <= Self.shortLength { ends = Set((0...top.rawValue).map { LogIndex($0) }) }
     var columns: [Column] = []
     var first = LogIndex(1)
     for last in ends.sorted() where last > .zero && last <= top {
-      let cells = rows.map { $0.cell(at: last, variants) }
-      if top.rawValue > Self.shortLength, let previous = columns.last, previous.cells == cells {
+      let (cells, isCited) = (rows.map { $0.cell(at: last, variants) }, cited.contains(last))
+      if top.rawValue > Self.shortLength, let previous = columns.last, previous.cells == cells,
+        !previous.isCited, !isCited
+      {
         columns[columns.count - 1].indices = previous.indices.lowerBound...last
       } else {
-        columns.append(Column(indices: first...last, cells: cells))
+        columns.append(Column(indices: first...last, cells: cells, isCited: isCited))
       }
       first = last.next
     }

@@ -22,6 +22,8 @@ package struct StoryMarks: Sendable {
   private var alternatives: String?
   /// Who leads and who is missing when the logs end; nil if something is violated.
   private var finalState: String?
+  /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
+  private(set) var violatedIndices: [LogIndex] = []
   /// The names of the other violated properties.
   private(set) var otherProperties: [String] = []
   /// The titles of the marked warnings.
@@ -44,6 +46,8 @@ package struct StoryMarks: Sendable {
     if let story = result.diagnosis.story {
       describe(story, words)
       markSteps(of: story, words, lines)
+      if case .violation(let violation) = story.subject { violatedIndices = violation.clash.index.asList }
+      violatedIndices = (violatedIndices + logIndices).uniqued.filter { $0 > .zero }
       markConsequences(of: story, words, lines)
     }
     if !isViolation, let cluster = result.diagnosis.cluster {

@@ -49,14 +49,14 @@ struct IncidentRows {
 
   /// Names a row after the ends of a broken link, or else "incident", so that it does not look like a lane.
   private func name(of incident: Incident) -> String {
-    func list(_ parties: [Party]) -> String {
-      let names = parties.map { words.name($0) }.uniqued.sorted(by: NaturalOrder.isBefore)
-      let text = names.joined(separator: ", ")
-      return names.count > 1 && text.count > 10 ? Numerals.count(names.count, "peer") : text
-    }
     let others = incident.reporters.filter { !incident.culprits.contains($0) }
-    let isLink = incident.cause?.effect.isOfLink == true && !incident.culprits.isEmpty && !others.isEmpty
-    return isLink ? "link \(list(incident.culprits)) – \(list(others))" : "incident"
+    guard incident.cause?.effect.isOfLink == true, !incident.culprits.isEmpty, !others.isEmpty else {
+      return "incident"
+    }
+    let ends = [incident.culprits, others].map { $0.map { words.name($0) }.uniqued }
+    let single = ends.filter { $0.count == 1 }.map { $0[0] }
+    return single.count == 2
+      ? "link \(single[0]) – \(single[1])" : single.first.map { "links of \($0)" } ?? "links"
   }
 
   private func bar(_ incident: Incident, _ cause: Cause) -> TimelineScene.Bar {

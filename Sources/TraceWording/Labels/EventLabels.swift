@@ -20,7 +20,7 @@ package struct EventLabels {
     case .start: "starts"
     case .stop: "stops"
     case .crash: "crashes"
-    case .serverNamed(let id): "is named \(text(symbols[id]))"
+    case .serverNamed(let id): naming(symbols[id], of: event.server)
     case .roleChanged(let role): "becomes \(role.word)" + suffix(term)
     case .campaignStarted: "starts an election" + suffix(term)
     case .voteDecided(let vote): "\(vote.verb) \(name(vote.candidate))" + suffix(vote.term)
@@ -47,6 +47,12 @@ package struct EventLabels {
     case .troubleReported(let report): words(report)
     case .observed: "reports its state"
     }
+  }
+
+  /// What a line that names a server adds to the name under which it is shown.
+  private func naming(_ name: String, of server: ServerID) -> String {
+    if VisibleText.name(name) != sentences.name(server) { return "is also called \(text(name))" }
+    return sentences.renamed([server]).first.map { "has the ID \(text($0.identity))" } ?? "logs its name"
   }
 
   private func to(_ message: Message) -> String {

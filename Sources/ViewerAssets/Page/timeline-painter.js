@@ -9,7 +9,7 @@ const AXIS = 16;
 const FULL_MINIMUM = 50;
 /** The height of the strip of errors below a server's row. */
 const STRIP = 8;
-const NAME_MAXIMUM = 22;
+const NAME_MAXIMUM = 32;
 
 /**
  * Each style's colour, its share of a row's height, and the colour of its label.
