@@ -15,6 +15,9 @@ static const embedded_file files[] = {
   {"data.js", (text){
 #embed "Page/data.js"
   , 0}},
+  {"derivation.js", (text){
+#embed "Page/derivation.js"
+  , 0}},
   {"diagram-layout.js", (text){
 #embed "Page/diagram-layout.js"
   , 0}},
@@ -47,6 +50,9 @@ static const embedded_file files[] = {
   , 0}},
   {"operation-list.js", (text){
 #embed "Page/operation-list.js"
+  , 0}},
+  {"overview.css", (text){
+#embed "Page/overview.css"
   , 0}},
   {"overview.js", (text){
 #embed "Page/overview.js"

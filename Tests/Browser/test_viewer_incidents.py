@@ -32,7 +32,7 @@ def overlapping(locator):
 
 def test_opens_on_the_final_state_the_incidents_and_the_leaders(page, viewer):
     page.goto(viewer(*PARTITION))
-    expect(page.locator(".final-state")).to_contain_text("The cluster refuses writes")
+    expect(page.locator(".final-state").last).to_contain_text("The cluster refuses writes")
     quota = page.locator(".incident").first
     for words in ["ongoing", "the database reached its quota", "Cause:", "To fix it:"]:
         expect(quota).to_contain_text(words)
@@ -41,11 +41,9 @@ def test_opens_on_the_final_state_the_incidents_and_the_leaders(page, viewer):
     expect(page.locator(".diagram")).to_be_hidden()
 
 
-def test_a_row_of_the_overview_leads_to_its_lines_and_events(page, viewer):
+def test_a_row_of_the_overview_leads_to_its_events(page, viewer):
     page.goto(viewer(*PARTITION))
     quota = page.locator(".incident").first
-    quota.get_by_role("button", name="Lines").click()
-    expect(quota.locator("code").first).to_contain_text(re.compile("space|quota", re.IGNORECASE))
     page.locator("table.leaders tbody").last.get_by_role("button", name="Events").click()
     expect(page.locator(".row[aria-selected=true]")).to_contain_text("becomes leader in term 3")
     expect(page.locator(".line.own")).to_contain_text("became leader at term 3")
@@ -92,7 +90,7 @@ def test_a_link_keeps_the_zoom_of_the_overview(page, viewer):
     page.wait_for_url("**show=overview*zoom=*")
     page.reload()
     expect(page.locator("canvas")).to_have_attribute("aria-label", re.compile("zoom 4×"))
-    expect(page.locator(".final-state")).to_be_visible()
+    expect(page.locator(".final-state").first).to_be_visible()
     page.goto(url + "#zoom=9..1&range=x")
     expect(page.locator("canvas")).to_have_attribute("aria-label", re.compile("zoom 1×"))
 
@@ -149,5 +147,5 @@ def test_each_client_has_a_lane_and_a_key_chooses_operations(page, viewer, tmp_p
 def test_the_overview_is_accessible(page, viewer, accessibility_faults, scheme):
     page.emulate_media(color_scheme=scheme)
     page.goto(viewer(*PARTITION))
-    page.get_by_role("button", name="Lines").first.click()
+    page.get_by_role("button", name="Why?").first.click()
     assert accessibility_faults(page) == []

@@ -53,16 +53,16 @@ package struct ClusterDocument {
 
   private var markdown: String {
     let rows = clusters.map(\.row)
-    let worst = rows.map(\.standing).min() ?? .conforms
+    let word = rows.min { $0.standing < $1.standing }?.word.text ?? "CONFORMS"
     var lines = [
-      "**\(worst.word.text)** – \(Numerals.count(rows.count, "cluster")): \(ClusterTable.counts(of: rows))",
+      "**\(word)** – \(Numerals.count(rows.count, "cluster")): \(ClusterTable.counts(of: rows))",
       "",
       "| verdict | cluster | events | finding |", "|---|---|--:|---|",
     ]
     for row in rows {
       let finding = (row.finding.map { "\($0): " } ?? "") + row.summary
       let cells = [
-        row.standing.word.text, VisibleText.name(row.name), row.events.map(Numerals.grouped) ?? "–", finding,
+        row.word.text, VisibleText.name(row.name), row.events.map(Numerals.grouped) ?? "–", finding,
       ]
       lines.append("| " + cells.map(MarkdownText.escaped).joined(separator: " | ") + " |")
     }

@@ -34,7 +34,7 @@ package struct ViewerPage {
       json.objects("traces", traces) { json, trace in trace.lines.writeExcerpts(to: &json) }
     }
     let script = ModuleBundle(entry: "main.js", source: ViewerFiles.text).text
-    let style = ["palette.css", "components.css", "page.css"].map(ViewerFiles.text).joined()
+    let style = ["palette.css", "components.css", "page.css", "overview.css"].map(ViewerFiles.text).joined()
     let policy =
       "default-src 'none'; script-src \(Self.hash(script)); style-src \(Self.hash(style)); "
       + "img-src data:; base-uri 'none'; form-action 'none'"

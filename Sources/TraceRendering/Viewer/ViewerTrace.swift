@@ -34,7 +34,8 @@ package struct ViewerTrace {
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
     lines = SourceLines(
-      of: runs.flatMap { $0.steps.map(\.event.position) + $0.overview.lines },
+      of: runs.flatMap { $0.steps.map(\.event.position) + $0.overview.lines }
+        + findings.flatMap { $0.derivation?.lines ?? [] },
       cited: Set(findings.flatMap { $0.marks.map(\.position) }), symbols: symbols)
   }
 
@@ -105,6 +106,15 @@ package struct ViewerTrace {
     let verdict = lines(screen.writeVerdict).joined().split(separator: " – ", maxSplits: 1)
     json.member(
       "headline", findings.first { $0.finding.isViolation }?.finding.headline ?? String(verdict.last ?? ""))
+    let assessment = Assessment(
+      report, context: context, words: StatisticsSentences(forDiagrams: context.symbols))
+    json.member("grade", assessment.grade.rawValue)
+    json.objects("answers", [("Safety", assessment.safety), ("Availability", assessment.availability)]) {
+      json, answer in
+      json.member("question", answer.0)
+      json.member("grade", answer.1.grade.rawValue)
+      json.member("text", answer.1.text)
+    }
     json.member("summary", lines(screen.writeSummary).joined(separator: "\n"))
     json.member(
       "notices",
@@ -160,6 +170,9 @@ package struct ViewerTrace {
     json.objects("details", placed.finding.details) { json, detail in
       json.member("label", detail.label)
       json.member("text", detail.text)
+    }
+    if let derivation = placed.finding.derivation {
+      DerivationJSON(symbols: context.symbols, lines: lines).write(derivation, to: &json)
     }
     json.member("run", placed.run ?? -1)
     json.member("step", placed.step ?? -1)

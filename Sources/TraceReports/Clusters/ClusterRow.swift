@@ -25,6 +25,8 @@ package struct ClusterRow: Sendable {
   /// The property, rule, cause or warning that `summary` is about.
   package let finding: String?
   package let summary: String
+  /// The first word of the cluster's report.
+  package private(set) var word = TextSpan("ERROR", .remark)
   /// The line of JSON, if it was asked for.
   package private(set) var json = ""
 
@@ -56,6 +58,13 @@ package struct ClusterRow: Sendable {
     } else {
       let (name, sentence) = Self.headline(of: result, context)
       (finding, summary) = (name, sentence + Self.omissions(of: result, context))
+    }
+    let tone = Assessment(result.report, context: context, words: StatisticsSentences(context)).tone
+    switch standing {
+    case .violates: word = TextSpan("VIOLATES", .violated)
+    case .error: break
+    case .inconclusive: word = TextSpan("INCONCLUSIVE", .undecided)
+    case .warned, .conforms: word = TextSpan("CONFORMS", tone)
     }
     guard withJSON else { return }
     json = line(

@@ -61,10 +61,13 @@ package struct ClusterTable {
   }
 
   private func writeCounts(to page: inout TextPage) {
-    let worst = rows.map(\.standing).min() ?? .conforms
+    let worst = rows.min {
+      ($0.standing, $0.word.tone == .held ? 1 : 0) < ($1.standing, $1.word.tone == .held ? 1 : 0)
+    }
     let place = VisibleText.keepingEnd(of: VisibleText.escaped(folder), width: options.width / 2)
     let total = Numerals.count(rows.count, "cluster") + (folder.isEmpty ? "" : " in \(place)")
-    page.flow([worst.word, TextSpan("– \(total): " + Self.counts(of: rows))], hanging: 4)
+    page.flow(
+      [worst?.word ?? TextSpan("CONFORMS"), TextSpan("– \(total): " + Self.counts(of: rows))], hanging: 4)
   }
 
   /// Counts the clusters by finding, which shows whether a flaky test fails in one way or in several.
@@ -84,7 +87,7 @@ package struct ClusterTable {
       options.isDetailed ? $0 : VisibleText.keepingEnd(of: $0, width: limit)
     }
     let events = shown.map { $0.events.map(Numerals.grouped) ?? "–" }
-    let verdictWidth = shown.map(\.standing.word.text.count).reduce("verdict".count, max)
+    let verdictWidth = shown.map(\.word.text.count).reduce("verdict".count, max)
     let nameWidth = names.map(\.count).filter { $0 <= limit }.reduce("cluster".count, max)
     let eventsWidth = events.map(\.count).reduce("events".count, max)
     let column = min(2 + verdictWidth + 2 + nameWidth + 2 + eventsWidth + 2, options.width - 16)
@@ -103,7 +106,7 @@ package struct ClusterTable {
       let tone: TextTone = row.standing == .violates ? .heading : .undecided
       let finding = row.finding.map { [TextSpan($0 + ":", tone)] } ?? []
       page.row(
-        cells(row.standing.word, name, count, .plain), column: column, finding + [TextSpan(row.summary)],
+        cells(row.word, name, count, .plain), column: column, finding + [TextSpan(row.summary)],
         maximum: linesPerRow)
     }
   }
@@ -121,15 +124,6 @@ package struct ClusterTable {
 }
 
 extension ClusterRow.Standing {
-  package var word: TextSpan {
-    switch self {
-    case .violates: TextSpan("VIOLATES", .violated)
-    case .error: TextSpan("ERROR", .remark)
-    case .inconclusive: TextSpan("INCONCLUSIVE", .undecided)
-    case .warned, .conforms: TextSpan("CONFORMS", .held)
-    }
-  }
-
   fileprivate func predicate(isPlural: Bool) -> String {
     switch self {
     case .violates: isPlural ? "violate Raft" : "violates Raft"

@@ -3,10 +3,11 @@ import { clipped } from './format.js';
 
 /**
  * @typedef {object} BannerText
- * @property {'bad'|'warn'|'good'} tone
+ * @property {import('./data.js').Grade} tone
  * @property {string} word The verdict, as the report's first word.
  * @property {string} name The property or warning; may be empty.
  * @property {string} headline
+ * @property {import('./data.js').AnswerData[]} [answers]
  * @property {{label: string, text: string}[]} details
  */
 
@@ -43,13 +44,16 @@ export class Banner {
    * @param {number} number The place in the list.
    * @param {BannerText} text
    */
-  show(number, { tone, word, name, headline, details }) {
+  show(number, { tone, word, name, headline, answers = [], details }) {
     if (number === this.shown) return;
     this.shown = this.list.selectedIndex = number;
     this.element.dataset.tone = tone;
     this.element.classList.toggle('summary', number < 0);
     fill(this.text,
-      html('h1', { title: headline }, html('span', { class: 'verdict' }, word, name && html('b', {}, ` ${name}`)), ' ', headline),
+      // Red is for a violation, so the verdict of an outage has no colour.
+      html('h1', { title: headline }, html('span', { class: 'verdict', 'data-tone': tone === 'bad' && word !== 'VIOLATES' && 'unknown' }, word, name && html('b', {}, ` ${name}`)), ' ', headline),
+      answers.length > 0 && html('div', { class: 'answers' },
+        ...answers.map(({ question, grade, text }) => html('span', { 'data-tone': grade }, html('b', {}, `${question}: `), text))),
       ...details.map(({ label, text }) => html('p', { title: text }, label && html('b', {}, `${label} `), text)));
   }
 }

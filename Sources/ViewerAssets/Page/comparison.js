@@ -31,9 +31,8 @@ class Side {
     this.marks = [];
     this.position = html('span', { class: 'position' });
     const violation = trace.findings.find((finding) => finding.severity === 'violation');
-    const tone = trace.verdict === 'violates' ? 'bad' : trace.verdict === 'conforms' ? 'good' : 'warn';
     parent.append(html('section', { class: 'side', 'aria-label': `Trace ${name}` },
-      html('div', { class: 'side-header', 'data-tone': tone },
+      html('div', { class: 'side-header', 'data-tone': trace.grade },
         html('h2', { title: trace.title }, html('b', {}, name), trace.title),
         html('span', { class: 'verdict', title: trace.headline }, `${trace.verdict.toUpperCase()}${violation ? ` ${violation.name}` : ''}`), this.position),
       diagram, html('div', { class: 'side-state', role: 'group', tabindex: 0, 'aria-label': `State of ${name}` }, servers, logs), source));

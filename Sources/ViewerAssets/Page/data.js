@@ -10,6 +10,8 @@
  * @property {'conforms'|'violates'|'inconclusive'} verdict
  * @property {string} [reason] Why the verdict is inconclusive.
  * @property {string} headline The first sentence of the report.
+ * @property {Grade} grade The worse of the answers.
+ * @property {AnswerData[]} answers Safety and availability.
  * @property {string} summary How much was checked.
  * @property {string} [names] How the names of servers were shortened.
  * @property {string[]} notices What the page leaves out, and what could not be read.
@@ -20,6 +22,9 @@
  * @property {FileData[]} files
  * @property {string[]} texts Sentences and labels, which other tables refer to by number.
  */
+
+/** @typedef {'bad'|'warn'|'unknown'|'good'} Grade */
+/** @typedef {{question: string, grade: Grade, text: string}} AnswerData */
 
 /**
  * @typedef {object} PropertyData
@@ -35,6 +40,7 @@
  * @property {string} name The property or the warning.
  * @property {string} headline
  * @property {{label: string, text: string}[]} details The rule and the cause.
+ * @property {ClaimData[]} [why] The derivation of a warning.
  * @property {number} run -1 if the page holds none of the cited lines.
  * @property {number} step The step that completes the proof.
  * @property {Numeral[]} indices The log indices that it is about.
@@ -94,8 +100,8 @@
 
 /**
  * @typedef {object} OverviewData
- * @property {string[]} states The final state of each cluster in the group.
- * @property {EntryData[]} incidents The most serious first. The cells are the headline, the cause, the advice (a line for each label, with its text after a tab), and `ongoing` or `ended`.
+ * @property {EntryData[]} states The sentences about the final state of each cluster in the group.
+ * @property {EntryData[]} incidents The most serious first. The cells are the headline, the cause and the advice (a line for each label, with its text after a tab), and `ongoing` or `ended`.
  * @property {number} omittedIncidents
  * @property {string[]} explainedWarnings The warnings that say less than an incident.
  * @property {EntryData[]} leaders The cells are the time, the term, the leader, why it was elected, and the time without a leader.
@@ -107,13 +113,24 @@
  * @typedef {object} EntryData
  * @property {string[]} cells
  * @property {number[]} period Its first and last time; empty without timestamps.
- * @property {EvidenceData[]} evidence
+ * @property {number} step The event that stands for it.
+ * @property {ClaimData[]} why
  */
 
 /**
- * A line that an entry rests on. `step` is -1 if the page has no event of that line.
- * @typedef {{text: string, file: number, line: number, part: number, step: number}} EvidenceData
+ * A step of a derivation.
+ * @typedef {object} ClaimData
+ * @property {string} text
+ * @property {string} basis `observed`, `inferred`, `guessed`, or how a fact that is no claim relates to the sentence.
+ * @property {string} [rule] Its name and summary.
+ * @property {string} [assuming]
+ * @property {string} [toConfirm]
+ * @property {boolean} [isRepeated] Whether an earlier step shows its lines and premises.
+ * @property {PlaceData[]} lines
+ * @property {ClaimData[]} premises
  */
+
+/** @typedef {{file: number, line: number, part: number}} PlaceData */
 
 /**
  * @typedef {object} LaneData

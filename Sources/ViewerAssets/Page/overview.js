@@ -1,3 +1,4 @@
+import { Derivation, isGuess } from './derivation.js';
 import { button, fill, html } from './dom.js';
 import { counted } from './format.js';
 
@@ -5,7 +6,7 @@ import { counted } from './format.js';
 
 const LEADER_HEADINGS = ['elected', 'term', 'leader', 'why', 'time without a leader', 'evidence'];
 
-/** What happened to a group: its final state, its incidents with cause and action, and its leaders. Each row leads to its events. */
+/** What happened to a group: its final state, its incidents with cause and action, and its leaders. Each has a derivation. */
 export class Overview {
   /** @param {import('./view-state.js').ViewState} state */
   constructor(state) {
@@ -23,16 +24,30 @@ export class Overview {
     const warnings = trace.findings.map((finding, number) => ({ finding, number }))
       .filter(({ finding }) => finding.severity === 'warning' && (finding.run === run.index || finding.run < 0) && !explainedWarnings.includes(finding.name));
     fill(this.element,
-      section('Final state', states.map((text) => html('p', { class: 'final-state' }, text))),
+      section('Final state', states.flatMap(({ cells, why }) => this.sentence('final-state', why, cells[0]))),
       section('Other groups', trace.runs.flatMap((other, number) => (other === run.data || other.overview.incidents.length === 0 ? [] : [
         html('p', {}, button({ class: 'link' }, () => this.state.chooseGroup(number), `Group ${other.group}`), `: ${other.overview.incidents[0].cells[0]}`)]))),
       section('Incidents', [...incidents.map((entry) => this.incident(entry)), ...omission(omittedIncidents, 'lesser incident')]),
-      section(incidents.length > 0 ? 'Other warnings' : 'Warnings', warnings.map(({ finding, number }) => html('p', { class: 'other-warning' },
+      section(incidents.length > 0 ? 'Other warnings' : 'Warnings', warnings.flatMap(({ finding, number }) => this.sentence('other-warning', finding.why || [],
         button({ class: 'link' }, () => this.state.chooseFinding(number, false), finding.name), ` – ${finding.headline}. ${finding.details[0].text}`))),
       section('Leaders', leaders.length === 0 ? [] : [
         html('table', { class: 'leaders' }, html('thead', {}, html('tr', {}, ...LEADER_HEADINGS.map((text) => html('th', { scope: 'col' }, text)))),
           ...leaders.map((entry) => this.leader(entry))),
         ...omission(omittedLeaders, 'earlier leader')]));
+    if (this.element.querySelector('.guess, .guess-text')) {
+      this.element.append(html('p', { class: 'caption' }, 'A ', html('span', { class: 'guess-text' }, 'dashed line'), ' marks a guess. “Why?” names what it assumes.'));
+    }
+  }
+
+  /**
+   * @private
+   * @param {string} kind The class of the paragraph.
+   * @param {import('./data.js').ClaimData[]} why
+   * @param {import('./dom.js').Child[]} content
+   */
+  sentence(kind, why, ...content) {
+    const derivation = new Derivation(this.state, why);
+    return [html('p', { class: kind }, html('span', { class: isGuess(why) && 'guess-text' }, ...content), derivation.button), derivation.element];
   }
 
   /**
@@ -40,14 +55,13 @@ export class Overview {
    * @param {Entry} entry
    */
   incident(entry) {
-    const [headline, cause, advice, status] = entry.cells;
-    const details = html('div', { hidden: true });
-    return html('article', { class: `incident ${status}` },
+    const [headline, details, status] = entry.cells;
+    const derivation = new Derivation(this.state, entry.why);
+    return html('article', { class: `incident ${status}${isGuess(entry.why) ? ' guess' : ''}` },
       html('h3', {}, html('span', { class: 'status' }, status), ' ', headline),
-      cause !== '' && html('p', {}, html('b', {}, 'Cause: '), cause),
-      ...advice.split('\n').filter((line) => line !== '').map((line) => line.split('\t')).map(([label, text]) => html('p', {}, html('b', {}, `${label} `), text)),
-      html('p', { class: 'actions' }, entry.period.length > 0 && html('span', {}, this.state.scale.describeTimes(entry.period)), ...this.actions(entry, details, details)),
-      details);
+      ...details.split('\n').filter((line) => line !== '').map((line) => line.split('\t')).map(([label, text]) => html('p', {}, html('b', {}, `${label} `), ...withCode(text))),
+      html('p', { class: 'actions' }, entry.period.length > 0 && html('span', {}, `In the logs: ${this.state.scale.describeTimes(entry.period)}`), this.events(entry), derivation.button),
+      derivation.element);
   }
 
   /**
@@ -55,40 +69,29 @@ export class Overview {
    * @param {Entry} entry
    */
   leader(entry) {
-    const details = html('td', { colspan: LEADER_HEADINGS.length });
-    const fold = html('tr', { hidden: true }, details);
+    const fold = html('tr', { hidden: true });
+    const derivation = new Derivation(this.state, entry.why, (isOpen) => { fold.hidden = !isOpen; });
+    fold.append(html('td', { colspan: LEADER_HEADINGS.length }, derivation.element));
     return html('tbody', {},
-      html('tr', {}, ...entry.cells.map((text) => html('td', {}, text)), html('td', {}, html('span', { class: 'actions' }, ...this.actions(entry, details, fold)))), fold);
+      html('tr', {}, ...entry.cells.map((text) => html('td', { class: /\bprobably\b/.test(text) && 'guess-text' }, text)),
+        html('td', {}, html('span', { class: 'actions' }, this.events(entry), derivation.button))), fold);
   }
 
   /**
-   * The buttons that show an entry's events, and that unfold its original lines.
    * @private
    * @param {Entry} entry
-   * @param {HTMLElement} container Gets the lines when they are first shown, because they load after the page.
-   * @param {HTMLElement} fold
    */
-  actions(entry, container, fold) {
-    const toggle = button({ class: 'link', 'aria-expanded': 'false' }, () => {
-      fill(container, ...entry.evidence.map((one) => this.evidence(one)));
-      fold.hidden = !fold.hidden;
-      toggle.setAttribute('aria-expanded', String(!fold.hidden));
-    }, 'Lines');
-    return [button({ class: 'link' }, () => this.state.showEntry(entry), 'Events'), toggle];
+  events(entry) {
+    return button({ class: 'link' }, () => this.state.showEntry(entry), 'Events');
   }
+}
 
-  /**
-   * @private
-   * @param {import('./data.js').EvidenceData} evidence
-   */
-  evidence({ text, file, line, part, step }) {
-    const { run, trace } = this.state;
-    const place = `${trace.files[file].name}:${line}${part ? `#${part}` : ''}`;
-    const original = run.lineOf(file, line, part);
-    return html('div', { class: 'evidence' },
-      html('p', {}, step >= 0 ? button({ class: 'link' }, () => this.state.select(step), place) : html('b', {}, place), ' ', text || (step >= 0 && run.sentence(step))),
-      original !== undefined && html('code', {}, original));
-  }
+/**
+ * Shows the commands between backticks as code.
+ * @param {string} text
+ */
+function withCode(text) {
+  return text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? html('code', {}, part) : part));
 }
 
 /**

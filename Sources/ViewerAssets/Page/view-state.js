@@ -199,10 +199,9 @@ export class ViewState {
    * Shows the events of a row of the overview, at the first line that it cites.
    * @param {import('./data.js').EntryData} entry
    */
-  showEntry({ period, evidence }) {
-    const cited = evidence.find(({ step }) => step >= 0);
+  showEntry({ period, step }) {
     if (period.length > 0 && this.scale.isTime) this.selectRange([period[0] - CONTEXT, period[1] + CONTEXT]);
-    if (cited) this.select(cited.step);
+    if (step >= 0) this.select(step);
     else if (this.rows.length === 0 && period.length > 0) this.select(this.scale.nearest(period[0]));
     else this.choosePage(false);
   }

@@ -25,14 +25,14 @@ function bannerText(trace, finding) {
   const word = trace.verdict.toUpperCase();
   if (!finding) {
     const details = [...trace.summary.split('\n').reverse(), ...(trace.names ? [trace.names] : [])].map((text) => ({ label: '', text }));
-    return { tone: trace.verdict === 'conforms' ? 'good' : trace.verdict === 'violates' ? 'bad' : 'warn', word, name: '', headline: trace.headline, details };
+    return { tone: trace.grade, word, name: '', headline: trace.headline, answers: trace.answers, details };
   }
   const { name, headline } = finding;
   const details = [...finding.details];
   if (finding.run < 0) details.push({ label: 'Note:', text: 'this page holds no event for the lines that it cites.' });
   else if (trace.runs.length > 1) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
-  if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, details };
-  return { tone: 'warn', word: 'WARNING', name, headline, details };
+  if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, answers: trace.answers[1].grade === 'unknown' ? [] : trace.answers, details };
+  return { tone: trace.answers[1].grade === 'bad' ? 'bad' : 'warn', word: 'WARNING', name, headline, answers: trace.answers, details };
 }
 
 /**

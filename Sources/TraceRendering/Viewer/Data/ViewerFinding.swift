@@ -12,6 +12,8 @@ struct ViewerFinding {
   var details: [(label: String, text: String)]
   var group: GroupID
   var marks: [StoryMark]
+  /// Nil for a violation, whose proof is in the marks.
+  var derivation: Derivation?
 
   /// The page lists at most this many violations, and as many warnings.
   static let maximum = 100
@@ -37,7 +39,9 @@ struct ViewerFinding {
       + zip(violations, isFirst).filter { !$0.1 }.map { .property($0.0) }
     let lead = diagnosis.story.map { [ViewerFinding($0, marks, context, words)] } ?? []
     return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, context, words.sentences) }
-      + diagnosis.warnings.prefix(maximum).map { ViewerFinding($0, marks, words) }
+      + diagnosis.warnings.prefix(maximum).map {
+        ViewerFinding($0, in: diagnosis.statistics?.groups ?? [], marks, words)
+      }
   }
 
   private init(_ violation: ReportedViolation, _ context: ReportContext, _ sentences: Sentences) {
@@ -89,7 +93,12 @@ struct ViewerFinding {
   }
 
   /// A warning's lines have the numbers that the static diagrams give them, if those show the warning.
-  private init(_ warning: ClusterWarning, _ cited: StoryMarks, _ words: StatisticsSentences) {
+  private init(
+    _ warning: ClusterWarning, in groups: [StatisticsReport.Group], _ cited: StoryMarks,
+    _ words: StatisticsSentences
+  ) {
+    var builder = DerivationBuilder(words)
+    derivation = builder.derive(warning, facts: Self.evidenceMaximum, in: groups)
     isViolation = false
     (name, group, headline) = (warning.kind.name, warning.group, words.title(warning))
     details = [

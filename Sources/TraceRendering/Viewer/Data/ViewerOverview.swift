@@ -3,16 +3,12 @@ import TraceFormat
 
 /// What happened to one group, for the page that opens if nothing is violated: its final state, incidents and leaders.
 struct ViewerOverview {
-  /// A line that supports an entry, with what it shows.
-  struct Evidence {
-    var line: SourcePosition
-    var text = ""
-  }
-
-  /// A row of the overview, which leads to the events of a period.
+  /// A sentence or a row of the overview, which leads to its derivation and to the events of a period.
   struct Entry {
     var cells: [String]
-    var evidence: [Evidence]
+    var derivation: Derivation
+    /// The line whose event stands for the entry.
+    var line: SourcePosition?
     /// Nanoseconds on the group's common clock; nil without timestamps.
     var period: ClosedRange<Int64>?
   }
@@ -23,8 +19,8 @@ struct ViewerOverview {
   private static let incidentMaximum = 200
   private static let evidenceMaximum = 6
 
-  private(set) var states: [String] = []
-  /// The cells are the headline, the cause, the action, and "ongoing" or "ended".
+  private(set) var states: [Entry] = []
+  /// The cells are the headline, the labelled cause and advice, and "ongoing" or "ended".
   private(set) var incidents: [Entry] = []
   /// The cells are the time, the term, the leader, why it was elected, and the time without a leader before it.
   private(set) var leaders: [Entry] = []
@@ -41,9 +37,13 @@ struct ViewerOverview {
       let clock = TimelineClock(group, marked: [])
       let shown = group.shownLeaderships.suffix(Self.leaderMaximum)
       omittedLeaders += group.shownLeaderships.count - shown.count
-      leaders += shown.map { leader($0, of: group.history, clock) }
-      states += (group.state(words)?.text).asList
-      incidents += group.incidents.prefix(Self.incidentMaximum).map { incident($0, of: group.history, clock) }
+      leaders += shown.map { leader($0, of: group, clock) }
+      states += (group.state(words)?.sentences ?? []).map { sentence in
+        var builder = DerivationBuilder(words)
+        return Entry(
+          cells: [sentence.text], derivation: builder.derive(sentence.text, from: sentence.claims, in: group))
+      }
+      incidents += group.incidents.prefix(Self.incidentMaximum).map { incident($0, of: group, clock) }
       omittedIncidents += max(group.incidents.count - Self.incidentMaximum, 0)
       explainedWarnings += Dictionary(grouping: group.warnings, by: \.kind.name).filter { _, warnings in
         warnings.allSatisfy { $0.isExplained(by: group.incidents) }
@@ -51,7 +51,7 @@ struct ViewerOverview {
     }
   }
 
-  var lines: [SourcePosition] { (incidents + leaders).flatMap(\.evidence).map(\.line) }
+  var lines: [SourcePosition] { (states + incidents + leaders).flatMap(\.derivation.lines) }
 
   /// Writes the members of `OverviewData`.
   func write(to json: inout JSONWriter, run: ViewerRun, lines: SourceLines) {
@@ -59,16 +59,12 @@ struct ViewerOverview {
       json.member("cells", entry.cells)
       json.member(
         "period", entry.period.map { [$0.lowerBound, $0.upperBound].map { Int(run.clock.time($0)) } } ?? [])
-      json.objects("evidence", entry.evidence) { json, evidence in
-        let place = words.sentences.symbols.located(evidence.line)
-        json.member("text", evidence.text)
-        json.member("file", lines.number(of: place.file))
-        json.member("line", Int(place.line))
-        json.member("part", Int(place.state))
-        json.member("step", run.steps(at: evidence.line).last ?? -1)
-      }
+      json.member(
+        "step",
+        (entry.line.asList + entry.derivation.lines).lazy.compactMap { run.steps(at: $0).last }.first ?? -1)
+      DerivationJSON(symbols: words.sentences.symbols, lines: lines).write(entry.derivation, to: &json)
     }
-    json.member("states", states)
+    json.objects("states", states) { write($1, to: &$0) }
     json.objects("incidents", incidents) { write($1, to: &$0) }
     json.objects("leaders", leaders) { write($1, to: &$0) }
     json.member("explainedWarnings", explainedWarnings)
@@ -76,26 +72,36 @@ struct ViewerOverview {
     json.member("omittedIncidents", omittedIncidents)
   }
 
-  private func incident(_ incident: Incident, of history: ClusterHistory, _ clock: TimelineClock) -> Entry {
-    Entry(
+  private func incident(_ incident: Incident, of group: StatisticsReport.Group, _ clock: TimelineClock)
+    -> Entry
+  {
+    var builder = DerivationBuilder(words)
+    var derivation = builder.derive(incident, in: group)
+    let cited = Set(derivation.lines)
+    let others = incident.evidence.prefix(Self.evidenceMaximum).filter {
+      !$0.lines.contains(where: cited.contains)
+    }
+    derivation.steps += builder.list("", others, basis: "also seen").steps
+    let cause = incident.explanation(words).map { (label: "\(incident.label):", text: $0) }
+    return Entry(
       cells: [
-        incident.headline(words), incident.explanation(words) ?? "",
-        incident.advice(words).map { "\($0.label)\t\($0.text)" }.joined(separator: "\n"),
+        incident.headline(words),
+        (cause.asList + incident.advice(words)).map { "\($0.label)\t\($0.text)" }.joined(separator: "\n"),
         incident.isOngoing ? "ongoing" : "ended",
       ],
-      evidence: incident.evidence.prefix(Self.evidenceMaximum).compactMap { fact in
-        fact.mainLine.map { Evidence(line: $0, text: words.sentence(fact)) }
-      }, period: clock.scale == .time ? clock.period(of: incident, in: history) : nil)
+      derivation: derivation, line: incident.lines.first,
+      period: clock.scale == .time ? clock.period(of: incident, in: group.history) : nil)
   }
 
-  private func leader(_ index: Int, of history: ClusterHistory, _ clock: TimelineClock) -> Entry {
+  private func leader(_ index: Int, of group: StatisticsReport.Group, _ clock: TimelineClock) -> Entry {
+    let history = group.history
     let (leadership, change) = (history.leaderships[index], history.change(before: index))
-    let election = Evidence(
-      line: leadership.start,
-      text: change.map { words.sentence($0) } ?? "\(words.name(leadership.leader)) is the first leader shown."
-    )
-    let others = ((change?.lines ?? []) + (change?.moment.lines ?? [])).uniqued.filter {
-      $0 != leadership.start
+    var builder = DerivationBuilder(words)
+    var derivation = builder.derive(leadership: index, in: group)
+    // The ledger has no claims about the oldest leaders of a long history.
+    if derivation.steps.isEmpty {
+      derivation.steps =
+        builder.list("", change.asList, basis: change?.isGuess == true ? "guessed" : "evidence").steps
     }
     let end = clock.scale == .time ? clock.at(leadership.start, of: leadership.leader) : nil
     let begin = clock.bounds(of: leadership.outageBefore.start, of: change?.leadership.leader)
@@ -106,7 +112,7 @@ struct ViewerOverview {
         history.cause(of: index, words),
         change == nil ? "" : leadership.outageBefore.briefLength(words) ?? "unknown",
       ],
-      evidence: [election] + others.prefix(Self.evidenceMaximum).map { Evidence(line: $0) },
+      derivation: derivation, line: leadership.start,
       period: end.map { min(begin.earliest ?? begin.latest ?? $0, $0)...$0 })
   }
 }

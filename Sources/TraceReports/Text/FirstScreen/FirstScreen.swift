@@ -195,6 +195,8 @@ package struct FirstScreen {
   }
 
   package func writeVerdict(to page: inout TextPage) {
+    let assessment = Assessment(report, context: context, words: words)
+    let tone: TextTone = assessment.availability.grade == .bad ? .violated : .plain
     let heading: [TextSpan]
     switch report.verdict {
     case .violates: return page.flow([TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading)])
@@ -206,10 +208,12 @@ package struct FirstScreen {
       let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
       let scope = report.isRestricted && count > 0 ? "no violation of \(chosen)" : "no safety violation"
       let claim = isSuspected ? scope.replacing("no ", with: "no proven ", maxReplacements: 1) : scope
-      heading = [TextSpan("CONFORMS", .held), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))")]
+      heading = [
+        TextSpan("CONFORMS", assessment.tone), TextSpan("– \(claim)\(extent)\(outcome(but: ", but"))", tone),
+      ]
     case .inconclusive:
       let reason = whole.inconclusiveReason?.clause ?? ""
-      heading = [TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason)\(outcome(but: ";"))")]
+      heading = [TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason)\(outcome(but: ";"))", tone)]
     }
     page.flow(heading, hanging: 4)
   }

@@ -1,0 +1,27 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("Green means that the cluster was safe and available", .serialized)
+struct AssessmentTests {
+  private static let (green, yellow, red) = ("\u{1B}[32m", "\u{1B}[33m", "\u{1B}[1;31m")
+
+  private func firstLine(_ options: String, _ run: String) throws -> String {
+    let outcome = try Sandbox().run(
+      "raft-trace check --color always \(options) Tests/Clusters/Recordings/\(run)")
+    try #require(outcome.status == 0, "\(outcome.errors)")
+    return String(outcome.output.split(separator: "\n").first { $0.contains("CONFORMS") } ?? "")
+  }
+
+  @Test(arguments: ["", "--details", "--each"])
+  func onlyAHealthyClusterIsGreen(options: String) throws {
+    #expect(try firstLine(options, "etcd-101-healthy").contains(Self.green + "CONFORMS"))
+    for run in ["etcd-105-partition+quota", "ovn-5442-kill", "consul-5306-partition"] {
+      #expect(try firstLine(options, run).contains(Self.yellow + "CONFORMS"), "\(run)")
+    }
+  }
+
+  @Test func onlyAnOutageAtTheEndIsRed() throws {
+    #expect(try firstLine("", "etcd-105-partition+quota").contains(Self.red))
+    #expect(try !firstLine("", "ovn-5442-kill").contains(Self.red))
+  }
+}
