@@ -21,19 +21,9 @@ extension TextLogReader: ErrorKeepingReader {
 
   /// The time of a line in nanoseconds, by the clock that the file's events use (see `hasCollectorTimes`).
   private func time(ofError bytes: Span<UInt8>) -> Int64? {
-    let start = bytes.byte(0).is("{") ? 0 : LineEnvelope.contents(of: bytes)?.lowerBound ?? 0
-    let own = ErrorLog.timestamp(of: bytes.extracting(start...))
-    if hasCollectorTimes == true || own == nil && hasCollectorTimes == nil {
-      let outer =
-        lines.origin.time ?? (start == 0 ? nil : LineEnvelope.time(of: bytes).map { Int64(bitPattern: $0) })
-      if let outer { return symbols.calendar.placing(outer) }
-    }
-    // Brackets at the start may hold the program's own timestamp.
-    guard let time = own ?? (start > 0 && bytes[0] == UInt8(ascii: "[") ? ErrorLog.timestamp(of: bytes) : nil)
-    else {
-      return nil
-    }
-    if !time.hasZone { symbols.hasLocalTimes = true }
-    return symbols.calendar.nanoseconds(of: time)
+    let time = LogLineScanner.time(
+      of: bytes, lines.origin, hasCollectorTimes: hasCollectorTimes, calendar: &symbols.calendar)
+    if time?.isLocal == true { symbols.hasLocalTimes = true }
+    return time?.nanoseconds
   }
 }

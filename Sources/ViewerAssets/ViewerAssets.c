@@ -24,6 +24,9 @@ static const embedded_file files[] = {
   {"dom.js", (text){
 #embed "Page/dom.js"
   , 0}},
+  {"filter-menu.js", (text){
+#embed "Page/filter-menu.js"
+  , 0}},
   {"format.js", (text){
 #embed "Page/format.js"
   , 0}},
@@ -36,11 +39,26 @@ static const embedded_file files[] = {
   {"legend.js", (text){
 #embed "Page/legend.js"
   , 0}},
+  {"line-message.js", (text){
+#embed "Page/line-message.js"
+  , 0}},
+  {"line-store.js", (text){
+#embed "Page/line-store.js"
+  , 0}},
+  {"log-pane.js", (text){
+#embed "Page/log-pane.js"
+  , 0}},
+  {"log-state.js", (text){
+#embed "Page/log-state.js"
+  , 0}},
   {"log-table.js", (text){
 #embed "Page/log-table.js"
   , 0}},
   {"main.js", (text){
 #embed "Page/main.js"
+  , 0}},
+  {"merged-lines.js", (text){
+#embed "Page/merged-lines.js"
   , 0}},
   {"message-list.js", (text){
 #embed "Page/message-list.js"
@@ -62,6 +80,9 @@ static const embedded_file files[] = {
   , 0}},
   {"run.js", (text){
 #embed "Page/run.js"
+  , 0}},
+  {"search.js", (text){
+#embed "Page/search.js"
   , 0}},
   {"server-table.js", (text){
 #embed "Page/server-table.js"
@@ -95,6 +116,9 @@ static const embedded_file files[] = {
   , 0}},
   {"viewer.js", (text){
 #embed "Page/viewer.js"
+  , 0}},
+  {"virtual-list.js", (text){
+#embed "Page/virtual-list.js"
   , 0}},
 };
 

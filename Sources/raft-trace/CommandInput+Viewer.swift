@@ -3,7 +3,7 @@ import TraceFormat
 import TraceRendering
 
 extension CommandInput {
-  /// Checks the trace, writes the viewer page, and prints its path and size in events.
+  /// Checks the trace, writes the viewer page, and prints its path and how many events and lines it holds.
   ///
   /// - Returns: whether the input was read to its end.
   func writeViewer(to output: String, limit: Int?, filter: FilterOptions) throws -> Bool {
@@ -11,13 +11,16 @@ extension CommandInput {
     let result = try check(files, statistics: filter.window.statistics)
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to show", .undecided) }
     let trace = try viewerTrace(of: result, files, filter: filter.resolved(result), limit: limit)
-    try DrawnFile(bytes: ViewerPage(trace).bytes, summary: trace.extent).write(
-      to: output, protecting: protected)
+    let page = ViewerPage(trace)
+    let summary = trace.extent + (page.lineExtent.map { ", and \($0) of the input" } ?? "")
+    try DrawnFile(bytes: page.bytes, summary: summary).write(to: output, protecting: protected)
     Console.say(ifInconclusive: result)
     return result.wasReadToEnd
   }
 
-  /// Reads a checked trace twice more: for the events that the viewer keeps, and for their original lines.
+  /// Reads a checked trace again: for the events that the viewer keeps, and for the lines.
+  ///
+  /// - Parameter anchors: the differences of a comparison, whose page holds only the lines around its events.
   func viewerTrace(
     of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition]? = nil,
     filter: EventFilter = EventFilter(), limit: Int? = nil
@@ -36,7 +39,7 @@ extension CommandInput {
       recording,
       title: names.joined(separator: ", ") + more)
     let quotable = Set(result.files.filter(\.isQuotable).map(\.name))
-    try trace.readLines { name in
+    try trace.readLines(isWhole: anchors == nil) { name in
       try files.names.firstIndex(of: name).flatMap { quotable.contains(name) ? try files.source($0) : nil }
     }
     return trace

@@ -13,6 +13,6 @@ struct ExportTests {
 
   @Test func `The viewer has the text of each entry`() throws {
     let outcome = try Sandbox().run("\(Self.export); raft-trace view -o page.html all.json; cat page.html")
-    #expect(outcome.output.contains(#""1#2":"{\"event\":\"start\",\"server\":\"n1\""#))
+    #expect(outcome.output.contains(#","{\"event\":\"start\",\"server\":\"n1\""#))
   }
 }

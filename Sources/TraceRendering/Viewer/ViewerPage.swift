@@ -9,7 +9,14 @@ package struct ViewerPage {
   /// Shorter JSON is not compressed, so that the text of a small page can be searched before it is shared.
   private static let plainLengthMaximum = 1 << 20
 
+  /// Lines are left out to keep a page within this many bytes.
+  private static let lengthMaximum = 10_000_000
+  /// The lines get this many bytes even if the events have used up the page.
+  private static let linesLengthMinimum = 2_000_000
+
   package let bytes: [UInt8]
+  /// How many lines of the input the page holds, as in `all 412 lines`; nil if it holds none.
+  package let lineExtent: String?
 
   package init(_ trace: ViewerTrace) {
     self.init(title: trace.title, traces: [trace]) { $0.null() }
@@ -29,22 +36,34 @@ package struct ViewerPage {
       json.key("comparison")
       comparison(&json)
     }
-    var lines = JSONWriter(options: .init(escapesHTML: true))
-    lines.object { json in
-      json.objects("traces", traces) { json, trace in trace.lines.writeExcerpts(to: &json) }
-    }
     let script = ModuleBundle(entry: "main.js", source: ViewerFiles.text).text
     let style = ["palette.css", "components.css", "page.css"].map(ViewerFiles.text).joined()
     let policy =
       "default-src 'none'; script-src \(Self.hash(script)); style-src \(Self.hash(style)); "
       + "img-src data:; base-uri 'none'; form-action 'none'"
-    bytes = Self.fill(
-      ViewerFiles.text("page.html"),
-      with: [
-        "policy": Array(policy.utf8), "title": Array(XMLText.escaped(title).utf8), "style": Array(style.utf8),
-        "script": Array(script.utf8), "data": Self.element("data", json: Redaction.report(json.bytes)),
-        "lines": Self.element("lines", json: lines.bytes),
-      ])
+    let template = ViewerFiles.text("page.html")
+    var parts = [
+      "policy": Array(policy.utf8), "title": Array(XMLText.escaped(title).utf8), "style": Array(style.utf8),
+      "script": Array(script.utf8), "data": Self.element("data", json: Redaction.report(json.bytes)),
+    ]
+    let room = Self.lengthMaximum - parts.values.reduce(template.utf8.count) { $0 + $1.count }
+    var lines = traces.map(\.lines)
+    parts["lines"] = Self.element(of: &lines, lengthMaximum: max(room, Self.linesLengthMinimum))
+    lineExtent = lines[0].extent
+    bytes = Self.fill(template, with: parts)
+  }
+
+  /// The element with the lines, from which the least important ones are removed until it fits.
+  static func element(of lines: inout [SourceLines], lengthMaximum: Int) -> [UInt8] {
+    while true {
+      var json = JSONWriter(options: .init(escapesHTML: true))
+      json.object { $0.objects("traces", lines) { json, lines in lines.writeLines(to: &json) } }
+      let bytes = element("lines", json: json.bytes)
+      guard bytes.count > lengthMaximum else { return bytes }
+      // Compression is uneven, so a margin usually saves another round.
+      let share = 0.95 * Double(lengthMaximum) / Double(bytes.count)
+      guard lines.indices.map({ lines[$0].shrink(to: share) }).contains(true) else { return bytes }
+    }
   }
 
   private static func element(_ id: String, json: [UInt8]) -> [UInt8] {

@@ -33,9 +33,7 @@ package struct ViewerTrace {
     self.recording = recording
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
-    lines = SourceLines(
-      of: runs.flatMap { $0.steps.map(\.event.position) + $0.overview.lines },
-      cited: Set(findings.flatMap { $0.marks.map(\.position) }), symbols: symbols)
+    lines = SourceLines(of: runs, recording)
   }
 
   /// Shows events that are in memory, with the result of checking them.
@@ -50,10 +48,14 @@ package struct ViewerTrace {
     self.init(recording, title: title)
   }
 
-  /// Adds the original lines of the events.
+  /// Adds the lines of the input.
   ///
-  /// - Parameter open: opens the file of a name at its start, or returns nil if it is not an input.
-  package mutating func readLines(_ open: (String) throws -> ByteSource?) rethrows { try lines.read(open) }
+  /// - Parameters:
+  ///   - isWhole: false keeps only the lines of events and their neighbours.
+  ///   - open: opens the file of a name at its start, or returns nil if it is not an input.
+  package mutating func readLines(isWhole: Bool = true, _ open: (String) throws -> ByteSource?) rethrows {
+    try lines.read(recording, isWhole: isWhole, open)
+  }
 
   /// How many events the page holds, as in `106 events`.
   package var extent: String {

@@ -18,6 +18,8 @@
  * @property {FindingData[]} findings The violations, then the warnings; the first one leads the report.
  * @property {RunData[]} runs One for each Raft group; there is at least one.
  * @property {FileData[]} files
+ * @property {string[]} writers The names of the servers that lines refer to.
+ * @property {import('./line-store.js').LineStore} [lines] The page adds them once they have loaded.
  * @property {string[]} texts Sentences and labels, which other tables refer to by number.
  */
 
@@ -164,12 +166,34 @@
  */
 
 /**
- * The lines of an input file that the steps came from, and their neighbours.
  * @typedef {object} FileData
  * @property {string} name
  * @property {string} shortName Without what it shares with the other files.
- * @property {[first: number, lines: string[]][]} excerpts
- * @property {Record<string, string>} states The states of a line that holds several, by `line#part`.
+ */
+
+/**
+ * The lines of one trace's input, which follow the page's script.
+ * @typedef {object} LinesData
+ * @property {FileLinesData[]} files In the order of `TraceData.files`.
+ * @property {number[]} clockOffsets For each run, what turns microseconds since 1970 into its times.
+ * @property {boolean} isShortened Whether lines were left out for lack of room.
+ * @property {boolean} isFiltered Whether the command line excluded lines.
+ */
+
+/**
+ * The lines of a file that the page holds, oldest first. Each array has one element per line.
+ * @typedef {object} FileLinesData
+ * @property {number} total The number of lines in the file; 0 if it could not be read.
+ * @property {number} cutCount The number of lines whose end is missing.
+ * @property {string[]} text
+ * @property {number[]} line The difference from the number of the previous line.
+ * @property {number[]} part Which entry or state of a line with several, from 1; otherwise 0.
+ * @property {(number|null)[]} time Microseconds since the previous timestamp, or since 1970.
+ * @property {number[]} level An index into `LEVELS`.
+ * @property {number[]} server An index into `writers`.
+ * @property {number[]} stream Which of the logs in the file; each keeps its order when they are merged.
+ * @property {number[]} repeats The distance to the earlier line that this one repeats, or 0.
+ * @property {number[]} skipped How many lines were left out before this one. A further element counts those after the last.
  */
 
 /**
@@ -196,6 +220,9 @@
 
 /** The bits of `changed` and `bounds` that belong to each value of a state. */
 export const BITS = { role: 1, term: 2, vote: 4, log: 24, commit: 32 };
+
+/** The levels of lines; `info` includes lower levels and none. */
+export const LEVELS = ['info', 'warning', 'error', 'fatal'];
 
 /** How the diagram draws an event. */
 export const SYMBOLS = ['plain', 'role', 'start', 'stop', 'crash', 'loss', 'trouble', 'message'];

@@ -1,5 +1,6 @@
 // The URL's fragment, which lets a reader link to a step: #step=93&finding=2&show=all. Numbers count from 1.
 
+import { LEVELS } from './data.js';
 import { clamp } from './sorted.js';
 
 /** @typedef {import('./view-state.js').ViewState} ViewState */
@@ -53,6 +54,16 @@ function interval(parameters, name) {
   return match && Number(match[1]) <= Number(match[2]) ? [Number(match[1]), Number(match[2])] : null;
 }
 
+/**
+ * The indices of the names that a repeated parameter lists.
+ * @param {URLSearchParams} parameters
+ * @param {string} name
+ * @param {(string|null)[]} names
+ */
+function members(parameters, name, names) {
+  return new Set(parameters.getAll(name).map((one) => names.indexOf(one)).filter((number) => number >= 0));
+}
+
 /** @param {ViewState} state */
 export function describe(state) {
   const { run, trace, scale } = state;
@@ -61,15 +72,52 @@ export function describe(state) {
   if (state.wantsTime !== null) parameters.set('axis', state.wantsTime ? 'time' : 'events');
   if (scale.isZoomed) parameters.set('zoom', [scale.start, scale.start + scale.span].map(Math.round).join('..'));
   if (state.range) parameters.set('range', state.range.join('..'));
-  if (state.isOverview) return parameters;
-  if (state.key >= 0) parameters.set('key', trace.texts[state.key]);
-  if (state.findingNumber > 0) parameters.set('finding', String(state.findingNumber + 1));
-  if (state.scope === 'all') parameters.set('show', 'all');
-  if (state.scope === 'past') parameters.set('past', String(state.anchor + 1));
+  if (!state.isOverview) {
+    if (state.key >= 0) parameters.set('key', trace.texts[state.key]);
+    if (state.findingNumber > 0) parameters.set('finding', String(state.findingNumber + 1));
+    if (state.scope === 'all') parameters.set('show', 'all');
+    if (state.scope === 'past') parameters.set('past', String(state.anchor + 1));
+    for (const kind of state.hiddenKinds) parameters.append('hide-kind', trace.kinds[kind]);
+  }
   for (const lane of state.hiddenLanes) parameters.append('hide-server', run.lanes[lane].name);
-  for (const kind of state.hiddenKinds) parameters.append('hide-kind', trace.kinds[kind]);
   if (state.query) parameters.set('search', state.query);
+  describeLogs(state.logs, parameters);
   return parameters;
+}
+
+/**
+ * @param {import('./log-state.js').LogState} logs
+ * @param {URLSearchParams} parameters
+ */
+function describeLogs(logs, parameters) {
+  const { place, size, view } = logs;
+  if (logs.matchesCase) parameters.set('case', 'match');
+  for (const writer of logs.hiddenWriters) parameters.append('hide-server', logs.writerNames[writer]);
+  for (const level of logs.hiddenLevels) parameters.append('hide-level', LEVELS[level]);
+  if (size === 'closed') return;
+  parameters.set('logs', size);
+  if (!logs.collapses) parameters.set('repeats', 'all');
+  if (view.query && !logs.showsOnlyMatches) parameters.set('lines', 'all');
+  if (place) parameters.set('line', `${view.trace.files[place.file].name}:${place.line}${place.part ? `#${place.part}` : ''}`);
+}
+
+/**
+ * @param {import('./log-state.js').LogState} logs
+ * @param {URLSearchParams} parameters
+ */
+function restoreLogs(logs, parameters) {
+  const { run, trace } = logs.view;
+  const [, name, line, part] = /^(.*):(\d{1,10})(?:#(\d{1,10}))?$/.exec(parameters.get('line') || '') || [];
+  const file = trace.files.findIndex((one) => one.name === name);
+  const size = parameters.get('logs');
+  const others = logs.writerNames.map((writer) => (run.lanes.some((lane) => lane.name === writer) ? null : writer));
+  logs.size = size === 'full' ? size : size === 'open' || file >= 0 ? 'open' : 'closed';
+  logs.hiddenWriters = members(parameters, 'hide-server', others);
+  logs.hiddenLevels = members(parameters, 'hide-level', LEVELS);
+  logs.collapses = parameters.get('repeats') !== 'all';
+  logs.showsOnlyMatches = parameters.get('lines') !== 'all';
+  logs.matchesCase = parameters.get('case') === 'match';
+  if (file >= 0) Object.assign(logs, { place: { file, line: Number(line), part: Number(part || 0) }, moves: logs.moves + 1 });
 }
 
 /**
@@ -85,10 +133,8 @@ export function restore(state, parameters) {
   state.open(group, trace.findings.length > 0 ? finding : -1);
 
   const { run } = state;
-  /** @type {(name: string, names: string[]) => Set<number>} */
-  const members = (name, names) => new Set(parameters.getAll(name).map((one) => names.indexOf(one)).filter((number) => number >= 0));
-  state.hiddenLanes = members('hide-server', run.lanes.map((lane) => lane.name));
-  state.hiddenKinds = members('hide-kind', trace.kinds);
+  state.hiddenLanes = members(parameters, 'hide-server', run.lanes.map((lane) => lane.name));
+  state.hiddenKinds = members(parameters, 'hide-kind', trace.kinds);
   state.query = parameters.get('search') || '';
   const [step, anchor] = [ordinal(parameters, 'step', run.count), ordinal(parameters, 'past', run.count)];
   if (parameters.get('show') === 'all') state.scope = 'all';
@@ -106,5 +152,6 @@ export function restore(state, parameters) {
   if (step !== null) state.select(step);
   // Going to the step may have panned the timeline.
   if (zoom) state.scale.fit(zoom);
-  state.onChange();
+  restoreLogs(state.logs, parameters);
+  state.changed();
 }

@@ -1,4 +1,5 @@
 import { Comparison } from './comparison.js';
+import { LineStore } from './line-store.js';
 import { Viewer } from './viewer.js';
 
 /**
@@ -21,9 +22,9 @@ async function addLines(traces) {
   if (document.readyState === 'loading') {
     await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
   }
-  /** @type {{traces: {files: Pick<import('./data.js').FileData, 'excerpts'|'states'>[]}[]}} */
+  /** @type {{traces: import('./data.js').LinesData[]}} */
   const lines = await parse('lines');
-  traces.forEach((trace, i) => trace.files.forEach((file, j) => Object.assign(file, lines.traces[i].files[j])));
+  traces.forEach((trace, i) => { trace.lines = new LineStore(lines.traces[i], trace.writers.length); });
 }
 
 async function main() {

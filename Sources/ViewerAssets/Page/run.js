@@ -144,7 +144,8 @@ export class Run {
    * @param {number} step
    */
   hasOwnState(step) {
-    return `${this.steps.line[step]}#${this.steps.part[step]}` in this.trace.files[this.steps.file[step]].states;
+    const { file, line, part } = this.steps;
+    return part[step] > 0 && (this.trace.lines?.indexOf(file[step], line[step], part[step]) ?? -1) >= 0;
   }
 
   /**
@@ -155,7 +156,8 @@ export class Run {
    */
   line(step, offset = 0) {
     const [file, line, part] = [this.steps.file[step], this.steps.line[step], this.steps.part[step]];
-    return this.hasOwnState(step) ? this.trace.files[file].states[`${line}#${part + offset}`] : this.lineOf(file, line + offset);
+    if (!this.hasOwnState(step)) return this.lineOf(file, line + offset, offset === 0 ? part : 0);
+    return part + offset > 0 ? this.lineOf(file, line, part + offset) : undefined;
   }
 
   /**
@@ -166,9 +168,8 @@ export class Run {
    * @returns {string|undefined}
    */
   lineOf(file, line, part = 0) {
-    const { excerpts, states } = this.trace.files[file];
-    const excerpt = excerpts[partition(excerpts.length, (i) => excerpts[i][0] <= line) - 1];
-    return states[`${line}#${part}`] || (excerpt && excerpt[1][line - excerpt[0]]);
+    const { lines } = this.trace;
+    return lines?.text[lines.find(file, line, part)];
   }
 
   /**

@@ -9,10 +9,11 @@ const LINE = 16;
 export class SourcePane {
   /**
    * @param {HTMLElement} container
-   * @param {{onSelect: (step: number) => void, label?: string}} options
+   * @param {{onSelect: (step: number) => void, onShowLine?: (file: number, line: number, part: number) => void, label?: string}} options
    */
-  constructor(container, { onSelect, label = 'Original lines' }) {
+  constructor(container, { onSelect, onShowLine, label = 'Original lines' }) {
     this.onSelect = onSelect;
+    this.onShowLine = onShowLine;
     this.sentence = html('span', { class: 'sentence', 'aria-live': 'polite' });
     this.facts = html('span', { class: 'facts' });
     this.lines = html('div', { class: 'lines', role: 'group', tabindex: 0, 'aria-label': label });
@@ -32,11 +33,15 @@ export class SourcePane {
     this.sentence.textContent = this.sentence.title = run.sentence(step);
     const causes = [...new Set(run.causes(step))].map((cause) => (
       button({ class: 'link', title: run.sentence(cause) }, () => this.onSelect(cause), `step ${grouped(cause + 1)}`)));
-    fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes), html('code', {}, run.location(step)));
+    const [{ onShowLine }, { file, line, part }, place] = [this, run.steps, html('code', {}, run.location(step))];
+    fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes),
+      onShowLine ? button({ class: 'link', title: 'Show this line in the logs' }, () => onShowLine(file[step], line[step], part[step] || 0), place) : place);
     if (run.line(step) === undefined) {
-      const { name } = run.trace.files[run.steps.file[step]];
-      const reason = `This line is not in the page, because ${name} was not given as an input, or is not a text file.`;
-      fill(this.lines, html('p', { class: 'nothing' }, document.readyState === 'loading' ? 'Loading the original lines…' : reason));
+      const { files, lines } = run.trace;
+      const isRead = lines && lines.data.files[file[step]].total > 0;
+      const reason = isRead ? 'This line was left out to limit the size of the page.'
+        : `This line is not in the page, because ${files[file[step]].name} was not given as an input, or is not a text file.`;
+      fill(this.lines, html('p', { class: 'nothing' }, lines ? reason : 'Loading the original lines…'));
       return;
     }
     fill(this.lines);
@@ -44,10 +49,10 @@ export class SourcePane {
     for (let offset = -RADIUS; offset <= RADIUS; offset++) {
       const text = run.line(step, offset);
       if (text === undefined) continue;
-      const number = run.hasOwnState(step) ? `#${run.steps.part[step] + offset}` : String(run.steps.line[step] + offset);
-      const line = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, number), html('code', {}, text));
-      this.lines.append(line);
-      if (offset === 0) own = line;
+      const number = run.hasOwnState(step) ? `#${part[step] + offset}` : String(line[step] + offset);
+      const row = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, number), html('code', {}, text));
+      this.lines.append(row);
+      if (offset === 0) own = row;
     }
     this.lines.scrollTop = own.offsetTop - LINE * Math.floor(Math.max(this.lines.clientHeight - own.offsetHeight, 0) / 2 / LINE);
   }

@@ -1,64 +1,17 @@
 import { button, fill, html, iconButton } from './dom.js';
+import { FilterMenu } from './filter-menu.js';
 import { grouped } from './format.js';
-import { range, rank } from './sorted.js';
+import { rank } from './sorted.js';
 
 /** @typedef {import('./view-state.js').ViewState} ViewState */
 
-/** A drop-down list of check boxes. */
-class FilterMenu {
-  /**
-   * @param {string} title
-   * @param {(member: number) => void} onToggle
-   */
-  constructor(title, onToggle) {
-    this.title = title;
-    this.onToggle = onToggle;
-    this.summary = html('summary');
-    this.list = html('div', { class: 'menu', role: 'group', 'aria-label': title });
-    /** @type {Map<number, HTMLInputElement>} */
-    this.boxes = new Map();
-    const element = html('details', { class: 'filter' }, this.summary, this.list);
-    addEventListener('pointerdown', (event) => {
-      if (event.target instanceof Node && !element.contains(event.target)) element.open = false;
-    });
-    element.addEventListener('keydown', (event) => {
-      if (event.key !== 'Escape') return;
-      element.open = false;
-      this.summary.focus();
-    });
-    this.element = element;
-  }
-
-  /**
-   * Lists the members that have events.
-   * @param {string[]} names
-   * @param {number[]} column The member of each step.
-   */
-  offer(names, column) {
-    const counts = names.map(() => 0);
-    for (const member of column) counts[member]++;
-    this.boxes.clear();
-    fill(this.list, ...range(names.length).filter((member) => counts[member] > 0).map((member) => {
-      const box = html('input', { type: 'checkbox' });
-      box.addEventListener('change', () => this.onToggle(member));
-      this.boxes.set(member, box);
-      return html('label', {}, box, html('span', {}, names[member]), html('small', {}, grouped(counts[member])));
-    }));
-  }
-
-  /** @param {Set<number>} hidden */
-  show(hidden) {
-    for (const [member, box] of this.boxes) box.checked = !hidden.has(member);
-    const shown = [...this.boxes.values()].filter((box) => box.checked).length;
-    this.summary.textContent = shown < this.boxes.size ? `${this.title} ${shown}/${this.boxes.size}` : this.title;
-    this.element.classList.toggle('active', shown < this.boxes.size);
-  }
-}
-
 /** The controls for stepping, jumping, filtering and searching. */
 export class Toolbar {
-  /** @param {ViewState} state */
-  constructor(state) {
+  /**
+   * @param {ViewState} state
+   * @param {() => void} onLogs Opens or closes the log pane.
+   */
+  constructor(state, onLogs) {
     this.state = state;
     /** @type {import('./run.js').Run|null} */
     this.run = null;
@@ -78,25 +31,29 @@ export class Toolbar {
     this.keys.addEventListener('change', () => state.chooseKey(Number(this.keys.value)));
     this.servers = new FilterMenu(state.run.servers.length > 0 ? 'Servers' : 'Clients', (lane) => state.toggle(state.hiddenLanes, lane));
     this.kinds = new FilterMenu('Kinds', (kind) => state.toggle(state.hiddenKinds, kind));
-    this.search = html('input', { type: 'search', placeholder: 'Search  /', 'aria-label': 'Search events and lines', title: 'Enter goes to the next match' });
+    this.search = html('input', { type: 'search', placeholder: 'Search  /', 'aria-label': 'Search the lines', title: 'A regular expression; Enter goes to the next match' });
     this.search.addEventListener('input', () => state.search(this.search.value));
     this.search.addEventListener('keydown', (event) => {
-      if (event.key === 'Enter') state.jump(state.matches, event.shiftKey ? -1 : 1);
+      if (event.key === 'Enter') state.nextMatch(event.shiftKey ? -1 : 1);
       if (event.key === 'Escape') this.search.blur();
     });
-    this.matches = html('span', { class: 'matches', role: 'status' });
+    this.matches = html('span', { class: 'matches' });
+    this.summary = html('span', { role: 'status' });
+    this.matchCase = button({ class: 'link' }, () => state.chooseForLogs({ matchesCase: !state.logs.matchesCase }));
+    this.result = html('p', { class: 'search-result' }, this.summary, ' ', this.matchCase);
+    this.logs = button({ title: 'The lines of all servers, merged by time (L)' }, onLogs, 'Logs');
     /** The controls that the overview has no use for. */
     this.stepping = [
       html('div', { class: 'joined' }, iconButton('up', 'Previous event', '↑', () => state.move(-1)), iconButton('down', 'Next event', '↓', () => state.move(1))),
-      this.slider, this.position, this.election, this.keys, this.servers.element, this.kinds.element, html('div', { class: 'search' }, this.search, this.matches),
+      this.slider, this.position, this.election, this.keys, this.servers.element, this.kinds.element,
     ];
     this.element = html('nav', { class: 'toolbar', 'aria-label': 'Steps and filters' },
       html('div', { class: 'joined', role: 'group', 'aria-label': 'Events to show' }, state.hasOverview && this.overview, ...Object.values(this.scopes)),
-      state.trace.runs.length > 1 && this.groups, ...this.stepping);
+      this.logs, state.trace.runs.length > 1 && this.groups, ...this.stepping, html('div', { class: 'search' }, this.search, this.matches), this.result);
   }
 
   show() {
-    const { run, step, rows, scope, matches, query, isOverview } = this.state;
+    const { run, step, rows, scope, query, isOverview, logs } = this.state;
     if (run !== this.run) {
       this.run = run;
       this.groups.selectedIndex = run.index;
@@ -121,7 +78,11 @@ export class Toolbar {
     this.servers.show(this.state.hiddenLanes);
     this.kinds.show(this.state.hiddenKinds);
     if (this.search.value !== query) this.search.value = query;
-    const place = this.state.matchSet.has(step) ? `${grouped(rank(matches, step) + 1)} of ${grouped(matches.length)}` : `${grouped(matches.length)} found`;
-    this.matches.textContent = query.trim() ? place : '';
+    const [place, count] = this.state.placeAmongMatches;
+    this.matches.textContent = !logs.search ? '' : place > 0 ? `${grouped(place)} of ${grouped(count)}` : `${grouped(count)} found`;
+    this.result.hidden = !logs.search;
+    if (this.summary.textContent !== logs.searchSummary) this.summary.textContent = logs.searchSummary;
+    this.matchCase.textContent = logs.matchesCase ? 'Ignore case' : 'Match case';
+    this.logs.setAttribute('aria-pressed', String(logs.size !== 'closed'));
   }
 }

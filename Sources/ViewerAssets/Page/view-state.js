@@ -1,3 +1,4 @@
+import { LogState } from './log-state.js';
 import { Run } from './run.js';
 import { clamp, neighbour, range, rank } from './sorted.js';
 import { TimelineScale } from './timeline-scale.js';
@@ -16,6 +17,7 @@ export class ViewState {
   constructor(trace, onChange) {
     this.trace = trace;
     this.onChange = onChange;
+    this.logs = new LogState(this);
     this.findingNumber = trace.findings.length > 0 ? 0 : -1;
     this.run = new Run(trace, this.openingGroup);
     this.isOverview = false;
@@ -40,7 +42,7 @@ export class ViewState {
     this.rows = [];
     /** @type {number[]} */
     this.lanes = [];
-    /** @type {number[]} The steps that the search found among those that the filters leave. */
+    /** @type {number[]} The steps that the search found, by their lines or else by their sentences. */
     this.matches = [];
     /** @type {Set<number>} */
     this.matchSet = new Set();
@@ -97,15 +99,14 @@ export class ViewState {
     return this.key < 0 || this.run.keys[step] < 0 || this.run.keys[step] === this.key;
   }
 
-  /** Recomputes the rows and the matches, and moves to the nearest row if the step has lost its own. */
+  /** Recomputes the rows, and moves to the nearest row if the step has lost its own. */
   refresh() {
     const { run, scope } = this;
     const steps = scope === 'story' ? this.story : scope === 'past' ? run.past(this.anchor) : range(run.count);
     this.rows = steps.filter((step) => this.passesFilters(step));
     this.lanes = range(run.lanes.length).filter((lane) => !this.hiddenLanes.has(lane));
     if (this.rows.length > 0) this.step = this.rows[Math.max(rank(this.rows, this.step + 1) - 1, 0)];
-    this.findMatches();
-    this.onChange();
+    this.changed();
   }
 
   /**
@@ -153,13 +154,15 @@ export class ViewState {
     this.scope = scope;
     this.anchor = this.step;
     this.isOverview = false;
+    if (this.logs.size === 'full') this.logs.size = 'open';
     this.refresh();
   }
 
   /** @param {boolean} isOverview */
   choosePage(isOverview) {
     this.isOverview = isOverview && this.hasOverview;
-    this.onChange();
+    if (this.logs.size === 'full') this.logs.size = 'open';
+    this.changed();
   }
 
   /** @param {number} key */
@@ -208,7 +211,7 @@ export class ViewState {
   }
 
   /**
-   * @param {Set<number>} hidden `hiddenLanes` or `hiddenKinds`.
+   * @param {Set<number>} hidden One of the sets of hidden lanes, kinds, writers or levels.
    * @param {number} member
    */
   toggle(hidden, member) {
@@ -224,7 +227,7 @@ export class ViewState {
     this.step = step;
     this.isOverview = false;
     if (this.rows[rank(this.rows, step)] === step) {
-      this.onChange();
+      this.changed();
       return;
     }
     this.unhide(step);
@@ -258,24 +261,85 @@ export class ViewState {
     if (steps.length > 0) this.select(next === undefined ? steps[direction > 0 ? 0 : steps.length - 1] : next);
   }
 
-  /** @param {string} query */
+  /**
+   * The overview has no other place for the matches, so a search there opens the log pane.
+   * @param {string} query
+   */
   search(query) {
     this.query = query;
-    this.findMatches();
-    this.onChange();
+    this.logs.showsOnlyMatches = true;
+    if (this.isOverview && query.trim() !== '' && this.logs.size === 'closed') this.logs.size = 'open';
+    this.changed();
+  }
+
+  /** Which match is the current one, from 1 or else 0, and how many there are. */
+  get placeAmongMatches() {
+    const { matches, current, search } = this.logs;
+    if (search?.kind === 'sentence') return [this.matchSet.has(this.step) ? rank(this.matches, this.step) + 1 : 0, this.matches.length];
+    const before = this.logs.matchesBefore(current);
+    return [matches[before] === current ? before + 1 : 0, matches.length];
   }
 
   /**
-   * Searches the sentences and the original lines, ignoring case; a query such as `n1.log:63` also finds that place.
-   * @private
+   * Goes to the next or previous match, and wraps around. A line without an event is shown in the log pane.
+   * @param {number} direction
    */
-  findMatches() {
-    const { run } = this;
-    const query = this.query.trim();
-    const pattern = new RegExp(query.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), 'i');
-    const isPlace = /:\d+$/.test(query);
-    this.matches = query === '' ? [] : range(run.count).filter((step) => this.passesFilters(step)
-      && (pattern.test(run.sentence(step)) || pattern.test(run.line(step) || '') || (isPlace && run.location(step).endsWith(query))));
-    this.matchSet = new Set(this.matches);
+  nextMatch(direction) {
+    const { logs } = this;
+    const { matches, merged, current } = logs;
+    if (!merged || matches.length === 0) {
+      this.jump(this.matches, direction);
+      return;
+    }
+    const before = logs.matchesBefore(current);
+    const line = matches[(before + (direction < 0 ? matches.length - 1 : Number(matches[before] === current))) % matches.length];
+    const step = this.isOverview ? -1 : merged.stepOfLine[line];
+    if (step >= 0) this.select(step);
+    else if (logs.size === 'closed') logs.size = 'open';
+    logs.goTo(line);
+    this.changed();
+  }
+
+  /** @param {Partial<Pick<LogState, 'size'|'collapses'|'showsOnlyMatches'|'matchesCase'>>} choices */
+  chooseForLogs(choices) {
+    Object.assign(this.logs, choices);
+    this.changed();
+  }
+
+  /**
+   * Opens the log pane at a line, and lifts the filters that hide it. The overview or the events stay visible.
+   * @param {number} file An index into the trace's `files`.
+   * @param {number} line From 1.
+   * @param {number} [part] Which entry or state of the line, from 1.
+   */
+  showLine(file, line, part = 0) {
+    if (!this.trace.files[file]) return;
+    Object.assign(this.logs, { size: 'open', place: { file, line, part }, mustReveal: true, moves: this.logs.moves + 1 });
+    this.changed();
+  }
+
+  /** Brings the log pane and the search up to date, and draws the page. */
+  changed() {
+    const { logs } = this;
+    const { place, mustReveal } = logs;
+    logs.follow();
+    // A line that the reader asked for takes precedence over that of the step.
+    if (mustReveal) logs.place = place;
+    logs.prepare();
+    if (logs.reveal()) {
+      logs.mustReveal = true;
+      this.refresh();
+      return;
+    }
+    const earlier = logs.matches;
+    logs.arrange();
+    const { merged, matches, search } = logs;
+    if (matches !== earlier || search?.kind === 'sentence') {
+      const lines = new Set(matches);
+      this.matches = merged && lines.size > 0 ? range(this.run.count).filter((step) => lines.has(merged.lineOfStep[step]))
+        : (search?.steps || []).filter((step) => this.passesFilters(step));
+      this.matchSet = new Set(this.matches);
+    }
+    this.onChange();
   }
 }

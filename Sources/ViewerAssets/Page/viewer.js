@@ -4,6 +4,7 @@ import { counted, grouped } from './format.js';
 import { Fragment, describe, restore } from './fragment.js';
 import { bindKeys, steppingShortcuts } from './keyboard.js';
 import { legend } from './legend.js';
+import { LogPane } from './log-pane.js';
 import { LogTable } from './log-table.js';
 import { MessageList } from './message-list.js';
 import { OperationList } from './operation-list.js';
@@ -54,11 +55,11 @@ export class Viewer {
     const options = { onSelect: (/** @type {number} */ step) => state.select(step) };
     const [timeline, diagram, source] = [html('section', { 'aria-label': 'Timeline' }), html('div'), html('section', { 'aria-label': 'Current event' })];
     this.panels = {
-      servers: panel('Servers', 'servers'), logs: panel('Logs', 'logs'), messages: panel('Messages in flight', 'messages'),
+      servers: panel('Servers', 'servers'), logs: panel('Raft logs', 'logs'), messages: panel('Messages in flight', 'messages'),
       properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
     };
     this.state = state;
-    this.toolbar = new Toolbar(state);
+    this.toolbar = new Toolbar(state, () => this.toggleLogs());
     this.legend = html('div', { class: 'legend' });
     this.extent = html('span', { class: 'extent' });
     this.banner = new Banner({
@@ -72,11 +73,15 @@ export class Viewer {
       html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.legend, this.extent), source),
       html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
         servers.section, logs.section, properties.section, messages.section, operations.section));
-    root.append(this.banner.element, timeline, this.toolbar.element, html('main', {}, this.overview.element, this.workspace));
+    this.logSection = html('section', { class: 'log-pane', 'aria-label': 'Logs', hidden: true });
+    /** @type {LogPane|null} Null until it is first opened. */
+    this.logPane = null;
+    this.main = html('main', {}, this.overview.element, this.workspace, this.logSection);
+    root.append(this.banner.element, timeline, this.toolbar.element, this.main);
 
     this.timeline = new Timeline(timeline, state, () => this.fragment.write(describe(state)));
     this.diagram = new SpaceTimeDiagram(diagram, options);
-    this.source = new SourcePane(source, options);
+    this.source = new SourcePane(source, { ...options, onShowLine: (file, line, part) => state.showLine(file, line, part) });
     this.servers = new ServerTable(servers.body);
     this.logs = new LogTable(logs.body);
     this.messages = new MessageList(messages.body, options);
@@ -105,21 +110,23 @@ export class Viewer {
       { text: 'All events, or only the story', keys: { a: () => state.chooseScope(state.scope === 'all' && state.story.length > 0 ? 'story' : 'all') } },
       { text: 'Only what the current event depends on', keys: { d: () => state.chooseScope(state.scope === 'past' && state.anchor === state.step ? 'all' : 'past') } },
       { text: 'The overview, or the events', keys: { o: () => state.choosePage(!state.isOverview) } },
-      { text: 'Search', keys: { '/': () => this.search() } },
-      { text: 'Next or previous match', keys: { n: () => state.jump(state.matches, 1), N: () => state.jump(state.matches, -1) } },
+      { text: 'Open or close the logs. There, → and ← expand and collapse repetitions, and Enter goes to a line’s event', keys: { l: () => this.toggleLogs() } },
+      { text: 'Search', keys: { '/': () => this.toolbar.search.focus() } },
+      { text: 'Next or previous match', keys: { n: () => state.nextMatch(1), N: () => state.nextMatch(-1) } },
       { text: 'Zoom the timeline in, out, or to the whole run', keys: { '+': () => timeline.zoom(2), '-': () => timeline.zoom(0.5), 0: () => timeline.zoom(0) } },
     ];
   }
 
   /** @private */
-  search() {
-    this.state.choosePage(false);
-    this.toolbar.search.focus();
+  toggleLogs() {
+    const opens = this.state.logs.size === 'closed';
+    this.state.chooseForLogs({ size: opens ? 'open' : 'closed' });
+    if (opens) this.logPane?.list.element.focus();
   }
 
   /** Draws the page again, after the original lines have loaded. */
   refresh() {
-    this.state.search(this.state.query);
+    this.state.changed();
     this.fragment.cancel();
   }
 
@@ -140,6 +147,9 @@ export class Viewer {
     this.fragment.write(describe(state));
     this.workspace.hidden = state.isOverview;
     this.overview.element.hidden = !state.isOverview;
+    this.main.dataset.logs = state.logs.size;
+    this.logSection.hidden = state.logs.size === 'closed';
+    if (!this.logSection.hidden) (this.logPane = this.logPane || new LogPane(this.logSection, state)).show();
     if (state.isOverview) {
       this.overview.show();
       return;

@@ -1,4 +1,4 @@
-"""Measures how fast the viewer opens and steps with 100,000 events.
+"""Measures how fast the viewer opens and steps with 100,000 events, and how fast its log pane scrolls with 200,000 lines.
 
 The peers in the same run are a page that only parses the same data, and a key press that changes nothing.
 """
@@ -7,12 +7,14 @@ import argparse
 import base64
 import gzip
 import os
+import random
 import re
 import shutil
 import statistics
 import subprocess
 import tempfile
 import time
+from datetime import datetime, timedelta
 from itertools import islice
 from pathlib import Path
 
@@ -28,6 +30,38 @@ PRESS = f"""async (key) => {{
   await {PAINTED};
   return performance.now() - start;
 }}"""
+# Returns the milliseconds between frames while the log pane scrolls by some pixels in each.
+SCROLL = """async (distance) => {
+  const list = document.querySelector('.log-list');
+  const times = [];
+  list.scrollTop = 0;
+  for (let i = 0; i <= 200; i++) {
+    times.push(await new Promise((resolve) => requestAnimationFrame(() => resolve(performance.now()))));
+    list.scrollTop += distance;
+  }
+  return times.slice(1).map((time, i) => time - times[i]);
+}"""
+RECORDING = ROOT / "Tests/Clusters/Recordings/etcd-7-kill"
+
+
+def write_logs(folder: Path, count: int) -> list[Path]:
+    """Pads the logs of a recorded run with requests whose keys and durations are random."""
+    generator, files = random.Random(1), []
+    sources = sorted(RECORDING.glob("*.log.gz"))
+    for source in sources:
+        lines = gzip.decompress(source.read_bytes()).decode().splitlines()
+        moment = datetime.fromisoformat(re.findall(r'"ts":"([^"]+)Z"', "".join(lines))[-1])
+        while len(lines) < -(-count // len(sources)):
+            moment += timedelta(microseconds=generator.randrange(20_000))
+            key = f"/registry/{generator.choice(['pods', 'leases', 'events'])}/web-{generator.getrandbits(32):08x}"
+            lines.append(
+                f'{{"level":"info","ts":"{moment.isoformat(timespec="microseconds")}Z","caller":"v3rpc/interceptor.go:197",'
+                f'"msg":"request stats","time spent":"{generator.random() * 9:.6f}ms","remote":"10.0.0.7:{generator.randrange(32768, 60000)}",'
+                f'"response type":"/etcdserverpb.KV/Range","response size":{generator.randrange(9000)},"request content":"{key}"}}'
+            )
+        files.append(folder / source.stem)
+        files[-1].write_text("\n".join(lines) + "\n")
+    return files
 
 
 def write_trace(binary: Path, folder: Path, events: int) -> Path:
@@ -92,23 +126,50 @@ def measure(browser: Browser, viewer: Path, rounds: int) -> None:
         print(f"idle frame: {idle:.1f} ms; ratio {median / idle:.2f}")
 
 
+def measure_logs(browser: Browser, viewer: Path) -> None:
+    page = open_page(browser, viewer)
+    page.wait_for_selector("html[data-loaded]", timeout=120_000)
+    print(f"lines loaded: {page.evaluate('performance.now()'):.0f} ms; opening the pane: {page.evaluate(PRESS, 'l'):.0f} ms")
+    page.get_by_role("button", name="Collapse repeats").click()
+    page.get_by_role("button", name="Maximize").click()
+    idle = statistics.median(page.evaluate(SCROLL, 0))
+    for name, distance in [("wheel", 100), ("scroll bar", 15_000)]:
+        times = sorted(page.evaluate(SCROLL, distance))
+        assert page.locator(".log-row").first.get_attribute("aria-posinset") != "1", "the pane did not scroll"
+        median = statistics.median(times)
+        print(f"frame with the {name}: {median:.1f} ms, 95th percentile {times[189]:.1f} ms; ratio to an idle frame {median / idle:.2f}")
+    start = time.perf_counter()
+    page.get_by_role("searchbox").fill("leases/web-[0-9]+a")
+    page.evaluate(PAINTED)
+    print(f"search: {page.locator('.matches').inner_text()}, {(time.perf_counter() - start) * 1000:.0f} ms")
+
+
+def write_viewer(binary: Path, viewer: Path, inputs: list[Path]) -> Path:
+    start = time.perf_counter()
+    command = [binary, "view", "--no-open", "-o", viewer, *inputs]
+    extent = subprocess.run(command, check=True, capture_output=True, text=True).stderr.split(": ")[-1].strip()
+    sizes = f"{sum(file.stat().st_size for file in inputs) / 1e6:.1f} MB to {viewer.stat().st_size / 1e6:.1f} MB"
+    print(f"write: {extent}, {sizes}, {time.perf_counter() - start:.1f} s")
+    return viewer
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--binary", type=Path, default=os.environ.get("RAFT_TRACE", ROOT / ".build/release/raft-trace"))
-    parser.add_argument("--events", type=int, default=100_000, help="the length of the simulated trace")
+    parser.add_argument("--events", type=int, default=100_000, help="the length of the simulated trace; 0 skips it")
+    parser.add_argument("--lines", type=int, default=200_000, help="the length of the logs; 0 skips them")
     parser.add_argument("--trace", type=Path, help="use this trace instead of a simulated one")
     parser.add_argument("--rounds", type=int, default=5, help="how often each page is opened")
     arguments = parser.parse_args()
 
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
-        trace = arguments.trace or write_trace(arguments.binary, Path(folder), arguments.events)
-        viewer = Path(folder) / "viewer.html"
-        start = time.perf_counter()
-        command = [arguments.binary, "view", "--no-open", "-o", viewer, trace]
-        extent = subprocess.run(command, check=True, capture_output=True, text=True).stderr.split(": ")[-1].strip()
-        print(f"write: {extent}, {viewer.stat().st_size / 1e6:.1f} MB, {time.perf_counter() - start:.1f} s")
+        binary, viewer = arguments.binary, Path(folder) / "viewer.html"
         browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or shutil.which("chromium"))
-        measure(browser, viewer, arguments.rounds)
+        if arguments.events > 0:
+            trace = arguments.trace or write_trace(binary, Path(folder), arguments.events)
+            measure(browser, write_viewer(binary, viewer, [trace]), arguments.rounds)
+        if arguments.lines > 0:
+            measure_logs(browser, write_viewer(binary, viewer, write_logs(Path(folder), arguments.lines)))
         browser.close()
 
 

@@ -56,7 +56,7 @@ package struct ViewerRecording {
   let result: CheckResult
   let findings: [ViewerFinding]
   let limit: Int
-  private let filter: EventFilter
+  let filter: EventFilter
   private let reading: StateReading
   private var story: StorySelector?
   private var ordinal = 0
@@ -72,6 +72,7 @@ package struct ViewerRecording {
   private(set) var groupCounts: [GroupID: Int] = [:]
   package private(set) var keptCount = 0
   private(set) var filteredCount = 0
+  private(set) var eventLines = EventLines()
 
   /// - Parameters:
   ///   - result: a check of the same events.
@@ -114,6 +115,7 @@ package struct ViewerRecording {
 
   private mutating func add(_ event: TraceEvent, _ dialect: SourceDialect) {
     ordinal += 1
+    eventLines.add(event)
     let lane = Lane(group: event.group, server: event.server)
     let before = states[lane] ?? LaneState()
     var after = before

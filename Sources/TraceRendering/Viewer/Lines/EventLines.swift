@@ -1,0 +1,21 @@
+import TraceFormat
+
+/// The server and the time of the lines that have events, including the events that the viewer does not keep.
+struct EventLines {
+  struct Line {
+    var server: ServerID
+    var time: Int64?
+  }
+
+  /// After this many lines, only changes of server within a file are recorded, and at most as many again.
+  private static let countMaximum = 1 << 17
+
+  private(set) var lines: [SourcePosition: Line] = [:]
+  private var latest: [FileID: ServerID] = [:]
+
+  mutating func add(_ event: TraceEvent) {
+    let isChange = latest.updateValue(event.server, forKey: event.position.file) != event.server
+    guard lines.count < (isChange ? 2 : 1) * Self.countMaximum else { return }
+    lines[event.position] = Line(server: event.server, time: event.time.value?.nanoseconds)
+  }
+}

@@ -1,0 +1,290 @@
+"""Reads the viewer's log pane: merging, filters, collapsing, the search, omitted lines and privacy."""
+
+import base64
+import gzip
+import json
+import random
+import re
+import subprocess
+from pathlib import Path
+from urllib.request import urlopen
+
+import pytest
+from playwright.sync_api import expect
+
+TESTS = Path(__file__).resolve().parents[1]
+PARTITION = sorted((TESTS / "Clusters/Recordings/etcd-105-partition+quota").glob("*.log.gz"))
+TWO_LEADERS = sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))
+PATTERNS = [
+    '"level":"warn"',
+    "became (leader|candidate)",
+    "term [0-9]+",
+    r"127\.0\.0\.1[12]:[[:digit:]]{4}",
+    '^\\{"level":"info".*raft',
+    'exceeded"\\}$',
+    "MsgVote(Resp)?",
+    "Msg",
+    r"\<peer\>",
+    "[a-f0-9]{16} (is|has) ",
+]
+# Scrolls through the list and returns every row.
+ALL_ROWS = """async (list) => {
+  const rows = [];
+  for (let top = 0; top < list.scrollHeight; top += list.clientHeight) {
+    list.scrollTop = top;
+    await new Promise(requestAnimationFrame);
+    for (const row of list.querySelectorAll('[role=option]')) {
+      const part = (name) => row.querySelector(name)?.textContent ?? '';
+      rows[row.getAttribute('aria-posinset') - 1] = {
+        file: Number(row.dataset.file), line: Number(row.dataset.line), time: part('.time'), server: part('.writer'),
+        level: part('.level'), repeats: part('.repeats'), text: part('.text') || row.textContent,
+      };
+    }
+  }
+  return rows;
+}"""
+
+
+def lines_of(file):
+    return (gzip.decompress(file.read_bytes()) if file.suffix == ".gz" else file.read_bytes()).decode().splitlines()
+
+
+def show(page, url, fragment="logs=full"):
+    page.goto("about:blank")
+    page.goto(f"{url}#{fragment}")
+    page.wait_for_selector("html[data-loaded]")
+    return page.get_by_role("region", name="Logs", exact=True)
+
+
+def rows(page):
+    return page.locator(".log-list").evaluate(ALL_ROWS)
+
+
+def current(page):
+    return page.locator(".log-row.current")
+
+
+def entry(time, message, level="info", **fields):
+    return json.dumps({"level": level, "ts": f"2031-01-01T{time}Z", "caller": "x/y.go:1", "msg": message, **fields}, separators=(",", ":"))
+
+
+def extended(folder, **more):
+    """Copies the logs of a sample, and adds lines to the ends of some."""
+    for file in TWO_LEADERS:
+        (folder / file.name).write_text("\n".join(lines_of(file) + more.get(file.stem, [])) + "\n")
+    return [folder / file.name for file in TWO_LEADERS]
+
+
+def decompressed(url):
+    def unpack(match):
+        return gzip.decompress(base64.b64decode(match[1])).decode()
+
+    return re.sub(r'<script id="\w+" type="application/gzip">([^<]*)', unpack, urlopen(url).read().decode())
+
+
+def test_merges_all_lines_by_time(page, viewer):
+    show(page, viewer(*TWO_LEADERS), "logs=full&repeats=all")
+    shown = rows(page)
+    assert [row["time"] for row in shown] == sorted(row["time"] for row in shown)
+    for file in TWO_LEADERS:
+        assert [row["line"] for row in shown if row["server"] == file.stem] == list(range(1, len(lines_of(file)) + 1))
+    assert page.locator(".log-row").count() < 80
+
+
+def test_keeps_stack_traces_and_the_order_of_a_file(page, viewer, tmp_path):
+    first = [entry("10:00:02.0", "alpha", "error"), "goroutine one", "\tmain.go", entry("10:00:00.0", "the clock stepped back")]
+    second = [entry("10:00:01.0", "before"), entry("10:00:02.0", "simultaneous"), entry("10:00:03.0", "after")]
+    show(page, viewer(*extended(tmp_path, n1=first, n2=second)))
+    shown = [(row["text"].split()[0], row["level"]) for row in rows(page)[-7:] if row["text"].split()[0] != "simultaneous"]
+    assert shown == [("before", ""), ("alpha", "error"), ("goroutine", "error"), ("main.go", "error"), ("the", ""), ("after", "")]
+
+
+@pytest.mark.parametrize("form", ["cat", "compose", "newest first", "document"])
+def test_finds_the_servers_in_other_forms_of_the_same_logs(page, viewer, tmp_path, form):
+    lines = [(file.stem, line) for file in TWO_LEADERS for line in lines_of(file)]
+    by_time = sorted(lines, key=lambda one: json.loads(one[1])["ts"])
+    records = [{"kubernetes": {"pod_name": name}, "log": line} for name, line in by_time]
+    texts = {
+        "cat": {"all.log": "\n".join(line for _, line in lines)},
+        "compose": {"all.log": "\n".join(f"{name}  | {line}" for name, line in by_time)},
+        "newest first": {file.name: "\n".join(reversed(lines_of(file))) for file in TWO_LEADERS},
+        "document": {"all.json": json.dumps(records)},
+    }[form]
+    for name, text in texts.items():
+        (tmp_path / name).write_text(text + "\n")
+    show(page, viewer(tmp_path), "logs=full&repeats=all")
+    shown = [(row["time"], row["server"]) for row in rows(page)]
+    assert [time for time, _ in shown] == sorted(time for time, _ in shown)
+    assert sorted(shown) == sorted((json.loads(line)["ts"][11:23], name) for name, line in lines)
+
+
+def test_shows_the_message_first_and_the_original_below(page, viewer, tmp_path):
+    line = entry("10:00:00.0", 'a "quoted" <b>word</b>', "warn", id=2**63 + 1, error="no route")
+    pane = show(page, viewer(*extended(tmp_path, n1=[line])))
+    pane.get_by_role("listbox").press("End")
+    expect(current(page).locator(".text")).to_contain_text('a "quoted" <b>word</b> error="no route" id=9223372036854775809 level=warn')
+    assert pane.locator(".log-detail code").text_content() == line
+
+
+def test_filters_by_server_and_level_and_a_link_keeps_them(page, viewer):
+    pane = show(page, viewer(*PARTITION), "logs=full&repeats=all")
+    for menu, name in [("Servers", "n1"), ("Levels", "info")]:
+        pane.locator("summary", has_text=menu).click()
+        pane.get_by_role("checkbox", name=name).uncheck()
+    page.wait_for_url("**hide-server=n1*hide-level=info*")
+    page.reload()
+    shown = rows(page)
+    assert {row["server"] for row in shown} == {"n2", "n3"}
+    assert len(shown) == sum(bool(re.search('"level":"(warn|error)"', line)) for file in PARTITION[1:] for line in lines_of(file))
+
+
+def test_collapses_repetitions_and_expands_them(page, viewer, tmp_path):
+    flood = [entry(f"10:00:{i:02}.0", "probe failed", "warn", peer=f"10.0.0.{i % 2}", took=f"{i}ms") for i in range(40)]
+    pane = show(page, viewer(*extended(tmp_path, n1=flood)), "logs=full&search=probe+failed")
+    expect(page.locator(".matches")).to_have_text("40 found")
+    expect(pane.locator(".repeats")).to_have_text(["▸ 20× until 10:00:38", "▸ 20× until 10:00:39"])
+    pane.locator(".repeats").first.click()
+    assert len(rows(page)) == 21
+    for key, count in [("ArrowDown", 21), ("ArrowRight", 40), ("End", 40), ("ArrowLeft", 21)]:
+        pane.get_by_role("listbox").press(key)
+        assert len(rows(page)) == count
+
+
+def test_follows_the_step_and_leads_back_to_events(page, viewer):
+    pane = show(page, viewer(*TWO_LEADERS), "show=all")
+    page.get_by_role("button", name="n2.log:148").click()
+    expect(current(page)).to_have_attribute("data-line", "148")
+    page.get_by_role("button", name="Next election").click()
+    expect(current(page)).to_be_in_viewport()
+    expect(current(page).locator(".place")).not_to_contain_text(":148")
+    expect(current(page)).to_contain_text("became leader")
+    page.get_by_role("searchbox").fill("n3.log:73")
+    page.get_by_role("searchbox").press("Enter")
+    page.get_by_role("button", name="Previous event").click()
+    pane.locator("[data-line='73']", has_text="became leader").click()
+    pane.get_by_role("listbox").press("Enter")
+    expect(page.locator(".row[aria-selected=true]")).to_contain_text("n3 becomes leader")
+
+
+def test_follows_the_selection_of_the_timeline(page, viewer):
+    pane = show(page, viewer(*PARTITION), "logs=open&repeats=all")
+    times = [row["time"] for row in rows(page)]
+    box = page.locator("canvas").bounding_box()
+    page.mouse.move(box["x"] + 0.3 * box["width"], box["y"] + 30)
+    page.mouse.down()
+    page.mouse.move(box["x"] + 0.6 * box["width"], box["y"] + 30, steps=3)
+    page.mouse.up()
+    first, last = re.findall(r"\d\d:\d\d:\d\d\.\d+", page.locator("button.range").inner_text())
+    expect(pane).to_contain_text("in the selected period")
+    selected = [row["time"] for row in rows(page)]
+    assert 0 < len(selected) < len(times)
+    assert all(first <= time <= last for time in selected)
+    assert [time for time in selected if first < time < last] == [time for time in times if first < time < last]
+
+
+def test_showing_a_line_lifts_what_hides_it(page, viewer):
+    pane = show(page, viewer(*TWO_LEADERS), "logs=open&hide-level=info&search=warn")
+    expect(current(page)).to_have_count(0)
+    page.get_by_role("button", name="n2.log:148").click()
+    expect(current(page)).to_have_attribute("data-line", "148")
+    expect(current(page)).to_be_in_viewport()
+    expect(pane.get_by_role("button", name="Only matches")).to_have_attribute("aria-pressed", "false")
+    page.wait_for_url("**line=n2.log%3A148")
+    assert "hide-level" not in page.url
+
+
+def test_the_search_counts_as_grep_does(page, viewer):
+    show(page, viewer(*PARTITION), "show=overview")
+    text = "\n".join(line for file in PARTITION for line in lines_of(file))
+    for options in ["-ciE", "-cE"]:
+        for pattern in PATTERNS:
+            count = int(subprocess.run(["grep", options, pattern], input=text, text=True, capture_output=True, check=True).stdout)
+            page.get_by_role("searchbox").fill(pattern)
+            expect(page.locator(".matches"), pattern).to_have_text(f"{count:,} found")
+            expect(page.locator(".log-extent")).to_contain_text(f"{count:,} of ")
+        page.locator(".search-result button").click()
+
+
+def test_an_invalid_pattern_gets_a_message(page, viewer):
+    show(page, viewer(*TWO_LEADERS))
+    page.get_by_role("searchbox").fill("voters=(")
+    count = sum("voters=(" in line for file in TWO_LEADERS for line in lines_of(file))
+    expect(page.get_by_role("status")).to_contain_text(re.compile(f"not a regular expression .* plain text. {count} lines match"))
+
+
+def test_a_search_leads_to_a_line_that_is_no_event(page, viewer, tmp_path):
+    pane = show(page, viewer(*extended(tmp_path, n3=[entry("10:00:00.0", "a needle")])), "")
+    expect(pane).to_be_hidden()
+    page.keyboard.type("/needle\n")
+    expect(current(page)).to_contain_text("a needle")
+    expect(page.locator(".matches")).to_have_text("1 of 1")
+
+
+def test_says_what_the_filters_of_the_command_left_out(page, viewer, tmp_path):
+    url = viewer("--until", "2031-01-01T09:00:00Z", *extended(tmp_path, n3=[entry("10:00:00.0", "a needle")] * 3))
+    assert "needle" not in decompressed(url)
+    show(page, url)
+    assert f"3 lines left out after n3.log:{len(lines_of(TWO_LEADERS[2]))}" in [row["text"] for row in rows(page)]
+    page.get_by_role("searchbox").fill("needle")
+    expect(page.get_by_role("status")).to_contain_text("leaves out 3 lines by the filters on the command line. That text was not searched.")
+
+
+def test_keeps_errors_and_cited_lines_if_not_all_fit(page, viewer, tmp_path):
+    generator = random.Random(1)
+    noise = [entry(f"10:{i // 60 % 60:02}:{i % 60:02}.0", "noise", blob=generator.randbytes(4500).hex()) for i in range(1800)]
+    noise[1700] = entry("10:28:20.0", "the disk is on fire", "error")
+    url = viewer(*extended(tmp_path, n1=noise))
+    assert 8_000_000 < len(urlopen(url).read()) <= 10_000_000
+    pane = show(page, url, "logs=full&search=noise")
+    missing = 1799 - int(page.locator(".matches").inner_text().split()[0].replace(",", ""))
+    expect(page.get_by_role("status")).to_contain_text(f"The page leaves out {missing} lines to limit its size.")
+    page.get_by_role("searchbox").fill("on fire")
+    page.get_by_role("searchbox").press("Enter")
+    pane.get_by_role("button", name="Only matches").click()
+    gaps = pane.locator(".log-gap").all_inner_texts()
+    assert len(gaps) == 2
+    assert sum(int(gap.split()[0]) for gap in gaps) == missing
+    page.get_by_role("searchbox").fill("became leader")
+    expect(page.locator(".matches")).to_contain_text(str(sum("became leader" in line for file in TWO_LEADERS for line in lines_of(file))))
+
+
+def test_secrets_and_names_are_absent_from_the_decompressed_page(viewer, tmp_path):
+    planted = [
+        entry("10:00:00.0", "early mention of ledgerdb"),
+        entry("10:00:01.0", "login", password="SEKRET1", url="postgres://app:SEKRET2@db.acme.com/app", peer="10.77.88.99:2380"),
+        "Authorization: Bearer SEKRET3abcdef",
+        "-----BEGIN RSA PRIVATE KEY-----",
+        "SEKRET4abcdefgh",
+        "-----END RSA PRIVATE KEY-----",
+        entry("10:00:02.0", "dial tcp: lookup ledgerdb: no such host"),
+    ]
+    padding = [entry("09:00:00.0", "padding " + "x " * 2000)] * 150
+    files = extended(tmp_path, n1=padding + planted + padding)
+    plain, redacted = viewer(*files), viewer("--redact", *files)
+    assert b'<script id="lines" type="application/gzip">' in urlopen(plain).read()
+    for text, is_redacted in [(decompressed(plain), False), (decompressed(redacted), True)]:
+        assert "early mention" in text
+        assert "SEKRET" not in text
+        assert [name in text for name in ["ledgerdb", "acme.com", "10.77.88.99"]] == [not is_redacted] * 3
+
+
+def test_a_comparison_holds_only_the_lines_around_events(raft_trace, tmp_path):
+    extended(tmp_path, n1=[entry("10:00:00.0", "padding")] * 5 + [entry("10:00:01.0", "a needle")])
+    raft_trace("diff", tmp_path, "samples/etcd-leader-killed", "-o", tmp_path / "diff.html", statuses=(0, 1))
+    text = decompressed((tmp_path / "diff.html").as_uri())
+    assert "became leader" in text
+    assert "needle" not in text
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_the_pane_is_accessible(page, viewer, accessibility_faults, scheme):
+    page.emulate_media(color_scheme=scheme)
+    pane = show(page, viewer(*PARTITION), "show=overview")
+    page.keyboard.type("ljj")
+    expect(current(page)).to_have_attribute("aria-posinset", "2")
+    expect(page.locator(".final-state")).to_be_visible()
+    for query in ["", "warn|leader", "no such text"]:
+        page.get_by_role("searchbox").fill(query)
+        assert accessibility_faults(page) == []
+    pane.get_by_role("button", name="Close").click()
+    expect(pane).to_be_hidden()
