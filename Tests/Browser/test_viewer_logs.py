@@ -21,9 +21,9 @@ PATTERNS = [
     "term [0-9]+",
     r"127\.0\.0\.1[12]:[[:digit:]]{4}",
     '^\\{"level":"info".*raft',
-    'exceeded"\\}$',
+    'timeout"\\}$',
     "MsgVote(Resp)?",
-    "Msg",
+    "Leader|Vote",
     r"\<peer\>",
     "[a-f0-9]{16} (is|has) ",
 ]
@@ -65,7 +65,7 @@ def current(page):
 
 
 def entry(time, message, level="info", **fields):
-    return json.dumps({"level": level, "ts": f"2031-01-01T{time}Z", "caller": "x/y.go:1", "msg": message, **fields}, separators=(",", ":"))
+    return json.dumps({"level": level, "ts": f"2026-11-23T{time}Z", "caller": "x/y.go:1", "msg": message, **fields}, separators=(",", ":"))
 
 
 def extended(folder, **more):
@@ -154,6 +154,7 @@ def test_follows_the_step_and_leads_back_to_events(page, viewer):
     pane = show(page, viewer(*TWO_LEADERS), "show=all")
     page.get_by_role("button", name="n2.log:148").click()
     expect(current(page)).to_have_attribute("data-line", "148")
+    expect(page.locator(".row[aria-selected=true]")).to_be_in_viewport()
     page.get_by_role("button", name="Next election").click()
     expect(current(page)).to_be_in_viewport()
     expect(current(page).locator(".place")).not_to_contain_text(":148")
@@ -221,7 +222,7 @@ def test_a_search_leads_to_a_line_that_is_no_event(page, viewer, tmp_path):
 
 
 def test_says_what_the_filters_of_the_command_left_out(page, viewer, tmp_path):
-    url = viewer("--until", "2031-01-01T09:00:00Z", *extended(tmp_path, n3=[entry("10:00:00.0", "a needle")] * 3))
+    url = viewer("--until", "2026-11-23T09:00:00Z", *extended(tmp_path, n3=[entry("10:00:00.0", "a needle")] * 3))
     assert "needle" not in decompressed(url)
     show(page, url)
     assert f"3 lines left out after n3.log:{len(lines_of(TWO_LEADERS[2]))}" in [row["text"] for row in rows(page)]
@@ -258,7 +259,8 @@ def test_secrets_and_names_are_absent_from_the_decompressed_page(viewer, tmp_pat
         "-----END RSA PRIVATE KEY-----",
         entry("10:00:02.0", "dial tcp: lookup ledgerdb: no such host"),
     ]
-    padding = [entry("09:00:00.0", "padding " + "x " * 2000)] * 150
+    # Each ampersand takes six bytes in the page, which makes it large enough to be compressed.
+    padding = [entry("09:00:00.0", "&" * 1000)] * 100
     files = extended(tmp_path, n1=padding + planted + padding)
     plain, redacted = viewer(*files), viewer("--redact", *files)
     assert b'<script id="lines" type="application/gzip">' in urlopen(plain).read()

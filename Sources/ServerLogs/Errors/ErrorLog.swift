@@ -249,8 +249,8 @@ struct ErrorLog {
 
   /// The timestamp of a line of any logger.
   static func timestamp(of line: Span<UInt8>) -> Timestamp? {
-    // The message of a JSON object may come first and mention another time.
-    if line.byte(0).is("{"),
+    // The message of a JSON object may come first and mention another time. MongoDB's begins with its own.
+    if line.byte(0).is("{"), !line.matches("{\"t\":", at: 0),
       let key = Platform.firstOffset(of: "\"ts\":", in: line) ?? Platform.firstOffset(
         of: "imestamp\":", in: line)
         ?? Platform.firstOffset(of: "\"time\":", in: line)

@@ -147,6 +147,8 @@ export class Viewer {
     this.fragment.write(describe(state));
     this.workspace.hidden = state.isOverview;
     this.overview.element.hidden = !state.isOverview;
+    // The diagram's height changes with the pane, so it must bring the current event into view again.
+    if (this.main.dataset.logs !== state.logs.size) this.diagram.layout = null;
     this.main.dataset.logs = state.logs.size;
     this.logSection.hidden = state.logs.size === 'closed';
     if (!this.logSection.hidden) (this.logPane = this.logPane || new LogPane(this.logSection, state)).show();

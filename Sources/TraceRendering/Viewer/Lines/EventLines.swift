@@ -5,6 +5,8 @@ struct EventLines {
   struct Line {
     var server: ServerID
     var time: Int64?
+    /// A reader gives a diagnostic to the latest server that the file has named, even if another log has begun.
+    var isDiagnostic: Bool
   }
 
   /// After this many lines, only changes of server within a file are recorded, and at most as many again.
@@ -16,6 +18,8 @@ struct EventLines {
   mutating func add(_ event: TraceEvent) {
     let isChange = latest.updateValue(event.server, forKey: event.position.file) != event.server
     guard lines.count < (isChange ? 2 : 1) * Self.countMaximum else { return }
-    lines[event.position] = Line(server: event.server, time: event.time.value?.nanoseconds)
+    let isDiagnostic = if case .troubleReported = event.kind { true } else { false }
+    lines[event.position] = Line(
+      server: event.server, time: event.time.value?.nanoseconds, isDiagnostic: isDiagnostic)
   }
 }

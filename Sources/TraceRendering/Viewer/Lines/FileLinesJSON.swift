@@ -26,8 +26,9 @@ struct FileLinesJSON {
     json.member("repeats", repetitions(streams: streams, skipped: skipped))
     json.array("time") { json in
       var latest: Int64 = 0
-      for time in StrayTimes.repaired(lines.map(\.time), of: streams) {
-        guard let time else {
+      // A timestamp that contradicts its neighbours is ignored, as on the timeline.
+      for (time, line) in zip(StrayTimes.repaired(lines.map(\.time), of: streams), lines) {
+        guard let time, time == line.time else {
           json.null()
           continue
         }

@@ -2,8 +2,8 @@ import TraceFormat
 
 /// The first pass over a file, which finds the time, the level and the server of each line.
 struct LineSurvey {
-  /// The server's number and the time of a line that has an event.
-  typealias Event = (server: Int?, time: Int64?)
+  /// An `EventLines.Line` with the number of its server's name.
+  typealias Event = (server: Int?, time: Int64?, isDiagnostic: Bool)
 
   private struct Source {
     var writers = LineWriters()
@@ -58,7 +58,8 @@ struct LineSurvey {
     // The numbers in a step of Raft, such as its term, are what matters about it.
     if let scanned, event == nil || line.level > .routine { line.wording = scanned.wording }
     sources[source].writers.add(
-      ordinal: line.ordinal, time: scanner == nil ? nil : line.time, server: event?.server)
+      ordinal: line.ordinal, time: scanner == nil ? nil : line.time, server: event?.server,
+      isDiagnostic: event?.isDiagnostic ?? false)
     line.stream = .init(source: UInt32(source), piece: UInt32(clamping: sources[source].writers.piece))
     (sources[source].latest, sources[source].latestTime) = (line, line.time ?? sources[source].latestTime)
     return (line, sources[source].latestTime)
@@ -67,7 +68,7 @@ struct LineSurvey {
   /// Adds what only the whole file shows: the server of a line without an event, and whether its pieces are separate logs.
   func complete(_ line: inout SourceLine) {
     let writers = sources[Int(line.stream.source)].writers
-    line.server = line.server ?? writers.server(ofLine: line.ordinal)
+    line.server = writers.server(ofLine: line.ordinal) ?? line.server
     if !writers.hasSeveralServers { line.stream.piece = 0 }
   }
 }

@@ -24,7 +24,7 @@ struct LineWriters {
   var hasSeveralServers: Bool { stretches.count > 1 }
 
   /// Adds the next line; `server` is that of its event.
-  mutating func add(ordinal: Int, time: Int64?, server: Int?) {
+  mutating func add(ordinal: Int, time: Int64?, server: Int?, isDiagnostic: Bool = false) {
     if let time {
       if let latest, Int128(latest.time) - Int128(time) > Self.disorderMaximum {
         // The lines without a time between two logs may belong to either.
@@ -37,6 +37,7 @@ struct LineWriters {
     }
     guard let server, !isInterleaved else { return }
     if stretches.last?.server == server {
+      guard !isDiagnostic || stretches.last?.piece == piece else { return }
       (stretches[stretches.count - 1].last, stretches[stretches.count - 1].piece) = (ordinal, piece)
     } else if stretches.contains(where: { $0.server == server }) {
       isInterleaved = true

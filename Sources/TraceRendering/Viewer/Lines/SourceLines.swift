@@ -83,10 +83,11 @@ struct SourceLines {
     for (position, line) in recording.eventLines.lines.sorted(by: { $0.key < $1.key }) {
       let place = symbols.located(position)
       guard let number = numbersOfPaths[symbols.path(of: place.file)] else { continue }
-      events[number][.init(place)] = (serverNumbers[Int(line.server.rawValue)], line.time)
+      events[number][.init(place)] = (serverNumbers[Int(line.server.rawValue)], line.time, line.isDiagnostic)
     }
     let wanted = Set(filter.servers.map { serverNumbers[Int($0.rawValue)] })
-    isFiltered = !wanted.isEmpty || filter.period != nil || filter.from != nil || filter.to != nil
+    isFiltered =
+      !wanted.isEmpty || filter.period?.isUnbounded == false || filter.from != nil || filter.to != nil
     var opened: [Int] = []
     for i in files.indices {
       guard let reader = try open(files[i].path).flatMap(files[i].entries) else { continue }
