@@ -17,8 +17,10 @@ function unescaped(text) {
  * @returns {{message: string, details: string}}
  */
 export function messageFirst(line) {
-  const start = line.indexOf('{"');
-  const members = start < 0 ? [] : [...line.slice(start).matchAll(MEMBER)];
+  // A field of a CSV file doubles its quotation marks.
+  const record = line.includes('"{""') ? line.replace(/""/g, '"') : line;
+  const start = record.indexOf('{"');
+  const members = start < 0 ? [] : [...record.slice(start).matchAll(MEMBER)];
   const own = MESSAGE_KEYS.map((key) => members.find((member) => member[1] === key && member[2] !== undefined)).find(Boolean);
   // A text line may quote an object; only a collector's prefix may precede a JSON line.
   if (!own || (start > 0 && !members.some(([, key]) => HEADER_KEY.test(key)))) return { message: line, details: '' };
@@ -28,6 +30,6 @@ export function messageFirst(line) {
     weight: ERROR_KEY.test(key) ? 0 : HEADER_KEY.test(key) ? 2 : 1,
     pair: `${key}=${text === undefined ? bare : /^\S+$/.test(text) ? unescaped(text) : `"${unescaped(text)}"`}`,
   }));
-  const details = [inner.details, ...others.sort((a, b) => a.weight - b.weight).map(({ pair }) => pair), line.slice(0, start).trim()];
+  const details = [inner.details, ...others.sort((a, b) => a.weight - b.weight).map(({ pair }) => pair), record.slice(0, start).trim()];
   return { message: inner.message, details: details.filter(Boolean).join(' ') };
 }

@@ -61,11 +61,24 @@ struct SourceFile {
     }
   }
 
+  private var indices: [SourceLine.Place: Int] {
+    Dictionary(zip(lines.lazy.map(\.place), 0...)) { first, _ in first }
+  }
+
+  /// Replaces the lengths of the entries with those of their records, to which a collector may have added much.
+  mutating func measureRecords(from source: ByteSource) {
+    let indices = indices
+    Self.forEach(in: LineReader(source), hasStates: false) { place, bytes in
+      if let index = indices[place] { lines[index].length = bytes.count }
+    }
+  }
+
   /// The second pass.
   mutating func readTexts(from source: ByteSource) {
     guard let reader = hasLineRecords ? LineReader(source) : entries(of: source) else { return }
     reader.skipHole()
-    let indices = Dictionary(zip(lines.lazy.map(\.place), 0...)) { first, _ in first }
+    let indices = indices
+    let server = lines.allSatisfy { $0.server == lines[0].server } ? lines.first?.server : nil
     // The lines that are no entries follow the line before them, if the page holds the whole file.
     var othersLeft = hasLineRecords && lines.count == entryCount && entryCount > 0 ? entryCount + 100 : 0
     var others: [Int: [SourceLine]] = [:]
@@ -77,11 +90,12 @@ struct SourceFile {
       if let index = indices[place] {
         // An entry of a document may hold several lines of the program.
         lines[index].text = Self.text(of: index == latest ? lines[index].text.utf8 + [0x0a] + text : text)
+        if index == latest { lines[index].length += bytes.count + 1 }
         latest = index
       } else {
         var other = lines[max(latest, 0)]
         (other.place, other.time, other.wording, other.text) = (place, nil, 0, Self.text(of: text))
-        (other.length, other.rank) = (text.count, max(other.rank, 1))
+        (other.length, other.rank, other.server) = (bytes.count, max(other.rank, 1), server)
         others[latest, default: []].append(other)
         othersLeft -= 1
       }

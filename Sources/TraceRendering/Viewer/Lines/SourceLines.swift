@@ -96,6 +96,9 @@ struct SourceLines {
       let survey = LineSurvey(
         of: reader, events: events[i], calendar: files[i].isLog ? symbols.calendar : nil)
       select(from: reader, file: i, survey, filter, servers: wanted, isWhole: isWhole && isWanted)
+      if files[i].unwrapping != nil, files[i].hasLineRecords, let source = try open(files[i].path) {
+        files[i].measureRecords(from: source)
+      }
     }
     trim(count: Self.countMaximum, length: Self.lengthMaximum)
     for i in opened { if let source = try open(files[i].path) { files[i].readTexts(from: source) } }
@@ -126,7 +129,7 @@ struct SourceLines {
       guard line.rank < rankLimit else { return }
       files[file].lines.append(line)
       size = (size.count + 1, size.length + line.shownLength)
-      if size.count > Self.countMaximum / 4 * 5 || size.length > Self.lengthMaximum / 4 * 5, rankLimit > 1 {
+      if size.count > Self.countMaximum / 4 * 5 || size.length > Self.lengthMaximum / 4 * 5 {
         trim(count: Self.countMaximum, length: Self.lengthMaximum)
       }
     }
