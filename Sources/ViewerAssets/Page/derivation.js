@@ -68,7 +68,7 @@ export class Derivation {
       const place = `${state.trace.files[file].name}:${line}${part ? `#${part}` : ''}`;
       const original = state.run.lineOf(file, line, part);
       if (original === undefined) return html('p', { class: 'quotation' }, html('b', {}, place));
-      return html('p', { class: 'quotation' }, button({ class: 'link' }, () => state.showLine(file, line), place), html('code', {}, original));
+      return html('p', { class: 'quotation' }, button({ class: 'link' }, () => state.showLine(file, line, part), place), html('code', {}, original));
     }));
     if (places.length > limit) {
       element.append(button({ class: 'link' }, () => element.replaceWith(this.quotations(places, Infinity)), counted(places.length - limit, 'more line')));
