@@ -1,5 +1,7 @@
 import ArgumentParser
+import RaftTraceChecker
 import TraceFormat
+import TraceRendering
 
 /// Streams a trace into the writer of another format.
 struct Conversion {
@@ -10,7 +12,7 @@ struct Conversion {
   let destination: OutputFile
   /// The input's files if `surveyForRedaction` has already read them; otherwise nil.
   let surveyed: RereadableFiles?
-  let symbols = TraceSymbols()
+  var symbols = TraceSymbols()
 
   /// Reads the trace to its end and writes it.
   ///
@@ -61,6 +63,22 @@ struct Conversion {
     writer.finish()
     try destination.write(Redaction.report(writer.takeBytes()))
     return trace
+  }
+
+  /// Diagnoses the trace, and reads it again to write its events with the periods that the timeline shows.
+  mutating func writePerfetto() throws -> TraceInput {
+    let files = try surveyed ?? RereadableFiles(input.files.paths)
+    let result = try ProgressMeter.reading(input.files.paths) { [input] in
+      try TraceChecker.check(sources: files.sources(), options: CheckOptions(reading: input.options))
+    }
+    Redaction.apply(to: result.symbols)
+    let periods = PerfettoPeriod.all(in: result)
+    result.symbols.showOriginals()
+    if !periods.isEmpty { symbols = result.symbols }
+    return try pass(files) { symbols, _ in
+      PerfettoTraceWriter(symbols: symbols, dialect: SourceDialect(), periods: periods)
+    }
+
   }
 
   /// Reads the trace once to see what it shows, and again for each part of the document.

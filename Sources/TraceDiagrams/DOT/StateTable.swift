@@ -53,6 +53,11 @@ struct StateTable {
     let signs: [(String, Bool)] = [
       ("Bold and framed: changed.", rows.contains { $0.before != nil }),
       ("?: not shown by the trace.", hasUnknown),
+      ("Dashed and “probably”: a guess.", rows.contains { $0.server.condition?.isGuess == true }),
+      (
+        "Possibly down: its process ended at an unknown time.",
+        rows.contains { $0.server.condition?.state == .possiblyDown }
+      ),
       (
         "≥: may have grown since the trace showed it.",
         rows.contains { row in columns.contains { row[$0].text.hasPrefix("≥") } }
@@ -74,7 +79,10 @@ struct StateTable {
 
   /// The background of a role; followers are pale, so that leaders and candidates stand out.
   static func background(of server: StateSketch.Server) -> String? {
-    guard server.condition == nil else { return Palette.paleGrey }
+    if let condition = server.condition {
+      guard condition.state.isFault else { return condition.look.fill + "C0" }
+      return Palette.paleGrey
+    }
     return switch server.role {
     // The two hexadecimal digits after a colour are its opacity.
     case .role(let role): Palette.colour(of: role) + (role == .leader || role == .candidate ? "C0" : "50")
@@ -97,7 +105,8 @@ struct StateTable {
     guard value.isKnown else { return centred("?", .faint, width: width) }
     var cell = centred(abbreviated(value.text), value.isChanged ? .bold : LabelStyle(), width: width)
     cell.background = column == .role ? background(of: row.server) : value.isChanged ? Palette.changed : nil
-    cell.border = value.isChanged ? Palette.text : nil
+    cell.isDashed = column == .role && row.server.condition?.isGuess == true
+    cell.border = value.isChanged || cell.isDashed ? Palette.text : nil
     return cell
   }
 

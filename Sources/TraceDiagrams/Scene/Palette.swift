@@ -13,6 +13,8 @@ package enum Palette {
   static let purple = "#CC79A7"
   /// The palette's vermilion (#D55E00) thinned with white, as a background for text.
   static let paleVermilion = "#FBE9DE"
+  static let paleOutage = "#F2BF99"
+  static let paleOrange = "#F8DFA8"
   static let palePurple = "#F3DEEA"
   static let paleBlue = "#BBE1F6"
   static let paleGreen = "#A9E0D0"

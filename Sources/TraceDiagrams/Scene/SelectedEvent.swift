@@ -4,7 +4,7 @@ package import TraceFormat
 /// An event that is drawn, and what the trace had shown of its server before and after it.
 package struct SelectedEvent: Sendable {
   /// What follows the event at its server: more events of the same process, a restart, or nothing.
-  enum Sequel: Sendable {
+  package enum Sequel: Sendable {
     case more
     case restart
     case nothing

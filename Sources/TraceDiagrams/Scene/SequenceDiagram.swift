@@ -68,6 +68,7 @@ public struct SequenceDiagram: Sendable {
     heading = selection.marks.map { [$0.title] + $0.explanation } ?? []
     let repeats =
       builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
-    remarks = selection.remarks(Sentences(forDiagrams: symbols)) + repeats
+    let guesses = builder.hasGuess ? ["“Probably” marks a guess."] : []
+    remarks = guesses + selection.remarks(Sentences(forDiagrams: symbols)) + repeats
   }
 }

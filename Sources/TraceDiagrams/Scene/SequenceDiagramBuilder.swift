@@ -17,12 +17,15 @@ struct SequenceDiagramBuilder {
   let participants: Participants
   /// The number of events that would only repeat a note, or show a server's message to itself.
   private(set) var skipped = 0
+  /// Whether a note states a guess about a server's condition.
+  private(set) var hasGuess = false
 
   private let selection: EventSelection
   private let events: [SelectedEvent]
   private let pairing: MessagePairing
   private let order: [Int]
   private let words: SequenceWords
+  private let conditionNotes: [Int?: [(server: ServerID, text: String)]]
   /// The places (indices into `events`) of the vote decisions whose response is drawn as an arrow.
   private var answered: Set<Int> = []
   private var elements: [SequenceDiagram.Element] = []
@@ -44,7 +47,11 @@ struct SequenceDiagramBuilder {
     pairing = MessagePairing(events.map(\.event))
     order = DisplayOrder(events, pairing: pairing, byTime: selection.marks != nil).places
     words = SequenceWords(selection, symbols: symbols)
-    participants = Participants(events, sentences: words.labels.sentences)
+    let notes = selection.conditions.hasPeriods ? ConditionRows(selection).notes : [:]
+    conditionNotes = notes
+    let noted = Set(notes.values.joined().map(\.server))
+    let bystanders = selection.background.filter(\.isAdmitted).map(\.event.server).filter(noted.contains)
+    participants = Participants(events, bystanders: bystanders, sentences: words.labels.sentences)
     lastTurn = Array(repeating: -1, count: participants.names.count)
     lastNote = Array(repeating: "", count: participants.names.count)
     stepOfPlace = Array(repeating: -1, count: events.count)
@@ -57,13 +64,24 @@ struct SequenceDiagramBuilder {
   mutating func build() -> [SequenceDiagram.Element] {
     let endings = selection.marks == nil ? violationEndings() : [:]
     for (step, place) in order.enumerated() {
+      drawConditions(before: events[place].ordinal)
       draw(place)
       stepOfPlace[place] = step
       let selected = events[place]
       if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
       for violation in endings[place] ?? [] { elements.append(.violation(violation)) }
     }
+    drawConditions(before: nil)
     return elements
+  }
+
+  private mutating func drawConditions(before ordinal: Int?) {
+    for (server, text) in conditionNotes[ordinal] ?? [] {
+      guard let lane = participants.lane(of: server) else { continue }
+      elements.append(.note(Note(participant: lane, lines: [text], witness: nil)))
+      lastNote[lane] = text
+      hasGuess = hasGuess || text.hasPrefix("is probably ")
+    }
   }
 
   /// A message that arrives is drawn at its arrival.

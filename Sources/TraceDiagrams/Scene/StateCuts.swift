@@ -43,8 +43,10 @@ struct StateCuts {
   private static func changes(in path: StatePath) -> [(place: Int, rank: Int)] {
     func standing(_ servers: [StateSketch.Server]) -> [String?] {
       servers.map { server in
-        if server.condition != nil || [.down, .removed].contains(server.role) { return server.text(.role) }
-        return server.role == .role(.leader) ? "leader \(server.term.lowerBound ?? .zero)" : nil
+        if server.condition?.state.isFault ?? [.down, .removed].contains(server.role) {
+          return server.text(.role)
+        }
+        return server.leads ? "leader \(server.term.lowerBound ?? .zero)" : nil
       }
     }
     var cuts: [(place: Int, rank: Int)] = []

@@ -135,7 +135,7 @@ public struct StateGraph: Sendable {
         rows: zip(path.steps[cut].servers, before).map { StateRow($0, before: nodes.isEmpty ? nil : $1) },
         steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
       node.title = "State \(path.steps[cut].position.flatMap(path.number) ?? nodes.count + 1)"
-      if selection.health != nil,
+      if selection.isOfLogs,
         let time = (merged.last { $0.step.importance > .campaign } ?? merged.last)?.time
       {
         let isSpread = (merged.last?.time ?? time).nanoseconds &- time.nanoseconds > 1_000_000_000
@@ -158,7 +158,7 @@ public struct StateGraph: Sendable {
     furtherViolations = selection.context.furtherViolations
     let rows = nodes.flatMap { $0.rows.map(\.server) }
     columns =
-      selection.health == nil ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)
+      selection.isOfLogs ? StateColumn.mostlyKnown(about: rows) : StateColumn.informative(about: rows)
     omission = selection.omission
     marks = selection.marks
     self.listMaximum = listMaximum

@@ -60,7 +60,7 @@ struct StatePath {
   var clock: ClockWords { ClockWords(labels.sentences.symbols) }
 
   /// Whether only changes of leader or health get a state, as befits server logs.
-  var showsOnlyChanges: Bool { selection.health != nil && !selection.isExhaustive }
+  var showsOnlyChanges: Bool { selection.isOfLogs && !selection.isExhaustive }
 
   /// Whether the trace is a behavior of a model checker, whose states have numbers.
   var hasNumberedStates: Bool { steps.contains { $0.position.flatMap(number) != nil } }
@@ -73,44 +73,49 @@ struct StatePath {
     let isOneFile = Set(selection.events.map(\.event.position.file)).count == 1
     var servers = initial
     var hasMoved: Set<Int> = []
-    var overtaken = OvertakenServers()
     // The event of each step; nil for a change of health.
     var taken: [SelectedEvent?] = []
-    var changes = (selection.health?.changes ?? [])[...]
+    let changes = selection.conditions.changes(along: events.map(\.selected)) { row in
+      let sequel = events[row].selected.sequel
+      return selection.isComplete ? .more : sequel == .restart && !selection.isOfLogs ? .nothing : sequel
+    }
+    let lastDrawn = events.lastIndex(where: \.isDrawn) ?? 0
+    var conditions = [ServerCondition?](repeating: nil, count: servers.count)
     let rows = Dictionary(events.map { ($0.selected.event.server, $0.row) }) { first, _ in first }
     var latest = [SelectedEvent?](repeating: nil, count: servers.count)
-    /// Applies the changes of health before a time; a condition that ends at that time ends first.
-    func advance(to time: Int64) {
-      while let change = changes.first, change.time < time || (change.time == time && change.condition == nil)
-      {
-        changes.removeFirst()
+    /// Shows a server as its latest event and its condition leave it.
+    func refresh(_ row: Int) {
+      if let last = latest[row] {
+        let isSilent = conditions[row]?.state.isUnknown == true && DrawnRole(last.after) != .unknown
+        servers[row].show(isSilent ? last.after.afterSilence : last.after, log: last.logAfter, labels: labels)
+      }
+      servers[row].show(conditions[row])
+    }
+    /// Applies the changes before an event or at it, with a step for each that no event states.
+    func apply(at index: Int, isAtRow: Bool) {
+      for change in changes[index] where change.isAtRow == isAtRow {
         guard let row = rows[change.server] else { continue }
-        let shown = servers[row].text(.role)
-        servers[row].condition = change.condition
-        guard servers[row].text(.role) != shown, !steps.isEmpty, let step = step(change, row: row, servers)
-        else {
-          continue
-        }
+        let earlier = conditions[row]
+        conditions[row] = change.condition
+        refresh(row)
+        guard !steps.isEmpty, index <= lastDrawn || change.time <= selection.end,
+          let step = step(change, after: earlier, row: row, servers)
+        else { continue }
         steps.append(step)
         taken.append(nil)
       }
     }
-    for (selected, row, isDrawn) in events {
-      if let time = selection.health?.time(of: selected.event) { advance(to: time) }
+    for (index, (selected, row, isDrawn)) in events.enumerated() {
+      apply(at: index, isAtRow: false)
       // What a server did before the first step belongs to the initial state, whether it is drawn or not.
       if steps.isEmpty {
         servers[row].show(selected.before, log: selected.logBefore, labels: labels)
+        servers[row].show(conditions[row])
         initial = servers
       }
-      servers[row].show(selected.after, log: selected.logAfter, labels: labels)
       latest[row] = selected
-      let isLast = selected.sequel != .more && !selection.isComplete
-      for server in overtaken.follow(selected.event.server, selected.after, isLast: isLast) {
-        guard let other = latest.firstIndex(where: { $0?.event.server == server }), let last = latest[other]
-        else { continue }
-        servers[other].show(last.after.afterSilence, log: last.logAfter, labels: labels)
-        latest[other] = nil
-      }
+      refresh(row)
+      apply(at: index, isAtRow: true)
       let step = isDrawn ? self.step(selected, number: opening.count + steps.count + 1, isOneFile) : nil
       let isCited = step?.mark != nil || selected.mark != nil
       if steps.isEmpty, !isDrawn || (!isCited && !hasMoved.contains(row) && selected.onlyReveals) {
@@ -120,7 +125,9 @@ struct StatePath {
         hasMoved.insert(row)
         var shown = servers
         for other in shown.indices where other != row {
-          guard let last = latest[other], last.hasUnseenSteps(before: selected) else { continue }
+          guard let last = latest[other], last.hasUnseenSteps(before: selected),
+            conditions[other]?.state != .unknown
+          else { continue }
           shown[other].show(last.after.afterUnseenSteps, log: last.logAfter, labels: labels)
         }
         steps.append(
@@ -131,13 +138,25 @@ struct StatePath {
         taken.append(selected)
       }
     }
-    if selection.omission.filtered == 0 { advance(to: .max) }
+    apply(at: events.count, isAtRow: false)
     markViolations(taken)
   }
 
-  private func step(_ change: ClusterHealth.Change, row: Int, _ servers: [StateSketch.Server]) -> Step? {
-    guard let phrase = change.phrase else { return nil }
-    let location = change.line.map(labels.sentences.location) ?? ""
+  private func step(
+    _ change: ConditionReading.Change, after earlier: ServerCondition?, row: Int,
+    _ servers: [StateSketch.Server]
+  ) -> Step? {
+    let phrase: String
+    if let period = change.period, period.state.isFault {
+      phrase = "is " + period.descriptions[0]
+    } else if let ended = earlier?.state, [.paused, .unreachable, .cutOff].contains(ended),
+      change.condition?.state.isFault != true
+    {
+      phrase = ended == .paused ? "resumes" : "may be reachable again"
+    } else {
+      return nil
+    }
+    let location = change.period?.line.map(labels.sentences.location) ?? ""
     let step = StateGraph.Step(
       number: opening.count + steps.count + 1, label: "\(labels.name(change.server)) \(phrase)",
       location: location, witnesses: [], shortLocation: String(location.split(separator: "/").last ?? ""),

@@ -54,6 +54,8 @@ public struct StateRow: Hashable, Sendable {
     self.before = before
     standing =
       switch server.role {
+      case _ where server.leads: .leader
+      case _ where server.condition != nil: server.condition == ServerCondition(.down) ? .down : .other
       case .down: .down
       case .role(.leader): .leader
       case .role(.candidate), .role(.preCandidate), .campaigning: .candidate

@@ -16,7 +16,7 @@ package struct StateSketch: Hashable, Sendable {
     /// Whether the log may have changed since.
     var isLogOutdated = false
     /// What the history shows in place of the role, such as "paused".
-    var condition: String?
+    var condition: ServerCondition?
   }
 
   var servers: [Server]
@@ -59,6 +59,14 @@ extension StateSketch.Server {
     isLogOutdated = log.end.isKnown && !state.lastLogIndex.isExact
   }
 
+  /// Replaces the role; nothing is shown for an unknown one.
+  mutating func show(_ condition: ServerCondition?) {
+    self.condition = condition?.state == .unknown ? nil : condition
+    if condition?.state == .unknown { role = .unknown }
+  }
+
+  var leads: Bool { condition.map { $0.state == .leader } ?? (role == .role(.leader)) }
+
   /// Whether the log may differ from the entries that are known.
   var mayHaveMoreEntries: Bool { !log.end.isKnown || isLogOutdated }
 
@@ -74,7 +82,7 @@ extension StateSketch.Server {
   /// The value of a column as text; nil if it is unknown.
   func text(_ column: StateColumn) -> String? {
     switch column {
-    case .role: condition ?? role.word
+    case .role: condition?.word ?? role.word
     case .term: term.text
     case .vote: vote.value.map { $0 ?? "none" }
     case .commit: commitIndex.text

@@ -21,8 +21,8 @@ package struct StorySelector {
   private let marks: StoryMarks
   private let context: WitnessContext
   private let isComplete: Bool
-  /// The statistics of the groups, if the trace has server logs.
-  private let histories: [StatisticsReport.Group]?
+  private let isOfLogs: Bool
+  private let conditions: ConditionReading
   private var group: GroupID?
   private var pool: EventPool
   private var tally = EventTally()
@@ -41,8 +41,8 @@ package struct StorySelector {
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.completeEvents == result.report.events
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
-    let hasLogs = result.files.contains { if case .mapped = $0.format { true } else { false } }
-    histories = hasLogs ? result.diagnosis.statistics?.groups : nil
+    isOfLogs = result.hasServerLogs
+    conditions = ConditionReading(result, group: group)
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
     pool = EventPool(marks: marks, reading: StateReading(result), capacity: capacity)
@@ -107,11 +107,10 @@ package struct StorySelector {
     selection.isComplete = isComplete
     selection.isExhaustive = extent == .all
     selection.background = ranking.background(besides: kept)
+    (selection.conditions, selection.isOfLogs) = (conditions, isOfLogs)
+    selection.end = filter.to != nil || filter.key != nil ? .min : filter.period?.until?.nanoseconds ?? .max
     guard picture == .stateGraph else { return selection }
     selection.preceding = ranking.latest(before: kept)
-    selection.health = histories.map { groups in
-      ClusterHealth(groups.filter { $0.group == group }, symbols: symbols, period: filter.period)
-    }
     return selection
   }
 }

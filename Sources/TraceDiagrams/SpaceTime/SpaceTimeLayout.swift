@@ -299,14 +299,15 @@ struct SpaceTimeLayout {
   }
 
   private mutating func begin(_ band: SpaceTimeScene.Band, of lane: Int, isAtNote: Bool) {
-    let isEnd = band == .silent || band == .omitted
+    let isEnd = [.silent, .omitted, .condition(ServerCondition(.possiblyDown))].contains(band)
     if !isAtNote { cursor = max(cursor, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0) }
     bands[lane].append((band, cursor))
     if isEnd {
       laneEnds[lane] = cursor + bandMinimum
-    } else if isAtNote, band != .unknown {
+    } else if isAtNote, band != .unknown, band != .condition(ServerCondition(.unknown)) {
       bandEnds[lane] = cursor + bandMinimum
-      if band == .down || band == .waiting { laneEnds[lane] = max(laneEnds[lane], bandEnds[lane]) }
+      let isFault = if case .condition(let condition) = band { condition.state.isFault } else { false }
+      if isFault || band == .down || band == .waiting { laneEnds[lane] = max(laneEnds[lane], bandEnds[lane]) }
     }
   }
 }

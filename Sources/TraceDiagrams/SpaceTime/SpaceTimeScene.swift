@@ -9,6 +9,8 @@ struct SpaceTimeScene {
     case unknown
     case removed
     case down
+    /// What the diagnosis states in place of the role.
+    case condition(ServerCondition)
     /// The server has no further event before it restarts, or none at all.
     case silent
     /// The server's role changes in ways that the diagram leaves out.

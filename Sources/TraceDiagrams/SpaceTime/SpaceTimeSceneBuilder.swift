@@ -14,9 +14,8 @@ struct SpaceTimeSceneBuilder {
 
   private(set) var scene = SpaceTimeScene()
 
-  /// The drawn events and `EventSelection.background`, in reading order; `drawn` indexes the former.
-  private let events: [SelectedEvent]
-  private let drawn: Set<Int>
+  private let rows: ConditionRows
+  private let hasPeriods: Bool
   private let participants: Participants
   private let words: SequenceWords
   private let clock: ClockWords
@@ -28,16 +27,20 @@ struct SpaceTimeSceneBuilder {
   private var bands: [Band]
   /// The indices of the events after which the selection omits turns of the server (see `SelectedEvent.isTurn`).
   private var beforeGaps: Set<Int> = []
-  private var overtaken = OvertakenServers()
+  /// The band that each lane's own events give, and the condition that replaces it.
+  private var ownBands: [Band]
+  private var conditions: [Int: ServerCondition] = [:]
   /// The log entries that each lane showed last.
   private var strips: [[LogStrip.Cell]]
 
+  private var events: [SelectedEvent] { rows.events }
+  private var drawn: Set<Int> { rows.drawn }
+
   init(_ selection: EventSelection, symbols: TraceSymbols) {
-    let events = (selection.events + selection.background).sorted { $0.ordinal < $1.ordinal }
-    let ordinals = Set(selection.events.map(\.ordinal))
+    rows = ConditionRows(selection)
+    hasPeriods = selection.conditions.hasPeriods
+    let events = rows.events
     let servers = Set(events.map(\.event.server))
-    self.events = events
-    drawn = Set(events.indices.filter { ordinals.contains(events[$0].ordinal) })
     words = SequenceWords(selection, symbols: symbols)
     participants = Participants(
       selection.events, bystanders: servers.count <= Self.bystanderMaximum ? servers.sorted() : [],
@@ -48,37 +51,42 @@ struct SpaceTimeSceneBuilder {
     isOneFile = Set(events.map(\.event.position.file)).count == 1
     hasTimes = selection.events.contains { $0.event.time.isKnown }
     bands = Array(repeating: .unknown, count: participants.names.count)
+    ownBands = bands
     strips = Array(repeating: [], count: participants.names.count)
     build()
   }
 
   private mutating func build() {
-    let pairing = MessagePairing(events.map(\.event))
-    let order = DisplayOrder(events, pairing: pairing, byTime: true).places
+    let (pairing, order) = (rows.pairing, rows.order)
     let arrows = SpaceTimeArrows(
       events, order: order.filter(drawn.contains), pairing: pairing, participants: participants, words: words)
     scene.arrows = arrows.arrows
     scene.lanes = participants.names.map { SpaceTimeScene.Lane(name: $0) }
     findGaps()
-    guard let first = order.firstIndex(where: drawn.contains),
-      let last = order.lastIndex(where: drawn.contains)
-    else { return }
-    for place in order[..<first] { open(with: place) }
+    guard let range = rows.range else { return }
+    for row in 0..<range.lowerBound { open(with: row) }
+    changeConditions(before: range.lowerBound, hasNotes: false)
     for lane in bands.indices {
       if lane >= participants.serverCount { bands[lane] = .idle }
       scene.lanes[lane].band = bands[lane]
+      if let condition = conditions[lane], hasPeriods {
+        scene.lanes[lane].state = condition.state == .unknown ? "" : condition.word
+      }
     }
     // The changes of band before the first drawn event are now part of the lanes.
     scene.items = []
-    let pauses = pauses(in: order[first...last])
-    for place in order[first...last] {
+    let pauses = pauses(in: order[range.lowerBound...])
+    for row in range {
+      if row > range.lowerBound { changeConditions(before: row, hasNotes: true) }
+      guard row < order.count else { break }
+      let place = order[row]
       if let text = pauses[place] { scene.items.append(.pause(text)) }
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
       if hasNote { addNote(at: place) }
-      changeBand(at: place, isAtNote: hasNote)
+      changeBand(at: row, isAtNote: hasNote)
       scene.items += (arrows.departures[place] ?? []).map { .departure($0) }
-      endBands(after: place)
+      endBands(after: row)
     }
     scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : isOneFile ? "line" : ""
   }
@@ -109,16 +117,18 @@ struct SpaceTimeSceneBuilder {
           beforeGaps.insert(last)
         }
       } else if selected.earlierTurns > 0, let lane = participants.lane(of: selected.event.server) {
-        bands[lane] = .omitted
+        (bands[lane], ownBands[lane]) = (.omitted, .omitted)
       }
     }
   }
 
   /// Takes the state at the top of the diagram from an event before the first drawn one.
-  private mutating func open(with place: Int) {
+  private mutating func open(with row: Int) {
+    let place = rows.order[row]
+    changeConditions(before: row, hasNotes: false)
+    changeBand(at: row, isAtNote: false)
+    endBands(after: row)
     guard let lane = participants.lane(of: events[place].event.server) else { return }
-    changeBand(at: place, isAtNote: false)
-    endBands(after: place)
     // A follower's term changes without a turn, so only the term of a leader or candidate is certain here.
     let (view, band) = (events[place].after, bands[lane])
     let isStanding = band == .role(.leader) || band == .role(.candidate)
@@ -173,30 +183,60 @@ struct SpaceTimeSceneBuilder {
     return strip
   }
 
-  private mutating func changeBand(at place: Int, isAtNote: Bool) {
-    let selected = events[place]
-    guard let lane = participants.lane(of: selected.event), !selected.isSetting else { return }
+  private mutating func changeBand(at row: Int, isAtNote: Bool) {
+    let selected = events[rows.order[row]]
+    let own = rows.changes[row].filter { $0.change.isAtRow && $0.change.server == selected.event.server }
+    guard let lane = participants.lane(of: selected.event) else { return }
     if lane >= participants.serverCount {
       let isCall = if case .clientCalled = selected.event.kind { true } else { false }
       let isOpen = isCall || selected.event.kind.operation?.outcome == .known(.indefinite)
       return set(isOpen ? .waiting : .idle, of: lane, isAtNote: isAtNote)
     }
-    set(Band(DrawnRole(selected.after)), of: lane, isAtNote: isAtNote)
+    guard !selected.isSetting || hasPeriods else { return }
+    ownBands[lane] = Band(DrawnRole(selected.after))
+    for (change, note) in own { apply(change, note: note, isAtNote: isAtNote) }
+    refresh(lane, isAtNote: isAtNote)
   }
 
   /// Ends the bands that the trace or the selection no longer supports.
-  private mutating func endBands(after place: Int) {
-    let selected = events[place]
-    guard let lane = participants.lane(of: selected.event), lane < participants.serverCount else { return }
-    if beforeGaps.contains(place) { return set(.omitted, of: lane, isAtNote: false) }
-    // In one file without timestamps, such as a model's trace, a lack of events does not suggest a crash.
-    guard hasTimes || !isOneFile else { return }
-    if selected.sequel == .restart, bands[lane] != .down, bands[lane] != .removed {
-      set(.silent, of: lane, isAtNote: false)
+  private mutating func endBands(after row: Int) {
+    let (place, server) = (rows.order[row], events[rows.order[row]].event.server)
+    if beforeGaps.contains(place), let lane = participants.lane(of: server) {
+      ownBands[lane] = .omitted
+      refresh(lane, isAtNote: false)
     }
-    for server in overtaken.follow(selected.event.server, selected.after, isLast: selected.sequel != .more) {
-      if let other = participants.lane(of: server) { set(.silent, of: other, isAtNote: false) }
+    for (change, note) in rows.changes[row] where change.isAtRow && change.server != server {
+      apply(change, note: note)
     }
+  }
+
+  private mutating func changeConditions(before row: Int, hasNotes: Bool) {
+    for (change, note) in rows.changes[row] where !change.isAtRow {
+      apply(change, note: hasNotes ? note : nil)
+    }
+  }
+
+  private mutating func apply(_ change: ConditionReading.Change, note: String?, isAtNote: Bool = false) {
+    guard let lane = participants.lane(of: change.server) else { return }
+    if let note {
+      let time = WallTime(nanoseconds: change.time)
+      scene.items.append(
+        .note(
+          SpaceTimeScene.Note(
+            lane: lane, text: note, symbol: .event, moment: clock.time(time), date: clock.date(time))))
+    }
+    conditions[lane] = change.condition
+    refresh(lane, isAtNote: isAtNote || note != nil)
+  }
+
+  /// Draws a lane's condition if it has one, and otherwise the band of its own events.
+  private mutating func refresh(_ lane: Int, isAtNote: Bool) {
+    let band = conditions[lane].map { condition -> Band in
+      guard hasPeriods else { return .silent }
+      let role: Role? = condition.isGuess ? nil : [.leader: .leader, .follower: .follower][condition.state]
+      return role.map(Band.role) ?? .condition(condition)
+    }
+    set(band ?? ownBands[lane], of: lane, isAtNote: isAtNote)
   }
 
   private mutating func set(_ band: Band, of lane: Int, isAtNote: Bool) {

@@ -2,12 +2,14 @@ import TraceFormat
 
 extension SpaceTimeScene.Band {
   /// The bands that a legend explains, in its order.
-  static let explained: [Self] = [
-    .role(.leader), .role(.candidate), .campaigning, .role(.preCandidate), .role(.follower), .role(.learner),
-    .unknown,
-    .removed, .down, .silent, .omitted,
-    .waiting,
-  ]
+  static let explained: [Self] =
+    [
+      .role(.leader), .role(.candidate), .campaigning, .role(.preCandidate), .role(.follower),
+      .role(.learner), .unknown, .removed, .down,
+    ]
+    + ServerCondition.State.allCases.reversed().flatMap { state in
+      [false, true].map { Self.condition(ServerCondition(state, isGuess: $0)) }
+    } + [.silent, .omitted, .waiting]
 
   var meaning: String {
     switch self {
@@ -16,6 +18,7 @@ extension SpaceTimeScene.Band {
     case .removed: "removed"
     case .unknown: "role unknown"
     case .down: "down"
+    case .condition(let condition): condition.meaning
     case .silent: "no events (possibly down)"
     case .omitted: "role changes omitted"
     case .waiting: "operation in progress"
@@ -25,6 +28,9 @@ extension SpaceTimeScene.Band {
 
   /// Draws the band as a line; roles differ in width as well as in colour.
   func draw(from start: (x: Double, y: Double), to end: (x: Double, y: Double), into canvas: inout Canvas) {
+    if case .condition(let condition) = self {
+      return condition.look.draw(from: start, to: end, into: &canvas)
+    }
     let stroke: (colour: String, width: Double, dashes: String?) =
       switch self {
       case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
@@ -34,7 +40,7 @@ extension SpaceTimeScene.Band {
       case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
       case .campaigning: (Palette.colour(of: Role.candidate), 7, nil)
       case .removed: (Palette.grey, 1.5, "8 6")
-      case .unknown, .idle: (Palette.grey, 1.5, nil)
+      case .unknown, .idle, .condition: (Palette.grey, 1.5, nil)
       case .down: (Palette.text, 2, "5 4")
       case .silent: (Palette.grey, 2, "2 4")
       case .omitted: (Palette.grey, 10, "1 3")

@@ -66,7 +66,8 @@ struct IncidentRows {
       incident.isOngoing && length > 0 ? " (\(DurationWords.rough(length)), until the logs end)" : ""
     let headline = incident.headline(words)
     return TimelineScene.Bar(
-      style: .problem, from: period.lowerBound, to: period.upperBound,
+      style: .problem(isGuess: incident.isGuess || incident.isEffectGuess), from: period.lowerBound,
+      to: period.upperBound,
       labels: [headline + since, headline, words.escaped(cause.summary)].uniqued, title: headline + since,
       line: incident.start)
   }

@@ -71,14 +71,20 @@ struct OutageBars {
       certain < end
       ? ["\(none) for \(length), until the logs end", "\(none) until the end", none]
       : ["no later leader is shown in the last \(length)", "no later leader"]
-    add(outage, possible: min(possible, certain), certain: certain, end: end, labels)
+    add(
+      outage, isGuess: history.finalState.guesses.contains(.leader), possible: min(possible, certain),
+      certain: certain, end: end, labels)
   }
 
   private mutating func add(
-    _ outage: ClusterHistory.Outage, possible: Int64, certain: Int64, end: Int64, _ labels: [String]
+    _ outage: ClusterHistory.Outage, isGuess: Bool? = nil, possible: Int64, certain: Int64, end: Int64,
+    _ labels: [String]
   ) {
     let title = words.sentence(outage)
-    for (style, from, to) in [(TimelineStyle.possibleOutage, possible, certain), (.outage, certain, end)]
+    for (style, from, to) in [
+      (TimelineStyle.possibleOutage, possible, certain),
+      (.outage(isGuess: isGuess ?? outage.isGuess), certain, end),
+    ]
     where from < to {
       bars.append(
         TimelineScene.Bar(

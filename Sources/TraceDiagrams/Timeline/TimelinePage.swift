@@ -124,7 +124,7 @@ package struct TimelinePage {
     var legend = Legend(width: Self.textWidth)
     let rows = groups.flatMap(\.rows)
     let styles = Set(rows.flatMap(\.styles))
-    for style in TimelineStyle.allCases.reversed() where styles.contains(style) {
+    for style in styles.sorted(by: { $0.rank > $1.rank }) {
       legend.add(style.word) { left, right, y, canvas in
         style.draw(from: left, to: right, y: y, into: &canvas)
       }

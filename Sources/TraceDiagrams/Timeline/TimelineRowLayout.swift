@@ -76,7 +76,7 @@ struct TimelineRowLayout {
 
   /// Shades the certain outages between two heights.
   func shade(from top: Double, to bottom: Double, into canvas: inout Canvas) {
-    for placed in bars where placed.bar.style == .outage {
+    for placed in bars where placed.bar.style == .outage(isGuess: false) {
       canvas.rectangle(
         x: placed.left, y: top, width: max(placed.right - placed.left, 2), height: bottom - top,
         fill: Palette.paleVermilion,
@@ -147,9 +147,13 @@ struct TimelineRowLayout {
       $0.bar.style.leads && $0.bar.term == bar.term && $0.right - $0.left > room + 4
     }
     // In a server's row, only leaderships and pauses get captions.
-    guard bar.style.leads ? !isNamed : row.server == nil || bar.style == .paused else { return }
+    guard bar.style.leads ? !isNamed : row.server == nil || bar.style.state == .paused else { return }
     let colour =
-      bar.style.leads || bar.style == .paused ? Palette.text : bar.style.look.border ?? Palette.proof
+      switch bar.style {
+      case .server: Palette.text
+      case .problem: Palette.cause
+      case .outage, .possibleOutage: Palette.proof
+      }
     // A leadership's caption is its second text, such as "term 3".
     let texts = bar.style.leads ? Array(bar.labels.dropFirst().prefix(1)) : bar.labels
     addCaption(texts, at: placed.left, Self.barStyle.coloured(colour), indent: 2)

@@ -25,7 +25,6 @@ package struct TimelineScene {
     /// The line that shows its beginning.
     package var line: SourcePosition?
     var term: Term?
-    var isGuess = false
   }
 
   /// Something that happened at one moment.
@@ -85,16 +84,10 @@ package struct TimelineScene {
     period: Period? = nil
   ) {
     let clock = TimelineClock(group, marked: marked)
-    let withLanes = group.timeline.lanes.map(\.server)
-    let others = group.history.servers.filter { server in
-      !withLanes.contains(server.id)
-        && (!server.processes.isEmpty || group.history.membershipChanges.contains { $0.server == server.id })
-    }
     self.clock = clock
     range = clock.range
     outages = Row(name: "cluster", bars: OutageBars(group.history, clock, words).bars)
-    servers = (withLanes + (clock.scale == .time ? others.map(\.id) : []))
-      .map { ServerRow($0, group, clock, words).row }
+    servers = ServerPeriods.all(in: group, clock).map { ServerRow($0, group.history, clock, words).row }
       .sorted { NaturalOrder.isBefore($0.name, $1.name) }
     guard clock.scale == .time else { return }
     let incidents = IncidentRows(group: group, clock: clock, words: words)

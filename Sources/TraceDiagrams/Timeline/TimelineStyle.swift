@@ -1,93 +1,96 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// What a bar of a timeline stands for; the later case is drawn if two share a pixel.
-package enum TimelineStyle: String, CaseIterable {
-  case unknown
-  case follower
-  case learner
-  case leaderless
-  case candidate
-  case removed
-  case possiblyDown
-  case silent
-  case paused
-  case down
-  /// The server's own lines no longer show that it leads, but other servers still follow it.
-  case presumedLeader
-  case leader
+/// What a bar of a timeline stands for.
+package enum TimelineStyle: Hashable {
+  case server(ServerCondition)
   case possibleOutage
-  case outage
-  case problem
+  case outage(isGuess: Bool)
+  case problem(isGuess: Bool)
 
-  init(_ state: StatisticsTimeline.State) {
-    self =
-      switch state {
-      case .unknown: .unknown
-      case .follower: .follower
-      case .leaderless: .leaderless
-      case .candidate: .candidate
-      case .leader: .leader
-      case .followed: .presumedLeader
-      case .learner: .learner
-      case .down: .down
-      }
+  /// The key of its look in the viewer.
+  package var name: String {
+    switch self {
+    case .server(let condition): condition.state.rawValue
+    case .possibleOutage: "possibleOutage"
+    case .outage: "outage"
+    case .problem: "problem"
+    }
   }
 
-  var word: String {
+  package var isGuess: Bool {
     switch self {
-    case .unknown: "role unknown"
-    case .follower: "follower"
-    case .learner: "learner"
-    case .leaderless: "follower, no known leader"
-    case .candidate: "candidate"
-    case .removed: "removed"
-    case .possiblyDown: "possibly down"
-    case .silent: "silent: paused, cut off or down"
-    case .paused: "paused or stalled"
-    case .down: "down"
-    case .presumedLeader: "presumed leader"
-    case .leader: "leader"
+    case .server(let condition): condition.isGuess
+    case .possibleOutage: false
+    case .outage(let isGuess), .problem(let isGuess): isGuess
+    }
+  }
+
+  package var word: String {
+    switch self {
+    case .server(let condition): condition.meaning
     case .possibleOutage: "possibly no leader"
-    case .outage: "no leader"
-    case .problem: "incident"
+    case .outage: isGuess ? "probably no leader" : "no leader"
+    case .problem: isGuess ? "incident with a probable cause or effect" : "incident"
     }
   }
 
-  /// Styles differ in height, border or label as well as in colour.
-  var look: (fill: String, border: String?, height: Double) {
-    switch self {
-    case .unknown: (Palette.grey, nil, 1.5)
-    case .follower: (Palette.colour(of: Role.follower), nil, 5)
-    case .learner: (Palette.colour(of: Role.learner), nil, 3)
-    case .leaderless: (Palette.paleBlue, nil, 9)
-    case .candidate: (Palette.colour(of: Role.candidate), nil, 12)
-    case .removed: (Palette.faintGrey, nil, 16)
-    case .possiblyDown: (Palette.paleGrey, Palette.grey, 16)
-    case .silent: (Palette.changed, Palette.grey, 16)
-    case .paused: (Palette.yellow, Palette.darkGrey, 16)
-    case .down: (Palette.darkGrey, nil, 16)
-    case .presumedLeader: (Palette.paleGreen, nil, 18)
-    case .leader: (Palette.colour(of: Role.leader), nil, 18)
-    case .possibleOutage: (Palette.paleVermilion, Palette.proof, 16)
-    case .outage: (Palette.proof, nil, 16)
-    case .problem: (Palette.palePurple, Palette.cause, 16)
+  var state: ServerCondition.State? { if case .server(let condition) = self { condition.state } else { nil } }
+
+  var look: BarLook {
+    let outage = BarLook(Palette.proof, thickness: 16)
+    let problem = BarLook(Palette.palePurple, border: Palette.cause, thickness: 16)
+    return switch self {
+    case .server(let condition): condition.look
+    case .possibleOutage: .unknown(Palette.proof, thickness: 16)
+    case .outage: isGuess ? outage.guessed(Palette.paleOutage) : outage
+    case .problem: isGuess ? problem.guessed() : problem
     }
   }
 
-  var textColour: String { self == .down || self == .outage ? Palette.white : Palette.text }
+  var textColour: String {
+    self == .server(ServerCondition(.down)) || self == .outage(isGuess: false) ? Palette.white : Palette.text
+  }
 
-  var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
+  /// The higher rank is drawn if two bars share a pixel.
+  package var rank: Int {
+    let states = ServerCondition.State.allCases
+    let place =
+      switch self {
+      case .server(let condition): states.firstIndex(of: condition.state) ?? 0
+      case .possibleOutage: states.count
+      case .outage: states.count + 1
+      case .problem: states.count + 2
+      }
+    return 2 * place + (isGuess ? 0 : 1)
+  }
 
-  var leads: Bool { self == .leader || self == .presumedLeader }
-
-  /// The minimum width at which a bar is visible, in pixels.
-  var widthMinimum: Double { rank >= Self.paused.rank ? 3 : 1 }
+  var leads: Bool { state == .leader }
 
   func draw(from: Double, to: Double, y: Double, title: String? = nil, into canvas: inout Canvas) {
-    let (fill, border, height) = look
-    canvas.rectangle(
-      x: from, y: y - height / 2, width: max(to - from, widthMinimum), height: height, fill: fill,
-      stroke: border, title: title)
+    let widthMinimum = rank >= Self.server(ServerCondition(.paused)).rank ? 3.0 : 1
+    look.draw(from: (from, y), to: (max(to, from + widthMinimum), y), title: title, into: &canvas)
+  }
+}
+
+extension ServerCondition {
+  /// Conditions differ in thickness, border or label as well as in colour.
+  var look: BarLook {
+    let (look, pale): (BarLook, String?) =
+      switch state {
+      case .unknown: (.unknown(Palette.darkGrey), nil)
+      case .possiblyDown: (.unknown(Palette.darkGrey, thickness: 16), nil)
+      case .follower: (BarLook(Palette.colour(of: Role.follower), thickness: 5), Palette.paleBlue)
+      case .learner: (BarLook(Palette.colour(of: Role.learner), thickness: 3), Palette.palePurple)
+      case .leaderless: (BarLook(Palette.paleBlue, thickness: 9), nil)
+      case .candidate: (BarLook(Palette.colour(of: Role.candidate), thickness: 12), Palette.paleOrange)
+      case .removed: (BarLook(Palette.faintGrey, thickness: 16), nil)
+      case .silent: (BarLook(Palette.changed, thickness: 16), nil)
+      case .cutOff, .unreachable: (BarLook(Palette.palePurple, border: Palette.darkGrey, thickness: 16), nil)
+      case .paused: (BarLook(Palette.yellow, border: Palette.darkGrey, thickness: 16), nil)
+      case .down: (BarLook(Palette.darkGrey, thickness: 16), Palette.paleGrey)
+      case .leader: (BarLook(Palette.colour(of: Role.leader), thickness: 18), Palette.paleGreen)
+      }
+    return isGuess ? look.guessed(pale) : look
   }
 }

@@ -15,6 +15,13 @@ struct PerfettoClock {
   /// The latest time of each server, which an event without a time inherits.
   private var latest: [ServerID: Int64] = [:]
 
+  private let origin: Int64?
+
+  /// - Parameter origin: the earliest time, if the trace is known to have timestamps.
+  init(origin: Int64?) { (self.origin, source) = (origin, origin == nil ? nil : .wallTime) }
+
+  static func clamped(_ time: Int64) -> Int64 { max(times.lowerBound, min(times.upperBound, time)) }
+
   /// The event's time in nanoseconds.
   mutating func time(of event: TraceEvent) -> Int64 {
     tick += 1
@@ -23,11 +30,9 @@ struct PerfettoClock {
     switch source {
     case .logicalTicks: return tick * 1_000_000
     case .wallTime:
-      let shown = event.time.value.map {
-        max(Self.times.lowerBound, min(Self.times.upperBound, $0.nanoseconds))
-      }
+      let shown = event.time.value.map { Self.clamped($0.nanoseconds) }
       let time = max(shown ?? .min, latest[event.server] ?? .min)
-      guard time > .min else { return latest.values.min() ?? 0 }
+      guard time > .min else { return latest.values.min() ?? origin ?? 0 }
       latest[event.server] = time
       return time
     }

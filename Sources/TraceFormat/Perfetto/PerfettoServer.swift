@@ -17,6 +17,8 @@ struct PerfettoServer {
   }
 
   let process: Int
+  /// Whether given periods replace the roles that its events show.
+  let hasGivenPeriods: Bool
   var state = ShownState()
   /// The latest values of the counters.
   var counters: (term: Term?, commitIndex: LogIndex?)

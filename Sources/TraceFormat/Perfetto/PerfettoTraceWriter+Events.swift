@@ -15,6 +15,37 @@ extension PerfettoTraceWriter {
     writeMicroseconds("dur", duration)
   }
 
+  mutating func write(_ period: PerfettoPeriod, _ process: Int, thread: Int) {
+    begin("X", period.name, process, thread: thread, at: period.begin)
+    writeMicroseconds("dur", period.end - period.begin)
+    let line = period.line.map(symbols.legibleDescription)
+    json.object("args") { json in
+      if let term = period.term { json.member(term.isExact ? "term" : "termAtLeast", term.value.rawValue) }
+      if let details = period.details { json.member("details", verbatim: details) }
+      if let line { json.member("at", verbatim: line) }
+    }
+    json.endObject()
+  }
+
+  /// Writes a process for each group's outages and incidents.
+  ///
+  /// The slices of a thread must not overlap, so simultaneous periods get threads of their own.
+  mutating func writeClusters(_ periods: [PerfettoPeriod], firstProcess: Int) {
+    for (process, group) in zip(firstProcess..., periods.map(\.group).uniqued) {
+      writeMetadata("process_name", process, thread: 0, name: prefix(of: group) + "cluster")
+      var threads: [(track: PerfettoPeriod.Track, end: Int64)] = []
+      for period in periods.filter({ $0.group == group }).sorted(by: { $0.begin < $1.begin }) {
+        let free = threads.firstIndex { $0.track == period.track && $0.end <= period.begin } ?? threads.count
+        if free == threads.count {
+          threads.append((period.track, period.end))
+          writeMetadata("thread_name", process, thread: free + 1, name: "\(period.track)")
+        }
+        threads[free].end = period.end
+        write(period, process, thread: free + 1)
+      }
+    }
+  }
+
   mutating func writeCounter(_ name: String, _ value: UInt64, _ process: Int, at time: Int64) {
     begin("C", name, process, thread: 0, at: time)
     json.key("args")

@@ -11,7 +11,10 @@ public struct PerfettoTraceWriter: TraceWriter {
 
   /// The dialect of the events that are being written.
   private var dialect: SourceDialect
-  private var clock = PerfettoClock()
+  private var clock: PerfettoClock
+  private let periods: [PerfettoPeriod]
+  /// The servers that `periods` are about.
+  private let diagnosed: Set<LineOwner>
   /// Each server's index in `drawn`.
   private var servers: [LineOwner: Int] = [:]
   private var drawn: [PerfettoServer] = []
@@ -22,7 +25,10 @@ public struct PerfettoTraceWriter: TraceWriter {
   public init(symbols: TraceSymbols) { self.init(symbols: symbols, dialect: SourceDialect()) }
 
   /// - Parameter dialect: the dialect of events that are written without a batch.
-  package init(symbols: TraceSymbols, dialect: SourceDialect) {
+  package init(symbols: TraceSymbols, dialect: SourceDialect, periods: [PerfettoPeriod] = []) {
+    self.periods = periods
+    diagnosed = Set(periods.compactMap { $0.owner(symbols) })
+    clock = PerfettoClock(origin: periods.map(\.begin).min())
     self.dialect = dialect
     self.symbols = symbols
     json.beginObject()
@@ -39,7 +45,8 @@ public struct PerfettoTraceWriter: TraceWriter {
 
   public mutating func write(_ event: TraceEvent) {
     let time = clock.time(of: event)
-    let place = server(of: event, at: time)
+    let id = periods.isEmpty ? event.server : symbols.canonical(event.server)
+    let place = server(LineOwner(server: id, group: event.group), at: time)
     var server = drawn[place]
     follow(event, &server, at: time)
     server.latest = max(server.latest, time)
@@ -55,6 +62,12 @@ public struct PerfettoTraceWriter: TraceWriter {
 
   public mutating func finish() {
     for var server in drawn { end(&server, at: server.latest) }
+    for period in periods {
+      guard let owner = period.owner(symbols) else { continue }
+      let place = server(owner, at: period.begin)
+      write(period, drawn[place].process, thread: PerfettoServer.Thread.role.rawValue)
+    }
+    writeClusters(periods.filter { $0.owner(symbols) == nil }, firstProcess: drawn.count + 1)
     json.endArray()
     json.member("displayTimeUnit", verbatim: "ms")
     json.key("otherData")
@@ -66,17 +79,20 @@ public struct PerfettoTraceWriter: TraceWriter {
     json.newline()
   }
 
-  private mutating func server(of event: TraceEvent, at time: Int64) -> Int {
-    let key = LineOwner(server: event.server, group: event.group)
+  /// The group's name and a space, unless it is the default group.
+  func prefix(of group: GroupID) -> String {
+    group == TraceSymbols.defaultGroup ? "" : symbols.groupNames.legible(group.rawValue) + " "
+  }
+
+  private mutating func server(_ key: LineOwner, at time: Int64) -> Int {
     if let place = servers[key] { return place }
-    let server = PerfettoServer(process: drawn.count + 1, latest: time)
+    let server = PerfettoServer(
+      process: drawn.count + 1, hasGivenPeriods: diagnosed.contains(key), latest: time)
     servers[key] = drawn.count
     drawn.append(server)
-    let name = symbols.legibleName(event.server)
-    let isDefault = event.group == TraceSymbols.defaultGroup
-    let group = isDefault ? "" : symbols.groupNames.legible(event.group.rawValue) + " "
+    let name = prefix(of: key.group) + symbols.legibleName(key.server)
     writeMetadata(
-      "process_name", server.process, thread: 0, name: group + name + (symbols.hasGuesses ? " (guessed)" : "")
+      "process_name", server.process, thread: 0, name: name + (symbols.hasGuesses ? " (guessed)" : "")
     )
     for thread in PerfettoServer.Thread.allCases {
       writeMetadata("thread_name", server.process, thread: thread.rawValue, name: "\(thread)")
@@ -108,7 +124,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   }
 
   private mutating func end(_ server: inout PerfettoServer, at time: Int64) {
-    guard let period = server.period else { return }
+    guard let period = server.period, !server.hasGivenPeriods else { return }
     server.period = nil
     writeSlice(period.name, server.process, .role, begin: period.begin, duration: max(0, time - period.begin))
     if let term = period.term.lowerBound {

@@ -67,7 +67,8 @@
  * @property {OperationData[]} operations
  * @property {[step: number, earlier: number][]} dependencies What a step needs besides the earlier steps of its own lane.
  * @property {number[]} elections The steps at which a server became leader.
- * @property {[from: number, to: number][]} outages The first and last step of each period in which there certainly was no leader.
+ * @property {[from: number, to: number, isGuess: number][]} outages The first and last step of each period without a leader.
+ * @property {boolean} hasConditions Whether the diagnosis gives the servers' states between and after their events.
  * @property {TimelineData|null} timeline The history by time; null without timestamps.
  * @property {OverviewData} overview
  * @property {[step: number, time: number][]} strays The steps whose timestamps contradict their neighbours, each with a time for the axis.
@@ -79,13 +80,13 @@
 
 /**
  * The scene of the SVG timeline. Its times are those of `steps.time`, on the group's common clock.
- * @typedef {{from: number, to: number, rows: TimelineRowData[]}} TimelineData
+ * @typedef {{from: number, to: number, legend: [style: string, isGuess: number, meaning: string][], rows: TimelineRowData[]}} TimelineData
  */
 
 /**
  * @typedef {object} TimelineRowData
  * @property {string} name
- * @property {[from: number, to: number, style: string, step: number, title: number, ...labels: number[]][]} bars
+ * @property {[from: number, to: number, style: string, isGuess: number, step: number, title: number, ...labels: number[]][]} bars
  * @property {[at: number, kind: 'crash'|'membership'|'process', step: number, title: number][]} pins
  * @property {RateData[]} rates
  */
@@ -141,14 +142,19 @@
 
 /** @typedef {number|string} Numeral */
 /**
- * A server is `silent` from its last event to a restart, if the trace does not show when it stopped.
+ * A server's role, or the condition that replaces it (`ServerCondition` in Swift).
  * It is `campaigning` if the trace does not show whether it is a candidate or a pre-candidate.
- * @typedef {'follower'|'pre-candidate'|'candidate'|'campaigning'|'leader'|'learner'|'removed'|'down'|'silent'} Role
+ * @typedef {'follower'|'pre-candidate'|'candidate'|'campaigning'|'leader'|'learner'|'removed'|'down'|'possibly down'|'silent'|'paused'|'unreachable'|'cut off'} Role
+ */
+
+/**
+ * How sure the diagnosis is of a role; null if the server's own lines give it.
+ * @typedef {'fact'|'guess'|'unknown'|null} Certainty
  */
 
 /**
  * Bit i of `bounds` is set if field i is only a lower bound.
- * @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null, bounds: number]} StateData
+ * @typedef {[role: Role|null, term: Numeral|null, vote: string|null, lastIndex: Numeral|null, lastTerm: Numeral|null, commit: Numeral|null, bounds: number, certainty: Certainty]} StateData
  */
 
 /**

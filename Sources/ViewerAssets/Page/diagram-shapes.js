@@ -4,7 +4,7 @@ import { FATES, SYMBOLS } from './data.js';
 import { ROW } from './diagram-layout.js';
 import { svg } from './dom.js';
 import { clipped } from './format.js';
-import { staysOpen } from './run.js';
+import { roleClasses, roleWords, staysOpen } from './run.js';
 import { partition } from './sorted.js';
 
 /** @typedef {import('./diagram-layout.js').DiagramLayout} Layout */
@@ -12,6 +12,18 @@ import { partition } from './sorted.js';
 
 /** At most this many arrows are drawn at once; those of the current step always are. */
 const ARROW_MAXIMUM = 400;
+
+/**
+ * A stretch of a lane. A guess is pale and has a dashed outline.
+ * @param {string} classes
+ * @param {{x1: number, x2: number, y1: number, y2: number}} ends
+ */
+export function band(classes, ends) {
+  if (!classes.includes('is-guess')) return svg('line', { class: `band ${classes}`, ...ends });
+  const half = classes.startsWith('follower') ? 3 : 6;
+  const [dx, dy] = ends.x1 === ends.x2 ? [half, 0] : [0, half];
+  return svg('rect', { class: `band ${classes}`, x: ends.x1 - dx, y: ends.y1 - dy, width: ends.x2 - ends.x1 + 2 * dx, height: ends.y2 - ends.y1 + 2 * dy });
+}
 
 /**
  * Each server's roles. The width of a band shows the role too, so that colour is not the only cue.
@@ -22,21 +34,21 @@ const ARROW_MAXIMUM = 400;
 export function bands(layout, top, bottom) {
   const group = svg('g');
   for (const lane of layout.servers) {
-    const x = layout.x(lane);
+    const x = Number(layout.x(lane));
     const { bands: all, lastStep } = layout.run.tracks[lane];
-    const logEnd = layout.run.lanes[lane].isComplete ? Infinity : layout.y(lastStep);
-    /** @type {(role: string, y1: number, y2: number) => void} */
-    const draw = (role, y1, y2) => {
-      if (y2 - y1 > 0.2) group.append(svg('line', { class: `band ${role}`, x1: x, x2: x, y1, y2 }));
+    const logEnd = layout.run.lanes[lane].isComplete || layout.run.data.hasConditions ? Infinity : layout.y(lastStep);
+    /** @type {(classes: string, y1: number, y2: number, title?: string) => void} */
+    const draw = (classes, y1, y2, title) => {
+      if (y2 - y1 > 0.2) group.append(svg('g', {}, title !== undefined && svg('title', {}, title), band(classes, { x1: x, x2: x, y1, y2 })));
     };
-    draw('axis', top, bottom);
+    if (!layout.run.data.hasConditions) draw('axis', top, bottom);
     for (let i = Math.max(partition(all.length, (j) => layout.y(all[j].start) <= top) - 1, 0); i < all.length; i++) {
       const y1 = Math.max(layout.y(all[i].start), top);
       if (y1 > bottom) break;
       const y2 = i + 1 < all.length ? Math.min(layout.y(all[i + 1].start), bottom) : bottom;
-      const role = all[i].role || 'unknown';
-      draw(role, y1, Math.min(y2, logEnd));
-      draw(`${role} ended`, Math.max(y1, logEnd), y2);
+      const { role, certainty } = all[i];
+      draw(roleClasses(role, certainty), y1, Math.min(y2, logEnd), `${layout.run.lanes[lane].name}: ${roleWords(role, certainty)}`);
+      draw(`${roleClasses(role, certainty)} ended`, Math.max(y1, logEnd), y2);
     }
   }
   return group;

@@ -1,6 +1,9 @@
-import { symbol } from './diagram-shapes.js';
+import { SYMBOLS } from './data.js';
+import { band, symbol } from './diagram-shapes.js';
 import { html, svg } from './dom.js';
-import { staysOpen } from './run.js';
+import { roleClasses, roleWords, staysOpen } from './run.js';
+
+const ORDER = ['leader', 'candidate', 'pre-candidate', 'campaigning', 'follower', 'learner', 'down', 'paused', 'unreachable', 'cut off', 'silent', 'removed', 'possibly down', null];
 
 /**
  * @param {string} text
@@ -11,24 +14,19 @@ function entry(text, shape) {
 }
 
 /**
- * What the shapes of a run's diagram mean.
+ * What the shapes of a run's diagram mean. It lists only those that the run has.
  * @param {import('./run.js').Run} run
  */
 export function legend(run) {
   const line = { x1: -8, x2: 8 };
   /** @type {(text: string, name: string) => HTMLElement} */
-  const band = (text, name) => entry(text, svg('line', { class: `band ${name}`, ...line }));
-  /** @type {(text: string, name: string) => HTMLElement} */
   const message = (text, name) => entry(text, svg('g', { class: `message ${name}` }, svg('line', line), svg('path', { class: 'head', d: 'M9 0 3-3v6z' })));
   /** @type {(text: string, name: string) => HTMLElement} */
   const bar = (text, name) => entry(text, svg('g', { class: `operation ${name}` }, svg('rect', { x: -5, y: -6, width: 10, height: 12, rx: 2 })));
-  /** @param {import('./data.js').Role|null} role */
-  const has = (role) => run.servers.some((lane) => run.tracks[lane].bands.some((one) => one.role === role));
-  const entries = [];
-  if (run.servers.length > 0) {
-    entries.push(band('leader', 'leader'), band('candidate', 'candidate'), band('follower', 'follower'), band(has('removed') ? 'down or removed' : 'down', 'down'), entry('start', symbol('start')));
-  }
-  if (has(null)) entries.push(band('unknown', 'unknown'));
+  const bands = new Map(run.servers.flatMap((lane) => run.tracks[lane].bands).map((one) => [roleWords(one.role, one.certainty), one]));
+  const entries = [...bands].sort(([, a], [, b]) => ORDER.indexOf(a.role) - ORDER.indexOf(b.role))
+    .map(([text, { role, certainty }]) => entry(text, band(roleClasses(role, certainty), { ...line, y1: 0, y2: 0 })));
+  if (run.steps.symbol.includes(SYMBOLS.indexOf('start'))) entries.push(entry('start', symbol('start')));
   if (run.data.messages.length > 0) entries.push(message('request', ''), message('reply', 'reply'));
   if (run.data.operations.length > 0) entries.push(bar('read', 'read'), bar('write', 'write'));
   if (run.data.operations.some((one) => one[4] !== 'ok' && !staysOpen(one))) entries.push(bar('no effect', 'failed'));

@@ -5,9 +5,10 @@ import { partition } from './sorted.js';
 /**
  * A stretch of a lane with one role, and for a leader one term, up to the next band.
  * @typedef {object} Band
- * @property {number} start A step, or halfway between two steps if the band does not begin with an event.
+ * @property {number} start A step, or a place between two steps if the band does not begin with an event.
  * @property {number} after The lane's latest step when the band begins.
  * @property {import('./data.js').Role|null} role
+ * @property {import('./data.js').Certainty} certainty
  * @property {string|null} term The term of a leader, with ≥ if it is a lower bound.
  */
 
@@ -22,6 +23,24 @@ import { partition } from './sorted.js';
  */
 export function staysOpen([, , , , outcome, isRead]) {
   return outcome === 'unknown' && !isRead;
+}
+
+/**
+ * A role in words; a guess reads "probably".
+ * @param {import('./data.js').Role|null} role
+ * @param {import('./data.js').Certainty} certainty
+ */
+export function roleWords(role, certainty) {
+  return role === null ? 'role unknown' : `${certainty === 'guess' ? 'probably ' : ''}${role}`;
+}
+
+/**
+ * The CSS classes of a role's band and swatch.
+ * @param {import('./data.js').Role|null} role
+ * @param {import('./data.js').Certainty} certainty
+ */
+export function roleClasses(role, certainty) {
+  return `${(role || 'unknown').replace(' ', '-')}${certainty ? ` is-${certainty}` : ''}`;
 }
 
 /** One Raft group of a trace, indexed for drawing. */
@@ -54,10 +73,10 @@ export class Run {
     const resumptions = [...this.data.resumptions].sort((a, b) => a[1] - b[1]);
     let next = 0;
     for (let step = 0; step <= this.count; step++) {
-      for (; next < resumptions.length && resumptions[next][1] <= step; next++) {
-        const [lane, , state, log] = resumptions[next];
-        this.extend(this.tracks[lane], step - 0.5, state, log);
-      }
+      const first = next;
+      while (next < resumptions.length && resumptions[next][1] <= step) next++;
+      // Several changes before one step share the space above it.
+      resumptions.slice(first, next).forEach(([lane, , state, log], i, all) => this.extend(this.tracks[lane], step - 1 + (i + 1) / (all.length + 1), state, log));
       if (step === this.count) break;
       const track = this.tracks[this.steps.lane[step]];
       track.lastStep = step;
@@ -76,10 +95,10 @@ export class Run {
     track.from.push(start);
     track.states.push(state);
     track.logs.push(log);
-    const [role, number, , , , , bounds] = this.data.states[state];
+    const [role, number, , , , , bounds, certainty] = this.data.states[state];
     const term = role === 'leader' && number !== null ? `${bounds & BITS.term ? '≥' : ''}${number}` : null;
     const last = track.bands[track.bands.length - 1];
-    if (!last || last.role !== role || last.term !== term) track.bands.push({ start, after: track.lastStep, role, term });
+    if (!last || last.role !== role || last.term !== term || last.certainty !== certainty) track.bands.push({ start, after: track.lastStep, role, certainty, term });
   }
 
   /** The numbers of the lanes that are servers. */

@@ -1,16 +1,23 @@
 import { BITS } from './data.js';
 import { fill, html } from './dom.js';
 import { clipped } from './format.js';
+import { roleClasses, roleWords } from './run.js';
 
 /** @typedef {import('./data.js').StateData} State */
 
 /** Each column's heading, the bits of `changed` that belong to it, and its text. */
 const COLUMNS = /** @type {[string, number, (state: State) => string|number|null][]} */ ([
-  ['role', BITS.role, (state) => (state[0] === 'silent' ? 'down?' : state[0])],
+  ['role', BITS.role, (state) => state[0] && roleWords(state[0], state[7])],
   ['term', BITS.term, (state) => state[1]],
   ['vote', BITS.vote, (state) => state[2]],
   ['last entry', BITS.log, ([, , , index, term]) => (index === 0 ? 'none' : index !== null && term !== null ? `${index}, term ${term}` : index)],
   ['commit', BITS.commit, (state) => state[5]],
+]);
+
+/** @type {Map<string|null, string>} */
+const HINTS = new Map([
+  ['possibly down', 'Its process ended, and the trace does not show when.'], ['silent', 'Its followers stopped hearing it: it is paused, cut off or down.'],
+  ['unreachable', 'Its peers cannot reach it.'], ['cut off', 'It cannot reach a majority.'],
 ]);
 
 /**
@@ -46,12 +53,12 @@ export class ServerTable {
       const cells = COLUMNS.map(([heading, bits, text]) => {
         const [value, old] = [shown(state, bits, text), shown(before, bits, text)];
         if (value === null) return html('td', { class: 'unknown', title: 'The trace does not show it.' }, '?');
-        const isChanged = changed !== null && (changed & bits) !== 0;
         const isRole = heading === 'role';
-        const hint = isRole && state[0] === 'silent' ? 'Its next event is a restart; the trace does not show when it stopped.' : String(value);
+        const isChanged = changed !== null && (changed & bits) !== 0 && !(isRole && state[7] !== null && old === value);
+        const hint = (isRole && HINTS.get(state[0])) || String(value);
         return html('td', { title: isChanged && old !== null ? `${value}, was ${old}` : hint },
-          isRole && html('span', { class: `swatch ${state[0]}` }),
-          html(isChanged ? 'mark' : 'span', {}, clipped(String(value), 14)),
+          isRole && html('span', { class: `swatch ${roleClasses(state[0], state[7])}` }),
+          html(isChanged ? 'mark' : 'span', {}, clipped(String(value), isRole ? 20 : 14)),
           isChanged && !isRole && old !== null && old !== value && html('del', {}, clipped(String(old), 8)));
       });
       return html('tr', { class: isActing && 'acting' }, html('th', { scope: 'row', title: name }, clipped(name, 14)), ...cells);
@@ -61,6 +68,6 @@ export class ServerTable {
       ? html('p', { class: 'nothing' }, 'The trace shows no server.')
       : html('table', { class: 'servers' }, html('thead', {}, html('tr', {}, ...headings)), html('tbody', {}, ...rows)),
     run.servers.some((lane) => !run.lanes[lane].isComplete)
-      && html('p', { class: 'caption' }, 'The trace omits some changes. Each row shows a server at its latest line; ≥ marks a lower bound.'));
+      && html('p', { class: 'caption' }, `The trace omits some changes. ${run.data.hasConditions ? 'The role is that of the timeline, and the rest is from the server’s' : 'Each row shows a server at its'} latest line; ≥ marks a lower bound.`));
   }
 }

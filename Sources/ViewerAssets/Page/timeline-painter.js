@@ -16,12 +16,30 @@ const NAME_MAXIMUM = 22;
  * @type {Record<string, [colour: string, share: number, ink?: string]>}
  */
 const LOOKS = {
-  unknown: ['unknown', 0.1], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['bar-leaderless', 0.45], candidate: ['candidate', 0.62],
-  leader: ['leader', 0.86, 'ink-on-colour'], presumedLeader: ['bar-presumed', 0.86], down: ['ink-muted', 0.8, 'surface'], possiblyDown: ['border', 0.8],
+  unknown: ['ink-muted', 0], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['bar-leaderless', 0.45], candidate: ['candidate', 0.62],
+  leader: ['leader', 0.86, 'ink-on-colour'],  down: ['ink-muted', 0.8, 'surface'], possiblyDown: ['ink-muted', 0.8],
   removed: ['surface-hover', 0.8], silent: ['highlight', 0.8], paused: ['bar-paused', 0.8, 'ink-on-colour'], outage: ['bad', 0.8, 'ink-on-mark'],
-  possibleOutage: ['bar-possible', 0.8], problem: ['bar-problem', 0.8], read: ['bar-leaderless', 0.8], write: ['border', 0.8],
+  possibleOutage: ['bad', 0.8], unreachable: ['bar-unreachable', 0.8], cutOff: ['bar-unreachable', 0.8],
+  problem: ['bar-problem', 0.8], read: ['bar-leaderless', 0.8], write: ['border', 0.8],
 };
+/** The styles of periods about which little is known. */
+const UNKNOWN = ['unknown', 'possiblyDown', 'possibleOutage'];
+/** The styles whose colours are pale already. */
+const PALE = ['silent', 'problem', 'unreachable', 'cutOff'];
 const PIN_COLOURS = new Map([['crash', 'bad'], ['membership', 'accent']]);
+
+/**
+ * A fact is filled, a guess is pale with a dashed outline, and what is unknown is dotted.
+ * @param {{style: string, isGuess?: boolean}} bar
+ * @param {number} rowHeight
+ * @returns {{colour: string, opacity: number, height: number, outline: {pattern: 'dotted'|'dashed', colour: string}|null}}
+ */
+export function barLook({ style, isGuess }, rowHeight) {
+  const [colour, share] = LOOKS[style];
+  if (UNKNOWN.includes(style)) return { colour, opacity: 0, height: share * rowHeight, outline: { pattern: 'dotted', colour } };
+  if (!isGuess) return { colour, opacity: 1, height: Math.max(share * rowHeight, 1), outline: null };
+  return { colour, opacity: PALE.includes(style) ? 1 : 0.3, height: Math.max(share, 0.42) * rowHeight, outline: { pattern: 'dashed', colour: 'ink' } };
+}
 
 /** Where the timeline's rows are, and how values become pixels. */
 export class TimelineLayout {
@@ -155,6 +173,21 @@ export class TimelinePainter {
     this.context.fillText(text, x, y + 0.5);
   }
 
+  /** @type {(bar: import('./timeline-rows.js').Bar, x: number, y: number, width: number) => void} */
+  bar(bar, x, y, width) {
+    const { context } = this;
+    const { colour, opacity, height, outline } = barLook(bar, this.layout.rowHeight);
+    context.globalAlpha = opacity;
+    this.box(x, y - height / 2, width, height, colour);
+    context.globalAlpha = 1;
+    if (!outline) return;
+    const [left, top] = [Math.round(x) + 0.5, Math.round(y - height / 2) + 0.5];
+    context.strokeStyle = this.colour(outline.colour);
+    context.setLineDash(outline.pattern === 'dotted' ? [1, 2] : [4, 3]);
+    context.stroke(new Path2D(`M${left} ${top}h${Math.max(Math.round(width) - 1, 1)}${height > 0 ? `v${Math.round(height) - 1}H${left}z` : ''}`));
+    context.setLineDash([]);
+  }
+
   axis() {
     const { layout } = this;
     for (const { value, label } of this.scale.ticks((layout.width - layout.left) / 100)) {
@@ -174,12 +207,12 @@ export class TimelinePainter {
     // Narrow bars come last, so that their neighbours do not cover them.
     const isNarrow = (/** @type {import('./timeline-rows.js').Bar} */ bar) => bar.to - bar.from < 2 * layout.perPixel && LOOKS[bar.style][1] > 0.7;
     for (const bar of [...bars.filter((one) => !isNarrow(one)), ...bars.filter(isNarrow)]) {
-      const [colour, share, ink = 'ink'] = LOOKS[bar.style];
+      const [, share, ink = 'ink'] = LOOKS[bar.style];
       const [x, end, height] = [Math.max(layout.x(bar.from), layout.left), Math.min(layout.x(bar.to), layout.width), Math.max(share * layout.rowHeight, 1)];
       const width = Math.max(end - x, isNarrow(bar) ? 3 : 1);
-      this.box(Math.min(x, layout.width - width), y - height / 2, width, height, colour);
+      this.bar(bar, Math.min(x, layout.width - width), y, width);
       const label = height >= 11 && end - x > 12 && bar.labels.find((text) => this.context.measureText(text).width + 8 < end - x);
-      if (label) this.text(label, x + 4, y, ink);
+      if (label) this.text(label, x + 4, y, bar.isGuess ? 'ink' : ink);
       else if (bars.length < 20 && ['problem', 'outage', 'possibleOutage'].includes(bar.style)) this.labelBeside(bars, bars.indexOf(bar), y);
     }
     for (const pin of row.pins) this.box(layout.x(pin.at) - 1, y - layout.rowHeight / 2, 2, layout.rowHeight, PIN_COLOURS.get(pin.kind) || 'ink');
@@ -222,8 +255,8 @@ export class TimelinePainter {
   outages() {
     const { layout } = this;
     this.context.globalAlpha = 0.16;
-    for (const { from, to, style } of layout.rows.flatMap((row) => row.bars)) {
-      if (style === 'outage') this.box(layout.x(from), TOP - 2, Math.max((to - from) / layout.perPixel, 1), layout.bottom - TOP + 2, 'bad');
+    for (const { from, to, style, isGuess } of layout.rows.flatMap((row) => row.bars)) {
+      if (style === 'outage' && !isGuess) this.box(layout.x(from), TOP - 2, Math.max((to - from) / layout.perPixel, 1), layout.bottom - TOP + 2, 'bad');
     }
     this.context.globalAlpha = 1;
   }

@@ -1,12 +1,14 @@
 // What the timeline draws, in the values of its axis. By time it is the history's scene; by event, the roles at each step.
 import { SYMBOLS } from './data.js';
+import { roleWords } from './run.js';
 import { clamp } from './sorted.js';
 
 /**
  * @typedef {object} Bar
  * @property {number} from
  * @property {number} to
- * @property {string} style A case of `TimelineStyle` in Swift.
+ * @property {string} style The name of a `TimelineStyle` in Swift.
+ * @property {boolean} [isGuess]
  * @property {number} step The step that shows its beginning; -1 if the page has none.
  * @property {string} title
  * @property {string[]} labels The longest first.
@@ -19,7 +21,8 @@ import { clamp } from './sorted.js';
 const ROW_MAXIMUM = 24;
 /** More clients than this share one row. */
 const CLIENT_MAXIMUM = 8;
-const STYLES = new Map([['pre-candidate', 'candidate'], ['campaigning', 'candidate'], ['silent', 'possiblyDown']]);
+const STYLES = new Map([['pre-candidate', 'candidate'], ['campaigning', 'candidate'], ['possibly down', 'possiblyDown'], ['cut off', 'cutOff']]);
+const MEANINGS = new Map([['outage', 'no leader'], ['unknown', 'role unknown'], ['possiblyDown', 'possibly down'], ['cutOff', 'cut off']]);
 
 /**
  * @param {Scale} scale
@@ -34,6 +37,24 @@ export function timelineRows(scale) {
 }
 
 /**
+ * The styles that some rows use, with their meanings.
+ * @param {Scale} scale
+ * @param {Row[]} rows
+ * @returns {[style: string, isGuess: number, meaning: string][]}
+ */
+export function timelineLegend(scale, rows) {
+  const { timeline } = scale.run.data;
+  if (scale.isTime && timeline) return timeline.legend;
+  /** @type {Map<string, [string, number, string]>} */
+  const entries = new Map();
+  for (const { style, isGuess } of rows.flatMap((row) => row.bars)) {
+    const meaning = `${isGuess ? 'probably ' : ''}${MEANINGS.get(style) || style}`;
+    entries.set(meaning, [style, Number(isGuess), meaning]);
+  }
+  return [...entries.values()];
+}
+
+/**
  * @param {import('./data.js').TimelineRowData} row
  * @param {string[]} texts
  * @returns {Row}
@@ -42,7 +63,7 @@ function sceneRow({ name, bars, pins, rates }, texts) {
   return {
     name,
     rates,
-    bars: bars.map(([from, to, style, step, title, ...labels]) => ({ from, to, style, step, title: texts[title], labels: labels.map((one) => texts[one]) })),
+    bars: bars.map(([from, to, style, isGuess, step, title, ...labels]) => ({ from, to, style, isGuess: isGuess > 0, step, title: texts[title], labels: labels.map((one) => texts[one]) })),
     pins: pins.map(([at, kind, step, title]) => ({ at, kind, step, title: texts[title] })),
   };
 }
@@ -60,8 +81,10 @@ function valueOf(scale, step) {
  * @returns {Row[]}
  */
 function outageRows(scale) {
-  const bars = scale.run.data.outages.map(([from, to]) => (
-    { from: valueOf(scale, from), to: valueOf(scale, to), style: 'outage', step: from, title: 'no leader', labels: ['no leader'] }));
+  const bars = scale.run.data.outages.map(([from, to, isGuess]) => {
+    const title = isGuess ? 'probably no leader' : 'no leader';
+    return { from: valueOf(scale, from), to: valueOf(scale, to), style: 'outage', isGuess: isGuess > 0, step: from, title, labels: [title] };
+  });
   return bars.length > 0 ? [{ name: 'cluster', bars, pins: [], rates: [] }] : [];
 }
 
@@ -74,17 +97,17 @@ function serverRow(scale, lane) {
   const { run } = scale;
   const { name, isComplete } = run.lanes[lane];
   const { bands, lastStep } = run.tracks[lane];
-  const starts = bands.map((band) => valueOf(scale, band.role === 'silent' ? band.after : band.start));
-  const end = isComplete ? scale.maximum : valueOf(scale, lastStep);
-  const bars = bands.flatMap(({ role, term, start }, i) => {
+  const starts = bands.map((band) => valueOf(scale, band.role === 'possibly down' ? band.after : band.start));
+  const end = isComplete || run.data.hasConditions ? scale.maximum : valueOf(scale, lastStep);
+  const bars = bands.flatMap(({ role, certainty, term, start }, i) => {
     const [from, to] = [starts[i], i + 1 < bands.length ? starts[i + 1] : scale.maximum];
-    const word = role === 'silent' ? 'possibly down' : role || 'role unknown';
+    const word = roleWords(role, certainty);
     const text = term === null ? word : `${word}, term ${term}`;
-    const labels = term !== null ? [text, `term ${term}`, term] : ['down', 'removed', 'silent'].includes(role || '') ? [word] : [];
-    const bar = { from, to, style: STYLES.get(role || '') || role || 'unknown', step: Math.min(Math.ceil(start), run.count - 1), title: `${name}: ${text}`, labels };
+    const labels = term !== null ? [text, `term ${term}`, term] : role === 'down' || role === 'removed' || (role && certainty) ? [word] : [];
+    const bar = { from, to, style: STYLES.get(role || '') || role || 'unknown', isGuess: certainty === 'guess', step: Math.min(Math.ceil(start), run.count - 1), title: `${name}: ${text}`, labels };
     if (role !== 'leader' || to <= end) return [bar];
     const last = `last seen as ${text}`;
-    return [{ ...bar, to: Math.max(from, end) }, { ...bar, from: Math.max(from, end), style: 'presumedLeader', title: `${name}: ${last}`, labels: [last] }];
+    return [{ ...bar, to: Math.max(from, end) }, { ...bar, from: Math.max(from, end), isGuess: true, title: `${name}: ${last}`, labels: [last] }];
   });
   const pins = run.data.outline.filter((step) => run.steps.lane[step] === lane && ['start', 'stop', 'crash'].includes(SYMBOLS[run.steps.symbol[step]]))
     .map((step) => ({ at: scale.values[step], kind: SYMBOLS[run.steps.symbol[step]] === 'crash' ? 'crash' : 'process', step, title: run.sentence(step) }));

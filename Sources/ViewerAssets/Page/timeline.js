@@ -1,7 +1,7 @@
 import { button, fill, html, iconButton } from './dom.js';
 import { clamp } from './sorted.js';
-import { TimelineLayout, TimelinePainter } from './timeline-painter.js';
-import { timelineRows } from './timeline-rows.js';
+import { TimelineLayout, TimelinePainter, barLook } from './timeline-painter.js';
+import { timelineLegend, timelineRows } from './timeline-rows.js';
 
 /** A pointer that moves less than this many pixels clicks. */
 const DRAG_MINIMUM = 4;
@@ -24,6 +24,7 @@ export class Timeline {
     this.selection = html('div', { class: 'selection', hidden: true });
     this.tooltip = html('div', { class: 'tooltip', role: 'tooltip', hidden: true });
     this.caption = html('span');
+    this.legend = html('span', { class: 'timeline-legend' });
     this.rangeButton = button({ class: 'range', title: 'Show the whole run again (0)' }, () => this.zoom(0));
     this.axisButton = button({ class: 'axis', title: 'Switch the axis between timestamps and events' }, () => state.switchAxis());
     /** @type {TimelineLayout|null} */
@@ -36,7 +37,7 @@ export class Timeline {
       html('div', { class: 'joined' },
         iconButton('minus', 'Zoom out', '-', () => this.zoom(0.5)), iconButton('fit', 'Show the whole run', '0', () => this.zoom(0)),
         iconButton('plus', 'Zoom in', '+', () => this.zoom(2))),
-      this.axisButton), html('p', { class: 'caption' }, this.rangeButton, this.caption));
+      this.axisButton), html('p', { class: 'caption' }, this.rangeButton, this.legend, this.caption));
     this.listenToWheel();
     this.listenToPointer();
     new ResizeObserver(() => this.layout && this.canvas.clientWidth !== this.layout.width && this.draw()).observe(this.canvas);
@@ -204,6 +205,9 @@ export class Timeline {
     canvas.height = layout.height * devicePixelRatio;
     context.scale(devicePixelRatio, devicePixelRatio);
     new TimelinePainter(context, layout).paint(isOverview ? [] : marks);
+    // Above the events, the diagram's legend explains the facts.
+    fill(this.legend, ...timelineLegend(scale, rows).map(([style, isGuess, meaning]) => ({ meaning, look: barLook({ style, isGuess: isGuess > 0 }, 13) }))
+      .filter(({ look }) => isOverview || look.outline).map(({ meaning, look }) => html('span', {}, sample(look), meaning)));
     this.placeOverlays(layout);
     canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${Math.round((scale.maximum - scale.minimum) / scale.span)}×`);
     this.axisButton.textContent = scale.isTime ? 'by time' : 'by event';
@@ -211,4 +215,16 @@ export class Timeline {
     const strips = layout.hasStrips && rows.some((row) => row.rates.length > 0) ? 'The strip below a server counts its warnings and errors (purple) and slow operations (blue). ' : '';
     this.caption.textContent = `${isOverview ? 'Drag to select a period. ' : ''}${strips}${scale.caption}`;
   }
+}
+
+/**
+ * A short bar for the legend.
+ * @param {ReturnType<typeof barLook>} look
+ */
+function sample({ colour, opacity, height, outline }) {
+  const bar = html('i');
+  bar.style.height = `${height}px`;
+  bar.style.background = `color-mix(in srgb, var(--${colour}) ${100 * opacity}%, transparent)`;
+  if (outline) bar.style[height > 0 ? 'border' : 'borderTop'] = `1px ${outline.pattern} var(--${outline.colour})`;
+  return bar;
 }

@@ -37,13 +37,13 @@ struct Convert: ParsableCommand {
   func run() throws {
     let input = try input.resolved(output: overwrite.output(output))
     let destination = try OutputFile(output, protecting: input.protected)
-    let conversion = Conversion(
+    var conversion = Conversion(
       input: input, destination: destination, surveyed: try input.surveyForRedaction())
     let trace =
       switch to {
       case .native: try conversion.pass { NativeTraceWriter(symbols: $0, dialect: $1) }
       case .shiViz: try conversion.pass(joinsSources: true) { ShiVizTraceWriter(symbols: $0, dialect: $1) }
-      case .perfetto: try conversion.pass { symbols, _ in PerfettoTraceWriter(symbols: symbols) }
+      case .perfetto: try conversion.writePerfetto()
       case .itf, .tlcJSON: try conversion.writeStates(as: to)
       }
     Console.say(errorsOf: trace, continued: input.options.skipsBadLines)

@@ -158,7 +158,7 @@ struct AgreementTests {
 
   private func compareTimeline(_ outputs: Outputs, _ history: ReportedHistory) throws {
     let svg = try outputs.diagram("--view timeline --as svg", of: history)
-    let bars = svg.matches(of: /<title>([^<]+): (?:presumed )?leader(?:, term (\d+))?</)
+    let bars = svg.matches(of: /<title>([^<]+): (?:probably )?leader(?:, term (\d+))?</)
     let drawn = bars.compactMap { ReportedHistory.leader(named: $0.1, term: $0.2) }
     expect(drawn, agreeWith: history, elected: history.leaders, in: "timeline")
     let areas = svg.ranges(of: "<title>no leader</title>").count

@@ -67,12 +67,13 @@ struct SpaceTimeDiagramTests {
     #expect(bands(diagram, 0) == [.unknown, .role(.leader), .omitted, .role(.leader)])
   }
 
-  @Test("A server is down after a logged crash, and only silent before a restart without one")
+  @Test("A server is down after a logged crash, and only possibly down before a restart without one")
   func faults() throws {
     let crashed = try CheckedRun.sample("vote-forgotten", ["trace.ndjson"]).diagram()
     #expect(bands(crashed, 2).suffix(3) == [.role(.follower), .down, .role(.follower)])
     let killed = bands(try CheckedRun.sample("etcd-two-leaders").diagram(), 2)
-    #expect(killed.contains(.silent) && !killed.contains(.down))
+    #expect(killed.contains(.condition(ServerCondition(.possiblyDown))))
+    #expect(!killed.contains(.down) && !killed.contains(.condition(ServerCondition(.down))))
   }
 
   @Test("A commit is drawn with the log and its committed entries")

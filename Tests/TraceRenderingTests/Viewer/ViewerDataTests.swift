@@ -55,15 +55,12 @@ struct ViewerDataTests {
     }
   }
 
-  @Test("A restart without a logged stop leaves the server silent since its last event")
-  func silence() throws {
+  @Test("Before a restart without a logged stop, a server is down only if its peers show that")
+  func downtimes() throws {
     let run = ViewerTrace(try ViewedTrace(paths: Self.twoLeaders).recording(), title: "").runs[0]
     let states = RunStates(run, finalStates: [])
-    #expect(states.resumptions.count == 3)
-    for resumption in states.resumptions {
-      #expect(states.states.values[resumption.state].isSilent)
-      #expect(run.steps[resumption.step - 1].event.server == resumption.server)
-    }
+    let words = states.resumptions.compactMap { states.states.values[$0.state].condition?.word }
+    #expect(words.filter { $0.hasSuffix("down") }.sorted() == ["down", "possibly down", "possibly down"])
   }
 
   @Test(

@@ -53,8 +53,11 @@ struct RunJSON {
         for other in earlier { json.row([step, other]) }
       }
     }
+    json.member("hasConditions", run.conditions.hasPeriods)
     json.member("elections", run.elections)
-    json.array("outages") { json in for outage in run.outages { json.row([outage.from, outage.to]) } }
+    json.array("outages") { json in
+      for outage in run.outages { json.row([outage.from, outage.to, outage.isGuess ? 1 : 0]) }
+    }
     json.member("outline", run.outline)
     json.key("timeline")
     TimelineJSON(run: run).write(to: &json, texts: &texts)
@@ -163,7 +166,8 @@ struct RunJSON {
   private func writeStates(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     json.rows("states", states.states.values) { json, state in
       let view = state.view
-      json.optional(state.isSilent ? "silent" : DrawnRole(view).word)
+      json.optional(
+        state.condition.map { $0.state == .unknown ? nil : $0.state.word } ?? DrawnRole(view).word)
       json.numeral(view.term.informative?.rawValue)
       json.optional(view.votedFor.value.map { vote in vote.map { words.sentences.name($0) } ?? "none" })
       json.numeral(view.lastLogIndex.informative?.rawValue)
@@ -174,6 +178,7 @@ struct RunJSON {
         Self.bits([
           false, !view.term.isExact, false, !view.lastLogIndex.isExact, false, !view.commitIndex.isExact,
         ]))
+      json.optional(state.condition.map { $0.isGuess ? "guess" : $0.state.isUnknown ? "unknown" : "fact" })
     }
     json.rows("logs", states.logs.values) { json, log in
       for number in [log.segment, log.segmentCount, log.payload, log.payloadCount] { json.value(number) }

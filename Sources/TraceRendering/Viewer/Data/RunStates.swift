@@ -5,8 +5,8 @@ import TraceFormat
 struct RunStates {
   struct State: Hashable {
     var view = ShownState()
-    /// Whether the server's next event is a restart, and the trace does not show when it stopped.
-    var isSilent = false
+    /// What is shown in place of the role.
+    var condition: ServerCondition?
   }
 
   /// A log as two `SharedLists` versions, each a last node and a length: runs of one term, and payloads.
@@ -57,11 +57,6 @@ struct RunStates {
       // Unequal counts mean that events of this server were omitted since its previous step.
       if record.laneOrdinal != track.eventCount {
         resume(server, &track, as: State(view: record.before), by: step, run)
-      } else if record.isRestart, !record.isComplete, !record.before.isStopped, !record.before.isRemoved,
-        let last = track.lastStep
-      {
-        let state = states.number(State(view: record.before.afterUnseenSteps, isSilent: true))
-        resumptions.append(Resumption(server: server, step: last + 1, state: state, log: logOfStep[last]))
       }
       track.log.follow(record.event)
       stateOfStep.append(states.number(State(view: record.after)))
@@ -75,32 +70,51 @@ struct RunStates {
       resume(server, &track, as: State(view: state.view), by: run.steps.count, run)
     }
     let ended = finalStates.filter { $0.state.eventCount == tracks[$0.server]?.eventCount }.map(\.server)
-    endOvertakenRoles(run, ended: Set(ended))
+    addConditions(run, ended: Set(ended))
   }
 
-  /// Records that a leader or a candidate whose lines have ended no longer has a known role, once the others have moved on.
+  /// Gives each state the condition of its server, and adds a resumption wherever that changes between the server's steps.
   ///
   /// - Parameter ended: the servers whose last event is kept.
-  private mutating func endOvertakenRoles(_ run: ViewerRun, ended: Set<ServerID>) {
-    var isLast = [Bool](repeating: false, count: run.steps.count)
+  private mutating func addConditions(_ run: ViewerRun, ended: Set<ServerID>) {
+    var sequels = [SelectedEvent.Sequel](repeating: .more, count: run.steps.count)
     var following: [ServerID: Int] = [:]
     for (step, record) in run.steps.enumerated().reversed() {
       let next = following.updateValue(step, forKey: record.event.server).map { run.steps[$0] }
-      isLast[step] =
-        next.map { $0.isRestart && $0.laneOrdinal == record.laneOrdinal + 1 }
-        ?? ended.contains(record.event.server)
+      let restarts = next?.isRestart == true && next?.laneOrdinal == record.laneOrdinal + 1
+      let isLast = next == nil && ended.contains(record.event.server)
+      if !record.isComplete { sequels[step] = restarts ? .restart : isLast ? .nothing : .more }
     }
-    var overtaken = OvertakenServers()
-    var latest: [ServerID: Int] = [:]
-    for (step, record) in run.steps.enumerated() {
-      latest[record.event.server] = step
-      for server in overtaken.follow(
-        record.event.server, record.after, isLast: isLast[step] && !record.isComplete)
-      {
-        guard let last = latest[server] else { continue }
-        let state = states.number(State(view: run.steps[last].after.afterSilence))
-        resumptions.append(Resumption(server: server, step: step, state: state, log: logOfStep[last]))
+    let changes = run.conditions.changes(along: run.steps.map(\.selected)) { sequels[$0] }
+    let afterCuts = Dictionary(grouping: resumptions, by: \.step)
+    resumptions = []
+    var latest: [ServerID: (state: Int, log: Int)] = [:]
+    var conditions: [ServerID: ServerCondition] = [:]
+    func shown(_ server: ServerID, isAtOwnStep: Bool = false) -> Int {
+      let number = latest[server]?.state ?? 0
+      guard let condition = conditions[server] else { return number }
+      let view = states.values[number].view
+      let isSilent = !isAtOwnStep && condition.state.isUnknown
+      return states.number(State(view: isSilent ? view.afterUnseenSteps : view, condition: condition))
+    }
+    func resume(_ server: ServerID, at step: Int) {
+      let state = shown(server)
+      resumptions.append(Resumption(server: server, step: step, state: state, log: latest[server]?.log ?? 0))
+    }
+    for step in changes.indices {
+      let server = step < run.steps.count ? run.steps[step].event.server : nil
+      for resumption in afterCuts[step] ?? [] {
+        latest[resumption.server] = (resumption.state, resumption.log)
+        resume(resumption.server, at: step)
       }
+      for change in changes[step] {
+        conditions[change.server] = change.condition
+        if !change.isAtRow || change.server != server { resume(change.server, at: step) }
+      }
+      guard let server else { break }
+      latest[server] = (stateOfStep[step], logOfStep[step])
+      let state = shown(server, isAtOwnStep: true)
+      stateOfStep[step] = state
     }
   }
 

@@ -17,6 +17,12 @@ struct TimelineJSON {
     json.object { json in
       json.member("from", Int(run.clock.time(first)))
       json.member("to", Int(run.clock.time(last)))
+      json.rows("legend", rows.flatMap(\.bars).map(\.style).uniqued.sorted { $0.rank > $1.rank }) {
+        json, style in
+        json.value(style.name)
+        json.value(style.isGuess ? 1 : 0)
+        json.value(style.word)
+      }
       json.objects("rows", rows) { json, row in write(row, to: &json, texts: &texts) }
     }
   }
@@ -27,7 +33,8 @@ struct TimelineJSON {
     json.member("name", row.name)
     json.rows("bars", row.bars) { json, bar in
       for time in [bar.from, bar.to] { json.value(run.clock.time(time)) }
-      json.value(bar.style.rawValue)
+      json.value(bar.style.name)
+      json.value(bar.style.isGuess ? 1 : 0)
       json.value(step(bar.line))
       for text in [bar.title] + bar.labels { json.value(texts.number(text)) }
     }

@@ -34,13 +34,14 @@ struct ViewerRun {
   /// The elections and faults.
   private(set) var outline: [Int] = []
   /// The first and the last step of each period in which the history knows no leader.
-  private(set) var outages: [(from: Int, to: Int)] = []
+  private(set) var outages: [(from: Int, to: Int, isGuess: Bool)] = []
   /// The timelines of the group's clusters, if they have a time scale.
   private(set) var scenes: [TimelineScene] = []
   /// Each step's time in nanoseconds, or that of its server's previous step if the timestamp is a stray one.
   private(set) var times: [Int64?] = []
   private(set) var clock = ViewerClock(first: nil)
   let overview: ViewerOverview
+  let conditions: ConditionReading
   private var stepsOfLines: [SourcePosition: [Int]] = [:]
 
   /// - Parameters:
@@ -48,10 +49,10 @@ struct ViewerRun {
   ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
-    words: StatisticsSentences
+    conditions: ConditionReading, words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
-    self.group = group
+    (self.group, self.conditions) = (group, conditions)
     overview = ViewerOverview(clusters, words: words)
     var (start, expected) = (0, 0)
     for end in records.indices
@@ -81,18 +82,19 @@ struct ViewerRun {
   /// What is added to a server's timestamps to get the common time, in nanoseconds.
   func shift(of server: ServerID) -> Int64 { scenes.reduce(0) { $0 &+ $1.clock.shift(of: server) } }
 
-  /// Finds the steps during which the timelines are certain that there was no leader.
+  /// Finds the steps during which the timelines show no leader.
   private mutating func findOutages() {
     var latest = Int64.min
     let reached = zip(steps, times).map { record, time in
       latest = max(latest, time.map { $0 &+ shift(of: record.event.server) } ?? latest)
       return latest
     }
-    outages = scenes.flatMap(\.outages.bars).filter { $0.style == .outage }.compactMap { bar in
-      let from = reached.partitioningIndex { $0 >= bar.from }
-      let to = reached.partitioningIndex { $0 > bar.to } - 1
-      return from <= to ? (from, to) : nil
-    }
+    outages = scenes.flatMap(\.outages.bars).filter { $0.style == .outage(isGuess: $0.style.isGuess) }
+      .compactMap { bar in
+        let from = reached.partitioningIndex { $0 >= bar.from }
+        let to = reached.partitioningIndex { $0 > bar.to } - 1
+        return from <= to ? (from, to, bar.style.isGuess) : nil
+      }
   }
 
   private mutating func append(window: [Record], _ symbols: TraceSymbols) {

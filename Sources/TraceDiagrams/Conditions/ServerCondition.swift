@@ -1,0 +1,88 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// What every view shows of a server at one moment, and whether that is a fact, a guess or unknown.
+package struct ServerCondition: Hashable, Sendable {
+  /// Ordered by importance: a timeline draws the later case if two share a pixel.
+  package enum State: String, CaseIterable, Sendable {
+    case unknown
+    case follower
+    case learner
+    /// A follower that knows no leader.
+    case leaderless
+    case candidate
+    case removed
+    /// Its process ended at an unknown time in this period.
+    case possiblyDown
+    /// A leader that its followers stopped hearing.
+    case silent
+    /// It cannot reach a majority.
+    case cutOff
+    /// Its peers cannot reach it.
+    case unreachable
+    case paused
+    case down
+    case leader
+
+    package var word: String {
+      switch self {
+      case .unknown: "role unknown"
+      case .leaderless: "follower"
+      case .possiblyDown: "possibly down"
+      case .cutOff: "cut off"
+      default: rawValue
+      }
+    }
+
+    /// Whether it is known or guessed to keep the server from taking part.
+    var isFault: Bool { [.removed, .silent, .cutOff, .unreachable, .paused, .down].contains(self) }
+
+    package var isUnknown: Bool { self == .unknown || self == .possiblyDown }
+  }
+
+  package let state: State
+  package let isGuess: Bool
+
+  init(_ state: State, isGuess: Bool = false) { (self.state, self.isGuess) = (state, isGuess) }
+
+  package var word: String { (isGuess ? "probably " : "") + state.word }
+
+  /// The word with its explanation, for a legend.
+  package var meaning: String {
+    switch state {
+    case .leaderless: word + ", no known leader"
+    case .silent: word + ": paused, cut off or down"
+    case .cutOff: word + " from a majority"
+    case .paused: word + " or stalled"
+    default: word
+    }
+  }
+}
+
+extension ServerCondition {
+  /// A time in which a server's condition stays the same, in the positions of a `TimelineClock`.
+  package struct Period: Sendable {
+    package let condition: ServerCondition
+    package var from: Int64
+    package var to: Int64
+    var term: Term?
+    /// The line that shows its beginning.
+    var line: SourcePosition?
+    /// Whether the condition may have lasted longer.
+    var isLowerBound = false
+    var lastsUntilLogsEnd = false
+
+    var state: State { condition.state }
+
+    var length: String { (isLowerBound ? "at least " : "") + DurationWords.rough(to &- from) }
+
+    /// The condition in words, the longest first: "down for 5 s, until the logs end".
+    package var descriptions: [String] {
+      guard state.isFault else { return [condition.meaning + (term.map { ", term \($0)" } ?? "")] }
+      let word =
+        state == .removed ? "not a member" : state == .paused ? condition.meaning : condition.word
+      let timed = "\(word) for \(length)"
+      return [timed + (lastsUntilLogsEnd ? ", until the logs end" : ""), timed, word].uniqued
+    }
+  }
+}

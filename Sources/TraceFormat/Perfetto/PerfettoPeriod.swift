@@ -1,0 +1,36 @@
+/// A period that the diagnosis has found, which the events alone do not show.
+package struct PerfettoPeriod: Sendable {
+  package enum Track: Hashable, Sendable {
+    /// These periods replace the roles that the server's events show.
+    case server(ServerID)
+    case outages
+    case incidents
+  }
+
+  let group: GroupID
+  let track: Track
+  let name: String
+  /// In nanoseconds.
+  let begin: Int64
+  let end: Int64
+  let details: String?
+  let term: (value: Term, isExact: Bool)?
+  let line: SourcePosition?
+
+  package init(
+    group: GroupID, track: Track, name: String, begin: Int64, end: Int64, details: String?,
+    term: (value: Term, isExact: Bool)?, line: SourcePosition?
+  ) {
+    (self.group, self.track, self.name) = (group, track, name)
+    (self.begin, self.end) = (PerfettoClock.clamped(begin), PerfettoClock.clamped(max(begin, end)))
+    (self.details, self.term, self.line) = (details, term, line)
+  }
+
+  func owner(_ symbols: TraceSymbols) -> LineOwner? {
+    if case .server(let server) = track {
+      LineOwner(server: symbols.canonical(server), group: group)
+    } else {
+      nil
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import Foundation
+import RaftTraceTestSupport
+import Testing
+
+@Suite("Every view agrees with the timeline on who is down, cut off or leading", .serialized)
+struct ConditionAgreementTests {
+  @Test("The views of a recorded run agree at every moment that they show", arguments: RecordedRun.all)
+  func agreement(_ run: RecordedRun) throws {
+    let sandbox = try Sandbox()
+    func output(_ command: String) throws -> String {
+      try sandbox.run("raft-trace \(command) \(run.arguments)").output
+    }
+    let page = try ViewerPageData(page: try output("render -o - --as html"))
+    let perfetto = try JSONValue(try output("convert --to perfetto")).list("traceEvents")
+    let claims = try JSONValue(try output("check --output json")).list("claims")
+    for data in page.trace.list("runs") {
+      let (group, timeline) = (data["group"]?.text ?? "", DrawnTimeline(data, page))
+      guard !timeline.bars.isEmpty else { continue }
+      func diagram(_ options: String) throws -> String {
+        try output("render -o - \(options) --group \(RecordedRun.quoted(group))")
+      }
+      timeline.expect(DrawnMoment.all(inViewer: data), within: 1, "viewer, \(group)")
+      timeline.expect(
+        DrawnMoment.all(inSpaceTimeDiagram: try diagram("--all --view sequence --as svg")), within: 1000,
+        "space-time diagram, \(group)")
+      // A state is titled with the time of its main event, and includes those of the next second.
+      timeline.expect(
+        DrawnMoment.all(inStateGraph: try diagram("--all --as dot")), within: 1_000_000,
+        "state graph, \(group)")
+      compare(mermaid: try diagram("--all --as mmd"), timeline)
+      compare(svg: try diagram("--view timeline --as svg"), timeline)
+      compare(perfetto: perfetto, group: group, timeline)
+      compare(claims: claims.filter { $0["group"]?.text == group }, timeline)
+    }
+  }
+
+  /// Mermaid has no times, so it names each fault with its duration, unless the server's own line states it.
+  private func compare(mermaid: String, _ timeline: DrawnTimeline) {
+    let names = Dictionary(
+      uniqueKeysWithValues: mermaid.matches(of: /participant (\w+) as (.*)/).map { ($0.1, $0.2) })
+    let notes = mermaid.matches(of: /Note over (\w+): (.*)/).map {
+      (server: String(names[$0.1] ?? ""), text: $0.2.replacing("<br/>", with: " "))
+    }
+    for bar in timeline.bars where ![.other, .leader, .probablyLeader].contains(bar.standing) {
+      let own = notes.filter { $0.server == bar.server }.map(\.text)
+      let hasLine = bar.standing == .down && own.contains { $0.contains(/shuts down|stops|crashes/) }
+      #expect(hasLine || own.contains { $0.contains("is " + bar.words) }, "Mermaid lacks \(bar)")
+    }
+    for note in notes where note.text.starts(with: /is (probably )?(down|unreachable|cut off) for/) {
+      #expect(
+        timeline.bars.contains { $0.server == note.server && note.text.hasPrefix("is " + $0.words) },
+        "Mermaid invents \(note)")
+    }
+  }
+
+  /// The SVG merges the bars that are narrower than a pixel.
+  private func compare(svg: String, _ timeline: DrawnTimeline) {
+    let length = (timeline.bars.map(\.to).max() ?? 0) - (timeline.bars.map(\.from).min() ?? 0)
+    for bar in timeline.bars where bar.standing != .other && bar.to - bar.from > length / 100 {
+      #expect(svg.contains("<title>\(bar.server): \(bar.words)</title>"), "the SVG timeline lacks \(bar)")
+    }
+  }
+
+  private func compare(perfetto events: [JSONValue], group: String, _ timeline: DrawnTimeline) {
+    func slices(of name: String) -> [(name: String, length: Int)] {
+      let process = events.first {
+        $0["name"]?.text == "process_name" && [name, "\(group) \(name)"].contains($0["args"]?["name"]?.text)
+      }
+      return events.filter { $0["ph"]?.text == "X" && $0["pid"] == process?["pid"] }.map { slice in
+        let length =
+          if case .number(let length)? = slice["dur"] { Int(length) } else { slice["dur"]?.number ?? 0 }
+        return (slice["name"]?.text ?? "", length)
+      }
+    }
+    for (server, bars) in Dictionary(grouping: timeline.bars, by: \.server) {
+      let wanted = bars.filter { $0.standing != .other }
+      let drawn = slices(of: server).filter { Standing($0.name) != .other }
+      #expect(
+        drawn.elementsEqual(wanted) {
+          Standing($0.name) == $1.standing && abs($0.length - ($1.to - $1.from)) <= 2
+        },
+        "Perfetto has \(drawn) for \(wanted)")
+    }
+    #expect(
+      slices(of: "cluster").count { $0.name.wholeMatch(of: /(probably )?no leader/) != nil }
+        == timeline.outageCount)
+  }
+
+  /// The timeline ends as the ledger does, and shows no guess as a fact.
+  private func compare(claims: [JSONValue], _ timeline: DrawnTimeline) {
+    for claim in claims where claim["isCurrent"] == .bool(true) {
+      guard let word = ["down": "down", "leads": "leader"][claim["kind"]?.text],
+        let last = timeline.bars.last(where: { $0.server == claim.list("servers").first?.text }),
+        !last.words.hasPrefix("not a member")
+      else { continue }
+      let isGuess = claim["basis"]?.text == "guessed"
+      // A leader's own lines show it in office until the last of them.
+      let allowed = isGuess ? ["probably " + word] + (word == "leader" ? [word] : []) : [word]
+      #expect(allowed.map(Standing.init).contains(last.standing), "\(claim["says"]?.text ?? ""), but \(last)")
+    }
+  }
+}
