@@ -78,7 +78,7 @@ extension ServerCondition {
 
     /// The condition in words, the longest first: "down for 5 s, until the logs end".
     package var descriptions: [String] {
-      guard state.isFault else { return [condition.meaning + (term.map { ", term \($0)" } ?? "")] }
+      guard state.isFault, from < to else { return [condition.meaning + (term.map { ", term \($0)" } ?? "")] }
       let word =
         state == .removed ? "not a member" : state == .paused ? condition.meaning : condition.word
       let timed = "\(word) for \(length)"

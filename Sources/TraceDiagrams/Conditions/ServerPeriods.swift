@@ -91,27 +91,24 @@ struct ServerPeriods {
   }
 
   /// A leadership is a fact up to its earliest possible end, or to the end of the logs if the ledger infers that.
+  ///
+  /// Followers notice the loss of a leader only after a timeout, so the last part of the rest is not even a guess.
   private mutating func confirmLeaderships() {
     guard history.server(id)?.files.isEmpty == false else { return }
-    let ends = Dictionary(grouping: leaderships, by: \.term).mapValues { leaderships in
-      leaderships.compactMap { leadership -> (from: Int64, to: Int64)? in
-        let last = leadership.end.map { clock.bounds(of: $0.moment, of: id).earliest }
-        let isFinal =
-          history.finalState.leader == leadership.reference && !history.finalState.guesses.contains(.leader)
-        guard let from = clock.at(leadership.start, of: id), let to = last ?? (isFinal ? end : nil) else {
-          return nil
-        }
-        return (from, to)
-      }
-    }
+    let terms = Dictionary(grouping: leaderships, by: \.term)
+    let final = history.finalState.guesses.contains(.leader) ? nil : history.finalState.leader
     all = all.flatMap { old -> [Period] in
       guard old.state == .leader, old.condition.isGuess,
-        let served = ends[old.term]?.last(where: { $0.from <= old.from })?.to, served > old.from
+        let leadership = terms[old.term]?.last(where: { clock.at($0.start, of: id) ?? .max <= old.from })
       else { return [old] }
-      var rest = old
-      rest.from = served
-      return [period(.leader, old.from, min(served, old.to), term: old.term, line: old.line)]
-        + (served < old.to ? [rest] : [])
+      let earliest = leadership.end.flatMap { clock.bounds(of: $0.moment, of: id).earliest }
+      let served = final == leadership.reference ? old.to : min(max(earliest ?? .min, old.from), old.to)
+      let probable = leadership.end == nil ? old.to : max(served, old.to &- Self.electionTimeoutMaximum)
+      return [
+        period(.leader, old.from, served, term: old.term, line: old.line),
+        period(.leader, served, probable, isGuess: true, term: old.term, line: old.line),
+        period(.unknown, probable, old.to, term: old.term, line: old.line),
+      ].filter { $0.from < $0.to }
     }
   }
 
@@ -239,16 +236,16 @@ struct ServerPeriods {
     let unanswered = claims(.suffers).filter {
       $0.says.cause?.name == "NetworkPartition" && ledger?.premises(of: $0).first?.kind == .lacksLeader
     }
-    let links = (unanswered + cutOff + claims(.unreachable)).map { claim in
+    let links = (unanswered + cutOff + claims(.unreachable)).flatMap { claim in
+      let state: ServerCondition.State = claim.kind == .unreachable ? .unreachable : .cutOff
+      let reports = ledger?.derivation(of: [claim]).filter { $0.kind == .reported } ?? []
+      let line = reports.first?.lines.first ?? claim.lines.first
+      let (from, to) = (claim.during.begin, claim.isCurrent ? end : claim.during.end)
       // The last errors may be about probes that failed before the recovery, so the claim has a shorter, certain length.
-      let length = claim.says.nanoseconds.flatMap { $0 > 0 ? $0 : nil }
-      return period(
-        claim.kind == .unreachable ? .unreachable : .cutOff, claim.during.begin,
-        claim.isCurrent ? end : length.map { claim.during.begin &+ $0 } ?? claim.during.end,
-        isGuess: claim.isGuess || claim.says.nanoseconds == 0,
-        line: ledger?.derivation(of: [claim]).lazy.filter { $0.kind == .reported }.compactMap(\.lines.first)
-          .first
-          ?? claim.lines.first)
+      let certain = claim.isGuess ? from : claim.says.nanoseconds.map { from &+ $0 } ?? to
+      return [
+        period(state, from, certain, line: line), period(state, certain, to, isGuess: true, line: line),
+      ]
     }
     for var link in links.filter(\.condition.isGuess) + links.filter({ !$0.condition.isGuess }) {
       link.isLowerBound = link.to < end && !link.condition.isGuess
@@ -290,6 +287,12 @@ struct ServerPeriods {
   private mutating func joinNeighbors() {
     all = all.reduce(into: []) { joined, period in
       var period = period
+      // The line of a stop only begins the period that follows it.
+      if let last = joined.last, last.state == .down, last.from == last.to, clock.scale == .time,
+        period.state.isFault || period.state.isUnknown
+      {
+        joined.removeLast()
+      }
       if let last = joined.last, last.condition == period.condition, last.term == period.term,
         last.to >= period.from, last.state != .down || last.line == period.line
       {

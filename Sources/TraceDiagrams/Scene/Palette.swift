@@ -15,6 +15,7 @@ package enum Palette {
   static let paleVermilion = "#FBE9DE"
   static let paleOutage = "#F2BF99"
   static let paleOrange = "#F8DFA8"
+  static let lightPurple = "#E3B5CF"
   static let palePurple = "#F3DEEA"
   static let paleBlue = "#BBE1F6"
   static let paleGreen = "#A9E0D0"

@@ -299,15 +299,20 @@ struct SpaceTimeLayout {
   }
 
   private mutating func begin(_ band: SpaceTimeScene.Band, of lane: Int, isAtNote: Bool) {
-    let isEnd = [.silent, .omitted, .condition(ServerCondition(.possiblyDown))].contains(band)
+    let isEnd = band == .silent || band == .omitted || band.condition?.state == .possiblyDown
     if !isAtNote { cursor = max(cursor, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0) }
+    // A condition that changes after a note must not seem to change at its time.
+    if !isAtNote, band.condition != nil || bands[lane].last?.band.condition != nil {
+      cursor = max(cursor, noteY + 8)
+    }
     bands[lane].append((band, cursor))
     if isEnd {
       laneEnds[lane] = cursor + bandMinimum
-    } else if isAtNote, band != .unknown, band != .condition(ServerCondition(.unknown)) {
+    } else if isAtNote, band != .unknown, band.condition?.state != .unknown {
       bandEnds[lane] = cursor + bandMinimum
-      let isFault = if case .condition(let condition) = band { condition.state.isFault } else { false }
-      if isFault || band == .down || band == .waiting { laneEnds[lane] = max(laneEnds[lane], bandEnds[lane]) }
+      if band.condition?.state.isFault == true || band == .down || band == .waiting {
+        laneEnds[lane] = max(laneEnds[lane], bandEnds[lane])
+      }
     }
   }
 }

@@ -19,6 +19,8 @@ struct SpaceTimeScene {
     case waiting
     case idle
 
+    var condition: ServerCondition? { if case .condition(let condition) = self { condition } else { nil } }
+
     init(_ role: DrawnRole) {
       self =
         switch role {

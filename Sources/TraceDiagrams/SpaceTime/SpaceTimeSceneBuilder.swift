@@ -7,6 +7,12 @@ import TraceFormat
 struct SpaceTimeSceneBuilder {
   private typealias Band = SpaceTimeScene.Band
 
+  /// The event of a row, or one of the changes of condition before it.
+  private struct Moment: Hashable {
+    let row: Int
+    let change: Int?
+  }
+
   /// In a cluster of more servers than this, a server gets a lane only if a drawn event involves it.
   private static let bystanderMaximum = 5
   /// The shortest wait that is drawn, in nanoseconds.
@@ -29,6 +35,7 @@ struct SpaceTimeSceneBuilder {
   private var beforeGaps: Set<Int> = []
   /// The band that each lane's own events give, and the condition that replaces it.
   private var ownBands: [Band]
+  private var pauses: [Moment: String] = [:]
   private var conditions: [Int: ServerCondition] = [:]
   /// The log entries that each lane showed last.
   private var strips: [[LogStrip.Cell]]
@@ -75,12 +82,12 @@ struct SpaceTimeSceneBuilder {
     }
     // The changes of band before the first drawn event are now part of the lanes.
     scene.items = []
-    let pauses = pauses(in: order[range.lowerBound...])
+    pauses = findPauses(in: range)
     for row in range {
       if row > range.lowerBound { changeConditions(before: row, hasNotes: true) }
       guard row < order.count else { break }
       let place = order[row]
-      if let text = pauses[place] { scene.items.append(.pause(text)) }
+      addPause(before: row, change: nil)
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
       if hasNote { addNote(at: place) }
@@ -91,22 +98,38 @@ struct SpaceTimeSceneBuilder {
     scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : isOneFile ? "line" : ""
   }
 
-  /// The long waits between drawn events, each at the event that follows the longest part of the wait.
-  private func pauses(in order: ArraySlice<Int>) -> [Int: String] {
-    var pauses: [Int: String] = [:]
+  /// The long waits between notes and drawn events, each at the moment that follows the longest part of the wait.
+  private func findPauses(in range: ClosedRange<Int>) -> [Moment: String] {
+    var pauses: [Moment: String] = [:]
     var (drawnTime, latestTime): (Int64?, Int64?) = (nil, nil)
-    var longest: (place: Int, length: Int64)?
-    for place in order {
-      guard let time = events[place].event.time.value?.nanoseconds else { continue }
-      if let latestTime, time &- latestTime > longest?.length ?? 0 { longest = (place, time &- latestTime) }
+    var longest: (moment: Moment, length: Int64)?
+    func pass(_ moment: Moment, at time: Int64, isDrawn: Bool) {
+      if let latestTime, time &- latestTime > longest?.length ?? 0 { longest = (moment, time &- latestTime) }
       latestTime = time
-      guard drawn.contains(place) else { continue }
+      guard isDrawn else { return }
       if let drawnTime, let longest, time &- drawnTime >= Self.pauseMinimum {
-        pauses[longest.place] = DurationWords.text(time &- drawnTime) + " later"
+        pauses[longest.moment] = DurationWords.text(time &- drawnTime) + " later"
       }
       (drawnTime, longest) = (time, nil)
     }
+    for row in range {
+      for (i, (change, note)) in rows.changes[row].enumerated()
+      where note != nil && !change.isAtRow && row > range.lowerBound
+        && participants.lane(of: change.server) != nil
+      {
+        pass(Moment(row: row, change: i), at: change.time, isDrawn: true)
+      }
+      guard row < rows.order.count, let time = events[rows.order[row]].event.time.value else { continue }
+      let hasNote = rows.changes[row].contains { $0.change.isAtRow && $0.note != nil }
+      pass(
+        Moment(row: row, change: nil), at: time.nanoseconds,
+        isDrawn: hasNote || drawn.contains(rows.order[row]))
+    }
     return pauses
+  }
+
+  private mutating func addPause(before row: Int, change: Int?) {
+    if let text = pauses[Moment(row: row, change: change)] { scene.items.append(.pause(text)) }
   }
 
   private mutating func findGaps() {
@@ -211,7 +234,9 @@ struct SpaceTimeSceneBuilder {
   }
 
   private mutating func changeConditions(before row: Int, hasNotes: Bool) {
-    for (change, note) in rows.changes[row] where !change.isAtRow {
+    for (i, (change, note)) in rows.changes[row].enumerated() where !change.isAtRow {
+      addPause(before: row, change: i)
+
       apply(change, note: hasNotes ? note : nil)
     }
   }

@@ -28,7 +28,7 @@ extension SpaceTimeScene.Band {
 
   /// Draws the band as a line; roles differ in width as well as in colour.
   func draw(from start: (x: Double, y: Double), to end: (x: Double, y: Double), into canvas: inout Canvas) {
-    if case .condition(let condition) = self {
+    if let condition {
       return condition.look.draw(from: start, to: end, into: &canvas)
     }
     let stroke: (colour: String, width: Double, dashes: String?) =

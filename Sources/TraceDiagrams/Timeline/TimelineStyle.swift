@@ -86,7 +86,7 @@ extension ServerCondition {
       case .candidate: (BarLook(Palette.colour(of: Role.candidate), thickness: 12), Palette.paleOrange)
       case .removed: (BarLook(Palette.faintGrey, thickness: 16), nil)
       case .silent: (BarLook(Palette.changed, thickness: 16), nil)
-      case .cutOff, .unreachable: (BarLook(Palette.palePurple, border: Palette.darkGrey, thickness: 16), nil)
+      case .cutOff, .unreachable: (BarLook(Palette.lightPurple, thickness: 16), Palette.palePurple)
       case .paused: (BarLook(Palette.yellow, border: Palette.darkGrey, thickness: 16), nil)
       case .down: (BarLook(Palette.darkGrey, thickness: 16), Palette.paleGrey)
       case .leader: (BarLook(Palette.colour(of: Role.leader), thickness: 18), Palette.paleGreen)

@@ -18,7 +18,7 @@ extension PerfettoTraceWriter {
   mutating func write(_ period: PerfettoPeriod, _ process: Int, thread: Int) {
     begin("X", period.name, process, thread: thread, at: period.begin)
     writeMicroseconds("dur", period.end - period.begin)
-    let line = period.line.map(symbols.legibleDescription)
+    let line = period.line.map { symbols.legibleDescription($0) }
     json.object("args") { json in
       if let term = period.term { json.member(term.isExact ? "term" : "termAtLeast", term.value.rawValue) }
       if let details = period.details { json.member("details", verbatim: details) }

@@ -3,7 +3,7 @@ import { band, symbol } from './diagram-shapes.js';
 import { html, svg } from './dom.js';
 import { roleClasses, roleWords, staysOpen } from './run.js';
 
-const ORDER = ['leader', 'candidate', 'pre-candidate', 'campaigning', 'follower', 'learner', 'down', 'paused', 'unreachable', 'cut off', 'silent', 'removed', 'possibly down', null];
+const ORDER = ['leader', 'candidate',  'follower', 'learner', 'down', 'paused', 'unreachable', 'cut off', 'silent', 'removed', 'possibly down', null];
 
 /**
  * @param {string} text
@@ -23,7 +23,9 @@ export function legend(run) {
   const message = (text, name) => entry(text, svg('g', { class: `message ${name}` }, svg('line', line), svg('path', { class: 'head', d: 'M9 0 3-3v6z' })));
   /** @type {(text: string, name: string) => HTMLElement} */
   const bar = (text, name) => entry(text, svg('g', { class: `operation ${name}` }, svg('rect', { x: -5, y: -6, width: 10, height: 12, rx: 2 })));
-  const bands = new Map(run.servers.flatMap((lane) => run.tracks[lane].bands).map((one) => [roleWords(one.role, one.certainty), one]));
+  const bands = new Map(run.servers.flatMap((lane) => run.tracks[lane].bands)
+    .map(({ role, certainty }) => ({ role: role === 'pre-candidate' || role === 'campaigning' ? /** @type {const} */ ('candidate') : role, certainty }))
+    .map((one) => [roleWords(one.role, one.certainty), one]));
   const entries = [...bands].sort(([, a], [, b]) => ORDER.indexOf(a.role) - ORDER.indexOf(b.role))
     .map(([text, { role, certainty }]) => entry(text, band(roleClasses(role, certainty), { ...line, y1: 0, y2: 0 })));
   if (run.steps.symbol.includes(SYMBOLS.indexOf('start'))) entries.push(entry('start', symbol('start')));

@@ -161,9 +161,11 @@ struct AgreementTests {
     let bars = svg.matches(of: /<title>([^<]+): (?:probably )?leader(?:, term (\d+))?</)
     let drawn = bars.compactMap { ReportedHistory.leader(named: $0.1, term: $0.2) }
     expect(drawn, agreeWith: history, elected: history.leaders, in: "timeline")
+    // An outage that is only probable is not shaded across the lanes.
     let areas = svg.ranges(of: "<title>no leader</title>").count
+    let guessed = history.outages.count { $0["guessed"] != nil }
     #expect(
-      (history.certainOutages.count...history.outages.count).contains(areas),
+      (history.certainOutages.count - guessed...history.outages.count - guessed).contains(areas),
       "timeline, group \(history.group)")
     expectFindings(of: outputs, in: Self.prose(svg), "timeline")
   }

@@ -68,7 +68,7 @@ struct ConditionAgreementTests {
       }
       return events.filter { $0["ph"]?.text == "X" && $0["pid"] == process?["pid"] }.map { slice in
         let length =
-          if case .number(let length)? = slice["dur"] { Int(length) } else { slice["dur"]?.number ?? 0 }
+          if case .fraction(let length)? = slice["dur"] { Int(length) } else { slice["dur"]?.number ?? 0 }
         return (slice["name"]?.text ?? "", length)
       }
     }
@@ -88,7 +88,7 @@ struct ConditionAgreementTests {
 
   /// The timeline ends as the ledger does, and shows no guess as a fact.
   private func compare(claims: [JSONValue], _ timeline: DrawnTimeline) {
-    for claim in claims where claim["isCurrent"] == .bool(true) {
+    for claim in claims where claim["isCurrent"] == .boolean(true) {
       guard let word = ["down": "down", "leads": "leader"][claim["kind"]?.text],
         let last = timeline.bars.last(where: { $0.server == claim.list("servers").first?.text }),
         !last.words.hasPrefix("not a member")

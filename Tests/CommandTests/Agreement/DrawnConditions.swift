@@ -4,15 +4,15 @@ import Testing
 
 /// What the views must agree on.
 enum Standing {
-  case leader, probablyLeader, down, probablyDown, cutOff, other
+  case leader, probablyLeader, down, probablyDown, cutOff, probablyCutOff, other
 
   /// From the words of a view, such as "probably down for 5 s".
   init(_ words: String) {
     let beginnings: [(String, Standing)] = [
       ("leader", .leader), ("probably leader", .probablyLeader), ("down", .down),
       ("probably down", .probablyDown),
-      ("unreachable", .cutOff), ("probably unreachable", .cutOff), ("cut off", .cutOff),
-      ("probably cut off", .cutOff),
+      ("unreachable", .cutOff), ("probably unreachable", .probablyCutOff), ("cut off", .cutOff),
+      ("probably cut off", .probablyCutOff),
     ]
     self = beginnings.first { words.hasPrefix($0.0) }?.1 ?? .other
   }
@@ -97,7 +97,7 @@ struct DrawnMoment {
   static func all(inSpaceTimeDiagram svg: String) -> [DrawnMoment] {
     let colors: [Substring: Standing] = [
       "#009E73": .leader, "#A9E0D0": .probablyLeader, "#555555": .down, "#E6E6E6": .probablyDown,
-      "#F3DEEA": .cutOff,
+      "#E3B5CF": .cutOff, "#F3DEEA": .probablyCutOff,
     ]
     var lanes: [Double: String] = [:]
     var labels: [(time: Int, y: Double)] = []
