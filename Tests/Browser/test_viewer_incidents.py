@@ -151,3 +151,22 @@ def test_the_overview_is_accessible(page, viewer, accessibility_faults, scheme):
     page.goto(viewer(*PARTITION))
     page.get_by_role("button", name="Lines").first.click()
     assert accessibility_faults(page) == []
+
+
+def test_the_lane_and_the_table_show_a_server_as_down_when_the_timeline_does(page, viewer):
+    page.goto(viewer(*sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))))
+    expect(page.locator("table.servers tbody tr").first.locator("td").first).to_have_text("down")
+    lanes = page.locator(".diagram-sheet")
+    expect(lanes.locator("g:has(> .band.down.is-fact) > title")).to_have_text("n1: down")
+    expect(page.locator(".legend")).to_contain_text("possibly down")
+    expect(page.locator(".legend")).not_to_contain_text("probably")
+
+
+def test_a_guess_is_labelled_dashed_and_explained(page, viewer):
+    page.goto(viewer(*sorted((TESTS / "Clusters/Recordings/nomad-231-too-many-open-files").glob("*.log.gz"))))
+    expect(page.locator(".timeline-legend")).to_contain_text("probably down")
+    page.get_by_role("button", name="All events").click()
+    page.keyboard.press("End")
+    expect(page.locator("table.servers")).to_contain_text("probably down")
+    expect(page.locator(".legend")).to_contain_text("probably down")
+    expect(page.locator(".diagram-sheet rect.band.down.is-guess")).to_have_css("stroke-dasharray", "4px, 3px")
