@@ -158,12 +158,14 @@ struct AgreementTests {
 
   private func compareTimeline(_ outputs: Outputs, _ history: ReportedHistory) throws {
     let svg = try outputs.diagram("--view timeline --as svg", of: history)
-    let bars = svg.matches(of: /<title>([^<]+): (?:presumed )?leader(?:, term (\d+))?</)
+    let bars = svg.matches(of: /<title>([^<]+): (?:probably )?leader(?:, term (\d+))?</)
     let drawn = bars.compactMap { ReportedHistory.leader(named: $0.1, term: $0.2) }
     expect(drawn, agreeWith: history, elected: history.leaders, in: "timeline")
+    // An outage that is only probable is not shaded across the lanes.
     let areas = svg.ranges(of: "<title>no leader</title>").count
+    let guessed = history.outages.count { $0["guessed"] != nil }
     #expect(
-      (history.certainOutages.count...history.outages.count).contains(areas),
+      (history.certainOutages.count - guessed...history.outages.count - guessed).contains(areas),
       "timeline, group \(history.group)")
     expectFindings(of: outputs, in: Self.prose(svg), "timeline")
   }
