@@ -116,7 +116,7 @@ package struct StoryMarks: Sendable {
     case .refutation(let refutation):
       property = "Raft"
       headline = words.sentences.fault(refutation)
-      rule = refutation.nearMisses.first.map { "Rule: " + words.sentences.rule($0, at: refutation.server) }
+      rule = refutation.nearMisses.first.map { "Rule: " + words.sentences.rule($0) }
     }
   }
 

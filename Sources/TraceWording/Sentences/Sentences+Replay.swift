@@ -1,37 +1,30 @@
 public import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The replay's findings in words: a refuted line is one that no step of Raft explains, and a near miss is
 /// a step that almost does, with the requirement that fails.
 extension Sentences {
-  /// What a step of Raft requires, and what the trace shows instead.
+  /// What a step of Raft requires as a formula, and what the trace shows instead.
   public func sentence(_ nearMiss: NearMiss) -> String {
-    let contrast = contrast(nearMiss)
+    let contrast = contrast(nearMiss, isOfFormula: true)
     return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
   }
 
-  /// The step and its formula: "Apply requires …".
-  ///
-  /// - Parameter server: named as the formula's `i`, if the formula has one.
-  package func requirement(of nearMiss: NearMiss, at server: ServerID?) -> String {
-    let rule = nearMiss.rule
-    let subject = rule.formula.contains("(i") ? server.map { ", where i is \(name($0))" } : nil
-    return "\(rule.stepName) requires \(rule.formula)\(subject ?? "")"
-  }
-
-  /// The requirement with its reference and the values that fail it, as a complete sentence.
-  package func rule(_ nearMiss: NearMiss, at server: ServerID) -> String {
+  /// The requirement in words, with its reference and the values that fail it, to follow "Rule:".
+  package func rule(_ nearMiss: NearMiss) -> String {
     let contrast = contrast(nearMiss)
-    return "\(requirement(of: nearMiss, at: server)) (\(nearMiss.rule.reference))"
+    return "\(nearMiss.rule.sentence) (\(nearMiss.rule.reference))"
       + (contrast.isEmpty ? "." : ": \(contrast).")
   }
 
-  /// Why a refuted line is wrong, on one line and without a full stop.
+  /// Why a refuted line is wrong, in words, on one line and without a full stop.
   public func sentence(_ refutation: Refutation) -> String {
     let shown = wrongStep(of: refutation)
     guard let nearest = refutation.nearMisses.first else { return "\(shown), which no step of Raft explains" }
-    let missing = refutation.missingStep.map { "; \(absence(of: $0))" } ?? ""
-    return "\(shown), but \(nearest.rule.stepName) \(sentence(nearest))\(missing)"
+    return [
+      "\(shown), against the rule that \(nearest.rule.sentence)", contrast(nearest),
+      refutation.missingStep.map { absence(of: $0) } ?? "",
+    ].filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
   /// What the server of a refuted line did wrong, in words and without a full stop.
@@ -93,9 +86,11 @@ extension Sentences {
   }
 
   /// What the trace shows instead, with the follower that it concerns; nil if that is not a value.
-  package func finding(_ nearMiss: NearMiss) -> String? {
+  ///
+  /// - Parameter isOfFormula: whether it accompanies the formula, which calls the follower j.
+  package func finding(_ nearMiss: NearMiss, isOfFormula: Bool) -> String? {
     guard let found = nearMiss.found else { return nil }
-    return phrase(found) + (nearMiss.follower.map { " for j = \(name($0))" } ?? "")
+    return phrase(found) + (nearMiss.follower.map { " for \(isOfFormula ? "j = " : "")\(name($0))" } ?? "")
   }
 
   private func word(_ relation: ReplayRelation) -> String {
@@ -108,9 +103,10 @@ extension Sentences {
   }
 
   /// The expected and the found value of a requirement; empty if it has neither.
-  package func contrast(_ nearMiss: NearMiss) -> String {
+  package func contrast(_ nearMiss: NearMiss, isOfFormula: Bool = false) -> String {
     [
-      expectation(nearMiss).map { "expected \($0)" }, finding(nearMiss).map { "found \($0)" },
+      expectation(nearMiss).map { "expected \($0)" },
+      finding(nearMiss, isOfFormula: isOfFormula).map { "found \($0)" },
     ].compactMap { $0 }.joined(separator: ", ")
   }
 }

@@ -35,10 +35,10 @@ struct ReportReplayTests {
           all.ndjson:34   n3 becomes leader in term 1
 
         Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
-          HandleRequestVoteRequest requires votedFor(i)′ = votedFor(i) unless that is
-            none, where i is n2 (Raft §5.2, Figure 2):
+          Rule: a server casts at most one vote per term (Raft §5.2, Figure 2):
             expected n1, found n3. [voteIsKept]
-          Restart requires votedFor(i)′ = votedFor(i) (Raft Figure 2, persistent state):
+          Rule: a server restarts with the vote that it had on disk
+            (Raft Figure 2, persistent state):
             expected n1, found n3. [restartKeepsVote]
 
           all.ndjson:17  n2 votes for n1 in term 1                                 proof

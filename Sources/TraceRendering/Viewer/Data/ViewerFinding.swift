@@ -66,7 +66,7 @@ struct ViewerFinding {
         + [("Rule:", "\(rule.sentence) (\(rule.reference)).")]
     case .step(let refutation):
       headline = sentences.wrongStep(of: refutation) + ", which Raft does not allow here"
-      details = refutation.nearMisses.prefix(2).map { ("Rule:", sentences.rule($0, at: refutation.server)) }
+      details = refutation.nearMisses.prefix(2).map { ("Rule:", sentences.rule($0)) }
     }
   }
 

@@ -44,7 +44,7 @@ struct StorySections {
     }
   }
 
-  /// The cause, and for a wrong step the precondition that it fails.
+  /// The cause, and for a wrong step the rule that it breaks.
   var cause: TextPage {
     screen.section { page in
       guard let cause = screen.words.cause(of: story) else {
@@ -61,12 +61,12 @@ struct StorySections {
       if let trigger = sentences.trigger(of: refutation) {
         page.flow([TextSpan("Trigger:", .heading), TextSpan(trigger)], hanging: 2)
       }
-      for (i, nearMiss) in refutation.nearMisses.prefix(room.nearMisses).enumerated() {
+      for nearMiss in refutation.nearMisses.prefix(room.nearMisses) {
         let requirement = nearMiss.rule
         let contrast = sentences.contrast(nearMiss)
         page.flow(
           [
-            TextSpan(sentences.requirement(of: nearMiss, at: i == 0 ? refutation.server : nil)),
+            TextSpan("Rule: \(requirement.sentence)"),
             TextSpan("(\(requirement.reference))" + (contrast.isEmpty ? "." : ":"), isUnbroken: true),
           ], indent: 2, hanging: 4, maximum: max(room.textLines, 2))
         page.flow(
