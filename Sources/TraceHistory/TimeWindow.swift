@@ -27,6 +27,9 @@ public struct TimeWindow: Hashable, Sendable {
 
   public var since: Bound?
   public var until: Bound?
+  /// An end of the window in nanoseconds before the end of the logs, in place of its bound.
+  package var sinceBeforeEnd: Int64?
+  package var untilBeforeEnd: Int64?
 
   public init(since: Bound? = nil, until: Bound? = nil) {
     self.since = since
@@ -34,14 +37,22 @@ public struct TimeWindow: Hashable, Sendable {
   }
 
   /// The moments that the bounds stand for in a trace that covers a range of time.
-  package func period(in trace: ClosedRange<WallTime>?) -> Period {
-    guard let trace else { return Period() }
-    let begin = since.map { Self.moment($0, in: trace) }
-    var end = until.map { Self.moment($0, in: trace) }
+  ///
+  /// - Parameter lastLine: the time of the last line of any log, which may be later than the last event.
+  package func period(in trace: ClosedRange<WallTime>?, lastLine: WallTime? = nil) -> Period {
+    guard let last = [trace?.upperBound, lastLine].compactMap(\.self).max() else { return Period() }
+    func resolve(_ bound: Bound?, _ beforeEnd: Int64?) -> WallTime? {
+      if let beforeEnd { return WallTime(nanoseconds: max(last.nanoseconds, .min + beforeEnd) - beforeEnd) }
+      return bound.map { Self.moment($0, in: trace ?? last...last) }
+    }
+    let begin = resolve(since, sinceBeforeEnd)
+    var end = resolve(until, untilBeforeEnd)
     // A window such as 23:50 to 00:10 spans midnight.
     if case .timeOfDay(let time)? = until, let begin {
       let sameDay = Self.midnight(before: begin) &+ time
-      end = WallTime(nanoseconds: sameDay < begin.nanoseconds ? sameDay &+ Self.day : sameDay)
+      let spansMidnight =
+        sameDay < begin.nanoseconds && (since != nil || sameDay &+ Self.day <= last.nanoseconds)
+      end = WallTime(nanoseconds: spansMidnight ? sameDay &+ Self.day : sameDay)
     }
     return Period(since: begin, until: end)
   }

@@ -101,7 +101,8 @@ public struct StatisticsCollector {
     recorder.settleStops()
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
-    let period = options.window.period(in: timeRange(besides: errors))
+    let lastLine = errors.values.compactMap { $0.last?.time }.max().map { WallTime(nanoseconds: $0) }
+    let period = options.window.period(in: timeRange(besides: errors), lastLine: lastLine)
     let groups = byGroup.keys.sorted(by: symbols.isListedBefore)
     let clusterCounts = Dictionary(grouping: groups, by: symbols.source(of:)).mapValues(\.count)
     let shown = filesOfClients.union(tracks.map(\.file))
