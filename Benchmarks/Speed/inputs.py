@@ -113,7 +113,7 @@ def compressed(paths: list[Path]) -> list[Path]:
 
 def simulation(steps: int) -> list[str]:
     """The arguments of a run with faults; snapshots let the log grow without limit."""
-    return ["simulate", "--seed", "1", "--features", "snapshots", "--steps", str(steps)]
+    return ["simulate", "--seed", "1", "--features", "snapshots", "--max-steps", str(steps)]
 
 
 def native_trace(binary: Path, steps: int, folder: Path) -> Path:

@@ -39,7 +39,7 @@ class Options:
     @staticmethod
     def parse(text: str) -> Options:
         parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False, exit_on_error=False)
-        for name in ("--format", "--mapping", "--dialect", "--since", "--until", "--max-groups", "--max-terms"):
+        for name in ("--input-format", "--format", "--mapping", "--dialect", "--since", "--until", "--max-groups", "--max-terms"):
             parser.add_argument(name, dest=name, action="append", default=[])
         try:
             words = shlex.split(text)
@@ -47,7 +47,7 @@ class Options:
         except (ValueError, argparse.ArgumentError) as error:
             raise SetupError(f"The input 'options' is invalid: {error}") from error
         for word in words:
-            if word.partition("=")[0] in ("--output", "--follow", "--"):
+            if word.partition("=")[0] in ("--output-format", "--json", "--output", "-o", "--follow", "--"):
                 raise SetupError(f"The input 'options' cannot contain {word}.")
         view = [f"{name}={value}" for name, given in vars(values).items() for value in given]
         return Options(words, view + [word for word in words if word in ("--complete", "--keep-going", "--redact")])

@@ -15,7 +15,7 @@ struct CheckOfEach {
     let format: ClusterDocument.Format?
   }
 
-  private typealias Outcome = (row: ClusterRow, part: ClusterDocument.Part?)
+  private typealias Outcome = (row: ClusterRow, part: ClusterDocument.Part?, period: Period?)
 
   let command: Check
 
@@ -23,12 +23,16 @@ struct CheckOfEach {
     let paths = command.input.files.uniqued
     var options = try command.checkOptions()
     // Pseudonyms are numbered in order of appearance, so parallel checks would number them unpredictably.
-    let jobs = Redaction.isActive ? 1 : command.jobs ?? Platform.processorCount
+    let jobs = Redaction.isActive ? 1 : command.mode.jobs ?? Platform.processorCount
     // Further threads help only if the clusters leave processors idle.
     if paths.count >= jobs { options.usesThreads = false }
     let job = Job(
       options: options, policy: command.policy, withJSON: command.output == .json, format: documentFormat)
-    let clusters = Self.check(paths, job, jobs: jobs).sorted { Self.rank($0.row) < Self.rank($1.row) }
+    let outcomes = Self.check(paths, job, jobs: jobs)
+    for (path, outcome) in zip(paths, outcomes) {
+      try command.window.requireApplied(outcome.period, to: ReadingError.escape(Redaction.path(path)))
+    }
+    let clusters = outcomes.sorted { Self.rank($0.row) < Self.rank($1.row) }
     let rows = clusters.map(\.row)
     if let format = job.format {
       let parts = clusters.compactMap { cluster in cluster.part.map { (row: cluster.row, part: $0) } }
@@ -83,13 +87,14 @@ struct CheckOfEach {
       context.failingWarnings = job.policy.failingWarnings
       return (
         ClusterRow(name, result, exitStatus: status, withJSON: job.withJSON),
-        job.format.map { ClusterDocument.Part(name, result, context: context, as: $0) }
+        job.format.map { ClusterDocument.Part(name, result, context: context, as: $0) },
+        result.diagnosis.statistics?.period
       )
     } catch {
       let name = Redaction.path(path)
       return (
         ClusterRow(name, error: error, exitStatus: Int(ExitStatus(error).rawValue)),
-        ClusterDocument.Part(name, unread: error.description)
+        ClusterDocument.Part(name, unread: error.description), nil
       )
     }
   }

@@ -78,6 +78,7 @@ struct FollowingCheck {
           "The input has \(Numerals.count(gaps, "gap")) at which lines may be lost and were not checked.\n")
       }
     }
+    if status == .conforms { try command.window.requireApplied(by: result.diagnosis.statistics) }
     throw status.code
   }
 

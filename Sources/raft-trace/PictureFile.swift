@@ -10,5 +10,5 @@ enum PictureFile: String, CaseIterable, ExpressibleByArgument {
   case html
 
   /// The format that a file's extension names, in any case.
-  init?(path: String) { self.init(rawValue: path.split(separator: ".").last?.lowercased() ?? "") }
+  init?(path: String) { self.init(rawValue: path.split { $0 == "." || $0 == "/" }.last?.lowercased() ?? "") }
 }

@@ -7,14 +7,18 @@ struct RaftTrace: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "raft-trace",
     abstract: "Check logs and traces of Raft for safety violations, and show what happened.",
+    usage: "raft-trace [<command>] [<options>] [<files> ...]",
     discussion: """
       Examples:
-        raft-trace check n1.log n2.log n3.log
-        raft-trace view logs/
+        raft-trace logs/
+        raft-trace view n1.log n2.log n3.log
+        kubectl logs etcd-0 | raft-trace check --since 1h
         raft-trace stats logs/
         raft-trace render -o trace.svg logs/
         raft-trace minimize -o small.ndjson trace.ndjson
         raft-trace explain ElectionSafety
+
+      Without a command, raft-trace checks the files. Without files, a command reads what is piped in.
 
       Exit status:
         0    success; no violation was found
@@ -29,11 +33,14 @@ struct RaftTrace: ParsableCommand {
         141  the output pipe was closed
       """,
     version: "0.2.0",
-    subcommands: [
+    subcommands: commands.map { $0 } + [LayOut.self])
+
+  static var commands: [any Subcommand.Type] {
+    [
       Check.self, View.self, Stats.self, Minimize.self, Diff.self, Render.self, Convert.self,
       Simulate.self, Explore.self, HuntCommand.self, Formats.self, Explain.self, Dialect.self,
-      LayOut.self,
-    ])
+    ]
+  }
 
   /// Runs the subcommand, and gives the library's errors their messages and exit statuses.
   static func main() {
@@ -42,9 +49,19 @@ struct RaftTrace: ParsableCommand {
       exit(withError: Console.fail("cannot read the command line; mount /proc and try again", .internalError))
     }
     Allocator.returnLargeBlocks()
+    var command: (any Subcommand.Type)?
     do {
-      var command = try parseAsRoot()
-      try command.run()
+      let words = try CommandChoice.completing(Array(CommandLine.arguments.dropFirst()))
+      command = commands.first { $0.name == words[0] }
+      let options = words.prefix { $0 != "--" }
+      if options.contains("-h"), !options.contains("--help") {
+        return try Console.write(HelpPage(of: command).short)
+      }
+      var parsed = try parseAsRoot(
+        command.map { try OptionSpellings(command: $0, words: words).translated() } ?? words)
+      try parsed.run()
+    } catch let error as ValidationError {
+      exit(withError: UsageError.report(error.message, of: command))
     } catch let status as ExitCode {
       NoArguments.exit(withError: status)
     } catch let error as ReadingError {
@@ -54,7 +71,8 @@ struct RaftTrace: ParsableCommand {
     } catch let error as OutputError {
       exit(withError: Console.fail(error.description, ExitStatus(error)))
     } catch {
-      exit(withError: error)
+      let message = UsageError.message(forUnknownOptionIn: error, of: command)
+      exit(withError: message.map { UsageError.report($0, of: command) } ?? error)
     }
   }
 }

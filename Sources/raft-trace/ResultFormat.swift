@@ -6,7 +6,7 @@ enum ResultFormat: Equatable, ExpressibleByArgument {
   case trace(OutputFormat)
   case logs
 
-  /// The value of `--to` that selects excerpts; `--format` accepts it too.
+  /// The value of `--output-format` that selects excerpts.
   static let logsName = "logs"
 
   init?(argument: String) {

@@ -20,7 +20,7 @@ extension PictureFile {
       }
       while drawing.nodeCount > LayoutBudget.safeNodeCount {
         let child = ChildLayout(
-          command: LayOut.command(format), timeLimit: .seconds(options.layoutSeconds))
+          command: LayOut.command(format), timeLimit: .seconds(options.maxLayoutSeconds))
         do throws(ChildLayout.Failure) {
           return DrawnFile(bytes: try child.render(dot: drawing.dot), summary: drawing.summary)
         } catch {
@@ -62,7 +62,7 @@ extension PictureFile {
   #if Graphviz
     private static func words(_ failure: ChildLayout.Failure, _ options: LayoutOptions) -> String {
       switch failure {
-      case .timedOut: "exceeded --layout-seconds \(options.layoutSeconds)"
+      case .timedOut: "exceeded --max-layout-seconds \(options.maxLayoutSeconds)"
       case .aborted: "failed"
       case .notStarted: "could not be started in a child process"
       }

@@ -1,7 +1,7 @@
 /// The word that a mistyped one was most likely meant to be.
-enum NearestWord {
+package enum NearestWord {
   /// The first word with the smallest edit distance, ignoring case; nil if at least half of the letters differ.
-  static func find(_ mistyped: String, among words: [String]) -> String? {
+  package static func find(_ mistyped: String, among words: [String]) -> String? {
     let letters = Array(mistyped.lowercased().utf8.prefix(lengthMaximum))
     let distances = words.map { distance(letters, Array($0.lowercased().utf8)) }
     guard let least = distances.min(), let nearest = distances.firstIndex(of: least),

@@ -33,7 +33,7 @@ public struct FormatTable: Sendable {
   /// Whether the format is one of the user's own mappings.
   func isOwn(_ format: InputFormat) -> Bool { own.contains { $0.name == format.name } }
 
-  /// The format of that name, as `--format` gives it.
+  /// The format of that name, as `--input-format` gives it.
   public subscript(name: String) -> InputFormat? {
     (marked + own + [.mapped(LogGuess.format)]).first { $0.name == name }
       ?? LogMappings.mapping(named: name).map { .mapped($0) }

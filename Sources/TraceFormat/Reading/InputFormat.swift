@@ -75,7 +75,7 @@ public enum InputFormat: Sendable {
   /// Whether a line of the format can identify a leader.
   package var mayShowLeader: Bool { mapping?.mayShowLeader ?? true }
 
-  /// The name for `--format`.
+  /// The name for `--input-format`.
   public var name: String {
     switch self {
     case .native: "raft-trace"

@@ -1,4 +1,4 @@
-/// An output format, named as for `convert --to`.
+/// An output format, named as for `convert --output-format`.
 ///
 /// `Documentation/Formats.md` says what each keeps and loses.
 public enum OutputFormat: String, CaseIterable, Sendable {

@@ -13,7 +13,7 @@ extension TraceSymbols {
 }
 
 extension ViolationTarget {
-  /// The name that `--property` and `explain` accept: the property, or the requirement that no step met.
+  /// The name that `--only` and `explain` accept: the property, or the requirement that no step met.
   public var name: String {
     switch self {
     case .property(let name, _): name.rawValue

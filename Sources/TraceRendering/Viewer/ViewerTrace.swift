@@ -127,7 +127,7 @@ package struct ViewerTrace {
     if recording.keptCount < recording.totalCount {
       notices.append(
         "This page holds \(extent): windows around the findings, the beginning and the end. "
-          + "The limit is \(Numerals.grouped(recording.limit)) events (--max). The check covered all of them."
+          + "The limit is \(Numerals.grouped(recording.limit)) events (--max-events). The check covered all of them."
       )
     }
     if recording.filteredCount > 0 {

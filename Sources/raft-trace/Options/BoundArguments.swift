@@ -6,7 +6,9 @@ struct BoundArguments: ParsableArguments {
   @Option(help: "Maximum term. (default: \(Bounds.small.termMaximum))")
   var terms: Int?
 
-  @Option(help: "Maximum number of entries in a log. (default: \(Bounds.small.logLengthMaximum))")
+  @Option(
+    help: ArgumentHelp(
+      "Maximum number of entries in a log. (default: \(Bounds.small.logLengthMaximum))", valueName: "count"))
   var logLength: Int?
 
   @Option(
@@ -30,10 +32,15 @@ struct BoundArguments: ParsableArguments {
   @Flag(help: "Let leaders send heartbeats even when they have entries to send.")
   var heartbeats = false
 
-  @Option(help: "Maximum number of steps from the initial state. (default: no limit)")
+  @Option(
+    name: .customLong("max-steps"),
+    help: ArgumentHelp(
+      "Maximum number of steps from the initial state. (default: no limit)", valueName: "count"))
   var depth: Int?
 
-  @Option(help: "Stop after this many distinct states. (default: no limit)")
+  @Option(
+    name: .customLong("max-states"),
+    help: ArgumentHelp("Stop after this many distinct states. (default: no limit)", valueName: "count"))
   var states: Int?
 
   func validate() throws {
@@ -42,11 +49,11 @@ struct BoundArguments: ParsableArguments {
     try require("--messages", messages, in: 0...Network.capacity)
     try require("--restarts", restarts, in: 0...200)
     try require("--reads", reads, in: 0...200)
-    try require("--depth", depth, in: 0...1_000_000)
-    try require("--states", states, in: 1...1_000_000_000)
+    try require("--max-steps", depth, in: 0...1_000_000)
+    try require("--max-states", states, in: 1...1_000_000_000)
   }
 
-  /// Whether an option for the Raft model only was given, that is, any but `--depth` and `--states`.
+  /// Whether an option for the Raft model only was given, that is, any but `--max-steps` and `--max-states`.
   var boundsStates: Bool {
     [terms, logLength, messages, restarts, reads].contains { $0 != nil } || losses || duplicates
       || heartbeats
@@ -78,7 +85,7 @@ struct BoundArguments: ParsableArguments {
       ] + (bounds.sendsHeartbeats ? ["heartbeats while entries are pending"] : []) + limits
   }
 
-  /// Describes `--depth` and `--states`, which apply to every model.
+  /// Describes `--max-steps` and `--max-states`, which apply to every model.
   var limits: [String] {
     (depth.map { ["depth ≤ \($0)"] } ?? []) + (states.map { ["distinct states ≤ \($0)"] } ?? [])
   }

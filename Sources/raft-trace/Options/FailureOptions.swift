@@ -2,16 +2,16 @@ import ArgumentParser
 import RaftTraceChecker
 import TraceRendering
 
-/// Which warnings, deviations and causes make `check` fail.
+/// Which warnings, deviations, causes and gaps make `check` fail.
 struct FailureOptions: ParsableArguments {
   private static let levels = ["violation", "warning"]
 
   @Option(
     help: ArgumentHelp(
       """
-      Exit with status 1 on a violation only (violation, the default), on any warning or deviation too (warning), or on \
-      the warnings and causes with these names. May be repeated, or separated by commas.
-      """, valueName: "level-or-name"), completion: .list(levels + WarningKind.all.map(\.name)))
+      Give 'warning' to fail on warnings too. The exit status is 1 on a violation only (violation, the default), on any \
+      warning or deviation too (warning), or on the warnings and causes with these names. May be repeated, or separated by commas.
+      """, valueName: "level|name"), completion: .list(levels + WarningKind.all.map(\.name)))
   var failOn: [String] = []
 
   @Option(
@@ -20,6 +20,9 @@ struct FailureOptions: ParsableArguments {
       valueName: "name"),
     completion: .list(WarningKind.all.map(\.name)))
   var allow: [String] = []
+
+  @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")
+  var strict = false
 
   private static var names: [String] { WarningKind.all.map(\.name) + ReplayRule.all.map(\.name) }
 

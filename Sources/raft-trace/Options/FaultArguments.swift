@@ -18,7 +18,7 @@ struct FaultArguments: ParsableArguments {
   @Option(help: "Probability per step that a network partition heals.")
   var healing = SimulationOptions().healing
 
-  @Option(help: "Probability per step that a server crashes and restarts.")
+  @Option(help: "Probability per step of a crash and restart.")
   var restart = SimulationOptions().restart
 
   @Option(help: "Probability per step of an election timeout. It is ten times higher without a leader.")

@@ -5,10 +5,10 @@ import TraceRendering
 
 /// The part of a trace that is drawn.
 struct FilterOptions: ParsableArguments {
-  @Option(help: "First line or term to draw, such as 120 or t4.")
+  @Option(help: ArgumentHelp("First line or term to draw, such as 120 or t4.", valueName: "line|term"))
   var from: String?
 
-  @Option(help: "Last line or term to draw, such as 180 or t6.")
+  @Option(help: ArgumentHelp("Last line or term to draw, such as 180 or t6.", valueName: "line|term"))
   var to: String?
 
   @Option(help: ArgumentHelp("Draw only this server's events. May be repeated.", valueName: "name"))
@@ -47,7 +47,7 @@ struct FilterOptions: ParsableArguments {
       group: try group.map { try Self.group($0, symbols) })
     filter.key = try key.map { try Self.key($0, symbols) }
     filter.period = result.diagnosis.statistics?.period
-    window.noteIfIgnored(by: result.diagnosis.statistics)
+    try window.requireApplied(by: result.diagnosis.statistics)
     return filter
   }
 

@@ -5,17 +5,14 @@ import TraceFormat
 struct InputOptions: ParsableArguments {
   @Argument(
     help:
-      "Trace files, log files (one per server), directories, or tar and zip archives. Together they form one trace. Use - for standard input. Files may be compressed with gzip, zstd, xz or bzip2.",
+      "Trace files, log files (one per server), directories, or tar and zip archives. Together they form one trace. Files may be compressed with gzip, zstd, xz or bzip2. Without files, or with -, standard input is read.",
     completion: .file())
-  var files: [String]
+  var files: [String] = []
 
-  @Option(help: "Input format, as listed by 'raft-trace formats'. (default: detected from the content)")
+  @Option(name: .customLong("input-format"), help: formatHelp("The input's format, if it is not detected."))
   var format: String?
 
-  @Option(
-    help: ArgumentHelp(
-      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"),
-    completion: .file())
+  @Option(help: mappingHelp, completion: .file())
   var mapping: [String] = []
 
   @Option(
@@ -30,7 +27,7 @@ struct InputOptions: ParsableArguments {
   )
   var complete = false
 
-  @Flag(help: "Skip lines that cannot be parsed, and report how many.")
+  @Flag(help: keepGoingHelp)
   var keepGoing = false
 
   @Option(
@@ -47,9 +44,25 @@ struct InputOptions: ParsableArguments {
 
   @OptionGroup var redaction: RedactionOptions
 
+  static var mappingHelp: ArgumentHelp {
+    ArgumentHelp("A YAML mapping for your own log or state format. May be repeated.", valueName: "file")
+  }
+
+  static var keepGoingHelp: ArgumentHelp {
+    "Skip lines that cannot be parsed. They are counted and reported."
+  }
+
+  static func formatHelp(_ subject: String) -> ArgumentHelp {
+    ArgumentHelp(
+      "\(subject) 'raft-trace formats' lists the names. (default: detected from the content)",
+      valueName: "format")
+  }
+
+  mutating func validate() throws { files = try StandardInput.orFiles(files) }
+
   /// The options that say how the files are to be read, as they were given.
   var readingOptions: [String] {
-    (format.map { ["--format", $0] } ?? []) + mapping.flatMap { ["--mapping", $0] }
+    (format.map { ["--input-format", $0] } ?? []) + mapping.flatMap { ["--mapping", $0] }
       + dialect.flatMap { ["--dialect", $0] } + flags
   }
 

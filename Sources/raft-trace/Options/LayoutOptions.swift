@@ -10,19 +10,19 @@ struct LayoutOptions: ParsableArguments {
   var fold: String?
 
   @Option(help: ArgumentHelp("Maximum number of nodes to draw. (default: by size)", valueName: "count"))
-  var graphStates: Int?
+  var maxNodes: Int?
 
   @Option(
     help: ArgumentHelp(
       "Time limit for the layout of a large graph, after which it is folded further.", valueName: "seconds"))
-  var layoutSeconds = 10
+  var maxLayoutSeconds = 10
 
   func validate() throws {
     if let fold, StateFold(fold) == nil {
       throw ValidationError("Unknown projection '\(fold)'. Use roles, leaders, commits, server:NAME or none.")
     }
-    try require("--graph-states", graphStates, in: 1...LayoutBudget.full.nodeMaximum)
-    try require("--layout-seconds", layoutSeconds, in: 0...86_400)
+    try require("--max-nodes", maxNodes, in: 1...LayoutBudget.full.nodeMaximum)
+    try require("--max-layout-seconds", maxLayoutSeconds, in: 0...86_400)
   }
 
   /// The projection that the user has chosen, if any.

@@ -5,7 +5,7 @@ import RaftModel
 struct ModelArguments: ParsableArguments {
   @Option(
     help:
-      "Number of servers, including non-members, from 1 to \(ServerSet.capacity). (default: 3, or what the mutation needs)"
+      "Number of servers, from 1 to \(ServerSet.capacity). It includes non-members. (default: 3, or what the mutation needs)"
   )
   var servers: Int?
 
@@ -17,13 +17,13 @@ struct ModelArguments: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Comma-separated features to model in addition to election and replication: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")). (default: none, or what the mutation needs)",
+      "More features to model, such as pre-vote. Elections and replication are always modeled. Separate the names by commas: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")). (default: none, or what the mutation needs)",
       valueName: "names"))
   var features: String?
 
   @Option(
     help: ArgumentHelp(
-      "Use a deliberately faulty variant of Raft, such as vote-twice. '--mutation list' lists them.",
+      "Use a faulty variant of Raft, such as vote-twice. '--mutation list' lists them.",
       valueName: "name"))
   var mutation: String?
 

@@ -5,7 +5,7 @@ import TraceFormat
 struct RedactionOptions: ParsableArguments {
   @Flag(
     help:
-      "Replace host names, addresses, file names, keys and values with consistent pseudonyms in every output. Tokens and passwords are masked even without it. Documentation/Privacy.md lists what both can miss."
+      "Replace names and data with pseudonyms. This covers host names, addresses, file names, keys and values, consistently in every output. Tokens and passwords are masked even without it. Documentation/Privacy.md lists what both can miss."
   )
   var redact = false
 

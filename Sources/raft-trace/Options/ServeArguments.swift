@@ -2,16 +2,16 @@ import ArgumentParser
 
 /// The options of `explore --serve`.
 struct ServeArguments: ParsableArguments {
-  @Flag(help: "Step through the model by hand in a web browser, instead of checking every state.")
+  @Flag(help: "Take the steps yourself, in a web browser. No search is run.")
   var serve = false
 
   @Option(help: "Port to listen on, on 127.0.0.1. (default: any free port)")
   var port: Int?
 
   @Option(
-    help: ArgumentHelp("Open this model trace or minimized counterexample.", valueName: "trace"),
+    help: ArgumentHelp("Open this model trace or minimized counterexample.", valueName: "file"),
     completion: .file())
-  var from: String?
+  var trace: String?
 
   @Option(help: ArgumentHelp("Open the trace after this many steps. (default: all)", valueName: "n"))
   var step: Int?
@@ -20,10 +20,10 @@ struct ServeArguments: ParsableArguments {
   var noOpen = false
 
   func validate() throws {
-    if !serve, port != nil || from != nil || step != nil || noOpen {
-      throw ValidationError("--port, --from, --step and --no-open apply only to --serve.")
+    if !serve, port != nil || trace != nil || step != nil || noOpen {
+      throw ValidationError("--port, --trace, --step and --no-open apply only to --serve.")
     }
     try require("--port", port, in: 0...Int(UInt16.max))
-    if step != nil, from == nil { throw ValidationError("--step needs --from.") }
+    if step != nil, trace == nil { throw ValidationError("--step needs --trace.") }
   }
 }

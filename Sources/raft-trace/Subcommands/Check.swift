@@ -4,15 +4,16 @@ import TraceFormat
 import TraceRendering
 
 /// Checks traces and prints a report.
-struct Check: ParsableCommand {
+struct Check: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract: "Check logs or traces against Raft, and report what happened and why.",
+    abstract: "Check logs or traces, and report what happened and why.",
     discussion: """
       Examples:
         raft-trace check n1.log n2.log n3.log
+        raft-trace check --since 1h logs/
         raft-trace check --since 07:00 --until 07:05 logs/
-        raft-trace check --fail-on warning --output junit trace.ndjson
+        raft-trace check --fail-on warning --output-format junit trace.ndjson
         raft-trace check --each runs/*
         raft-trace check --follow logs/
 
@@ -23,7 +24,13 @@ struct Check: ParsableCommand {
       65 malformed input, 66 missing input.
       """)
 
-  enum Output: String, CaseIterable, ExpressibleByArgument {
+  static let commonOptions = [
+    "--details", "--why", "--since", "--until", "--json", "--output-format", "--fail-on", "--each",
+    "--follow", "--mapping", "--redact",
+  ]
+  static let outputFormats = Output.allValueStrings
+
+  enum Output: String, ReportFormat {
     case text
     case json
     case markdown
@@ -31,66 +38,68 @@ struct Check: ParsableCommand {
     case sarif
   }
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup(title: "Input") var input: InputOptions
 
-  @Option(
-    help: """
-      Report format: text, JSON (Documentation/report.schema.json), Markdown for an issue, or JUnit XML or SARIF for CI.
-      """)
-  var output: Output = .text
+  /// The options for several clusters and for a running one.
+  struct Mode: ParsableArguments {
+    @Flag(
+      help:
+        "Check each argument as a cluster of its own. The report is one table, worst first, or one document for all, or one line of JSON per cluster. The exit status is that of the worst cluster."
+    )
+    var each = false
 
-  @OptionGroup var judgement: JudgementOptions
+    @Option(
+      help: ArgumentHelp(
+        "With --each, the most clusters to check at a time. (default: one per processor)", valueName: "count")
+    )
+    var jobs: Int?
+
+    @Flag(
+      help:
+        "Keep reading, and print findings as they appear. Files may grow and be rotated. Ctrl-C or the end of all pipes prints the summary."
+    )
+    var follow = false
+
+    func validate() throws {
+      if each, follow { throw ValidationError("--each and --follow cannot be combined.") }
+      guard let jobs else { return }
+      guard each else { throw ValidationError("--jobs applies only to --each.") }
+      guard jobs >= 1 else { throw ValidationError("--jobs must be at least 1.") }
+    }
+  }
+
+  @OptionGroup(title: "Checks") var judgement: JudgementOptions
+
+  @OptionGroup(title: "Period") var window: WindowOptions
+
+  @OptionGroup(title: "Exit status") var failure: FailureOptions
+
+  @OptionGroup(title: "Many or live clusters") var mode: Mode
 
   @Flag(
-    help:
-      "Print every violation, warning, property and file instead of one screen.")
+    help: "Print everything instead of one screen. This lists every violation, warning, property and file.")
   var details = false
 
-  @Flag(help: "Show how each sentence of the report follows from the lines.")
+  @Flag(help: "Show how each sentence follows from the lines.")
   var why = false
 
-  @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")
-  var strict = false
-
-  @OptionGroup var failure: FailureOptions
-
-  @OptionGroup var window: WindowOptions
+  @OptionGroup var report: ReportFormatOptions<Output>
 
   @OptionGroup var colour: ColourOptions
 
-  @Flag(
-    help:
-      "Check each argument as a cluster of its own, and print one table, worst first. With --output, print one document for all, or one line of JSON per cluster. The exit status is that of the worst cluster."
-  )
-  var each = false
-
-  @Option(
-    help: ArgumentHelp(
-      "With --each, the most clusters to check at a time. (default: the number of processors)",
-      valueName: "count"))
-  var jobs: Int?
-
-  @Flag(
-    help:
-      "Keep reading files and pipes as they grow and are rotated, and print each finding when it appears. Ctrl-C or the end of all pipes prints the summary."
-  )
-  var follow = false
+  var output: Output { report.format }
 
   func validate() throws {
-    if each, follow { throw ValidationError("--each and --follow cannot be combined.") }
-    if follow, output != .text, output != .json {
+    if mode.follow, output != .text, output != .json {
       throw ValidationError("--follow writes text or json, not \(output.rawValue).")
     }
-    if why, each || details || output != .text {
+    if why, mode.each || details || output != .text {
       throw ValidationError(
         "--why explains the short text report of one cluster. The JSON report has the same under claims.")
     }
-    guard let jobs else { return }
-    guard each else { throw ValidationError("--jobs applies only to --each.") }
-    guard jobs >= 1 else { throw ValidationError("--jobs must be at least 1.") }
   }
 
-  var policy: ExitPolicy { ExitPolicy(isStrict: strict, failingWarnings: failure.failingWarnings) }
+  var policy: ExitPolicy { ExitPolicy(isStrict: failure.strict, failingWarnings: failure.failingWarnings) }
 
   var textOptions: TextOptions {
     var options = colour.textOptions(isDetailed: details)
@@ -119,8 +128,8 @@ struct Check: ParsableCommand {
   }
 
   func run() throws {
-    if each { return try CheckOfEach(command: self).run() }
-    if follow {
+    if mode.each { return try CheckOfEach(command: self).run() }
+    if mode.follow {
       var following = try FollowingCheck(self)
       return try following.run()
     }
@@ -129,7 +138,7 @@ struct Check: ParsableCommand {
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
     let result = try files.check(
       rereadable, layers: judgement.layers, properties: judgement.properties, statistics: statistics)
-    window.noteIfIgnored(by: result.diagnosis.statistics)
+    try window.requireApplied(by: result.diagnosis.statistics)
     let report = result.report
     let context = context(of: result)
     switch output {

@@ -3,36 +3,54 @@ public import TraceFormat
 import TraceRendering
 
 /// Converts logs or traces to another trace format.
-struct Convert: ParsableCommand {
+struct Convert: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "convert",
-    abstract: "Convert logs or traces to NDJSON, or for TLA+ tools, ShiViz or Perfetto.",
+    abstract: "Convert a trace to NDJSON, or for TLA+ tools, ShiViz or Perfetto.",
+    usage: "raft-trace convert [<options>] [<files> ...]",
     discussion: """
       Examples:
         raft-trace convert -o trace.ndjson n1.log n2.log n3.log
-        raft-trace convert --to perfetto -o timeline.json logs/
+        raft-trace convert --output-format perfetto -o timeline.json logs/
 
       Output formats:
       \(formatList)
       """)
 
+  static let commonOptions = [
+    "--output", "--output-format", "--input-format", "--mapping", "--keep-going", "--redact",
+  ]
+  static let outputFormats = OutputFormat.allValueStrings
+
   private static var formatList: String {
     OutputFormat.allCases.map { "  \($0.rawValue): \($0.title)" }.joined(separator: "\n")
   }
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup(title: "Input") var input: InputOptions
 
-  @Option(help: "Output format. Documentation/Formats.md lists the information that each format drops.")
+  @Option(
+    name: .customLong("output-format"),
+    help: ArgumentHelp(
+      "The format to write, such as itf or perfetto. Documentation/Formats.md lists the information that each format drops.",
+      valueName: "format"))
   var to: OutputFormat = .native
 
   @Option(
     name: [.customShort("o"), .long],
-    help:
-      "Output file, or - for standard output. Without --keep-going, the file is written only if the whole input could be read.",
+    help: ArgumentHelp(
+      "The file to write, or - for standard output. Without --keep-going, the file is written only if the whole input could be read.",
+      valueName: "file"),
     completion: .file())
   var output = "-"
 
   @OptionGroup var overwrite: OverwriteOptions
+
+  /// The default format is JSON lines already.
+  @Flag(help: .hidden) var json = false
+
+  func validate() throws {
+    if json, to == .shiViz { throw ValidationError("--json and --output-format select different formats.") }
+  }
 
   func run() throws {
     let input = try input.resolved(output: overwrite.output(output))

@@ -4,7 +4,7 @@ import TraceRendering
 /// The help page of `--dialect`.
 ///
 /// It has no `run()`, so running it prints its help.
-struct Dialect: ParsableCommand {
+struct Dialect: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "dialect",
     abstract: "List the parameters of the --dialect option.",
@@ -19,4 +19,6 @@ struct Dialect: ParsableCommand {
 
       \(DialectHelp.text)
       """)
+
+  static let commonOptions: [String] = []
 }

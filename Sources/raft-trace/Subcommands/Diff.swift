@@ -4,7 +4,7 @@ import TraceFormat
 import TraceRendering
 
 /// Compares two traces: where they first differ and what differs there.
-struct Diff: ParsableCommand {
+struct Diff: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "diff",
     abstract: "Compare two traces and show where each server first differs.",
@@ -23,10 +23,9 @@ struct Diff: ParsableCommand {
       'raft-trace --help' lists the statuses for errors.
       """)
 
-  enum Output: String, CaseIterable, ExpressibleByArgument {
-    case text
-    case json
-  }
+  static let commonOptions = [
+    "--with", "--output", "--details", "--json", "--ignore", "--rename", "--mapping",
+  ]
 
   enum Kinds: String, CaseIterable, ExpressibleByArgument {
     case auto
@@ -40,37 +39,71 @@ struct Diff: ParsableCommand {
     case never
   }
 
-  @Argument(
-    help: "Traces A and B, each a file or a directory. If --with is given, the files of A.",
-    completion: .file())
-  var files: [String]
+  /// The two traces, and how they are read.
+  struct Input: ParsableArguments {
+    @Argument(
+      help:
+        "Traces A and B, each a file or a directory. If --with is given, the files of A. Standard input stands in for a trace that is not named.",
+      completion: .file())
+    var files: [String] = []
 
-  @Option(
-    name: .customLong("with"), parsing: .upToNextOption,
-    help: ArgumentHelp("The files of B.", valueName: "file"), completion: .file())
-  var withFiles: [String] = []
+    @Option(
+      name: .customLong("with"), parsing: .upToNextOption,
+      help: ArgumentHelp("The files of B, if a trace has several.", valueName: "file"), completion: .file())
+    var withFiles: [String] = []
 
-  @Option(help: "Input format of A. (default: detected from the content)")
-  var formatA: String?
+    @Option(help: InputOptions.formatHelp("The format of both traces."))
+    var inputFormat: String?
 
-  @Option(help: "Input format of B. (default: detected from the content)")
-  var formatB: String?
+    @Option(help: InputOptions.formatHelp("The format of A."))
+    var inputFormatA: String?
+
+    @Option(help: InputOptions.formatHelp("The format of B."))
+    var inputFormatB: String?
+
+    @Option(help: InputOptions.mappingHelp, completion: .file())
+    var mapping: [String] = []
+
+    @Flag(help: InputOptions.keepGoingHelp)
+    var keepGoing = false
+
+    @OptionGroup var redaction: RedactionOptions
+
+    /// The files of both sides.
+    func sides() throws -> Sides<[String]> {
+      var files = withFiles.isEmpty ? files : try StandardInput.orFiles(files)
+      if withFiles.isEmpty, files.count == 1, StandardInput.isRedirected { files.append("-") }
+      guard files != ["-", "-"], !files.contains("-") || !withFiles.contains("-") else {
+        throw ValidationError("Only one trace can be read from standard input.")
+      }
+      guard withFiles.isEmpty else { return Sides(a: files, b: withFiles) }
+      guard files.count == 2 else {
+        throw ValidationError(
+          "Expected 2 traces, but got \(files.count). If a trace has several files, put the files of A before --with and the files of B after it."
+        )
+      }
+      return Sides(a: [files[0]], b: [files[1]])
+    }
+
+    func side(_ paths: [String], format: String?, _ table: FormatTable) throws -> CommandInput {
+      let format = try (format ?? inputFormat).map { try InputOptions.format($0, in: table) }
+      return try CommandInput(
+        paths, options: ReadingOptions(table: table, format: format, skipsBadLines: keepGoing),
+        mappings: mapping)
+    }
+  }
+
+  @OptionGroup(title: "Input") var input: Input
 
   @Option(
     help: ArgumentHelp(
-      "A YAML mapping that describes your own log or state format. May be repeated.", valueName: "file"),
-    completion: .file())
-  var mapping: [String] = []
-
-  @Option(
-    help: ArgumentHelp(
-      "Ignore this event or field, named as in Documentation/TraceFormat.md. May be repeated.",
+      "Ignore this event or field. Documentation/TraceFormat.md has the names. May be repeated.",
       valueName: "name"))
   var ignore: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "Compare server a of trace A with server b of trace B. May be repeated.", valueName: "a=b"))
+      "Compare server a of A with server b of B. May be repeated.", valueName: "a=b"))
   var rename: [String] = []
 
   @Option(
@@ -85,43 +118,39 @@ struct Diff: ParsableCommand {
   )
   var payloads: Payloads = .auto
 
-  @Option(help: "Report format: text, or one JSON document (Documentation/comparison.schema.json).")
-  var output: Output = .text
+  @Flag(help: "Print the report as JSON. Its schema is Documentation/comparison.schema.json.")
+  var json = false
 
   @Option(
-    name: [.customShort("o"), .customLong("html")],
+    name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp(
-      "Also write an HTML file that shows both traces side by side from their first difference.",
+      "Also show both side by side in this .html file. It opens at their first difference.",
       valueName: "file"),
     completion: .file())
   var page: String?
 
-  @Flag(help: "List every server and its differences, instead of a one-screen summary.")
+  @Flag(help: "Print everything instead of one screen. This lists every server and its differences.")
   var details = false
-
-  @Flag(help: "Skip lines that cannot be parsed, and report how many.")
-  var keepGoing = false
 
   @OptionGroup var colour: ColourOptions
 
   @OptionGroup var overwrite: OverwriteOptions
 
-  @OptionGroup var redaction: RedactionOptions
-
   func validate() throws {
     guard let page, !View.isPageName(page) else { return }
     throw ValidationError(
-      "-o needs the name of an HTML file (.html or .htm). --output selects the format of the report.")
+      "-o needs the name of an HTML file (.html or .htm). --json prints the report as JSON.")
   }
 
   func run() throws {
-    let paths = try sides()
-    redaction.begin(inputs: paths.a + paths.b)
-    let table = try InputOptions.formatTable(mappings: mapping)
+    let paths = try input.sides()
+    input.redaction.begin(inputs: paths.a + paths.b)
+    let table = try InputOptions.formatTable(mappings: input.mapping)
     let inputs = Sides(
-      a: try input(paths.a, format: formatA, table), b: try input(paths.b, format: formatB, table))
+      a: try input.side(paths.a, format: input.inputFormatA, table),
+      b: try input.side(paths.b, format: input.inputFormatB, table))
     let protected = ProtectedFiles(
-      inputs: paths.a + paths.b + inputs.a.files.paths + inputs.b.files.paths + mapping,
+      inputs: paths.a + paths.b + inputs.a.files.paths + inputs.b.files.paths + input.mapping,
       isForced: overwrite.force)
     if let page { try protected.requireUnprotected(page) }
     let a = try ComparedInput(inputs.a, isShown: page != nil)
@@ -140,34 +169,11 @@ struct Diff: ParsableCommand {
           .write(to: page, protecting: protected)
       }
     }
-    switch output {
-    case .text:
-      let options = colour.textOptions(isDetailed: details)
-      try Console.write(ComparisonText(report, context: context, options: options).text)
-    case .json: try Console.write(ComparisonJSON(report, context: context).text)
-    }
+    try Console.write(
+      json
+        ? ComparisonJSON(report, context: context).text
+        : ComparisonText(report, context: context, options: colour.textOptions(isDetailed: details)).text)
     throw ExitStatus(report, hasBadInput: !a.wasReadToEnd || !b.wasReadToEnd).code
-  }
-
-  /// The files of both sides.
-  private func sides() throws -> Sides<[String]> {
-    guard files != ["-", "-"], !files.contains("-") || !withFiles.contains("-") else {
-      throw ValidationError("Only one trace can be read from standard input.")
-    }
-    guard withFiles.isEmpty else { return Sides(a: files, b: withFiles) }
-    guard files.count == 2 else {
-      throw ValidationError(
-        "Expected 2 traces, but got \(files.count). If a trace has several files, put the files of A before --with and the files of B after it."
-      )
-    }
-    return Sides(a: [files[0]], b: [files[1]])
-  }
-
-  private func input(_ paths: [String], format: String?, _ table: FormatTable) throws -> CommandInput {
-    let format = try format.map { try InputOptions.format($0, in: table) }
-    return try CommandInput(
-      paths, options: ReadingOptions(table: table, format: format, skipsBadLines: keepGoing),
-      mappings: mapping)
   }
 
   private func comparisonOptions(_ a: ComparedInput, _ b: ComparedInput) throws -> ComparisonOptions {

@@ -3,7 +3,7 @@ import RaftTraceChecker
 import TraceRendering
 
 /// Explains any name that a command prints.
-struct Explain: ParsableCommand {
+struct Explain: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "explain",
     abstract: "Explain a property or any other name that a command prints.",
@@ -17,7 +17,9 @@ struct Explain: ParsableCommand {
       conditions, the questions and findings of stats, formats, events and dialect parameters.
       """)
 
-  @Argument(help: "The name to explain. Omit it to list the properties.")
+  static let commonOptions = ["--list"]
+
+  @Argument(help: ArgumentHelp("The name to explain. Omit it to list the properties.", valueName: "name"))
   var property: String?
 
   @Flag(help: "List every name that can be explained, one per line.")

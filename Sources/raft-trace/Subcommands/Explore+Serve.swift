@@ -16,20 +16,20 @@ extension Explore {
         "--serve takes no bounds except --concurrent, because you choose each step yourself.")
     }
     let reports = !only.isEmpty || keepGoing || details || counterexample != nil || graph != nil
-    if reports || noSymmetry || workers != nil || progress || tutorial.countAsFizzbee {
+    if reports || noSymmetry || jobs != nil || progress || tutorial.countAsFizzbee {
       throw ValidationError(
         "--serve cannot be combined with the options of a search or its output, such as --only, -o or --graph."
       )
     }
     let choosesModel = arguments.servers != nil || arguments.members != nil || arguments.features != nil
-    if whiteboard.from != nil, choosesModel || model != .raft {
-      throw ValidationError("--from takes the model from the trace. Only --mutation can be given with it.")
+    if whiteboard.trace != nil, choosesModel || model != .raft {
+      throw ValidationError("--trace takes the model from the trace. Only --mutation can be given with it.")
     }
   }
 
   /// Serves the page until Ctrl-C.
   func serve() throws {
-    let opening = try whiteboard.from.map(importTrace) ?? Opening(BoardAddress(modelFields))
+    let opening = try whiteboard.trace.map(importTrace) ?? Opening(BoardAddress(modelFields))
     let server: WhiteboardServer
     do {
       server = try WhiteboardServer(port: UInt16(whiteboard.port ?? 0), opening: opening)
@@ -73,7 +73,7 @@ extension Explore {
       throw Console.fail(
         """
         \(name): the model cannot re-execute this trace: \(error).
-        --from takes runs of the model, such as the output of explore, hunt and simulate, and what minimize makes of them. \
+        --trace takes runs of the model, such as the output of explore, hunt and simulate, and what minimize makes of them. \
         'raft-trace view' steps through any trace.
         """, .malformedInput)
     }

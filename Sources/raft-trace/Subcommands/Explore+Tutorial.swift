@@ -26,7 +26,8 @@ extension Explore {
     let isChecked = !only.isEmpty || keepGoing || counterexample != nil || graph != nil
     if isChecked || bounds.depth != nil || bounds.states != nil {
       throw ValidationError(
-        "--count-as-fizzbee cannot be combined with --only, --keep-going, -o, --graph, --depth or --states.")
+        "--count-as-fizzbee cannot be combined with --only, --keep-going, -o, --graph, --max-steps or --max-states."
+      )
     }
   }
 

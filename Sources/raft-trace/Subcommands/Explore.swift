@@ -5,15 +5,15 @@ import TraceFormat
 import TraceRendering
 
 /// Visits every state of a model within bounds and checks every step.
-struct Explore: ParsableCommand {
+struct Explore: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "explore",
     abstract: "Check every state of a small model cluster, within bounds.",
     discussion: """
       Examples:
-        raft-trace explore --serve
         raft-trace explore --servers 2 --terms 1
         raft-trace explore --mutation vote-twice -o counterexample.ndjson
+        raft-trace explore --serve
         raft-trace explore --model tutorial-replication --concurrent 2 \\
           --heartbeat-rounds 0 --no-crashes
 
@@ -23,6 +23,11 @@ struct Explore: ParsableCommand {
 
       Exit status: 0 if no property is violated within the bounds, 1 if one is.
       """)
+
+  static let commonOptions = [
+    "--serve", "--output", "--servers", "--terms", "--log-length", "--mutation", "--max-states", "--only",
+    "--graph",
+  ]
 
   enum Model: String, CaseIterable, ExpressibleByArgument {
     case raft
@@ -46,7 +51,7 @@ struct Explore: ParsableCommand {
   )
   var model = Model.raft
 
-  @OptionGroup var arguments: ModelArguments
+  @OptionGroup(title: "Model") var arguments: ModelArguments
   @OptionGroup(title: "Bounds") var bounds: BoundArguments
   @OptionGroup(title: "Bounds of the tutorial models") var tutorial: TutorialArguments
   @OptionGroup(title: "Stepping by hand") var whiteboard: ServeArguments
@@ -61,24 +66,24 @@ struct Explore: ParsableCommand {
   var details = false
 
   @Option(
-    name: [.customShort("o"), .long],
-    help: ArgumentHelp("Write the shortest counterexample as a trace to this file.", valueName: "file"),
+    name: [.customShort("o"), .customLong("output")],
+    help: ArgumentHelp("Write the shortest counterexample to this file.", valueName: "file"),
     completion: .file())
   var counterexample: String?
 
   @Option(
     help: ArgumentHelp(
-      "Draw the explored states and the path to a violation. The extension selects the format: .svg, .png, .pdf or .dot.",
+      "Draw the states and the path to a violation. The extension selects the format: .svg, .png, .pdf or .dot.",
       valueName: "file"), completion: .file())
   var graph: String?
 
-  @OptionGroup var layout: LayoutOptions
+  @OptionGroup(title: "State graph") var layout: LayoutOptions
 
   @Flag(help: "Disable symmetry reduction, which merges states that differ only in server names.")
   var noSymmetry = false
 
-  @Option(help: "Number of worker threads. (default: one per processor)")
-  var workers: Int?
+  @Option(help: ArgumentHelp("Number of threads. (default: one per processor)", valueName: "count"))
+  var jobs: Int?
 
   @Flag(help: "Print progress to standard error even if it is not a terminal.")
   var progress = false
@@ -88,7 +93,7 @@ struct Explore: ParsableCommand {
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
-    try require("--workers", workers, in: 1...256)
+    try require("--jobs", jobs, in: 1...256)
     if graph == nil, layout.fold != nil { throw ValidationError("--fold needs --graph.") }
     _ = try graphFile
     try validateTutorial()
@@ -147,7 +152,7 @@ struct Explore: ParsableCommand {
         restricted, report: report, counterexample: shortest, depthMaximum: self.bounds.depth, sketch: sketch,
         words: words)
       let drawn = try file.graph(layout) {
-        space.drawing(fold: fold, nodeMaximum: layout.graphStates, budget: $0)
+        space.drawing(fold: fold, nodeMaximum: layout.maxNodes, budget: $0)
       }
       try drawn.write(to: graph, protecting: overwrite.protected)
     }
@@ -164,7 +169,7 @@ struct Explore: ParsableCommand {
 
   private func explore<System: TransitionSystem>(_ system: System) -> Exploration<System> {
     var explorer = Explorer(system)
-    explorer.workerCount = workers ?? Platform.processorCount
+    explorer.workerCount = jobs ?? Platform.processorCount
     explorer.depthMaximum = bounds.depth
     explorer.distinctMaximum = bounds.states
     explorer.findsAllBreaks = keepGoing

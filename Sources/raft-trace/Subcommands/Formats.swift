@@ -4,43 +4,47 @@ import TraceFormat
 import TraceRendering
 
 /// Lists the formats that are read, and tests a mapping on a log.
-struct Formats: ParsableCommand {
+struct Formats: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "formats",
-    abstract: "List the input formats, or draft and test a mapping for a new log format.",
+    abstract: "List the input formats, or draft and test a mapping for a new one.",
     discussion: """
       Examples:
-        raft-trace formats
         raft-trace formats --draft n1.log n2.log n3.log > my.yaml
         raft-trace formats --test my.yaml n1.log
         raft-trace check --mapping my.yaml n1.log n2.log n3.log
+        raft-trace formats
 
       --draft writes a mapping with rules for the lines about terms, leaders and votes. Each rule follows a sample \
       line. An uncertain rule is commented out, with a question for you to answer. --test shows how a mapping reads \
       each line of a log. Documentation/Mappings.md has a worked example.
       """)
 
+  static let commonOptions = ["--draft", "--test", "--redact"]
+
   @Option(
     help: ArgumentHelp(
-      "Test this mapping on a log. Give a YAML file or the name of a built-in mapping.", valueName: "mapping"),
+      "Show how this mapping reads each line of a log. Give a YAML file or the name of a built-in mapping.",
+      valueName: "mapping"),
     completion: .file())
   var test: String?
 
   @Flag(help: "Draft a mapping for an unsupported log format. It works best with one log from each server.")
   var draft = false
 
-  @Argument(help: "One log for --test, or one or more logs for --draft.", completion: .file())
+  @Argument(
+    help: "One log for --test, or one or more logs for --draft. Without one, standard input is read.",
+    completion: .file())
   var log: [String] = []
 
   @OptionGroup var redaction: RedactionOptions
 
-  func validate() throws {
-    if draft {
-      guard test == nil else { throw ValidationError("--draft and --test cannot be combined.") }
-      guard !log.isEmpty else { throw ValidationError("--draft needs at least one log file.") }
-    } else if (test == nil) != log.isEmpty || log.count > 1 {
+  mutating func validate() throws {
+    if draft, test != nil { throw ValidationError("--draft and --test cannot be combined.") }
+    if !draft, log.count > (test == nil ? 0 : 1) {
       throw ValidationError("Use --test MAPPING with exactly one log file, or --draft with one or more.")
     }
+    if draft || test != nil { log = try StandardInput.orFiles(log) }
   }
 
   func run() throws {
@@ -122,6 +126,9 @@ struct Formats: ParsableCommand {
         try Console.write("\(error)\n")
         guard error.linesBehindAreReadable else { break }
       }
+    }
+    if log == "-", run.summary.lines == 0, badLines == 0 {
+      throw Console.fail("standard input: found nothing, expected a log", .malformedInput)
     }
     try Console.write(Self.text(run.summary) + Self.text(unused: run.linesOfUnusedRules))
     if badLines > 0 { throw ExitStatus.malformedInput.code }

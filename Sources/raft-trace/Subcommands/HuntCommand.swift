@@ -5,10 +5,11 @@ import TraceFormat
 import TraceRendering
 
 /// Searches for a violation with random walks, for models that are too large to explore exhaustively.
-struct HuntCommand: ParsableCommand {
+struct HuntCommand: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "hunt",
     abstract: "Search a model cluster for a violation with random walks.",
+    usage: "raft-trace hunt [<options>]",
     discussion: """
       Examples:
         raft-trace hunt --servers 5 --features pre-vote,snapshots
@@ -21,34 +22,41 @@ struct HuntCommand: ParsableCommand {
       Exit status: 1 if a violation was found, 2 if none was.
       """)
 
-  @OptionGroup var arguments: ModelArguments
+  static let commonOptions = [
+    "--output", "--servers", "--features", "--mutation", "--max-walks", "--max-steps", "--seed",
+  ]
 
-  @Option(help: "Maximum number of random walks.")
+  @OptionGroup(title: "Model") var arguments: ModelArguments
+
+  @Option(
+    name: .customLong("max-walks"), help: ArgumentHelp("Maximum number of random walks.", valueName: "count"))
   var walks = 20_000
 
-  @Option(help: "Maximum number of steps per walk.")
+  @Option(
+    name: .customLong("max-steps"),
+    help: ArgumentHelp("Maximum number of steps per walk.", valueName: "count"))
   var steps = 80
 
   @Option(help: "Seed of the random number generator.")
   var seed: UInt64 = 1
 
   @Option(
-    name: [.customShort("o"), .long],
-    help: ArgumentHelp("Write the counterexample as a trace to this file.", valueName: "file"),
+    name: [.customShort("o"), .customLong("output")],
+    help: ArgumentHelp("Write the counterexample to this file.", valueName: "file"),
     completion: .file())
   var counterexample: String?
 
-  @Option(help: "Number of worker threads. (default: one per processor)")
-  var workers: Int?
+  @Option(help: ArgumentHelp("Number of threads. (default: one per processor)", valueName: "count"))
+  var jobs: Int?
 
   @OptionGroup var colour: ColourOptions
 
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
-    if walks < 1 { throw ValidationError("--walks must be at least 1.") }
-    try require("--steps", steps, in: 1...10_000)
-    try require("--workers", workers, in: 1...256)
+    if walks < 1 { throw ValidationError("--max-walks must be at least 1.") }
+    try require("--max-steps", steps, in: 1...10_000)
+    try require("--jobs", jobs, in: 1...256)
   }
 
   func run() throws {
@@ -58,7 +66,7 @@ struct HuntCommand: ParsableCommand {
     hunt.walkMaximum = walks
     hunt.stepMaximum = steps
     hunt.seed = seed
-    hunt.workerCount = workers ?? Platform.processorCount
+    hunt.workerCount = jobs ?? Platform.processorCount
     let line = ProgressLine(isWanted: false)
     let result = hunt.run { done in
       line.show(ProgressBar(done: done, of: walks, .items("walks")))

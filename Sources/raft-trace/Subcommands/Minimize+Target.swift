@@ -51,7 +51,7 @@ extension Minimize {
     let others = targets.filter { $0.name != target.name }
     guard !others.isEmpty else { return }
     Console.say(
-      "raft-trace: minimizing the violation of \(target.name(in: report)); use --property to select another: \(Self.names(others, report))"
+      "raft-trace: minimizing the violation of \(target.name(in: report)); use --only to select another: \(Self.names(others, report))"
     )
   }
 

@@ -4,15 +4,15 @@ import TraceFormat
 import TraceRendering
 
 /// Reduces a violating trace to the smallest one found that shows the same violation.
-struct Minimize: ParsableCommand {
+struct Minimize: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "minimize",
     abstract: "Reduce a trace to a small one that shows the same violation.",
     discussion: """
       Examples:
         raft-trace minimize -o small.ndjson trace.ndjson
-        raft-trace minimize --to logs -o excerpts/ n1.log n2.log n3.log
-        raft-trace minimize --property OneVotePerTerm -o small.ndjson logs/
+        raft-trace minimize --output-format logs -o excerpts/ n1.log n2.log n3.log
+        raft-trace minimize --only OneVotePerTerm -o small.ndjson logs/
 
       If the trace is detailed enough, minimize re-executes it in the Raft model with fewer steps and writes the new \
       run. Otherwise it keeps a subset of the original lines that proves the violation. The whole trace is held in \
@@ -22,70 +22,72 @@ struct Minimize: ParsableCommand {
       no violation or not the requested one.
       """)
 
-  @OptionGroup var input: InputOptions
+  static let commonOptions = [
+    "--output", "--output-format", "--only", "--max-seconds", "--json", "--mapping", "--redact",
+  ]
+  static let outputFormats = ResultFormat.allValueStrings
+
+  @OptionGroup(title: "Input") var input: InputOptions
 
   @Option(
+    name: .customLong("only"),
     help: ArgumentHelp(
-      "The violation to preserve: a property, Conformance, or a requirement of the replay. (default: the first violation)",
+      "The violation to preserve. Name a property, Conformance, or a requirement of the replay. (default: the first violation)",
       valueName: "name"))
   var property: String?
 
   @Option(
-    name: [.customShort("o"), .long],
+    name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp(
-      "Output file. With --to logs it may be a directory, written as dir/. With -, the result goes to standard output and the report to standard error.",
+      "The file to write, or - for standard output. With --output-format logs it may be a directory, written as dir/. With -, the result goes to standard output and the report to standard error.",
       valueName: "file"), completion: .file())
   var counterexample = "-"
 
   @Option(
-    help:
-      "Output format: one of the formats of convert, or logs for excerpts of the input files. --format logs means the same as --to logs."
-  )
+    name: .customLong("output-format"),
+    help: ArgumentHelp(
+      "A format of convert, or logs for excerpts.", valueName: "format"))
   var to: ResultFormat = .trace(.native)
 
   @Option(
     help:
-      "How to minimize. rerun re-executes the trace in the model. evidence keeps a subset of the original lines, and is implied by --to logs. automatic uses rerun if possible."
+      "How to minimize. rerun re-executes the trace in the model. evidence keeps a subset of the original lines, and is implied by --output-format logs. automatic uses rerun if possible."
   )
   var approach = Minimizer.Approach.automatic
 
-  @Option(help: "Time limit in seconds. When it expires, the smallest trace found so far is written.")
-  var budget = 60
+  @Option(
+    help: ArgumentHelp(
+      "Time limit. When it expires, the smallest trace found so far is written.", valueName: "seconds"))
+  var maxSeconds = 60
 
   @Option(
     help: ArgumentHelp(
-      "Maximum number of candidate traces to try. Unlike --budget, this limit does not depend on the speed of the machine."
-    ))
-  var candidates: Int?
+      "Maximum number of candidate traces to try. Unlike --max-seconds, this limit does not depend on the speed of the machine.",
+      valueName: "count"))
+  var maxCandidates: Int?
 
-  enum Output: String, CaseIterable, ExpressibleByArgument {
-    case text
-    case json
-  }
-
-  @Option(help: "Report format: text, or one JSON document (Documentation/minimization.schema.json).")
-  var output: Output = .text
+  @Flag(help: "Print the report as JSON. Its schema is Documentation/minimization.schema.json.")
+  var json = false
 
   @OptionGroup var colour: ColourOptions
 
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
-    try require("--budget", budget, in: 0...1_000_000, unit: "seconds")
-    if let candidates, candidates < 0 { throw ValidationError("--candidates must be at least 0.") }
+    try require("--max-seconds", maxSeconds, in: 0...1_000_000, unit: "seconds")
+    if let maxCandidates, maxCandidates < 0 { throw ValidationError("--max-candidates must be at least 0.") }
     if counterexample.hasSuffix("/"), !writesLogs {
-      throw ValidationError("'\(counterexample)' is a directory. Only --to logs can write to a directory.")
+      throw ValidationError(
+        "'\(counterexample)' is a directory. Only --output-format logs can write to a directory.")
     }
     if writesLogs, approach == .rerun {
       throw ValidationError(
-        "--to logs cannot be combined with --approach rerun, which keeps no original lines.")
+        "--output-format logs cannot be combined with --approach rerun, which keeps no original lines.")
     }
   }
 
   func run() throws {
-    var options = input
-    if options.format == ResultFormat.logsName { options.format = nil }
-    let input = try options.resolved(output: overwrite.output(counterexample))
+    let input = try input.resolved(output: overwrite.output(counterexample))
     // Reject protected output paths before the search starts.
     for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
     let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
@@ -97,7 +99,7 @@ struct Minimize: ParsableCommand {
 
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
     minimizer.approach = writesLogs ? .evidence : approach
-    let work = MinimizationBudget(seconds: budget, candidates: candidates)
+    let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
     guard let minimization = shorterByHarm(work.run(minimizer), minimizer, work, whole) else {
       throw Console.fail(
         "re-execution in the model cannot reproduce the violation with the same faults as the trace; use --approach evidence to keep original lines",
@@ -150,7 +152,7 @@ struct Minimize: ParsableCommand {
     else { return minimization }
     Console.say(
       "raft-trace: \(minimization.after.events) lines are needed to show \(minimization.target.name(in: report)); "
-        + "minimizing the violation of \(harm.name) instead (use --property \(minimization.target.name(in: report)) to override)"
+        + "minimizing the violation of \(harm.name) instead (use --only \(minimization.target.name(in: report)) to override)"
     )
     return other
   }
@@ -158,12 +160,11 @@ struct Minimize: ParsableCommand {
   /// `shorterByHarm` tries another target only for a result with more events than this.
   private static let manyLines = 20
 
-  /// Whether to write excerpts; `--format logs` means `--to logs`, because no input format has that name.
-  private var writesLogs: Bool { to == .logs || input.format == ResultFormat.logsName }
+  private var writesLogs: Bool { to == .logs }
 
   /// The output file, if it holds the result as a trace that `check` can read.
   private var traceFile: String? {
-    counterexample != "-" && to.isReadable && !writesLogs ? counterexample : nil
+    counterexample != "-" && to.isReadable ? counterexample : nil
   }
 
   /// Reads the trace into memory and checks it.
@@ -175,7 +176,7 @@ struct Minimize: ParsableCommand {
     var (trace, prefix) = RecordedTrace.read(&source)
     if writesLogs, let file = source.files.first(where: { !$0.isQuotable }) {
       throw Console.fail(
-        "--redact can write excerpts only of server logs, but \(ReadingError.escape(file.name)) is a trace or a history; omit --to logs",
+        "--redact can write excerpts only of server logs, but \(ReadingError.escape(file.name)) is a trace or a history; omit --output-format logs",
         .usage)
     }
     Redaction.apply(to: symbols)
@@ -217,7 +218,7 @@ struct Minimize: ParsableCommand {
       )
     } else if !Self.show(target, excerpts.excerpts, input) {
       Console.say(
-        "raft-trace: a check of the excerpts does not show the violation, because it depends on text that was replaced; omit --to logs to write a trace that shows it"
+        "raft-trace: a check of the excerpts does not show the violation, because it depends on text that was replaced; omit --output-format logs to write a trace that shows it"
       )
     }
     guard counterexample.hasSuffix("/") else {
@@ -231,11 +232,9 @@ struct Minimize: ParsableCommand {
   private func writeReport(_ summary: MinimizationSummary) throws {
     let descriptor = counterexample == "-" ? Platform.standardError : Platform.standardOutput
     let text =
-      switch output {
-      case .text:
-        MinimizationText(summary, file: traceFile, options: colour.textOptions(on: descriptor)).text
-      case .json: MinimizationJSON(summary).text
-      }
+      json
+      ? MinimizationJSON(summary).text
+      : MinimizationText(summary, file: traceFile, options: colour.textOptions(on: descriptor)).text
     try Console.write(text, to: descriptor)
   }
 }

@@ -6,7 +6,7 @@ import TraceRendering
 /// The state graphs of `render`.
 extension Render {
   /// Whether the states are folded by a projection, instead of being drawn one after the other.
-  var isFolded: Bool { each || layout.fold != nil || layout.graphStates != nil }
+  var isFolded: Bool { each || layout.fold != nil || layout.maxNodes != nil }
 
   /// Draws the states of one trace, on one page unless the user has chosen the events.
   func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws
@@ -55,7 +55,7 @@ extension Render {
     }
     let fold = try layout.fold(ofServers: graph.serverNames)
     let drawn = try format.graph(layout) {
-      graph.drawing(fold: fold, nodeMaximum: layout.graphStates, budget: $0)
+      graph.drawing(fold: fold, nodeMaximum: layout.maxNodes, budget: $0)
     }
     try drawn.write(to: output, protecting: input.protected)
     if !wasReadToEnd { throw ExitStatus.malformedInput.code }

@@ -4,44 +4,57 @@ import TraceFormat
 import TraceRendering
 
 /// Draws a trace, with its violation marked.
-struct Render: ParsableCommand {
+struct Render: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "render",
-    abstract: "Draw a trace as a state graph, a space-time diagram or a timeline.",
+    abstract: "Draw a state graph, a space-time diagram or a timeline.",
     discussion: """
       Examples:
         raft-trace render --view sequence -o trace.svg n1.log n2.log n3.log
-        raft-trace render --view timeline -o incident.png --since 07:00 --until 07:05 logs/
+        raft-trace render --view timeline -o incident.png --since 1h logs/
         raft-trace render -o states.svg trace.ndjson
         raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
 
       The trace is checked first. A diagram shows the events that explain the violation, or else the elections and faults, \
-      and states what it omits. --all, --max and the filters show more.
+      and states what it omits. --all, --max-events and the filters show more.
       """)
 
-  @OptionGroup var input: InputOptions
+  static let commonOptions = [
+    "--output", "--view", "--since", "--until", "--from", "--to", "--server", "--all", "--max-events",
+    "--redact",
+  ]
+  static let outputFormats = PictureFile.allValueStrings
+
+  @OptionGroup(title: "Input") var input: InputOptions
 
   @Option(
     name: [.customShort("o"), .long],
-    help:
-      "Output file. The extension selects the format: .svg or .png for any view, .pdf or .dot for a state graph, .mmd (Mermaid) for a sequence diagram, .html for the viewer.",
+    help: ArgumentHelp(
+      "The file: .svg, .png, .pdf, .dot, .mmd or .html. The extension selects the format: .svg or .png for any view, .pdf or .dot for a state graph, .mmd (Mermaid) for a sequence diagram, .html for the viewer.",
+      valueName: "file"),
     completion: .file())
   var output: String
 
   @Option(
-    name: .customLong("as"),
-    help: "Output format, overriding the extension. Required with -o - (standard output).")
+    name: .customLong("output-format"),
+    help: ArgumentHelp(
+      "The format, overriding the extension. Required with -o - (standard output).", valueName: "format"))
   var pictureFile: PictureFile?
 
-  @Option(help: "The diagram to draw. (default: sequence for .mmd and for a client history, otherwise state)")
+  @Option(
+    help:
+      "The diagram: state, sequence or timeline. (default: sequence for .mmd and for a client history, otherwise state)"
+  )
   var view: DiagramView?
 
-  @OptionGroup var filter: FilterOptions
+  @OptionGroup(title: "Filters") var filter: FilterOptions
 
-  @Flag(help: "Draw all events (up to 20,000), not only those that explain the result.")
+  @Flag(help: "Draw all events, up to 20,000. By default, only those that explain the result are drawn.")
   var all = false
 
-  @Option(help: "Draw up to this many events, the most relevant first.")
+  @Option(
+    name: .customLong("max-events"),
+    help: ArgumentHelp("Maximum number of events. The most relevant ones are drawn.", valueName: "count"))
   var max: Int?
 
   @Flag(
@@ -49,17 +62,17 @@ struct Render: ParsableCommand {
       "Treat each file or directory as a trace of its own, and draw all of them as one folded state graph.")
   var each = false
 
-  @OptionGroup var layout: LayoutOptions
+  @OptionGroup(title: "State graph") var layout: LayoutOptions
 
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
     let format = try format
-    if let max, max < 1 { throw ValidationError("--max must be at least 1.") }
+    if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
     if isFolded, view ?? .state != .state || !DiagramView.state.formats.contains(format) {
-      throw ValidationError("--each, --fold and --graph-states apply only to a state graph.")
+      throw ValidationError("--each, --fold and --max-nodes apply only to a state graph.")
     }
-    if all, max != nil { throw ValidationError("Use either --all or --max, not both.") }
+    if all, max != nil { throw ValidationError("Use either --all or --max-events, not both.") }
     if let view, !view.formats.contains(format) {
       let endings = view.formats.map { "." + $0.rawValue }.joined(separator: ", ")
       throw ValidationError(
@@ -67,7 +80,7 @@ struct Render: ParsableCommand {
     }
     if view == .timeline, max != nil || filter.from != nil || filter.to != nil || filter.key != nil {
       throw ValidationError(
-        "--from, --to, --key and --max do not apply to a timeline. Use --since and --until.")
+        "--from, --to, --key and --max-events do not apply to a timeline. Use --since and --until.")
     }
   }
 
@@ -132,7 +145,7 @@ struct Render: ParsableCommand {
       if let format = pictureFile ?? PictureFile(path: output) { return format }
       let endings = PictureFile.allCases.map { "." + $0.rawValue }.joined(separator: ", ")
       throw ValidationError(
-        "Cannot infer the format of '\(output)'. Use --as, or one of the extensions \(endings).")
+        "Cannot infer the format of '\(output)'. Use --output-format, or one of the extensions \(endings).")
     }
   }
 }

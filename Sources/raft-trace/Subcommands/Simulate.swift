@@ -5,13 +5,13 @@ import TraceFormat
 import TraceRendering
 
 /// Generates a trace by running the model with random faults.
-struct Simulate: ParsableCommand {
+struct Simulate: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "simulate",
     abstract: "Simulate a cluster with random faults and write its trace.",
     discussion: """
       Examples:
-        raft-trace simulate --seed 7 --steps 5000 -o trace.ndjson
+        raft-trace simulate --seed 7 --max-steps 5000 -o trace.ndjson
         raft-trace simulate --mutation vote-twice --timeout 0.05 -o faulty.ndjson
 
       Clients send commands while the network loses, duplicates and reorders messages, partitions form and heal, and \
@@ -21,9 +21,13 @@ struct Simulate: ParsableCommand {
       Exit status: 0 if no invariant is violated, 1 if one is.
       """)
 
-  @OptionGroup var arguments: ModelArguments
+  static let commonOptions = [
+    "--output", "--seed", "--max-steps", "--servers", "--features", "--mutation", "--loss", "--restart",
+  ]
 
-  @Option(help: "Maximum number of steps.")
+  @OptionGroup(title: "Model") var arguments: ModelArguments
+
+  @Option(name: .customLong("max-steps"), help: ArgumentHelp("Maximum number of steps.", valueName: "count"))
   var steps = SimulationOptions().stepMaximum
 
   @Option(help: "Seed of the random number generator.")
@@ -39,15 +43,20 @@ struct Simulate: ParsableCommand {
   var keepGoing = false
 
   @Option(
-    name: [.customShort("o"), .long], help: "Output file, or - for standard output.", completion: .file())
+    name: [.customShort("o"), .long],
+    help: ArgumentHelp("The file to write, or - for standard output.", valueName: "file"), completion: .file()
+  )
   var output = "-"
+
+  /// The trace is JSON lines already.
+  @Flag(help: .hidden) var json = false
 
   @OptionGroup var overwrite: OverwriteOptions
 
   @OptionGroup(title: "Probabilities") var faults: FaultArguments
 
   func validate() throws {
-    if steps < 0 { throw ValidationError("--steps must be at least 0.") }
+    if steps < 0 { throw ValidationError("--max-steps must be at least 0.") }
     _ = try aspects
   }
 

@@ -4,14 +4,14 @@ import TraceFormat
 import TraceRendering
 
 /// Reports leaders, elections, restarts and the problems that servers logged, without checking safety.
-struct Stats: ParsableCommand {
+struct Stats: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "stats",
-    abstract: "Show leaders, outages, failed elections and restarts, with their causes.",
+    abstract: "Show leaders, outages, elections and restarts, with their causes.",
     discussion: """
       Examples:
         raft-trace stats n1.log n2.log n3.log
-        raft-trace stats --details --since 07:00 --until 07:05 logs/
+        raft-trace stats --details --since 15m logs/
         raft-trace stats --timeline roles.svg logs/
 
       Each finding names the lines that show it. Documentation/Statistics.md explains how durations are measured.
@@ -19,16 +19,21 @@ struct Stats: ParsableCommand {
       Exit status: 0 success, 2 no Raft events, 65 malformed input, 66 missing input.
       """)
 
-  enum Output: String, CaseIterable, ExpressibleByArgument {
+  static let commonOptions = [
+    "--details", "--since", "--until", "--json", "--output-format", "--group", "--timeline", "--mapping",
+    "--redact",
+  ]
+  static let outputFormats = Output.allValueStrings
+
+  enum Output: String, ReportFormat {
     case text
     case json
     case markdown
   }
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup(title: "Input") var input: InputOptions
 
-  @Option(help: "Report format: text, Markdown or JSON (Documentation/stats.schema.json).")
-  var output: Output = .text
+  @OptionGroup var printed: ReportFormatOptions<Output>
 
   @Option(help: ArgumentHelp("Show only this Raft group. May be repeated.", valueName: "name"))
   var group: [String] = []
@@ -40,14 +45,14 @@ struct Stats: ParsableCommand {
   var stormWindow = 10
 
   @Option(
-    help: ArgumentHelp("Also draw each server's roles and terms over time.", valueName: "file.svg"),
+    help: ArgumentHelp("Also draw the roles and terms over time.", valueName: "file.svg"),
     completion: .file())
   var timeline: String?
 
-  @Flag(help: "Print every finding with all its lines instead of one screen.")
+  @Flag(help: "Print everything instead of one screen. This lists every finding with all its lines.")
   var details = false
 
-  @OptionGroup var window: WindowOptions
+  @OptionGroup(title: "Period") var window: WindowOptions
 
   @OptionGroup var colour: ColourOptions
 
@@ -67,10 +72,10 @@ struct Stats: ParsableCommand {
     Redaction.apply(to: symbols)
     Console.say(errorsOf: trace, continued: input.options.skipsBadLines)
     try restrict(&report, symbols)
-    window.noteIfIgnored(by: report)
+    try window.requireApplied(by: report)
 
     let context = ReportContext(symbols: symbols, inputs: trace.files.map(ReportContext.Input.init))
-    switch output {
+    switch printed.format {
     case .text:
       let options = colour.textOptions(isDetailed: details)
       try Console.write(StatisticsText(report, context: context, options: options).text)

@@ -3,10 +3,10 @@ import TraceFormat
 import TraceRendering
 
 /// Writes the viewer for a trace and opens it.
-struct View: ParsableCommand {
+struct View: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "view",
-    abstract: "Step through a trace in the browser, starting at what went wrong.",
+    abstract: "Step through a trace in the browser, from what went wrong.",
     discussion: """
       Examples:
         raft-trace view n1.log n2.log n3.log
@@ -18,27 +18,36 @@ struct View: ParsableCommand {
       It is opened with $BROWSER, or with the desktop's browser if there is a display. See Documentation/Viewer.md.
       """)
 
-  @OptionGroup var input: InputOptions
+  static let commonOptions = [
+    "--output", "--no-open", "--since", "--until", "--server", "--max-events", "--mapping", "--redact",
+  ]
+
+  @OptionGroup(title: "Input") var input: InputOptions
 
   @Option(
-    name: [.customShort("o"), .long], help: "Output file (.html), or - for standard output.",
+    name: [.customShort("o"), .long],
+    help: ArgumentHelp("The .html file, or - for standard output.", valueName: "file"),
     completion: .file())
   var output = View.defaultOutput
 
-  @Flag(help: "Only write the file.")
+  @Flag(help: "Write the file without opening a browser.")
   var noOpen = false
 
-  @Option(help: "Maximum number of events. Of a longer trace, the page keeps windows around the findings.")
+  @Option(
+    name: .customLong("max-events"),
+    help: ArgumentHelp(
+      "Maximum number of events. Of a longer trace, the page keeps windows around the findings.",
+      valueName: "count"))
   var max = ViewerRecording.defaultLimit
 
-  @OptionGroup var filter: FilterOptions
+  @OptionGroup(title: "Filters") var filter: FilterOptions
 
   @OptionGroup var overwrite: OverwriteOptions
 
   private static let defaultOutput = "raft-trace.html"
 
   func validate() throws {
-    if max < 1 { throw ValidationError("--max must be at least 1.") }
+    if max < 1 { throw ValidationError("--max-events must be at least 1.") }
     guard output == "-" || Self.isPageName(output) else {
       throw ValidationError(
         "-o needs a name that ends in .html or .htm, or - for standard output. 'raft-trace render' writes other formats."

@@ -13,7 +13,9 @@ enum TraceExplanations {
     result += FormatTable().formats.map {
       Explanation(
         name: $0.name, sentence: $0.title,
-        paragraphs: ["An input format. It is detected automatically, or selected with --format \($0.name)."],
+        paragraphs: [
+          "An input format. It is detected automatically, or selected with --input-format \($0.name)."
+        ],
         source: "Documentation/Formats.md")
     }
     result.add(

@@ -1,0 +1,39 @@
+import ArgumentParser
+import TraceFormat
+import TraceRendering
+
+/// Reports mistakes on the command line.
+enum UsageError {
+  /// Prints a message with the usage of the command, in the parser's layout, and returns the exit status.
+  static func report(_ message: String, of command: (any Subcommand.Type)?) -> ExitCode {
+    let page = HelpPage(of: command)
+    Console.say("Error: \(message)\nUsage: \(page.usage)\n  See '\(page.name) --help' for more information.")
+    return ExitStatus.usage.code
+  }
+
+  /// A better message than the parser's for an unknown option; nil for any other error.
+  ///
+  /// The parser suggests any option within three edits, such as `--jobs` for `--json`.
+  static func message(forUnknownOptionIn error: any Error, of command: (any Subcommand.Type)?) -> String? {
+    let parts = RaftTrace.message(for: error).split(separator: "'")
+    guard parts.count > 1, parts[0] == "Unknown option " else { return nil }
+    let option = String(parts[1])
+    let owners = RaftTrace.commands.filter { HelpPage(of: $0).optionNames.contains(option) }.map { $0.name }
+    let advice =
+      owners.isEmpty
+      ? suggestion(for: option, among: HelpPage(of: command).optionNames)
+      : "It is an option of \(Numerals.list(owners, "and"))\(command == nil ? "; put it after the command" : "")."
+    return "Unknown option '\(ReadingError.escape(option))'." + (advice.map { " " + $0 } ?? "")
+  }
+
+  /// Asks whether the word is the beginning of a name or a typo; nil if no name is similar.
+  static func suggestion(for word: String, among names: [String]) -> String? {
+    func bare(_ text: String) -> String { String(text.drop { $0 == "-" }) }
+    guard bare(word).count > 1 else { return nil }
+    var similar = names.filter { bare($0).hasPrefix(bare(word)) }
+    if similar.isEmpty, let nearest = NearestWord.find(bare(word), among: names.map(bare)) {
+      similar = names.filter { bare($0) == nearest }
+    }
+    return similar.isEmpty ? nil : "Did you mean \(Numerals.list(similar.map { "'\($0)'" }, "or"))?"
+  }
+}
