@@ -13,8 +13,32 @@ struct ReadmeTests {
     }
   }
 
+  @Test("Its other commands, indented or in a sentence, run as they are written")
+  func otherCommands() throws {
+    let prose = try PackageFile.text("README.md").components(separatedBy: "```").enumerated()
+      .filter { $0.offset.isMultiple(of: 2) }.map(\.element).joined()
+    let indented = prose.split(separator: "\n").filter { $0.hasPrefix("    ") }.map {
+      String($0.dropFirst(4))
+    }
+    let quoted = prose.components(separatedBy: "`").enumerated().filter { !$0.offset.isMultiple(of: 2) }
+    let commands = (indented + quoted.map(\.element)).filter {
+      $0.hasPrefix("raft-trace ") || $0.contains("| raft-trace")
+    }
+    #expect(commands.count >= 7)
+    let sandbox = try Sandbox()
+    for command in commands {
+      let outcome = try sandbox.run(command.contains("--serve") ? Self.interrupted(command) : command)
+      let isViolation = outcome.status == 1 && outcome.output.hasPrefix("VIOLATES ")
+      #expect(outcome.status == 0 || isViolation, "$ \(command)\n\(outcome)")
+    }
+    let makefile = try PackageFile.text("Makefile")
+    for line in indented where line.hasPrefix("make ") {
+      #expect(makefile.contains("\n\(line.split(separator: " ")[1]):"), "\(line)")
+    }
+  }
+
   @Test(
-    "So do those of the pages on mappings, one after the other",
+    "The commands of the pages on mappings print what they show, one after the other",
     arguments: ["Mappings", "Guides/AddALogFormat", "Guides/DebugARaftLab"])
   func guideToMappings(page: String) throws {
     let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
@@ -39,6 +63,11 @@ struct ReadmeTests {
       let outcome = try sandbox.run("raft-trace check --fail-on warning trace.ndjson")
       #expect(outcome.status == 0 && outcome.output.contains(summary), "\(outcome)")
     }
+  }
+
+  /// Runs a server until it has printed its address, and then presses Ctrl-C.
+  private static func interrupted(_ command: String) -> String {
+    "sh -c 'echo $$ > pid; exec \(command)' | { read -r line && kill -INT $(cat pid) && cat; }"
   }
 
   private struct Block {
