@@ -94,7 +94,7 @@ struct BadInputTests {
         "gzip -c \(log) | head -c 2000 > cut.gz; raft-trace check cut.gz", 65,
         "the gzip data ends unexpectedly"
       ),
-      ("raft-trace check", 64, "Missing expected argument"),
+      ("raft-trace check", 64, "No input"),
       ("raft-trace check --only Nothing \(log)", 64, "Unknown property 'Nothing'"),
       ("raft-trace check --format nothing \(log)", 64, "Unknown format 'nothing'"),
       ("raft-trace check --dialect durability=never \(log)", 64, "Unknown dialect parameter"),

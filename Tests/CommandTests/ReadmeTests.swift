@@ -67,7 +67,7 @@ struct ReadmeTests {
 
   /// Runs a server until it has printed its address, and then presses Ctrl-C.
   private static func interrupted(_ command: String) -> String {
-    "sh -c 'echo $$ > pid; exec \(command)' | { read -r line && kill -INT $(cat pid) && cat; }"
+    "\(command) >address & until [ -s address ]; do sleep 0.05; done; kill -INT $!; wait $!"
   }
 
   private struct Block {

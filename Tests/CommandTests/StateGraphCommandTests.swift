@@ -21,7 +21,7 @@ struct StateGraphCommandTests {
     let sandbox = try Sandbox()
     let explore = """
       raft-trace explore --terms 1 --log-length 0 --messages 2 --restarts 0 --only ElectionSafety --no-symmetry \
-      --fold none --graph-states 51 --graph space.svg --layout-seconds
+      --fold none --max-nodes 51 --graph space.svg --max-layout-seconds
       """
     let patient = try sandbox.run(explore + " 600")
     #expect(patient.errors.contains("not folded") && !patient.errors.contains("further"), "\(patient.errors)")
