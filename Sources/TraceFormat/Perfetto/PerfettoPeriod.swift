@@ -1,8 +1,8 @@
 /// A period that the diagnosis has found, which the events alone do not show.
 package struct PerfettoPeriod: Sendable {
   package enum Track: Hashable, Sendable {
-    /// These periods replace the roles that the server's events show.
-    case server(ServerID)
+    /// These periods replace the roles that the server's events show; the name is the one that incidents use.
+    case server(ServerID, name: String)
     case outages
     case incidents
   }
@@ -27,7 +27,7 @@ package struct PerfettoPeriod: Sendable {
   }
 
   func owner(_ symbols: TraceSymbols) -> LineOwner? {
-    if case .server(let server) = track {
+    if case .server(let server, _) = track {
       LineOwner(server: symbols.canonical(server), group: group)
     } else {
       nil

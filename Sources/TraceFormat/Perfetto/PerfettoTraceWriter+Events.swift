@@ -82,7 +82,7 @@ extension PerfettoTraceWriter {
   }
 
   mutating func writeArgument(_ key: StaticString, _ server: ServerID) {
-    json.member(key, verbatim: symbols.legibleName(server))
+    json.member(key, verbatim: name(of: server))
   }
 
   private mutating func writeArguments(of kind: EventKind) {

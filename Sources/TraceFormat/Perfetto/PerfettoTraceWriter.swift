@@ -15,6 +15,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   private let periods: [PerfettoPeriod]
   /// The servers that `periods` are about.
   private let diagnosed: Set<LineOwner>
+  private var names: [ServerID: String] = [:]
   /// Each server's index in `drawn`.
   private var servers: [LineOwner: Int] = [:]
   private var drawn: [PerfettoServer] = []
@@ -31,6 +32,7 @@ public struct PerfettoTraceWriter: TraceWriter {
     clock = PerfettoClock(origin: periods.map(\.begin).min())
     self.dialect = dialect
     self.symbols = symbols
+    for case .server(let server, let name) in periods.map(\.track) { names[symbols.canonical(server)] = name }
     json.beginObject()
     json.key("traceEvents")
     json.beginArray()
@@ -79,6 +81,8 @@ public struct PerfettoTraceWriter: TraceWriter {
     json.newline()
   }
 
+  func name(of server: ServerID) -> String { names[symbols.canonical(server)] ?? symbols.legibleName(server) }
+
   /// The group's name and a space, unless it is the default group.
   func prefix(of group: GroupID) -> String {
     group == TraceSymbols.defaultGroup ? "" : symbols.groupNames.legible(group.rawValue) + " "
@@ -90,7 +94,7 @@ public struct PerfettoTraceWriter: TraceWriter {
       process: drawn.count + 1, hasGivenPeriods: diagnosed.contains(key), latest: time)
     servers[key] = drawn.count
     drawn.append(server)
-    let name = prefix(of: key.group) + symbols.legibleName(key.server)
+    let name = prefix(of: key.group) + self.name(of: key.server)
     writeMetadata(
       "process_name", server.process, thread: 0, name: name + (symbols.hasGuesses ? " (guessed)" : "")
     )

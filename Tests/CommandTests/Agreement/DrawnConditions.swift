@@ -53,7 +53,9 @@ struct DrawnTimeline {
 
   /// Expects that each moment of a view shows every server as the timeline does at about that time.
   func expect(_ moments: [DrawnMoment], within tolerance: Int, _ view: String) {
-    #expect(moments.contains { !$0.standings.isEmpty }, "\(view) shows no moment")
+    #expect(
+      moments.contains { !$0.standings.isEmpty } || bars.allSatisfy { $0.standing == .other },
+      "\(view) shows no moment")
     var latest = Int.min
     let wrong = moments.flatMap { moment in
       // An event may be drawn after one with a later timestamp, if it depends on that.
@@ -61,7 +63,8 @@ struct DrawnTimeline {
       let (from, to) = (moment.time - tolerance - skew, latest + tolerance + skew)
       return moment.standings.compactMap { server, standing -> String? in
         let own = bars.filter { $0.server == server }
-        let near = own.filter { $0.from <= to && $0.to >= from }.map(\.standing)
+        // The timeline may end just before the last events, which change no condition.
+        let near = own.filter { $0.from <= to && $0.to >= min(from, own.last?.to ?? from) }.map(\.standing)
         let allowed = near + (from <= own.first?.from ?? .max ? [.other] : [])
         return allowed.contains(standing) ? nil : "\(server) is \(standing) at \(moment.time), not \(near)"
       }

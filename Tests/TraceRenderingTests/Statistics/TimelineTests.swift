@@ -68,7 +68,8 @@ struct TimelineTests {
       ("g", "n2", "candidate", 2, 2 * day + 2), ("g", "n2", "leader", 2, 2 * day + 6),
       ("g", "n2", "follower", 2, 7 * day), ("g", "n1", "leader", 3, 7 * day + 9),
     ]).drawing.svg
-    let widths = svg.matches(of: /width="([\d.]+)"[^>]*><title>no leader</).compactMap { Double($0.1) }
+    let widths = svg.matches(of: /width="([\d.]+)"[^>]*fill="#(?:B84A00|F2BF99)"><title>Time without/)
+      .compactMap { Double($0.1) }
     #expect(widths.count == 2 && widths.allSatisfy { $0 > 50 }, "\(widths)")
     #expect(svg.contains(">4 d 23 h<") && svg.contains(">2024-01-08<"))
   }
@@ -103,6 +104,17 @@ struct TimelineTests {
     let svg = try #require(TimelinePage(try TraceChecker.check(paths: logs), filter: EventFilter())).drawing
       .svg
     for text in texts { #expect(svg.contains(text), "\(text)") }
+  }
+
+  @Test(
+    "A guess is dashed and in the legend, and a picture without one has neither",
+    arguments: [("nomad-231-too-many-open-files", true), ("etcd-101-healthy", false)])
+  func guesses(_ name: String, hasGuess: Bool) throws {
+    let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/\(name)").path
+    let logs = Platform.names(in: folder).filter { $0.hasSuffix(".log.gz") }.map { "\(folder)/\($0)" }
+    let page = try #require(TimelinePage(try TraceChecker.check(paths: logs), filter: EventFilter()))
+    #expect(page.drawing.svg.contains(">probably down</text>") == hasGuess)
+    #expect(page.drawing.svg.contains(#"stroke-dasharray="4 3""#) == hasGuess)
   }
 
   @Test("Groups are counted as groups, and share their axis")
