@@ -28,7 +28,7 @@ struct MinimizeFaithfulnessTests {
     )
     #expect(outcome.status == 0, "\(outcome.errors)")
     #expect(outcome.output.hasPrefix("MINIMIZED"))
-    #expect(outcome.output.contains("matchIndex ≤"), "\(outcome.output)")
+    #expect(outcome.output.contains("a follower acknowledges only entries"), "\(outcome.output)")
     #expect(!outcome.output.contains("Also violated"), "\(outcome.output)")
   }
 }

@@ -25,7 +25,8 @@ struct PictureTests {
       ("etcd-3.4/s8b-wipe-one-loses-commits", 147), ("nats-2.15/s8c-restored-backup-loses-commits", 64),
     ])
   func citedEntries(run: String, index: Int) throws {
-    #expect(try render("--as dot", "Tests/Fixtures/RealClusters/\(run)").contains("<B>\(index)</B>"))
+    #expect(
+      try render("--as dot", "Tests/Fixtures/RealClusters/\(run)/n?.log.gz").contains("<B>\(index)</B>"))
   }
 
   @Test("No row of the viewer only repeats a server's name")

@@ -43,7 +43,9 @@ struct ConditionCursor {
     let isTurn = DrawnRole(row.after) != role || row.event.kind == .start
     (role, time) = (DrawnRole(row.after), times.removeFirst())
     while let first = upcoming.first, first.from <= time { period = upcoming.removeFirst() }
-    isDeferred = period?.from == time && (isTurn || shown == ownCondition)
+    isDeferred =
+      period?.from == time && !(role == .down && period?.state == .possiblyDown)
+      && (isTurn || shown == ownCondition)
     var change = show(isDeferred ? ownCondition : condition, at: time)
     change?.isAtRow = true
     return change
@@ -51,7 +53,11 @@ struct ConditionCursor {
 
   /// The period's condition, unless the server's own lines agree with it and are more exact.
   private var condition: ServerCondition? {
-    guard let period else { return ownCondition }
+    guard let period else {
+      // Before it joins, a server may lead and stop a cluster of its own.
+      let isOfOtherCluster = !upcoming.isEmpty && (role == .role(.leader) || role == .down)
+      return isOfOtherCluster ? ServerCondition(.unknown) : ownCondition
+    }
     let state = period.state
     let agrees =
       switch role {

@@ -43,7 +43,7 @@ struct ConditionAgreementTests {
     }
     for bar in timeline.bars where ![.other, .leader, .probablyLeader].contains(bar.standing) {
       let own = notes.filter { $0.server == bar.server }.map(\.text)
-      let hasLine = bar.standing == .down && own.contains { $0.contains(/shuts down|stops|crashes/) }
+      let hasLine = bar.standing == .down && own.contains { $0.contains(/shuts? down|stops|crashes/) }
       #expect(hasLine || own.contains { $0.contains("is " + bar.words) }, "Mermaid lacks \(bar)")
     }
     for note in notes where note.text.starts(with: /is (probably )?(down|unreachable|cut off) for/) {

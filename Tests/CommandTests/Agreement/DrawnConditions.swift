@@ -57,10 +57,13 @@ struct DrawnTimeline {
       moments.contains { !$0.standings.isEmpty } || bars.allSatisfy { $0.standing == .other },
       "\(view) shows no moment")
     var latest = Int.min
-    let wrong = moments.flatMap { moment in
+    let end = bars.map(\.to).max() ?? .max
+    let wrong = moments.enumerated().flatMap { i, moment in
       // An event may be drawn after one with a later timestamp, if it depends on that.
       latest = max(latest, moment.time)
-      let (from, to) = (moment.time - tolerance - skew, latest + tolerance + skew)
+      // The timeline ends with the last change of a role, and events after that have the conditions of its end.
+      let earliest = min(moments[i...].lazy.map(\.time).min() ?? moment.time, end)
+      let (from, to) = (earliest - tolerance - skew, latest + tolerance + skew)
       return moment.standings.compactMap { server, standing -> String? in
         let own = bars.filter { $0.server == server }
         // The timeline may end just before the last events, which change no condition.
