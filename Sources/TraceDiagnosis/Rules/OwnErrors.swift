@@ -19,7 +19,7 @@ extension Rule {
         cause: report.problem.cause,
         party: report.problem.effect == .blocksWrites ? nil : report.problem.culprit)
     }
-    for (key, own) in episodes {
+    for (key, own) in episodes where !OwnErrors(seen: seen, ledger: ledger).isReplayedAlarm(own) {
       let cause = ledger.concludeCause(of: own)
       let isDown = key.party.map { !ledger.current(.down, about: $0).isEmpty } == true
       let extent = isDown && key.cause != Cause.memberRemoved ? min(own.extent, .open) : own.extent
@@ -110,6 +110,16 @@ private struct OwnErrors {
         && (isRepeated || problem.effect == .excludes && problem.status == .ongoing && seen.incumbent == nil)
     default: return true
     }
+  }
+
+  /// Whether a server that catches up applies an earlier alarm and its end again; the leader would log a new one too.
+  func isReplayedAlarm(_ reports: [Report]) -> Bool {
+    guard reports.allSatisfy({ $0.problem.effect == .blocksWrites }), reports.extent == .ended,
+      ledger.all(.refusesWrites).contains(where: { $0.during.end < reports.period.begin }),
+      let leader = seen.leader(at: reports.period.begin).map(Party.server)
+    else { return false }
+    return seen.coverage.logs[leader]?.last.time ?? .min >= reports.period.begin
+      && !reports.contains { $0.problem.reporter == leader }
   }
 
   /// Whether the process has heard from a leader, so that it is only waiting for its first snapshot.
