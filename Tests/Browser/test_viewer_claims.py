@@ -36,7 +36,7 @@ def test_every_sentence_has_a_derivation_that_quotes_the_files(page, viewer, run
     page.goto(viewer(*logs(run)))
     page.wait_for_selector("html[data-loaded]")
     files = {file.name: gzip.decompress(file.read_bytes()).decode().split("\n") for file in logs(run)}
-    sentences = page.locator(".final-state, .incident, .other-warning, table.leaders tbody").all()
+    sentences = page.locator(".final-state, .incident, .other-warning, .change, table.leaders tbody").all()
     assert len(sentences) >= 3
     for sentence in sentences:
         sentence.get_by_role("button", name="Why?").click()

@@ -14,8 +14,10 @@ struct AssessmentTests {
 
   @Test(arguments: ["", "--details", "--each"])
   func onlyAHealthyClusterIsGreen(options: String) throws {
-    #expect(try firstLine(options, "etcd-101-healthy").contains(Self.green + "CONFORMS"))
-    for run in ["etcd-105-partition+quota", "ovn-5442-kill", "consul-5306-partition"] {
+    for run in ["etcd-101-healthy", "vault-126-healthy", "etcd-120-rolling-restart"] {
+      #expect(try firstLine(options, run).contains(Self.green + "CONFORMS"), "\(run)")
+    }
+    for run in ["etcd-105-partition+quota", "ovn-5442-kill", "consul-5306-partition", "nomad-1-kill"] {
       #expect(try firstLine(options, run).contains(Self.yellow + "CONFORMS"), "\(run)")
     }
   }

@@ -8,7 +8,7 @@ package struct Ledger: Sendable {
   /// The number of older leaderships and processes that have no claims, because of the limit on detail.
   package internal(set) var omittedCount = 0
   /// Nil for the unnamed group of a program that has only one.
-  let groupName: String?
+  package let groupName: String?
   /// The rule that is being applied.
   private var rule: Rule?
   private var byKind: [Proposition.Kind: [Int]] = [:]

@@ -21,8 +21,12 @@ extension Rule {
         ? Proposition(.clocksAgree, [writer, .server(clock.reference)])
         : Proposition(
           .clockOffset, [writer], others: [.server(clock.reference)], nanoseconds: 0 &- clock.shift)
+      // Two clocks may be related through a third.
+      let files = seen.history.server(clock.reference)?.files ?? []
+      let isDirect = clock.lines.contains { files.contains($0.file) }
       ledger.conclude(
-        says, during: log.during, from: [], assuming: clock.isGuess ? .sameEvent : nil, lines: clock.lines)
+        says, during: log.during, from: [], assuming: clock.isGuess ? .sameEvent : nil,
+        lines: clock.lines + (isDirect ? [] : seen.group.clocks[clock.reference]?.lines ?? []))
     }
     let strangers = Dictionary(grouping: writers, by: seen.clock).values.map { $0[0] }
     guard strangers.count > 1 else { return }

@@ -39,15 +39,23 @@ package struct Assessment {
     let groups = diagnosis.cluster == nil ? diagnosis.statistics?.groups : diagnosis.statistics?.clusters
     let states = (groups ?? []).filter { !$0.history.isReplaced }.map { Self.finalState(of: $0, words) }
     let state = states.min { $0.grade < $1.grade } ?? Self.unknown
-    let count = diagnosis.incidents.count { !$0.isRoutine && !($0.isPlanned && !$0.isOngoing) }
-    let warning = diagnosis.warnings.first { $0.kind.category.isAboutAvailability }
-    if state.grade <= .warn {
-      availability = state
-    } else if count > 0 {
-      availability = Answer(.warn, "\(Numerals.count(count, "incident")); \(state.text)")
-    } else {
-      availability = warning.map { Answer(.warn, words.title($0)) } ?? state
+    availability =
+      state.grade <= .warn
+      ? state : Self.disruption(diagnosis, words).map { Answer(.warn, "\($0); \(state.text)") } ?? state
+  }
+
+  /// What went wrong before the end, apart from an operator's restarts and the faults of a test.
+  private static func disruption(_ diagnosis: Diagnosis, _ words: StatisticsSentences) -> String? {
+    let incidents = diagnosis.incidents.count { !$0.isPlanned }
+    if incidents > 0 { return Numerals.count(incidents, "unplanned incident") }
+    if let warning = diagnosis.warnings.first(where: \.kind.category.isAboutAvailability) {
+      return words.title(warning)
     }
+    let ends = (diagnosis.statistics?.clusters ?? []).flatMap { group in
+      group.shownLeaderships.compactMap { group.history.change(before: $0) }
+    }
+    let changes = ends.count { !$0.reason.isPlanned && !$0.isReelectionOfOnlyVoter }
+    return changes > 0 ? Numerals.count(changes, "leader change") : nil
   }
 
   private static let unknown = Answer(.unknown, "the state at the end is unknown")
@@ -75,8 +83,9 @@ package struct Assessment {
     let faults = ledger.current(.lacksLeader, .down, .unreachable, .cannotJoin, .cutOff, .failing).filter {
       $0.subject.map(removed.contains) != true
     }
+    let name = ledger.groupName.map { " in group \(words.escaped($0))" } ?? ""
     let leader = ledger.current(.leads).first.map {
-      Answer($0.isGuess ? .unknown : .good, "\($0.clause(words)) at the end")
+      Answer($0.isGuess ? .unknown : .good, "\($0.clause(words))\(name) at the end")
     }
     return answer(.bad, ledger.current(.noLeader, .noQuorum, .refusesWrites)) ?? answer(.warn, faults)
       ?? leader

@@ -83,7 +83,11 @@ package struct DerivationBuilder {
 
   private mutating func step(_ id: Int, _ ledger: Ledger, _ group: GroupID) -> Derivation.Step {
     let claim = ledger.claims[id]
-    var step = Derivation.Step(text: claim.clause(words), basis: claim.basisName, rule: claim.rule)
+    let length =
+      [.down, .unreachable].contains(claim.kind) && !claim.isCurrent ? claim.says.nanoseconds : nil
+    let text =
+      claim.clause(words) + (length.flatMap { $0 > 0 ? " for at least \(words.duration($0))" : nil } ?? "")
+    var step = Derivation.Step(text: text, basis: claim.basisName, rule: claim.rule)
     step.isRepeated = !used[group, default: []].insert(id).inserted && !claim.premises.isEmpty
     guard !step.isRepeated else { return step }
     let isInherited = ledger.premises(of: claim).contains { $0.assumption == claim.assumption }

@@ -46,7 +46,7 @@ export class Derivation {
     /** @param {string} key */
     const isNew = (key) => !shown.has(key) && Boolean(shown.add(key));
     return html('ul', {}, ...claims.map(({ text, basis, rule, assuming, toConfirm, isRepeated, lines, premises }) => {
-      if (isRepeated || !isNew(JSON.stringify([text, lines, premises.length]))) return html('li', {}, html('p', {}, tag(basis), ` ${text}`, html('i', {}, ' (as above)')));
+      if (isRepeated || (premises.length === 0 && !isNew(JSON.stringify([text, lines])))) return html('li', {}, html('p', {}, tag(basis), ` ${text}`, html('i', {}, ' (as above)')));
       return html('li', {},
         html('p', {}, tag(basis), ` ${text}`),
         rule !== undefined && isNew(rule) && html('p', { class: 'rule' }, `Rule ${rule}.`),

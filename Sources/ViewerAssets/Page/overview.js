@@ -20,16 +20,19 @@ export class Overview {
     const { run, trace } = this.state;
     if (run === this.run) return;
     this.run = run;
-    const { states, incidents, leaders, omittedIncidents, omittedLeaders, explainedWarnings } = run.data.overview;
+    const { incidents, changes, leaders, omittedIncidents, omittedLeaders, explainedWarnings } = run.data.overview;
+    // Only a cluster's main group has a final state.
+    const states = run.data.overview.states.length > 0 ? run.data.overview.states : trace.runs.flatMap(({ overview }) => overview.states);
     const warnings = trace.findings.map((finding, number) => ({ finding, number }))
       .filter(({ finding }) => finding.severity === 'warning' && (finding.run === run.index || finding.run < 0) && !explainedWarnings.includes(finding.name));
     fill(this.element,
       section('Final state', states.flatMap(({ cells, why }) => this.sentence('final-state', why, cells[0]))),
       section('Other groups', trace.runs.flatMap((other, number) => (other === run.data || other.overview.incidents.length === 0 ? [] : [
         html('p', {}, button({ class: 'link' }, () => this.state.chooseGroup(number), `Group ${other.group}`), `: ${other.overview.incidents[0].cells[0]}`)]))),
-      section('Incidents', [...incidents.map((entry) => this.incident(entry)), ...omission(omittedIncidents, 'lesser incident')]),
+      section('Incidents', [...[...incidents].sort(inOrder).map((entry) => this.incident(entry)), ...omission(omittedIncidents, 'lesser incident')]),
       section(incidents.length > 0 ? 'Other warnings' : 'Warnings', warnings.flatMap(({ finding, number }) => this.sentence('other-warning', finding.why || [],
         button({ class: 'link' }, () => this.state.chooseFinding(number, false), finding.name), ` – ${finding.headline}. ${finding.details[0].text}`))),
+      section('Membership', changes.flatMap(({ cells, why }) => this.sentence('change', why, cells[0]))),
       section('Leaders', leaders.length === 0 ? [] : [
         html('table', { class: 'leaders' }, html('thead', {}, html('tr', {}, ...LEADER_HEADINGS.map((text) => html('th', { scope: 'col' }, text)))),
           ...leaders.map((entry) => this.leader(entry))),
@@ -84,6 +87,16 @@ export class Overview {
   events(entry) {
     return button({ class: 'link' }, () => this.state.showEntry(entry), 'Events');
   }
+}
+
+/**
+ * Ongoing incidents stay first, the most serious at the top. The others follow in the order of time.
+ * @param {Entry} a
+ * @param {Entry} b
+ */
+function inOrder(a, b) {
+  const [first, second] = [a, b].map(({ cells, period }) => (cells[2] === 'ongoing' ? -Number.MAX_VALUE : period[0] ?? 0));
+  return first < second ? -1 : Number(first > second);
 }
 
 /**

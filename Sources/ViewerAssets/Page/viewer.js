@@ -32,7 +32,7 @@ function bannerText(trace, finding) {
   const details = [...finding.details];
   if (finding.run < 0) details.push({ label: 'Note:', text: 'this page holds no event for the lines that it cites.' });
   else if (trace.runs.length > 1) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
-  if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, answers: trace.answers[1].grade === 'unknown' ? [] : trace.answers, details };
+  if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, answers: trace.answers, details };
   return { tone: trace.answers[1].grade === 'bad' ? 'bad' : 'warn', word: 'WARNING', name, headline, answers: trace.answers, details };
 }
 

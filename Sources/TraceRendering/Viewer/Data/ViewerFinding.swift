@@ -69,7 +69,7 @@ struct ViewerFinding {
         (sentences.alternatives(to: violation).map { [("Values:", $0)] } ?? [])
         + [("Rule:", "\(rule.sentence) (\(rule.reference)).")]
     case .step(let refutation):
-      headline = sentences.wrongStep(of: refutation) + ", which Raft does not allow here"
+      headline = sentences.fault(refutation)
       details = refutation.nearMisses.prefix(2).map { ("Rule:", sentences.rule($0)) }
     }
   }

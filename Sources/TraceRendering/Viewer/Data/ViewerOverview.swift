@@ -24,6 +24,8 @@ struct ViewerOverview {
   private(set) var incidents: [Entry] = []
   /// The cells are the time, the term, the leader, why it was elected, and the time without a leader before it.
   private(set) var leaders: [Entry] = []
+  /// The latest changes of membership; the cell is a sentence.
+  private var changes: [Entry] = []
   private(set) var omittedLeaders = 0
   private var omittedIncidents = 0
   /// The kinds of warnings that add nothing, because the incidents explain every warning of the kind.
@@ -44,6 +46,13 @@ struct ViewerOverview {
           cells: [sentence.text], derivation: builder.derive(sentence.text, from: sentence.claims, in: group))
       }
       incidents += group.incidents.prefix(Self.incidentMaximum).map { incident($0, of: group, clock) }
+      changes += group.facts(.membership, ClusterHistory.MembershipChange.self).suffix(Self.incidentMaximum)
+        .map { change in
+          let time = change.mainLine?.time.map { ClockWords(words.sentences.symbols).moment($0) + ": " } ?? ""
+          return Entry(
+            cells: [time + words.sentence(change)],
+            derivation: DerivationBuilder(words).list("", [change], basis: "observed"))
+        }
       omittedIncidents += max(group.incidents.count - Self.incidentMaximum, 0)
       explainedWarnings += Dictionary(grouping: group.warnings, by: \.kind.name).filter { _, warnings in
         warnings.allSatisfy { $0.isExplained(by: group.incidents) }
@@ -51,7 +60,7 @@ struct ViewerOverview {
     }
   }
 
-  var lines: [SourcePosition] { (states + incidents + leaders).flatMap(\.derivation.lines) }
+  var lines: [SourcePosition] { (states + incidents + changes + leaders).flatMap(\.derivation.lines) }
 
   /// Writes the members of `OverviewData`.
   func write(to json: inout JSONWriter, run: ViewerRun, lines: SourceLines) {
@@ -66,6 +75,7 @@ struct ViewerOverview {
     }
     json.objects("states", states) { write($1, to: &$0) }
     json.objects("incidents", incidents) { write($1, to: &$0) }
+    json.objects("changes", changes) { write($1, to: &$0) }
     json.objects("leaders", leaders) { write($1, to: &$0) }
     json.member("explainedWarnings", explainedWarnings)
     json.member("omittedLeaders", omittedLeaders)
