@@ -67,13 +67,14 @@ let rendering = checker + ["TraceWording", "TraceReports", "TraceDiagrams"]
 
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
 
+/// A target in `folder`, which is relative to Sources and ends with the target's name.
 func library(
-  _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
+  _ folder: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
   settings: [SwiftSetting] = [], linking: [LinkerSetting] = []
 ) -> Target {
   .target(
-    name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + optimized + settings,
-    linkerSettings: linking)
+    name: String(folder.split(separator: "/").last!), dependencies: dependencies, path: "Sources/\(folder)",
+    exclude: exclude, swiftSettings: strict + optimized + settings, linkerSettings: linking)
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
@@ -106,59 +107,64 @@ let package = Package(
   ],
   // In the order of Documentation/Architecture.md: a target depends only on those before it.
   targets: [
-    .systemLibrary(name: "CAllocator"),
-    .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
+    .systemLibrary(name: "CAllocator", path: "Sources/Support/CAllocator"),
+    .systemLibrary(name: "CArchive", path: "Sources/Support/CArchive", providers: [.apt(["libarchive-dev"])]),
     .systemLibrary(name: "CGraphviz", providers: [.apt(["libgraphviz-dev"])]),
-    .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
-    .systemLibrary(name: "CZstd", providers: [.apt(["libzstd-dev"])]),
-    .target(name: "BuiltInMappings", exclude: ["Advice", "Mappings", "causes.yaml", "programs.yaml"]),
-    .target(name: "ViewerAssets", exclude: ["Page"]),
-    .target(name: "WhiteboardAssets", exclude: ["Page"]),
-    library("TraceCore", settings: inlinable, linking: allowsCopies),
-    library("ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
+    .systemLibrary(name: "CZlib", path: "Sources/Support/CZlib", providers: [.apt(["zlib1g-dev"])]),
+    .systemLibrary(name: "CZstd", path: "Sources/Support/CZstd", providers: [.apt(["libzstd-dev"])]),
+    .target(
+      name: "BuiltInMappings", path: "Sources/Support/BuiltInMappings",
+      exclude: ["Advice", "Mappings", "causes.yaml", "programs.yaml"]),
+    .target(name: "ViewerAssets", path: "Sources/Support/ViewerAssets", exclude: ["Page"]),
+    .target(name: "WhiteboardAssets", path: "Sources/Support/WhiteboardAssets", exclude: ["Page"]),
+    library("Core/TraceCore", settings: inlinable, linking: allowsCopies),
+    library("Support/ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
-    library("TraceIO", ["TraceCore", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
-    library("RaftModel", ["TraceCore"]),
-    library("TraceEvidence", ["TraceCore"], settings: inlinable),
-    library("MappingSyntax", ["TraceCore", "TraceIO", .product(name: "Yams", package: "Yams")]),
-    library("TraceReading", ["TraceCore", "TraceIO"], settings: inlinable),
+    library("Input/TraceIO", ["TraceCore", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
+    library("Model/RaftModel", ["TraceCore"]),
+    library("Verdict/TraceEvidence", ["TraceCore"], settings: inlinable),
+    library("Support/MappingSyntax", ["TraceCore", "TraceIO", .product(name: "Yams", package: "Yams")]),
+    library("Input/TraceReading", ["TraceCore", "TraceIO"], settings: inlinable),
 
-    library("LoggedErrors", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
+    library("Input/LoggedErrors", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
 
-    library("ServerLogs", reading + ["MappingSyntax", "BuiltInMappings", "LoggedErrors"]),
+    library("Input/ServerLogs", reading + ["MappingSyntax", "BuiltInMappings", "LoggedErrors"]),
     library(
-      "SpecTraces", reading + ["MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"],
+      "Input/SpecTraces", reading + ["MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"],
       settings: compact),
-    library("SystemTraces", reading + ["ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
-    library("RaftExploration", ["TraceCore", "RaftModel"]),
-    library("TraceHistory", ["TraceCore", "TraceEvidence", "LoggedErrors"]),
-    library("TraceReplay", ["TraceCore", "TraceEvidence"]),
-    library("TraceComparison", ["TraceCore", "TraceEvidence"], settings: compact),
+    library("Input/SystemTraces", reading + ["ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
+    library("Model/RaftExploration", ["TraceCore", "RaftModel"]),
+    library("Diagnosis/TraceHistory", ["TraceCore", "TraceEvidence", "LoggedErrors"]),
+    library("Verdict/TraceReplay", ["TraceCore", "TraceEvidence"]),
+    library("Tools/TraceComparison", ["TraceCore", "TraceEvidence"], settings: compact),
 
     library(
-      "TraceDiagnosis", ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory"], settings: compact),
+      "Diagnosis/TraceDiagnosis", ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory"],
+      settings: compact),
 
     library(
-      "TraceStatistics", ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory", "TraceDiagnosis"]),
+      "Diagnosis/TraceStatistics",
+      ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory", "TraceDiagnosis"]),
     library("TraceFormat", inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
 
-    library("TraceProperties", inlined + ["TraceFormat", "RaftModel", "RaftExploration", "TraceReplay"]),
     library(
-      "TraceMinimization",
+      "Verdict/TraceProperties", inlined + ["TraceFormat", "RaftModel", "RaftExploration", "TraceReplay"]),
+    library(
+      "Tools/TraceMinimization",
       inlined + ["TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties"]),
     library("RaftTraceChecker", analyses),
 
-    library("TraceWording", checker, settings: compact),
-    library("TraceReports", checker + ["TraceWording"], settings: compact),
-    library("TraceDiagrams", checker + ["TraceWording"], settings: compact),
-    library("TraceRendering", rendering + ["ViewerAssets"], settings: compact),
+    library("Output/TraceWording", checker, settings: compact),
+    library("Output/TraceReports", checker + ["TraceWording"], settings: compact),
+    library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
+    library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
     library(
-      "ExplorerServer",
+      "Tools/ExplorerServer",
       rendering + [
         "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
       ], settings: compact),
-    library("GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
+    library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
     .executableTarget(
       name: "raft-trace",
       dependencies: rendering + [
