@@ -143,7 +143,7 @@ lint: tools spark-tools
 	@Packaging/require-tool shellcheck shellcheck
 	shellcheck .ci/run Scripts/install-dependencies Tests/Browser/install integrations/spark/install integrations/go/install integrations/go/test Benchmarks/Speed/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
-	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/*/Page
+	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/Support/*/Page
 	@Packaging/require-tool tsc node-typescript
 	tsc -p .
 	$(PYTOOL)/ruff check Tests/Browser Tests/Sanitizer
@@ -167,8 +167,8 @@ dependencies:
 
 # After a change of a .proto file; needs protoc, and protoc-gen-swift from swift-protobuf.
 protobuf:
-	cd Sources/SystemTraces/Durable/Etcd && protoc --swift_out . etcd.proto
-	cd Sources/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
+	cd Sources/Input/SystemTraces/Durable/Etcd && protoc --swift_out . etcd.proto
+	cd Sources/Input/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
 	rm -rf .build .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint dist raft-trace-demo*

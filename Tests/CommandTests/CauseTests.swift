@@ -238,7 +238,7 @@ struct CauseTests {
 
   @Test func theGuideListsEveryCause() throws {
     let sandbox = try Sandbox()
-    let table = try sandbox.text(of: "Sources/BuiltInMappings/causes.yaml")
+    let table = try sandbox.text(of: "Sources/Support/BuiltInMappings/causes.yaml")
     let guide = try sandbox.text(of: "Documentation/Guides/DiagnoseACluster.md")
     let names = table.split(separator: "\n- name: ").dropFirst().filter { $0.contains("  summary: ") }.map {
       $0.prefix { $0 != "\n" }

@@ -80,20 +80,20 @@ struct CodeTests {
 
   @Test("The model depends only on the core types, and these on nothing")
   func model() throws {
-    let model = try Self.files(in: "Sources/RaftModel").flatMap { Self.imports(of: $0.text) }
+    let model = try Self.files(in: "Sources/Model/RaftModel").flatMap { Self.imports(of: $0.text) }
     #expect(Set(model) == ["TraceCore"])
-    #expect(try Self.files(in: "Sources/TraceCore").flatMap { Self.imports(of: $0.text) } == [])
+    #expect(try Self.files(in: "Sources/Core/TraceCore").flatMap { Self.imports(of: $0.text) } == [])
   }
 
   @Test("One file imports the C library")
   func platform() throws {
     let files = try Self.files(in: "Sources").filter { Self.imports(of: $0.text).contains("Glibc") }
-    #expect(files.map(\.path) == ["Sources/TraceIO/Bytes/Platform.swift"])
+    #expect(files.map(\.path) == ["Sources/Input/TraceIO/Bytes/Platform.swift"])
   }
 
   @Test("Every mapping file is compiled into the program, as it is")
   func mappings() throws {
-    let folder = "Sources/BuiltInMappings/Mappings"
+    let folder = "Sources/Support/BuiltInMappings/Mappings"
     let names = try FileManager.default.contentsOfDirectory(atPath: "\(PackageFile.root)/\(folder)")
     #expect(LogMappings.files.map(\.name).sorted() == names.sorted())
     #expect(LogMappings.builtIn.allSatisfy { LogMappings.isBuiltIn($0.name) })

@@ -176,7 +176,7 @@ struct BoardTests {
 
   @Test("Every file of the page is compiled into the program, as it is")
   func embeddedFiles() throws {
-    let folder = "Sources/WhiteboardAssets/Page"
+    let folder = "Sources/Support/WhiteboardAssets/Page"
     let names = Platform.names(in: "\(PackageFile.root)/\(folder)").filter { !$0.hasPrefix(".") }
     #expect(EmbeddedFiles.own.keys.sorted() == names.sorted())
     for name in names {

@@ -12,7 +12,7 @@ import TraceFormat
 @Suite("The files of the model's rules keep their promises")
 struct ActionFileTests {
   private static func files() throws -> [String] {
-    let folder = "\(PackageFile.root)/Sources/RaftModel/Actions"
+    let folder = "\(PackageFile.root)/Sources/Model/RaftModel/Actions"
     let files = try FileManager.default.subpathsOfDirectory(atPath: folder).filter { $0.hasSuffix(".swift") }
     try #require(!files.isEmpty)
     return files.sorted()
@@ -27,8 +27,8 @@ struct ActionFileTests {
   @Test("A file bears the name of a rule of the protocol, and defines it", arguments: try files())
   func file(_ file: String) throws {
     let rule = Self.rule(of: file)
-    let rules = try PackageFile.text("Sources/RaftModel/RaftRules.swift")
-    let text = try PackageFile.text("Sources/RaftModel/Actions/\(file)")
+    let rules = try PackageFile.text("Sources/Model/RaftModel/RaftRules.swift")
+    let text = try PackageFile.text("Sources/Model/RaftModel/Actions/\(file)")
     #expect(rules.contains("  func \(rule)("))
     #expect(text.contains("  public func \(rule)("))
     #expect(text.contains("extension RaftRules {"))
@@ -36,8 +36,8 @@ struct ActionFileTests {
 
   @Test("Every rule of the protocol is defined in one of the files")
   func rules() throws {
-    let all = try Self.files().map { try PackageFile.text("Sources/RaftModel/Actions/\($0)") }.joined()
-    let rules = try PackageFile.text("Sources/RaftModel/RaftRules.swift").split(separator: "\n")
+    let all = try Self.files().map { try PackageFile.text("Sources/Model/RaftModel/Actions/\($0)") }.joined()
+    let rules = try PackageFile.text("Sources/Model/RaftModel/RaftRules.swift").split(separator: "\n")
       .filter { $0.hasPrefix("  func ") }.map { $0.dropFirst("  func ".count).prefix { $0 != "(" } }
     #expect(rules.count > 30)
     for rule in rules { #expect(all.contains("  public func \(rule)("), "\(rule)") }
@@ -45,17 +45,17 @@ struct ActionFileTests {
 
   @Test("Every definition names where it comes from", arguments: try files())
   func references(_ file: String) throws {
-    let text = try PackageFile.text("Sources/RaftModel/Actions/\(file)")
+    let text = try PackageFile.text("Sources/Model/RaftModel/Actions/\(file)")
     let references = ["/// Raft §", "/// Raft Figure", "/// Dissertation §", "/// Raft.tla", "raft.tla `"]
     #expect(references.contains { text.contains($0) })
   }
 
   @Test("Every action has a rule of its name, or is the receipt or the loss of a message")
   func actions() throws {
-    let text = try PackageFile.text("Sources/RaftModel/Action.swift")
+    let text = try PackageFile.text("Sources/Model/RaftModel/Action.swift")
     let cases = text.split(separator: "\n").filter { $0.hasPrefix("  case ") && $0.contains("(") }
       .map { String($0.dropFirst("  case ".count).prefix { $0 != "(" }) }
-    let rules = try PackageFile.text("Sources/RaftModel/RaftRules.swift")
+    let rules = try PackageFile.text("Sources/Model/RaftModel/RaftRules.swift")
     #expect(cases.count == 16)
     for name in cases where name != "receive" && name != "lose" {
       #expect(rules.contains("  func \(name)("), "\(name)")

@@ -18,7 +18,7 @@ struct InvariantCatalogueTests {
   @Test("Every file of an invariant is in the catalogue, and every invariant has a file of its name")
   func filesAndNames() throws {
     let others = ["Invariant.swift", "InvariantCatalogue.swift"]
-    let names = try files(in: "Sources/RaftModel/Invariants").filter { !others.contains($0) }
+    let names = try files(in: "Sources/Model/RaftModel/Invariants").filter { !others.contains($0) }
       .map { String($0.dropLast(".swift".count)) }
     #expect(names == InvariantCatalogue.all.map { $0.name }.sorted())
   }

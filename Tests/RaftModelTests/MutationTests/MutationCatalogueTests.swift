@@ -7,7 +7,7 @@ import Testing
 struct MutationCatalogueTests {
   @Test("Every file of Mutations is in the catalogue, and bears the name of its type")
   func files() throws {
-    let folder = "\(PackageFile.root)/Sources/RaftModel/Mutations"
+    let folder = "\(PackageFile.root)/Sources/Model/RaftModel/Mutations"
     let files = try FileManager.default.subpathsOfDirectory(atPath: folder)
       .filter { $0.hasSuffix(".swift") && $0.contains("/") }
       .map { String($0.split(separator: "/").last!.dropLast(".swift".count)) }

@@ -55,7 +55,7 @@ struct SpecMappingTests {
   func kinds() throws {
     guard
       case .log = try MappingFile(
-        yaml: Array(try PackageFile.text("Sources/BuiltInMappings/Mappings/etcd.yaml").utf8),
+        yaml: Array(try PackageFile.text("Sources/Support/BuiltInMappings/Mappings/etcd.yaml").utf8),
         file: "etcd.yaml")
     else {
       Issue.record("etcd.yaml is a mapping for logs")

@@ -33,7 +33,7 @@ import Testing
 
   @Test("Only a mapping that was tested on live clusters draws conclusions from silence", arguments: names)
   func silence(name: String) throws {
-    let text = try PackageFile.text("Sources/BuiltInMappings/Mappings/\(name).yaml")
+    let text = try PackageFile.text("Sources/Support/BuiltInMappings/Mappings/\(name).yaml")
     let testing = try #require(LogMappings.mapping(named: name)?.testing)
     #expect(testing == .live || !text.contains("\nhabits:") && !text.contains(" alwaysLogs:"))
   }

@@ -18,7 +18,7 @@ struct ExplainTextTests {
           • which server wins an election
           • the term of the election
 
-        Source Sources/TraceProperties/Facts/Properties/ElectionSafetyProperty.swift
+        Source Sources/Verdict/TraceProperties/Facts/Properties/ElectionSafetyProperty.swift
 
         """)
   }

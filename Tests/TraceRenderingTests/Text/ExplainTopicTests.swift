@@ -61,7 +61,7 @@ struct ExplainTopicTests {
   func requirementSource(_ rule: ReplayRule) throws {
     for file in rule.sourceFiles { #expect(try PackageFile.text(file).contains(".\(rule.name)")) }
     let partialFiles = try ["Terms", "Votes", "Roles"].map {
-      "Sources/TraceReplay/Partial/Partial\($0).swift"
+      "Sources/Verdict/TraceReplay/Partial/Partial\($0).swift"
     }
     .filter { try PackageFile.text($0).contains(".\(rule.name)") }
     #expect(partialFiles.first == rule.partialSourceFile)

@@ -10,7 +10,7 @@ import TraceFormat
 struct ViewerPageTests {
   @Test("Every file of the page is compiled into the program, as it is")
   func embeddedFiles() throws {
-    let folder = "Sources/ViewerAssets/Page"
+    let folder = "Sources/Support/ViewerAssets/Page"
     let names = Platform.names(in: "\(PackageFile.root)/\(folder)").filter { !$0.hasPrefix(".") }
     #expect(ViewerFiles.embedded.keys.sorted() == names.sorted())
     for name in names {

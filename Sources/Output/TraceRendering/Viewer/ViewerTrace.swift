@@ -3,7 +3,7 @@ package import TraceFormat
 
 /// Everything that the viewer shows of one checked trace.
 ///
-/// It holds every fact about Raft, so that the page only draws. Sources/ViewerAssets/Page/data.js describes the JSON.
+/// It holds every fact about Raft, so that the page only draws. Sources/Support/ViewerAssets/Page/data.js describes the JSON.
 package struct ViewerTrace {
   let title: String
   let runs: [ViewerRun]

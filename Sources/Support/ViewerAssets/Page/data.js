@@ -1,4 +1,4 @@
-// The data that Swift writes for the page (Sources/TraceRendering/Viewer). It is not a stable format.
+// The data that Swift writes for the page (Sources/Output/TraceRendering/Viewer). It is not a stable format.
 //
 // A step is an event's place in the order of display, counted from 0. -1 means "none", and null means that the trace does not show a value.
 // Terms and indices are strings if they exceed 2^53. Components read this data through `Run` (run.js).

@@ -1,4 +1,4 @@
-// The requests that the server answers (Sources/ExplorerServer/HTTP/Router.swift), and their JSON.
+// The requests that the server answers (Sources/Tools/ExplorerServer/HTTP/Router.swift), and their JSON.
 // An address is the text that names a model, the steps of a run and a position in it, such as `model=raft&steps=timeout.n1&at=0`.
 
 /**

@@ -7,7 +7,7 @@ import WhiteboardAssets
 ///
 /// They are served under the names of their source folders, so that a relative import resolves in the browser as it does in `tsc`.
 enum EmbeddedFiles {
-  /// The files of Sources/WhiteboardAssets/Page by name.
+  /// The files of Sources/Support/WhiteboardAssets/Page by name.
   static let own: [String: [UInt8]] = Dictionary(
     uniqueKeysWithValues: (0..<rt_whiteboard_file_count()).map { index in
       let file = rt_whiteboard_file_at(index)

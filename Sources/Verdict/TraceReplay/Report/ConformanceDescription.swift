@@ -26,5 +26,5 @@ public enum ConformanceDescription {
     "a declaration that no event of the recorded kinds is missing (the dialect's isComplete), or of the steps that are always logged (alwaysLogs)",
   ]
   /// The folder that holds the replay, from the package's root.
-  public static let sourceFolder = "Sources/TraceReplay"
+  public static let sourceFolder = "Sources/Verdict/TraceReplay"
 }

@@ -58,18 +58,18 @@ public struct ReplayRule: Hashable, Sendable {
   package var sourceFiles: [String] {
     (entry.row.files.map { "Rules/\($0)" }
       + [entry.row.messageFile].compactMap { $0.map { "Messages/\($0)" } })
-      .map { "Sources/TraceReplay/\($0).swift" }
+      .map { "Sources/Verdict/TraceReplay/\($0).swift" }
   }
 
   /// The file that tests the requirement in server logs, if they are checked for it.
   package var partialSourceFile: String? {
-    entry.row.partialFile.map { "Sources/TraceReplay/Partial/\($0).swift" }
+    entry.row.partialFile.map { "Sources/Verdict/TraceReplay/Partial/\($0).swift" }
   }
 
   /// The function that both the replay and the model call to evaluate the requirement, if there is one.
   package var sharedCondition: (function: String, file: String)? {
     guard let function = entry.row.sharedCondition else { return nil }
     let type = function == "majority" ? "Quorum" : "RaftCondition"
-    return (function, "Sources/TraceCore/Vocabulary/\(type).swift")
+    return (function, "Sources/Core/TraceCore/Vocabulary/\(type).swift")
   }
 }

@@ -26,15 +26,15 @@ public enum ReplayStep: String, CaseIterable, Hashable, Sendable {
   public var sourceFile: String {
     switch self {
     case .takeSnapshot, .sendInstallSnapshot, .handleInstallSnapshotRequest:
-      "Sources/RaftModel/Actions/Snapshots/\(rawValue).swift"
-    case .changeMembership, .membershipInUse: "Sources/RaftModel/Actions/Membership/\(rawValue).swift"
-    case .transferLeadership: "Sources/RaftModel/Actions/Transfer/\(rawValue).swift"
-    case .send: "Sources/RaftModel/State/Network.swift"
-    case .receive: "Sources/RaftModel/RaftModel.swift"
+      "Sources/Model/RaftModel/Actions/Snapshots/\(rawValue).swift"
+    case .changeMembership, .membershipInUse: "Sources/Model/RaftModel/Actions/Membership/\(rawValue).swift"
+    case .transferLeadership: "Sources/Model/RaftModel/Actions/Transfer/\(rawValue).swift"
+    case .send: "Sources/Model/RaftModel/State/Network.swift"
+    case .receive: "Sources/Model/RaftModel/RaftModel.swift"
     case .updateTerm, .electionTimeout, .startElection, .handleRequestVoteRequest, .becomeLeader,
       .clientAppend,
       .sendAppendEntries, .handleAppendEntriesRequest, .advanceCommitIndex, .apply, .restart:
-      "Sources/RaftModel/Actions/\(rawValue).swift"
+      "Sources/Model/RaftModel/Actions/\(rawValue).swift"
     }
   }
 }

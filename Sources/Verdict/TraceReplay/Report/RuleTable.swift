@@ -89,7 +89,7 @@ enum RuleTable: String, CaseIterable, Hashable, Sendable {
     private init(_ name: String, in folder: String = "", _ sentence: String) {
       self.name = name
       self.sentence = sentence
-      file = "Sources/RaftModel/Actions/\(folder)\(name).swift"
+      file = "Sources/Model/RaftModel/Actions/\(folder)\(name).swift"
     }
 
     static let handleAppendEntriesResponse = Step(

@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Writes one run as `RunData` of Sources/ViewerAssets/Page/data.js.
+/// Writes one run as `RunData` of Sources/Support/ViewerAssets/Page/data.js.
 struct RunJSON {
   /// The order of `SYMBOLS` in data.js.
   private enum Symbol: Int { case plain, role, start, stop, crash, loss, trouble, message }

@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Writes the timelines of a run as `TimelineData` of Sources/ViewerAssets/Page/data.js.
+/// Writes the timelines of a run as `TimelineData` of Sources/Support/ViewerAssets/Page/data.js.
 struct TimelineJSON {
   /// With more bars than this, the page draws the roles from the events that it holds.
   private static let barMaximum = 30_000

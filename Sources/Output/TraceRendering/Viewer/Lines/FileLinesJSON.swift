@@ -1,6 +1,6 @@
 import TraceFormat
 
-/// Writes the lines of one file as `FileLinesData` of Sources/ViewerAssets/Page/data.js.
+/// Writes the lines of one file as `FileLinesData` of Sources/Support/ViewerAssets/Page/data.js.
 struct FileLinesJSON {
   /// An entry is a repetition if one of this many entries before it has its wording, because messages often alternate.
   private static let repetitionReach = 8

@@ -1,7 +1,7 @@
 import TraceFormat
 import ViewerAssets
 
-/// The files of Sources/ViewerAssets/Page, which are compiled into the program.
+/// The files of Sources/Support/ViewerAssets/Page, which are compiled into the program.
 package enum ViewerFiles {
   /// The embedded files by name.
   static let embedded: [String: [UInt8]] = Dictionary(

@@ -26,7 +26,7 @@ enum ModelExplanations {
     }
     return Explanation(
       name: invariant.name, sentence: invariant.sentence, reference: invariant.reference,
-      paragraphs: paragraphs, source: "Sources/RaftModel/Invariants/\(invariant.name).swift")
+      paragraphs: paragraphs, source: "Sources/Model/RaftModel/Invariants/\(invariant.name).swift")
   }
 
   private static func meaning(of layer: InvariantLayer) -> String {
@@ -52,7 +52,7 @@ enum ModelExplanations {
     }
     return Explanation(
       name: mutant.name, sentence: "a mutant that breaks this rule: \(description.rule)",
-      reference: description.reference, paragraphs: paragraphs, source: "Sources/RaftModel/Mutations")
+      reference: description.reference, paragraphs: paragraphs, source: "Sources/Model/RaftModel/Mutations")
   }
 
   private static func explanation(of condition: SometimesCondition) -> Explanation {
@@ -71,7 +71,7 @@ enum ModelExplanations {
       paragraphs: [
         "A \"sometimes\" condition: explore reports whether any state meets it. If none does, the bounds are "
           + "too small to test the invariants that depend on it. That is not a violation."
-      ], source: "Sources/RaftModel/SometimesCondition.swift")
+      ], source: "Sources/Model/RaftModel/SometimesCondition.swift")
   }
 
   private static func explanation(of feature: ModelFeature) -> Explanation {

@@ -53,7 +53,7 @@ enum ReportExplanations {
     paragraphs += rules.map { "\($0.name): \($0.sentence)." }
     paragraphs.append("The model's version of the step, which check does not run, is in \(first.stepFile).")
     return Explanation(
-      name: name, sentence: summary, paragraphs: paragraphs, source: "Sources/TraceReplay/Rules")
+      name: name, sentence: summary, paragraphs: paragraphs, source: "Sources/Verdict/TraceReplay/Rules")
   }
 
   private static func sentence(_ step: ReplayStep) -> String {
