@@ -148,7 +148,8 @@ let package = Package(
     library("TraceFormat", inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
 
     library(
-      "Verdict/TraceProperties", inlined + ["TraceFormat", "RaftModel", "RaftExploration", "TraceReplay"]),
+      "Verdict/TraceProperties",
+      ["TraceCore", "TraceIO", "TraceEvidence", "RaftModel", "RaftExploration", "TraceReplay"]),
     library(
       "Tools/TraceMinimization",
       inlined + ["TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties"]),

@@ -15,18 +15,13 @@ public struct StatisticsCollector {
   private var missingEntries: [GroupID: MissingEntries] = [:]
   private var progress: [GroupID: ProgressWatch] = [:]
   /// For the events that are passed one by one, which may not have their lifetimes yet.
-  private var stage: LifetimeStage<Source>
+  private var stage: LifetimeStage<DirectSource>
   private var usesStage = false
   private var events = 0
   /// Whether a tester's output beside the trace reports a failure.
   package var hasFailedTest = false
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
-
-  private struct Source: EventSource {
-    let source = 0
-    let dialect: SourceDialect
-  }
 
   public init(symbols: TraceSymbols, options: StatisticsOptions = StatisticsOptions()) {
     self.symbols = symbols
@@ -39,7 +34,7 @@ public struct StatisticsCollector {
     guard usesStage || stage.surveys(dialect) else { return take(event, dialect) }
     usesStage = true
     var events = [event]
-    if stage.add(&events, from: 0, in: Source(dialect: dialect)) { take(events[0], dialect) }
+    if stage.add(&events, from: 0, in: DirectSource(dialect: dialect)) { take(events[0], dialect) }
     takeReleased()
   }
 

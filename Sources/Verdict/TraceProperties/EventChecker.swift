@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Checks the events of each lifetime of a cluster, and combines the results into a report.
 ///
@@ -11,7 +11,7 @@ package struct EventChecker {
   /// Compares only the events of one scope; nil as long as that is the same.
   private var proven: LayerChecker?
   /// For the events that do not come from a `TraceInput`, which has a stage of its own.
-  private var stage: LifetimeStage<TraceInput.Batch>
+  private var stage: LifetimeStage<DirectSource>
   private var usesStage = false
   private var buffer: [TraceEvent] = []
   package var doubts = InputDoubts()
@@ -26,7 +26,7 @@ package struct EventChecker {
   }
 
   /// Takes in the events of a batch, which have their lifetimes, with its gaps and assumed restarts.
-  package mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+  package mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
     doubts.add(batch.doubts)
     if proven == nil, events.contains(where: { $0.scope != nil }) { proven = joined }
     joined.consider(events, in: batch)
@@ -41,7 +41,7 @@ package struct EventChecker {
       return joined.consider(event, dialect: dialect, input: input)
     }
     buffer.append(event)
-    pass(TraceInput.Batch(source: input, dialect: dialect))
+    pass(DirectSource(source: input, dialect: dialect))
   }
 
   /// Records that a line of an input could not be read, so that any of its servers may have restarted there.
@@ -49,11 +49,11 @@ package struct EventChecker {
   /// What was proven before stays proven; facts that hold only within one incarnation are no longer compared.
   package mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
     guard usesStage else { return joined.noteGap(dialect: dialect, input: input) }
-    pass(TraceInput.Batch(source: input, dialect: dialect, endsInGap: true))
+    pass(DirectSource(source: input, dialect: dialect, notes: [(input, .gap(location: nil))]))
   }
 
   /// Passes the buffered events through the stage, and checks those that leave it.
-  private mutating func pass(_ batch: TraceInput.Batch) {
+  private mutating func pass(_ batch: DirectSource) {
     usesStage = true
     if stage.add(&buffer, from: 0, in: batch) { consider(buffer, in: batch) }
     checkReleased()

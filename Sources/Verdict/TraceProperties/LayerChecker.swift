@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Passes each event to the properties and to the replay, which compare all events of one group.
 struct LayerChecker {
@@ -36,13 +36,13 @@ struct LayerChecker {
   }
 
   /// Takes in the events of a batch, with its gaps and assumed restarts.
-  mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
-    let events = events.span
+  mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
+    let (events, dialect, input) = (events.span, batch.dialect, batch.source)
     batchNamesProcesses = batch.namesProcesses
-    for i in events.indices { consider(events[i], dialect: batch.dialect, input: batch.source) }
+    for i in events.indices { consider(events[i], dialect: dialect, input: input) }
     for (source, note) in batch.notes {
       switch note {
-      case .gap: noteGap(dialect: batch.dialect, input: source)
+      case .gap: noteGap(dialect: dialect, input: source)
       case .assumedStart: suspicions.hasAssumedStarts = true
       case .unread, .unreadElection: break
       }

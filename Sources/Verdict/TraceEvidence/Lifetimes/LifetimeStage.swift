@@ -5,6 +5,24 @@ package protocol EventSource {
   /// Distinguishes the sources of one trace.
   var source: Int { get }
   var dialect: SourceDialect { get }
+  /// What happened after the events, with the source that it affects.
+  var notes: [(source: Int, note: ReadingNote)] { get }
+  var doubts: InputDoubts { get }
+  /// Whether every event names its process, so that those of killed processes have been dropped.
+  var namesProcesses: Bool { get }
+}
+
+/// The source of events that come from no file.
+package struct DirectSource: EventSource {
+  package let source: Int
+  package let dialect: SourceDialect
+  package let notes: [(source: Int, note: ReadingNote)]
+  package var doubts: InputDoubts { InputDoubts() }
+  package var namesProcesses: Bool { false }
+
+  package init(source: Int = 0, dialect: SourceDialect, notes: [(source: Int, note: ReadingNote)] = []) {
+    (self.source, self.dialect, self.notes) = (source, dialect, notes)
+  }
 }
 
 /// The last part of the owner stage: gives each event the group of its cluster's lifetime, and its scope.

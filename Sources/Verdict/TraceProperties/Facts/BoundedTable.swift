@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A four-way set-associative table with a fixed capacity, which evicts the least recently used key of a full set.
 ///

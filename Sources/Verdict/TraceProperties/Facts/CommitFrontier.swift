@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The commits that no other commit implies.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Evidence that an entry was committed in a term no higher than `bound`.
 struct CommitFact {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// How much of a server's log can be on stable storage, according to its own lines in a complete trace.
 ///

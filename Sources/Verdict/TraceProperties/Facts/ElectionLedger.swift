@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The last index and last term of a candidate's log, each with the line that shows it.
 struct CampaignLog {

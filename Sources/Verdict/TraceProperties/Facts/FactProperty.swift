@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A property whose violation the events of a trace can prove by themselves, without a model.
 ///

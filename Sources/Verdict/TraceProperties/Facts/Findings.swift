@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Gathers the violations of one property; counts all and keeps the first few.
 struct Findings {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Infers the term of an entry that a leader commits: entries after the log that it was elected with are from its own term.
 ///

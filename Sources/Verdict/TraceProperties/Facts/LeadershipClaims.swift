@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Collects the apparent leaders of each term, including those that no line proves.
 ///

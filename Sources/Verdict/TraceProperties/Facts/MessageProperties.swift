@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Credits the findings of `MessageReplay` to the properties that state the same requirement.
 struct MessageProperties {

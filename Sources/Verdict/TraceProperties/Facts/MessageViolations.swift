@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Checks and violations that rely on the absence of a message, and so count only if the trace shows that kind of message.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Identifies servers that are known only by their file names, while their peers may use other names for them.
 ///

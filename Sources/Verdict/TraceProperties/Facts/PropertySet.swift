@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// All properties with their findings.
 package struct PropertySet {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The positive responses that one server received from its peers in one term.
 ///

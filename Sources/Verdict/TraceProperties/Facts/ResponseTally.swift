@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The responses that one server received, by the term that each may belong to.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What the whole trace shows about which servers the names denote.
 struct ServerNames {

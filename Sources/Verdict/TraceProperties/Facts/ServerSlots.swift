@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Assigns a slot, which is a dense number, to each history: the lines of one server in one group and file.
 ///

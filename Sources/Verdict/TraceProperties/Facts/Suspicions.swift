@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Collects what suggests a violation without proving it.
 ///

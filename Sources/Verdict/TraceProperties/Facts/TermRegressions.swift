@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Collects the restarts at which a server's term is lower than before.
 struct TermRegressions {

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// Finds commits whose quorum includes a server that did not have the entry on disk.
 ///

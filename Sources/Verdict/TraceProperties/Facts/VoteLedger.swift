@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The votes that each server's own lines show, by term, and whether each is certainly on disk.
 ///

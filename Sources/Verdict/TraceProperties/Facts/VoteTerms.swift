@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Infers the terms of votes whose lines show only the voter's current term.
 ///

@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Keeps the states in the middle of a step out of the statistics, where one could look like a second leader of a term.
 package struct HalfStepFilter {
@@ -7,7 +7,7 @@ package struct HalfStepFilter {
 
   package init(symbols: TraceSymbols) { slots = ServerSlots(symbols: symbols) }
 
-  package mutating func filter(_ events: [TraceEvent], in batch: TraceInput.Batch) -> [TraceEvent] {
+  package mutating func filter(_ events: [TraceEvent], in batch: some EventSource) -> [TraceEvent] {
     guard batch.dialect.isComplete else { return events }
     var released: [StepJoiner.Held] = []
     var dropped: Set<Int> = []

@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// A line after a restart that continues the state of the process before it.
 package struct KilledInstance: Sendable {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Recognizes traces of separate runs that were passed together: several servers start from nothing in two files each.
 ///

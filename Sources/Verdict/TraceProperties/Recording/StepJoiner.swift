@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Joins the lines of a handler that logs after each assignment.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension CheckReport {
   /// The event that no step of Raft explains, if a report leads with it.

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension CheckReport {
   /// Marks the report as a guess, in which no property holds; only other sources can have violated one.

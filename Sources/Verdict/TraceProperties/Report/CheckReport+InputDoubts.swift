@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Withholds the verdicts that the input does not support.
 extension CheckReport {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 extension CheckReport {
   /// Turns the result of comparing all events of each lifetime into the result of comparing only those of one scope.

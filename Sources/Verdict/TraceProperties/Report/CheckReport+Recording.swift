@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Withdraws the findings that are artifacts of how the trace was recorded.
 extension CheckReport {

@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 extension CheckReport {
   /// Moves the likely root cause to the front of the refutations, for servers whose lines have no common order.

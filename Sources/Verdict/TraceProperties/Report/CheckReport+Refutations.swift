@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Relates the findings of the two layers about the same line.
 extension CheckReport {

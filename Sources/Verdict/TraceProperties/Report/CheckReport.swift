@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The status of each property, the violations, and the result of the replay.
 ///

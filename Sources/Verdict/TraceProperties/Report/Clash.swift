@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The contradiction in a violation, as data; `TraceRendering` puts it into words.
 public enum Clash: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Orders the lines of a file as they happened, which is from the end in a file that has its newest line first.
 package struct LineOrder: Sendable {

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// Servers that seem to have led the same term, without proof.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// How often servers reported each kind of problem.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A restart in a lower term than the server had shown, which no line proves to be a violation.
 ///

@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// A proof that a property does not hold: the contradiction, and the lines that show it.
 ///

@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// An operation of a client on one register, with the interval in which it took effect.
 package struct ClientCall: Hashable {

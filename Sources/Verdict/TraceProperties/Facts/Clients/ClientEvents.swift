@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Selects the events that form a history of clients, and completes each return with what its call said.
 package struct ClientEvents {

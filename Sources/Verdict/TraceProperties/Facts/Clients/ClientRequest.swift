@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// A request of a client, by the number that the client gave it.
 package struct ClientRequest: Hashable {

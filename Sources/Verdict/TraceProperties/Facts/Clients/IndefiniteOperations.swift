@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The operations of unknown outcome that a search may still use, grouped by their effect.
 ///

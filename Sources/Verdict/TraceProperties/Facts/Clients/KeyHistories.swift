@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Partitions the operations of clients by key: a history is linearizable if it is for each key.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Finds a few operations of a register that are not linearizable by themselves and that prove the same of the whole history.
 ///

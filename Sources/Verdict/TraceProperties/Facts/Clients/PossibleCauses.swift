@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// For each operation that finds a value, the operations that could have produced that value.
 ///

@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// The values that a read could have returned without breaking linearizability.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The operations on one key, ready to be checked for linearizability.
 package struct Register {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Collects the calls and returns of the operations on one key.
 struct RegisterHistory {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The sequential behavior of a register, with its values numbered for the search.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The ways in which each value that clients found in a register can have come about.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A write that was acknowledged to a client keeps its place in the log.
 ///

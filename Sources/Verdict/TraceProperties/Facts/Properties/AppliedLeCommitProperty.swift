@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server applies only what is committed.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server applies entries in log order, each once between restarts.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A candidate campaigns in a term that is new to it, votes for itself, and has no entry of that term.
 ///

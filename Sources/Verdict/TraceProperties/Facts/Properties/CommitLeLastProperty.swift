@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's commit index never exceeds its last log index.
 ///

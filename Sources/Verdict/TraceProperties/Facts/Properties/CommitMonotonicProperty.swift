@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's commit index never decreases while it runs.
 ///

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// A leader commits an index only once a quorum of its configuration has acknowledged it.
 ///

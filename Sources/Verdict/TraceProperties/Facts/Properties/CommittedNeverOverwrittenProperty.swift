@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server never deletes or overwrites an entry that it knows to be committed.
 ///

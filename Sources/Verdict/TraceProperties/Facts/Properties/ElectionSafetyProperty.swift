@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// At most one leader is elected in a given term.
 ///

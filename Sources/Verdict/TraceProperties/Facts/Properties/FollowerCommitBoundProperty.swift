@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower commits no further than what the leader of the term has verified of its log.
 ///

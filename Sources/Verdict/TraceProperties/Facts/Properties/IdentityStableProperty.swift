@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server never restarts under its identity with less on disk than it had.
 ///

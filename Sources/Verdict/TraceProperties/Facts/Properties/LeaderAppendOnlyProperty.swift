@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A leader never overwrites or deletes entries in its log; it only appends.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// An entry committed in a term is in the log of every leader of a later term.
 ///

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceFormat
+import TraceCore
 
 /// A server becomes leader only with the votes of a quorum of its configuration.
 ///

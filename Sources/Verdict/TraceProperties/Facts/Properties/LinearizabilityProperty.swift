@@ -1,4 +1,5 @@
-import TraceFormat
+import TraceCore
+import TraceIO
 
 /// Clients see each key as one register, on which each operation takes effect at one moment between its call and its return.
 ///

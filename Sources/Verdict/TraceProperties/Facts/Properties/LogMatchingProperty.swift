@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// If two logs hold an entry with the same index and term, the logs are identical up to it.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Entries follow each other without gaps, with terms that never fall and are not ahead of the server's own.
 ///

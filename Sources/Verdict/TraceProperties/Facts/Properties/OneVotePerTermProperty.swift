@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server gives its vote to at most one candidate in a term.
 ///

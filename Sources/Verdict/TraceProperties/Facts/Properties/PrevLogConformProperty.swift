@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A follower acknowledges entries only if it holds the entry before them.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// State machines that have applied the same entries are equal.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// If a server has applied an entry at an index, no server ever applies a different one there.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// A server's current term never decreases, not even across a restart.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The vote of a term is kept for the whole term: neither a restart nor a step-down forgets it.
 ///

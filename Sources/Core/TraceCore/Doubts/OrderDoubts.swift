@@ -29,7 +29,7 @@ package struct OrderDoubts: Hashable, Sendable {
 
   package var isEmpty: Bool { places.isEmpty }
 
-  mutating func add(_ cause: Cause, at position: SourcePosition, of server: ServerID) {
+  package mutating func add(_ cause: Cause, at position: SourcePosition, of server: ServerID) {
     let isCovered = places.contains {
       $0.standsForLaterOnes && $0.cause == cause && $0.server == server && $0.position.file == position.file
     }

@@ -1,0 +1,23 @@
+/// What reading found out about an input that limits the conclusions which a check may draw.
+package struct InputDoubts: Sendable {
+  /// The files with election lines that were dropped or not understood.
+  package var unread: [(file: String, lines: UnreadElectionLines)] = []
+  /// The labels of the clusters in the input that are checked separately, if there are several.
+  package var separateScopes: [String] = []
+  /// The positions in server logs at which the order is in doubt, by the number of each log's first file.
+  package var placesOfLogs: [Int: [OrderDoubts.Place]] = [:]
+
+  package init() {}
+
+  package var places: [OrderDoubts.Place] { placesOfLogs.sorted { $0.key < $1.key }.flatMap(\.value) }
+
+  /// Adds the doubts about other files, and replaces those about a file that has grown.
+  package mutating func add(_ other: InputDoubts) {
+    for entry in other.unread {
+      unread.removeAll { $0.file == entry.file }
+      unread.append(entry)
+    }
+    if !other.separateScopes.isEmpty { separateScopes = other.separateScopes }
+    placesOfLogs.merge(other.placesOfLogs) { $1 }
+  }
+}

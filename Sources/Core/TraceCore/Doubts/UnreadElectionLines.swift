@@ -1,0 +1,36 @@
+/// The lines about elections that were dropped or not understood.
+///
+/// Any of them may show a second leader or a second vote, so the rest of the input cannot be said to conform.
+package struct UnreadElectionLines: Hashable, Sendable {
+  package enum Cause: Hashable, Sendable {
+    /// Nothing says which server logged the line.
+    case noServer
+    case truncated
+    /// The line or its wrapper is malformed.
+    case unparsed
+    /// The message is known, but the text around it is not.
+    case unknownFormat
+    /// The line is in one of two overlapping copies of a log, and the other copy was read for that period.
+    case onlyInCopy
+    /// A converted trace records that its input had such lines.
+    case lostInConversion
+  }
+
+  package private(set) var count = 0
+  /// The line with the lowest number, and why it was not read.
+  package private(set) var firstLine = 0
+  package private(set) var firstCause = Cause.unparsed
+
+  package init() {}
+
+  package mutating func add(_ cause: Cause, line: Int) {
+    if count == 0 || line < firstLine { (firstLine, firstCause) = (line, cause) }
+    count += 1
+  }
+
+  package mutating func add(_ other: UnreadElectionLines) {
+    guard other.count > 0 else { return }
+    add(other.firstCause, line: other.firstLine)
+    count += other.count - 1
+  }
+}
