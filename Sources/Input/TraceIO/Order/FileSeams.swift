@@ -47,9 +47,12 @@ package struct FileSeams {
 
   private var upcoming: LogFile? { current + 1 < sequence.files.count ? sequence.files[current + 1] : nil }
 
+  /// Whether the current file overlaps an earlier one or has a successor, so that `consider` needs its lines.
+  package var needsLines: Bool { overlap != nil || current + 1 < sequence.files.count }
+
   /// Classifies and records the next line of the current file.
   package mutating func consider(_ text: Span<UInt8>, _ origin: LineOrigin) -> Novelty {
-    guard overlap != nil || current + 1 < sequence.files.count else { return .new }
+    guard needsLines else { return .new }
     let clock = sequence.files[current].examined.clock
     // A line without a stamp goes with the one before it.
     guard let stamp = clock.stamp(of: text, origin) else { return novelty == .new ? .new : .copy }
