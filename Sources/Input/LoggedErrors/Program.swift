@@ -11,14 +11,21 @@ package final class Program: Sendable {
     return programs
   }
 
-  /// The files in Advice, by their names without the extension; they are read only when an incident needs them.
-  package static let adviceFiles: [String: SystemAdvice] = Dictionary(
-    uniqueKeysWithValues: (0..<rt_advice_file_count()).map(rt_advice_file_at).map { file in
-      let advice = MappingNode.builtIn(file) { root throws(MappingError) in
-        try SystemAdvice(root.fields(["backup", "advice"]), causes: .builtIn)
+  /// The files in Advice that have been read, by their names without the extension.
+  private static let adviceFiles = Locked<[String: SystemAdvice]>([:])
+
+  /// One of the files in Advice; it is read only when an incident needs it.
+  package static func adviceFile(named name: String) -> SystemAdvice? {
+    adviceFiles.withLock { read in
+      let files = (0..<rt_advice_file_count()).map(rt_advice_file_at)
+      if read[name] == nil, let file = files.first(where: { String(cString: $0.name) == name + ".yaml" }) {
+        read[name] = MappingNode.builtIn(file) { root throws(MappingError) in
+          try SystemAdvice(root.fields(["backup", "advice"]), causes: .builtIn)
+        }
       }
-      return (String(String(cString: file.name).prefix { $0 != "." }), advice)
-    })
+      return read[name]
+    }
+  }
 
   package let name: String
   /// Texts in its lines that no unrelated program logs.
@@ -44,7 +51,7 @@ package final class Program: Sendable {
 
   package static func named(_ name: String) -> Program? { all.first { $0.name == name } }
 
-  package var advice: [SystemAdvice] { adviceNames.compactMap { Self.adviceFiles[$0] } }
+  package var advice: [SystemAdvice] { adviceNames.compactMap(Self.adviceFile(named:)) }
 
   /// The program that some signs show: the one with the most, or else one that includes it.
   ///

@@ -2,14 +2,18 @@ import RaftTraceChecker
 import Testing
 
 @Suite struct BuiltInAdviceTests {
-  private static let entries = Program.adviceFiles.flatMap { program, system in
+  private static let files = Dictionary(
+    uniqueKeysWithValues: Program.all.compactMap { program in
+      Program.adviceFile(named: program.name).map { (program.name, $0) }
+    })
+  private static let entries = files.flatMap { program, system in
     system.entries.map { (place: "\(program) \($0.key)", cause: $0.key, advice: $0.value) }
   }
   private static let shared = CauseTable.builtIn.causes.filter(\.isProblem)
 
   @Test func everyFileBelongsToAProgramAndLinksToItsDocumentation() {
-    #expect(Set(Program.adviceFiles.keys) == Set(Program.all.map(\.name)))
-    #expect(Program.adviceFiles.values.allSatisfy { $0.backup != nil })
+    #expect(Set(Self.files.keys) == Set(Program.all.map(\.name)))
+    #expect(Self.files.values.allSatisfy { $0.backup != nil })
     for entry in Self.entries {
       #expect(entry.advice.source?.hasPrefix("https://") == true, "\(entry.place)")
     }
