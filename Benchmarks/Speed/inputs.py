@@ -47,6 +47,7 @@ def is_nats_load(line: str) -> bool:
 ETCD = System(
     "etcd", LOGS / "etcd", re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d"), "%Y-%m-%dT%H:%M:%S", "shutting down", is_etcd_load
 )
+ETCD_REQUESTS = replace(ETCD, name="etcd-requests", is_load=lambda line: '"request stats"' in line)
 NATS = System("nats", LOGS / "nats", re.compile(r"\d{4}/\d\d/\d\d \d\d:\d\d:\d\d"), "%Y/%m/%d %H:%M:%S", "Trapped", is_nats_load)
 NATS_DEBUG = replace(NATS, name="nats-debug", is_load=lambda line: "[DBG]" in line and "RAFT" not in line)
 TLS_ERRORS = replace(

@@ -14,6 +14,7 @@ from statistics import median
 
 from inputs import (
     ETCD,
+    ETCD_REQUESTS,
     MEGABYTE,
     NATS,
     NATS_DEBUG,
@@ -65,13 +66,16 @@ def milliseconds(seconds: Sequence[float]) -> str:
 def peers(setup: Setup) -> Iterator[Row]:
     """CPU time beside a tool that only searches or parses the same files."""
     native, etcd, nats = setup.native(), setup.etcd(), setup.nats()
-    debug, errors = (long_logs(system, LOG_MEGABYTES, setup.folder) for system in (NATS_DEBUG, TLS_ERRORS))
+    requests, debug, errors = (
+        long_logs(system, LOG_MEGABYTES, setup.folder) for system in (ETCD_REQUESTS, NATS_DEBUG, TLS_ERRORS)
+    )
     sample = sorted((ROOT / "samples/etcd-two-leaders").glob("n?.log"))
     search = ["rg", "-ci", "term|vote|leader|commit"]
     cases: list[tuple[str, str, list[Path], int, str, list[str]]] = [
         ("check", f"native trace, {size(native)}", native, 0, "orjson", [sys.executable, "-c", PARSE]),
         ("check", f"etcd debug logs, {size(etcd)}", etcd, 0, "rg", search),
         ("stats", f"etcd debug logs, {size(etcd)}", etcd, 0, "rg", search),
+        ("check", f"etcd without applied entries, {size(requests)}", requests, 0, "rg", search),
         ("check", f"NATS debug logs, {size(nats)}", nats, 0, "rg", search),
         ("check", f"NATS, all debug lines repeated, {size(debug)}", debug, 0, "rg", search),
         ("check", f"etcd, one repeated TLS error, {size(errors)}", errors, 0, "rg", search),
