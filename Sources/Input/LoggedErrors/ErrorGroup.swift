@@ -1,17 +1,5 @@
 package import TraceCore
 
-/// How serious a program says a line is.
-package enum LogLevel: UInt8, Comparable, Sendable, BitwiseCopyable {
-  /// Debug, info or notice, or no level at all.
-  case routine
-  case warning
-  case error
-  /// The process ends.
-  case fatal
-
-  package static func < (a: Self, b: Self) -> Bool { a.rawValue < b.rawValue }
-}
-
 /// The lines of one log that have the same wording and name the same peers.
 package struct ErrorGroup: Sendable {
   package struct Line: Sendable, BitwiseCopyable {

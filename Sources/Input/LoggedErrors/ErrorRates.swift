@@ -1,3 +1,5 @@
+package import TraceCore
+
 /// Counts one server's warnings, errors and slow operations over time, in a bounded number of periods.
 ///
 /// Only periods with a line are stored, so a wrong timestamp costs one period.

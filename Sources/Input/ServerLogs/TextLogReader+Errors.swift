@@ -21,7 +21,7 @@ extension TextLogReader: ErrorKeepingReader {
 
   /// The time of a line in nanoseconds, by the clock that the file's events use (see `hasCollectorTimes`).
   private func time(ofError bytes: Span<UInt8>) -> Int64? {
-    let time = LogLineScanner.time(
+    let time = LineHeader.time(
       of: bytes, lines.origin, hasCollectorTimes: hasCollectorTimes, calendar: &symbols.calendar)
     if time?.isLocal == true { symbols.hasLocalTimes = true }
     return time?.nanoseconds

@@ -84,6 +84,8 @@ public struct TextLogReader: TraceReader {
   /// The time of the latest line that had one.
   var latestOwnTime: UInt64?
   var errorLog: ErrorLog
+  /// Nil until the file has turned out to be long.
+  private var scan: BlockScan?
   /// Whether the lines are read only to survey them, so that their errors are not kept.
   var isTrial = false
   /// The servers that were given the membership which the mapping declares.
@@ -178,6 +180,7 @@ public struct TextLogReader: TraceReader {
     let lines = lines
     do throws(ReadingError) {
       if looksAhead { lookAhead() }
+      if needsOnlyHits { skipIrrelevantLines() }
       guard let line = try lines.next() else {
         if lines.isGrowing { return false }
         let next = seams?.seam == nil ? nil : seams?.next
@@ -253,6 +256,27 @@ public struct TextLogReader: TraceReader {
     if survey.hasSeveralSources { symbols.filesOfSeveralSources.insert(file) }
   }
 
+  /// Whether no stage has to see every line.
+  private var needsOnlyHits: Bool {
+    errorLog.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isOfPage && ties == nil
+      && doubtful == nil && !tally.tests.isActive && frames.library == nil && frames.folds == nil
+      && seams?.needsLines != true
+  }
+
+  private mutating func skipIrrelevantLines() {
+    guard let filter = matcher.mapping.filter else { return }
+    let lines = lines
+    lines.skipLines { block, number in
+      if scan == nil { scan = BlockScan(filter, errorLog.filter, tunedTo: block) }
+      guard let run = scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
+      tally.lines += run.lineCount
+      tally.linesWithoutEvents += run.lineCount
+      (latestLine, lastReading) = (number + run.lineCount, .otherShape)
+      errorLog.skip(through: block.extracting(run.last), number: lineOffset + latestLine)
+      return (run.lineCount, run.length)
+    }
+  }
+
   /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
   private mutating func canSkip(_ line: Span<UInt8>) -> Bool {
     guard !recordsEvents, !isOfPage, line.count > 0, line[0] != UInt8(ascii: "="),
@@ -295,7 +319,7 @@ public struct TextLogReader: TraceReader {
       return leaveCut(whole, line, .otherShape)
     }
     if let framed = matchFrame(whole, outcome, contents) {
-      let start = LineEnvelope.contents(of: whole)?.lowerBound ?? 0
+      let start = LinePrefix.contents(of: whole)?.lowerBound ?? 0
       let collector = LineEnvelope.source(of: whole, before: start).flatMap {
         $0.kind == .collector ? $0 : nil
       }

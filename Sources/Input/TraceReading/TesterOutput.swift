@@ -57,7 +57,7 @@ package struct TesterOutput: Hashable, Sendable {
 
   private var stage = Stage.idle
   /// Whether a test has begun or is expected; until then, only the beginning of a test is looked for.
-  private var isActive: Bool
+  package private(set) var isActive: Bool
   /// The latest message of the running test, which becomes the failure message if `--- FAIL` follows.
   private var note: Failure?
 
@@ -79,9 +79,9 @@ package struct TesterOutput: Hashable, Sendable {
   }
 
   private mutating func kind(of bytes: Span<UInt8>, line: Int) -> LineKind {
-    guard bytes.count > 6, isActive || bytes[0] == UInt8(ascii: "=") || bytes[0] == UInt8(ascii: "T"),
-      Self.mayBeOfTester(bytes)
-    else { return .other }
+    guard bytes.count > 6, isActive || Self.mayBeginTest(bytes), Self.mayBeOfTester(bytes) else {
+      return .other
+    }
     let whole = bytes.withUnsafeBufferPointer {
       String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self)
     }
@@ -90,6 +90,8 @@ package struct TesterOutput: Hashable, Sendable {
     return isActive && considerOutcome(text, isIndented: whole.first?.isWhitespace == true, line: line)
       ? .tester : .other
   }
+
+  static func mayBeginTest(_ bytes: Span<UInt8>) -> Bool { bytes.byte(0).is("=") || bytes.byte(0).is("T") }
 
   /// Rejects most lines without allocating.
   private static func mayBeOfTester(_ bytes: Span<UInt8>) -> Bool {

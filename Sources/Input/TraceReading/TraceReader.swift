@@ -63,6 +63,11 @@ public struct ReadingTally: Hashable, Sendable {
 
   package static let assumedStartMaximum = 20
 
+  /// Whether `noteRemark` may need a line before any test has begun.
+  package static func mayBeRemark(_ bytes: Span<UInt8>) -> Bool {
+    TesterOutput.mayBeginTest(bytes) || StatedVerdict.mayBeStated(in: bytes)
+  }
+
   /// Examines a line for a stated verdict or a tester's output.
   package mutating func noteRemark(_ bytes: Span<UInt8>, line: Int) {
     tests.consider(bytes, line: line)

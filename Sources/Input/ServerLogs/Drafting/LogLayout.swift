@@ -28,7 +28,7 @@ struct LogLayout {
       }
       lines += 1
       var form = form(of: line.copied)
-      if let contents = LineEnvelope.contents(of: line) {
+      if let contents = LinePrefix.contents(of: line) {
         let inner = self.form(of: line.extracting(contents).copied)
         let isCollected = LineEnvelope.source(of: line, before: contents.lowerBound)?.kind == .collector
         if !Self.isTelling(form) || (isCollected && Self.isTelling(inner)) { form = inner }
@@ -53,7 +53,7 @@ struct LogLayout {
         noteTime(keyed)
         return .logfmt(message: key)
       }
-      return .text(template: LineHeader.template(of: line))
+      return .text(template: HeaderTemplate.template(of: line))
     }
 
     private mutating func noteTime(_ line: KeyedLine) {

@@ -7,8 +7,8 @@ final class CauseFilter: Sendable {
 
   private let table: CauseTable
   private let keywords: [CauseTable.Keyword]
-  private let routineKeywords: [ArraySlice<UInt8>]
-  /// Finds the words of the table that count in a line below level warning.
+  /// The words of the table that count in a line below level warning.
+  let routineKeywords: [ArraySlice<UInt8>]
   let routineWords: KeywordSearch
   private let allWords: KeywordSearch
 
@@ -21,11 +21,6 @@ final class CauseFilter: Sendable {
     }
     routineWords = KeywordSearch(routineKeywords)
     allWords = KeywordSearch(keywords.map { $0.text[...] })
-  }
-
-  /// The same search as `routineWords`, but faster on lines like those of the sample.
-  func routineWords(tunedTo sample: KeywordSearch.Sample) -> KeywordSearch {
-    KeywordSearch(routineKeywords, sample: sample)
   }
 
   func match(_ message: [UInt8], level: LogLevel, of program: Program? = nil) -> CauseTable.Match? {

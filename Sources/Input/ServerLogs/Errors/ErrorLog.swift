@@ -38,16 +38,11 @@ struct ErrorLog {
   /// The first lines bypass the keyword filter, because a short paste may use any case or contain only a short phrase.
   private static let thoroughLineCount = 200
 
-  /// The lines of a long log to which the search for keywords is tuned; the first lines of a log are not typical.
-  private static var sampledLines: Range<Int> { 2048..<2304 }
-
   private static let continuationMaximum = 8
 
   private var errors = FileErrors()
-  private let filter: CauseFilter
-  private var routineWords: KeywordSearch
+  let filter: CauseFilter
   private var signs: ProgramSigns
-  private var sample: KeywordSearch.Sample?
   /// The index in `errors.groups` for each key; nil for lines that are not worth keeping.
   private var places: [Key: Int?] = [:]
   /// The number of entries in `places` for each wording.
@@ -65,7 +60,6 @@ struct ErrorLog {
 
   init(_ known: ErrorKnowledge = ErrorKnowledge()) {
     filter = known.causes ?? .builtIn
-    routineWords = filter.routineWords
     signs = ProgramSigns(among: known.programs ?? Program.all)
     (errors.habits, errors.advice) = (known.habits, known.advice)
   }
@@ -89,13 +83,12 @@ struct ErrorLog {
   mutating func candidate(_ line: Span<UInt8>, number: Int, tag: @autoclosure () -> [UInt8]? = nil)
     -> Candidate?
   {
-    if Self.sampledLines.contains(linesSeen) { tuneSearch(to: line) }
     linesSeen += 1
     if linesSeen <= Self.thoroughLineCount {
       signs.read(line)
       if let tag = tag() { signs.read(tag: tag) }
     }
-    let stated = LineLevel(line)
+    let stated = LineHeader(line)
     if stated == nil {
       endsWithoutLevel.add(line, number: number)
     } else {
@@ -111,7 +104,7 @@ struct ErrorLog {
     if level > .routine { isLastErrorFatal = level == .fatal }
     guard
       level > .routine || isContinuation || linesSeen <= Self.thoroughLineCount
-        || routineWords.occurs(in: line)
+        || filter.routineWords.occurs(in: line)
     else {
       return nil
     }
@@ -127,13 +120,13 @@ struct ErrorLog {
       level: .fatal, headerEnd: candidate?.headerEnd ?? 0, hasNoLevel: false, continuesFatalError: false)
   }
 
-  private mutating func tuneSearch(to line: Span<UInt8>) {
-    if sample == nil { sample = KeywordSearch.Sample() }
-    sample?.add(line)
-    if linesSeen == Self.sampledLines.upperBound - 1, let sample = sample.take() {
-      routineWords = filter.routineWords(tunedTo: sample)
-    }
+  /// Whether the next line is irrelevant if it is below level warning and has none of the routine keywords.
+  var ignoresRoutineLines: Bool {
+    continuationsLeft == 0 && linesSeen > Self.thoroughLineCount && errors.hasRoutineLines
   }
+
+  /// Takes the last of some irrelevant lines that state a level.
+  mutating func skip(through line: Span<UInt8>, number: Int) { endsWithLevel.add(line, number: number) }
 
   private static func isStackFrame(_ line: Span<UInt8>) -> Bool {
     let start = line.skipping(from: 0) { $0 <= UInt8(ascii: " ") }
@@ -245,18 +238,5 @@ struct ErrorLog {
     errors.groups = kept.map { groups[$0] }
     places = places.compactMapValues { place in place.flatMap { newPlaces[$0] }.map { .some($0) } }
     peerCounts = Dictionary(places.keys.map { ($0.words.form, 1) }, uniquingKeysWith: +)
-  }
-
-  /// The timestamp of a line of any logger.
-  static func timestamp(of line: Span<UInt8>) -> Timestamp? {
-    // The message of a JSON object may come first and mention another time. MongoDB's begins with its own.
-    if line.byte(0).is("{"), !line.matches("{\"t\":", at: 0),
-      let key = Platform.firstOffset(of: "\"ts\":", in: line) ?? Platform.firstOffset(
-        of: "imestamp\":", in: line)
-        ?? Platform.firstOffset(of: "\"time\":", in: line)
-    {
-      return Timestamp.first(in: line.extracting(max(key - 2, 0)...), limit: 16)
-    }
-    return Timestamp.first(in: line, limit: 64)
   }
 }

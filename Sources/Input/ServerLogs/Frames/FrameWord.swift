@@ -54,14 +54,7 @@ struct FrameWord {
     guard !word.contains(UInt8(ascii: "'")) else { return false }
     guard word.allSatisfy(\.isLetter) else { return true }
     let text = String(decoding: word, as: UTF8.self).lowercased()
-    return word.count == 1 && word[word.startIndex] < UInt8(ascii: "a") || levels.contains(text)
+    return word.count == 1 && word[word.startIndex] < UInt8(ascii: "a") || LogLevel(named: word.span) != nil
       || text.hasPrefix("raft") || text.hasSuffix("raft")
   }
-
-  /// The names of log levels, in lower case.
-  static let levels: Set<String> = [
-    "trace", "trc", "debug", "debg", "dbg", "fine", "info", "inf", "information", "notice", "warn", "warning",
-    "wrn",
-    "error", "erro", "err", "severe", "fatal", "ftl", "crit", "critical", "panic",
-  ]
 }

@@ -154,8 +154,10 @@ private struct FrameSearch {
   /// The level as a field, if it is written as zap's console encoder does.
   private func level(among words: [FrameWord]) -> [FrameField] {
     // `isJSON` is set because `LineMatcher` passes only a JSON level to the rules.
-    words.prefix(3).filter { FrameWord.levels.contains(String(decoding: line[$0.range], as: UTF8.self)) }.map
-    {
+    words.prefix(3).filter { word in
+      let text = line[word.range]
+      return LogLevel(named: text.span) != nil && !text.contains(where: \.isCapital)
+    }.map {
       FrameField(path: "level", key: "level", value: Array(line[$0.range]), range: $0.range, isJSON: true)
     }
   }

@@ -17,7 +17,7 @@ struct GuessedLine {
       time = keyed.time
       hasTimestamp = time != nil
     } else {
-      if let timestamp = LineHeader.timestamp(of: text) {
+      if let timestamp = HeaderTemplate.timestamp(of: text) {
         (hasTimestamp, time) = (true, timestamp.time)
         text.removeSubrange(timestamp.range)
       }

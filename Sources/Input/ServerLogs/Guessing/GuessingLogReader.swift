@@ -24,7 +24,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var style: LogStyle { meanings.style }
 
   package var loggedErrors: FileErrors {
-    errorLog.errors(of: file) { ErrorLog.timestamp(of: $0).map { symbols.calendar.nanoseconds(of: $0) } }
+    errorLog.errors(of: file) { LineHeader.timestamp(of: $0).map { symbols.calendar.nanoseconds(of: $0) } }
   }
 
   package init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases) {
@@ -107,7 +107,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   private mutating func keep(_ error: ErrorLog.Candidate, _ bytes: Span<UInt8>, _ line: LineReader.Line) {
     var position = SourcePosition(file: file, line: UInt32(clamping: line.number))
-    position.time = time(of: ErrorLog.timestamp(of: bytes))
+    position.time = time(of: LineHeader.timestamp(of: bytes))
     let source = serversOfSources == nil ? nil : lines.origin.source?.place
     let server = source.map { self.server(of: $0) }
     errorLog.add(bytes, error, at: position, of: server)

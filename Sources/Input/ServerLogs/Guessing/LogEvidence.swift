@@ -71,7 +71,7 @@ struct LogEvidence {
     for line in sample.split(separator: UInt8(ascii: "\n")) {
       let text = Array(line.prefix(ErrorMessage.lengthMaximum))
       if reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { return false }
-      let (level, hasTime) = (LineLevel(text.span)?.level, ErrorLog.timestamp(of: text.span) != nil)
+      let (level, hasTime) = (LineHeader(text.span)?.level, LineHeader.timestamp(of: text.span) != nil)
       if !hasTime, isOfDocument(text) || isCodeOrRequest(text) && level == nil { documentLines += 1 }
       // The frames of a stack trace are indented.
       guard hasTime || level != nil || text[0] > UInt8(ascii: " ") else { continue }

@@ -46,7 +46,7 @@ package struct LogGuess {
   /// Whether a log has timestamps without fractions of a second, and no line that may show the state of Raft.
   package static func isQuiet(_ text: [UInt8]) -> Bool {
     let lines = text.nonEmptyLines
-    let times = lines.compactMap { ErrorLog.timestamp(of: $0.span)?.nanoseconds }
+    let times = lines.compactMap { LineHeader.timestamp(of: $0.span)?.nanoseconds }
     return !times.isEmpty && times.allSatisfy { $0 % 1_000_000_000 == 0 }
       && !lines.contains { RaftWords.mayShowState($0.span) }
   }

@@ -38,7 +38,7 @@ struct LineEnds {
 
   /// Whether two lines appear to come from the same log, judged by their first three bytes.
   static func isOfOneLog(_ a: Span<UInt8>, _ b: Span<UInt8>) -> Bool {
-    let own = (LineEnvelope.contents(of: a)?.lowerBound ?? 0, LineEnvelope.contents(of: b)?.lowerBound ?? 0)
+    let own = (LinePrefix.contents(of: a)?.lowerBound ?? 0, LinePrefix.contents(of: b)?.lowerBound ?? 0)
     return a.count > own.0 + 2 && b.count > own.1 + 2
       && (0..<3).allSatisfy { a[own.0 + $0].isLike(b[own.1 + $0]) }
   }

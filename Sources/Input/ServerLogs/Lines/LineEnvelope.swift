@@ -1,46 +1,15 @@
-/// Recognizes the prefix that a log collector or a person has added to individual lines.
+/// Finds a log line inside the text that a person has put around it.
 ///
-/// A prefix that most lines of a file have is removed earlier, as a `LinePrefix`. These looser patterns are tried only for lines
-/// that have none of a mapping's shapes. The prefix's time is used only if the program's line has none.
-///
-/// | collector | before the line |
-/// |---|---|
-/// | journalctl, syslog | `Nov 23 07:00:42 host etcd[4711]: `, `Nov 23 07:00:42 host etcd: ` |
-/// | CRI (Kubernetes log files) | `2026-11-23T07:00:42.123456789Z stderr F ` |
-/// | kubectl logs --prefix | `[pod/etcd-0/etcd] ` |
-/// | docker compose logs | `etcd-1  \| ` |
-/// | logcli (Loki) | `2026-11-23T07:00:42Z {pod="etcd-0", container="etcd"} ` |
-/// | etcd's end-to-end tests | `(member-0) (4711): ` |
-///
-/// Pasted text has other prefixes (spaces, `> `, quotation marks, host names, `Line 12: `), so every word start is then tried.
+/// Pasted text has prefixes that no `LinePrefix` describes (spaces, `> `, quotation marks, host names, `Line 12: `), so every word
+/// start is tried.
 enum LineEnvelope {
-  /// The maximum length of a collector's prefix, in bytes.
-  static let lengthMaximum = 256
-
-  /// The range of the program's own line; nil if the line has no known prefix.
-  static func contents(of line: Span<UInt8>) -> Range<Int>? {
-    let start =
-      behindParentheses(line) ?? behindProcess(line) ?? LinePrefix.containerRuntime.match(line)?.end
-      ?? behindBrackets(line)
-      ?? behindBar(line) ?? behindTag(line) ?? LinePrefix.labels.match(line)?.end
-    return start.map { $0..<line.count }
-  }
+  static var lengthMaximum: Int { LinePrefix.lengthMaximum }
 
   /// The timestamp at the start of a collector's prefix.
   static func time(of whole: Span<UInt8>) -> UInt64? {
     (Timestamp.readFixedWidth(whole) ?? Template.date(in: whole, at: 0)).map {
       UInt64(bitPattern: $0.nanoseconds)
     }
-  }
-
-  /// The offset after a leading `(name) (digits): `.
-  static func behindParentheses(_ line: Span<UInt8>) -> Int? {
-    guard line.count > 1, line[0] == UInt8(ascii: "("),
-      let name = line.firstIndex(of: UInt8(ascii: ")"), before: lengthMaximum), line.matches(") (", at: name)
-    else { return nil }
-    var end = name + 3
-    while end < line.count, line[end].isDigit { end += 1 }
-    return end > name + 3 && line.matches("): ", at: end) ? end + 3 : nil
   }
 
   /// The offset of the next word after `start` whose first byte is in `openings`.
@@ -81,47 +50,6 @@ enum LineEnvelope {
     while i > 0, line[i].isDigit || line[i] == UInt8(ascii: ";") { i -= 1 }
     guard i >= 0, i < end - 2, line[i] == UInt8(ascii: "[") else { return nil }
     return i > 0 && line[i - 1] == 0x1b ? i - 1 : i
-  }
-
-  /// The offset after `name[digits]: `.
-  static func behindProcess(_ line: Span<UInt8>) -> Int? {
-    for i in 0..<min(line.count, lengthMaximum) where line[i] == UInt8(ascii: "[") {
-      var end = i + 1
-      while end < line.count, line[end].isDigit { end += 1 }
-      guard end > i + 1, line.matches("]: ", at: end) else { continue }
-      return end + 3
-    }
-    return nil
-  }
-
-  /// The offset after a syslog date and `host name: `.
-  static func behindTag(_ line: Span<UInt8>) -> Int? {
-    guard Timestamp.readFixedWidth(line)?.spelling == .syslog else { return nil }
-    var blanks = 0
-    // The host begins at offset 16, after a date such as `Nov 23 07:00:42 `.
-    for i in 16..<max(16, min(line.count, lengthMaximum)) where line[i] == UInt8(ascii: " ") {
-      blanks += 1
-      if blanks == 2 { return i > 18 && line[i - 1] == UInt8(ascii: ":") ? i + 1 : nil }
-    }
-    return nil
-  }
-
-  /// The offset after a leading `[…] `.
-  static func behindBrackets(_ line: Span<UInt8>) -> Int? {
-    guard line.count > 1, line[0] == UInt8(ascii: "["),
-      let end = line.firstIndex(of: UInt8(ascii: "]"), before: lengthMaximum), line.matches("] ", at: end)
-    else { return nil }
-    return end + 2
-  }
-
-  /// The offset after one word, spaces, `|` and an optional space.
-  static func behindBar(_ line: Span<UInt8>) -> Int? {
-    guard let bar = line.firstIndex(of: UInt8(ascii: "|"), before: lengthMaximum),
-      line.matches(" |", at: bar - 1),
-      let end = line.firstIndex(of: UInt8(ascii: " "), before: bar), end > 0
-    else { return nil }
-    for i in end..<bar where line[i] != UInt8(ascii: " ") { return nil }
-    return line.matches("| ", at: bar) ? bar + 2 : bar + 1
   }
 }
 

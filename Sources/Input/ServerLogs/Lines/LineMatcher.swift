@@ -35,7 +35,6 @@ struct LineMatcher {
   private var mayBeCollected: Bool { collectorSearches != 0 }
   /// How many more lines are matched in full, so that collectors' prefixes and quotations are found also on lines without a rule.
   private var unfilteredLines = 2000
-  private var filter: TunedFilter?
   private var latestMessage = KnownMessage()
 
   /// Caches the first matching pattern for a message without captures, because structured logs repeat such messages.
@@ -58,7 +57,6 @@ struct LineMatcher {
     self.mapping = mapping
     self.searches = searches
     values = LineValues(keys: mapping.keys)
-    filter = mapping.filter.map(TunedFilter.init)
   }
 
   /// Throws if a line begins like a JSON object but is not valid JSON.
@@ -78,10 +76,16 @@ struct LineMatcher {
   /// Whether the mapping's filter shows that a line cannot matter.
   mutating func skips(_ line: Span<UInt8>) -> Bool {
     if unfilteredLines > 0 { unfilteredLines -= 1 }
-    // Lines without a rule are skipped only if the first lines had no quotation and no collector's prefix.
-    let isSettled = unfilteredLines == 0 && searches != nil && collectorSearches != nil
-    guard isSettled || filter?.rejectsOtherShapesOnly == true else { return false }
-    return filter?.rejects(line) ?? false
+    return mayFilter && mapping.filter?.rejects(line) == true
+  }
+
+  /// Whether the file is long, and the filter applies to its next lines.
+  var filtersLongFile: Bool { unfilteredLines == 0 && mayFilter }
+
+  /// Lines without a rule are skipped only if the first lines had no quotation and no collector's prefix.
+  private var mayFilter: Bool {
+    unfilteredLines == 0 && searches != nil && collectorSearches != nil
+      || mapping.filter?.rejectsOtherShapesOnly == true
   }
 
   /// Matches a library's own part of a line; the `fields` of the logger's frame supply any missing keys.
@@ -122,7 +126,7 @@ struct LineMatcher {
       return try matchWithoutEnd(line, shape, pattern) ?? (outcome, line.indices)
     }
     let isPlain = !isTelling(outcome)
-    if isPlain || mayBeCollected, let contents = LineEnvelope.contents(of: line) {
+    if isPlain || mayBeCollected, let contents = LinePrefix.contents(of: line) {
       let inner = try match(line.extracting(contents))
       if isPlain ? inner.isRule || isTelling(inner) : inner.isRule && isTelling(inner) {
         collectorSearches = nil
@@ -146,7 +150,7 @@ struct LineMatcher {
   private mutating func matchWithoutPrefix(
     _ line: Span<UInt8>
   ) throws(JSONError) -> (outcome: Outcome, contents: Range<Int>)? {
-    if let contents = LineEnvelope.contents(of: line), let inner = try? match(line.extracting(contents)),
+    if let contents = LinePrefix.contents(of: line), let inner = try? match(line.extracting(contents)),
       inner.isRule, isTelling(inner)
     {
       return (inner, contents)

@@ -5,22 +5,22 @@ extension LineEnvelope {
     if LinePrefix.containerRuntime.match(whole)?.end == start { return nil }
     let line = whole.extracting(startBehindTimes(whole.extracting(0..<start))..<start)
     let name: Range<Int>?
-    if behindParentheses(line) != nil {
+    if LinePrefix.endOfParentheses(line) != nil {
       name = line.firstIndex(of: UInt8(ascii: ")"), before: lengthMaximum).map { 1..<$0 }
-    } else if let end = behindProcess(line) ?? behindTag(line) {
+    } else if let end = LinePrefix.endOfProcess(line) ?? LinePrefix.endOfTag(line) {
       return process(line, before: end)
     } else if let match = LinePrefix.labels.match(line) {
       return match.origin.source
-    } else if behindBrackets(line) != nil, line.matches("[pod/", at: 0) {
+    } else if LinePrefix.endOfBrackets(line) != nil, line.matches("[pod/", at: 0) {
       name = line.firstIndex(of: UInt8(ascii: "]"), before: lengthMaximum).map { 1..<$0 }
-    } else if behindBar(line) != nil {
+    } else if LinePrefix.endOfBar(line) != nil {
       name = line.firstIndex(of: UInt8(ascii: " "), before: lengthMaximum).map { 0..<$0 }
     } else if let file = fileName(line) {
       name = file
     } else {
       return words(line).map { LineSource(name: $0, kind: isHost($0.span) ? .word : .text) }
     }
-    guard let name, isName(line.extracting(name)), !isLevel(line.extracting(name)) else { return nil }
+    guard let name, isName(line.extracting(name)), !isOfHeader(line.extracting(name)) else { return nil }
     return LineSource(name: line.extracting(name).copied, kind: .collector)
   }
 
@@ -144,19 +144,17 @@ extension LineEnvelope {
     while start < end, !isPartOfWord(text[start]) { start += 1 }
     let word = text.extracting(start..<end)
     guard end - start > 1, isName(word), !isColour(word), !isTime(word) else { return nil }
-    return isLevel(word) ? nil : word.copied
+    return isOfHeader(word) ? nil : word.copied
   }
 
-  private static func isLevel(_ word: Span<UInt8>) -> Bool {
-    levels.contains(word.decoded.lowercased())
+  /// Whether a word is a level, a stream, a month, a weekday or a time zone, none of which names a source.
+  private static func isOfHeader(_ word: Span<UInt8>) -> Bool {
+    LinePrefix.isLevelOrStream(word) || dateWords.contains(word.decoded.lowercased())
   }
 
-  /// The words that never name a source: levels, streams, months, weekdays and time zones.
-  private static let levels: Set<String> = [
-    "trace", "debug", "dbg", "info", "inf", "notice", "warn", "warning", "wrn", "error", "err", "fatal",
-    "critical", "panic", "stdout", "stderr", "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep",
-    "oct",
-    "nov", "dec", "mon", "tue", "wed", "thu", "fri", "sat", "sun", "utc", "gmt",
+  private static let dateWords: Set<String> = [
+    "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec", "mon", "tue", "wed",
+    "thu", "fri", "sat", "sun", "utc", "gmt",
   ]
 
   /// Whether the text is only part of a colour code, such as `48;5;93m`.

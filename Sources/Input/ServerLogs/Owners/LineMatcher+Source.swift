@@ -34,7 +34,7 @@ extension LineMatcher {
   /// The end of the text that a shape ignores at the start of a line, which may include a collector's prefix.
   func endOfIgnoredStart(_ outcome: Outcome, _ line: Span<UInt8>) -> Int {
     guard let shape = outcome.shape, mapping.shapes[shape].layout == .text else { return 0 }
-    if mapping.shapes[shape].isBare { return LineEnvelope.contents(of: line)?.lowerBound ?? 0 }
+    if mapping.shapes[shape].isBare { return LinePrefix.contents(of: line)?.lowerBound ?? 0 }
     guard
       mapping.shapes[shape].prefix.parts.first?.isHole == true,
       mapping.shapes[shape].prefix.holes[0].target == .ignored

@@ -36,7 +36,7 @@ struct ServerMention {
     var mentions: [ServerMention] = []
     var words = 0
     for (i, token) in phrase.tokens.enumerated() {
-      if let word = token.word, !LineHeader.levels.contains(word) { words += 1 }
+      if let word = token.word, LogLevel(named: Array(word.utf8).span) == nil { words += 1 }
       guard case .value(let place) = token, !isObject(after: phrase.tokens[..<i]),
         let form = form(pieces, place, after: phrase.tokens[..<i], wordCount: words)
       else { continue }

@@ -110,6 +110,19 @@ public final class LineReader {
     }
   }
 
+  /// Skips whole lines at the start of the buffered bytes, unless a stage delivers the lines.
+  ///
+  /// - Parameter choose: gets the bytes and the number of the latest line, and says how many lines and bytes to skip.
+  @inline(__always)
+  package func skipLines(_ choose: (Span<UInt8>, Int) -> (count: Int, length: Int)) {
+    guard stage == nil, unread.count <= lineLengthMaximum else { return }
+    let skipped = buffer.withUnsafeBufferPointer {
+      choose(Span(_unsafeElements: $0).extracting(unread), number)
+    }
+    number += skipped.count
+    unread = unread.lowerBound + skipped.length..<unread.upperBound
+  }
+
   /// The error that ends the source after the latest line, if any; it may have truncated that line.
   public var faultBehind: ReadingError? { failure }
 

@@ -30,7 +30,7 @@ package enum LinePrefix: CaseIterable {
   }
 
   /// No name in a prefix is longer than this.
-  private static let nameLengthMaximum = 256
+  package static var lengthMaximum: Int { 256 }
 
   /// Nil if the line does not begin with this prefix.
   package func match(_ line: Span<UInt8>) -> Match? {
@@ -85,7 +85,7 @@ package enum LinePrefix: CaseIterable {
   }
 
   private static func pod(_ line: Span<UInt8>) -> Match? {
-    guard line.matches("[pod/"), let end = line.offset(of: "]", limit: 2 * nameLengthMaximum),
+    guard line.matches("[pod/"), let end = line.offset(of: "]", limit: 2 * lengthMaximum),
       end + 1 == line.count || line.byte(end + 1).is(" ")
     else { return nil }
     let slash = line.offset(of: "/", from: 5, limit: end - 5) ?? end
@@ -160,7 +160,7 @@ package enum LinePrefix: CaseIterable {
   }
 
   private static func endOfName(_ line: Span<UInt8>, from start: Int) -> Int {
-    line.extracting(first: start + nameLengthMaximum).skipping(from: start) {
+    line.extracting(first: start + lengthMaximum).skipping(from: start) {
       $0.isLetter || $0.isDigit || $0.is("-") || $0.is("_") || $0.is(".") || $0.is("@")
         || $0.is("/")
     }
@@ -172,14 +172,14 @@ package enum LinePrefix: CaseIterable {
     guard bytes.contains(where: \.isLetter) || bytes.count(where: { $0.is(".") }) == 3 else {
       return false
     }
-    return bytes.count > 8 || !levels.contains(bytes.map { $0 | 0x20 })
+    return !isLevelOrStream(word)
   }
 
-  private static let levels = Set(
-    [
-      "trace", "debug", "dbg", "info", "inf", "notice", "warn", "warning", "wrn", "error", "err", "fatal",
-      "critical", "panic", "stdout", "stderr",
-    ].map { Array($0.utf8) })
+  /// Whether a word says how a line was logged, and so names no source.
+  package static func isLevelOrStream(_ word: Span<UInt8>) -> Bool {
+    LogLevel(named: word) != nil
+      || word.count == 6 && (word.matchesIgnoringCase("stdout") || word.matchesIgnoringCase("stderr"))
+  }
 }
 
 /// Removes one kind of prefix from the lines of a file; lines without it stay as they are.

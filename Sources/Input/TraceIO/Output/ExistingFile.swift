@@ -118,16 +118,15 @@ package enum ExistingFile {
       if [10, 13, 16, 19].contains(word.count), word.first == UInt8(ascii: "1"), word.allSatisfy(\.isDigit) {
         return true
       }
-      if logWords.contains(line.lowercased(offset..<end)) { return true }
+      if LogLevel(named: word.span) != nil || logWords.contains(line.lowercased(offset..<end)) { return true }
       offset = end + 1
     }
     return false
   }
 
   private static let logWords: Set<String> = [
-    "info", "warn", "warning", "error", "debug", "fatal", "notice", "inf", "wrn", "dbg", "level", "msg",
-    "message",
-    "timestamp", "event", "term", "currentterm", "leader", "follower", "candidate", "invoke",
+    "level", "msg", "message", "timestamp", "event", "term", "currentterm", "leader", "follower", "candidate",
+    "invoke",
   ]
 
   private static func contains(_ text: StaticString, _ bytes: ArraySlice<UInt8>) -> Bool {

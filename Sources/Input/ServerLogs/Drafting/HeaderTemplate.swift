@@ -1,12 +1,7 @@
-/// The part of a text line before its message: time, level and process ID.
+/// Writes the template of a line format, such as `{time} [{_:word}] {message}`, from one line.
 ///
-/// Guesses a line format, such as `{time} [{_:word}] {message}`, from one line. Only parts of a known form join the header; the
-/// rest belongs to the message.
-struct LineHeader {
-  static let levels: Set<String> = [
-    "trace", "debug", "info", "information", "notice", "warn", "warning", "error", "err", "fatal", "critical",
-    "panic", "severe", "fine", "trc", "dbg", "inf", "ntc", "wrn", "ftl", "crit", "dbug", "eror",
-  ]
+/// Only a time, a level and a process ID of a known form join the header; the rest belongs to the message.
+struct HeaderTemplate {
   /// The initials of the levels, which some loggers write alone.
   private static let capitals = Set("TDIWEFNC".utf8)
   /// The number of bytes searched for a time from the start of a line, and for a level after the time.
@@ -17,7 +12,7 @@ struct LineHeader {
   private var position = 0
 
   static func template(of line: [UInt8]) -> String {
-    var header = LineHeader(line)
+    var header = HeaderTemplate(line)
     header.scan()
     return header.template + "{message}"
   }
@@ -25,7 +20,7 @@ struct LineHeader {
   /// The range of a line's timestamp, and its time unless it is only a counter.
   static func timestamp(of line: [UInt8]) -> (range: Range<Int>, time: Timestamp?)? {
     if let time = Timestamp.read(line.span), time.hasSeconds { return (0..<time.end, time) }
-    guard let (range, hole) = LineHeader(line).time() else { return nil }
+    guard let (range, hole) = HeaderTemplate(line).time() else { return nil }
     // A long number further into the line is more likely a command or an ID.
     guard range.lowerBound < reach / 3 || !hole.hasPrefix("{time:") else { return nil }
     return (range, hole == "{_:int}" ? nil : Timestamp.read(line.span, at: range.lowerBound))
@@ -125,7 +120,7 @@ struct LineHeader {
       let end = line.span.skipping(from: start, while: \.isWordByte)
       let word = line[start..<end]
       let isCapital = word.count == 1 && Self.capitals.contains(line[start]) && isMarked(start, end)
-      if isCapital || Self.levels.contains(String(decoding: word, as: UTF8.self).lowercased()) {
+      if isCapital || LogLevel(named: word.span) != nil {
         return start..<end
       }
       start = end

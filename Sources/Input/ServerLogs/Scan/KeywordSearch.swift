@@ -6,6 +6,8 @@
 struct KeywordSearch: Sendable {
   /// The length of the window, and so of the shortest keyword.
   static var lengthMinimum: Int { 4 }
+  /// A keyword of this length does not shorten the stride.
+  static var fullStrideLength: Int { lengthMinimum + strideMaximum - 1 }
 
   private struct Entry: BitwiseCopyable {
     var keyword: UInt32
@@ -36,7 +38,7 @@ struct KeywordSearch: Sendable {
     fileprivate var counts = [UInt8](repeating: 0, count: 1 << filterBits)
 
     mutating func add(_ line: Span<UInt8>) {
-      for position in Swift.stride(from: 0, through: min(line.count, 1024) - lengthMinimum, by: 1) {
+      for position in Swift.stride(from: 0, through: line.count - lengthMinimum, by: 1) {
         let slot = Int(hash(of: line.bytes.unsafeLoadUnaligned(fromByteOffset: position, as: UInt32.self)))
         if counts[slot] < .max { counts[slot] += 1 }
       }
@@ -70,13 +72,16 @@ struct KeywordSearch: Sendable {
     }
   }
 
-  func occurs(in text: Span<UInt8>) -> Bool { search(text) { _ in true } }
+  func occurs(in text: Span<UInt8>) -> Bool { firstHit(in: text) != nil }
+
+  /// An offset within a keyword, before which no line has one; nil if the text has none.
+  func firstHit(in text: Span<UInt8>) -> Int? { search(text) { _ in true } }
 
   /// Passes the number of each keyword that occurs to a closure, until that returns true.
   ///
-  /// - Returns: whether the closure ended the search.
+  /// - Returns: an offset within the keyword at which the closure ended the search.
   @discardableResult @inline(__always)
-  func search(_ text: Span<UInt8>, until isEnough: (Int) -> Bool) -> Bool {
+  func search(_ text: Span<UInt8>, until isEnough: (Int) -> Bool) -> Int? {
     var start = 0
     while let position = nextCandidate(in: text, from: start) {
       let window = text.bytes.unsafeLoadUnaligned(fromByteOffset: position, as: UInt32.self)
@@ -84,13 +89,13 @@ struct KeywordSearch: Sendable {
       while link != 0 {
         let entry = entries[Int(link) - 1]
         if entry.window == window, has(entry, in: text, at: position), isEnough(Int(entry.keyword)) {
-          return true
+          return position
         }
         link = entry.next
       }
       start = position + stride
     }
-    return false
+    return nil
   }
 
   /// The next window whose hash is in the filter.

@@ -1,7 +1,7 @@
 /// Rejects lines that cannot matter to a mapping by searching for its fixed words, before any format or timestamp is parsed.
 final class LineFilter: Sendable {
-  private let words: [ArraySlice<UInt8>]
-  private let keywords: KeywordSearch
+  let words: [ArraySlice<UInt8>]
+  private let keywords: BlockSearch
   /// Whether a rejected line has none of the mapping's formats; otherwise it is only known to match no rule.
   let rejectsOtherShapesOnly: Bool
 
@@ -28,25 +28,16 @@ final class LineFilter: Sendable {
     // Election phrases are included so that damaged election lines are still counted.
     var seen = Set<ArraySlice<UInt8>>()
     self.words = (words + ElectionPhrases.phrases(of: patterns, rules)).filter { seen.insert($0).inserted }
-    keywords = KeywordSearch(self.words)
-  }
-
-  /// A filter that rejects the same lines, but is faster on lines like those of the sample.
-  init(_ filter: LineFilter, tunedTo sample: KeywordSearch.Sample) {
-    (words, rejectsOtherShapesOnly) = (filter.words, filter.rejectsOtherShapesOnly)
-    keywords = KeywordSearch(words, sample: sample)
+    keywords = BlockSearch(self.words)
   }
 
   /// Whether the line can be skipped.
-  ///
-  /// A JSON object that may have been cut short, or overwritten by the next one, is not skipped, because that must be reported.
-  func rejects(_ line: Span<UInt8>) -> Bool {
-    if !rejectsOtherShapesOnly, line.firstByteAfterBlanks == UInt8(ascii: "{") {
-      guard line.count > 1, line[line.count - 1] == UInt8(ascii: "}"),
-        line.firstIndex(of: UInt8(ascii: "{"), in: 1...line.count - 1) == nil
-      else { return false }
-    }
-    return !keywords.occurs(in: line)
+  func rejects(_ line: Span<UInt8>) -> Bool { !mayBeDamaged(line) && keywords.firstHit(in: line) == nil }
+
+  /// Whether a JSON object may have been cut short, or overwritten by the next one, which must be reported.
+  func mayBeDamaged(_ line: Span<UInt8>) -> Bool {
+    guard !rejectsOtherShapesOnly, line.firstByteAfterBlanks.is("{") else { return false }
+    return !line.byte(line.count - 1).is("}") || line.offset(of: "{", from: 1) != nil
   }
 
   /// For each pattern, a word of its text, of the values that its rule requires, or of their keys.

@@ -1,9 +1,9 @@
 import TraceIO
 
-/// The level of a line of any logger, and where its header ends.
+/// The header of a line of any logger: its level and, on demand, its time and the start of its message.
 ///
-/// Every line passes here, so the search looks only at the start of a line and allocates nothing.
-struct LineLevel {
+/// Most lines pass here, so the search for the level looks only at the start of a line and allocates nothing.
+struct LineHeader: Equatable {
   /// A level appears within this many bytes, after a collector's prefix and a timestamp.
   private static var reach: Int { 160 }
 
@@ -35,7 +35,7 @@ struct LineLevel {
     // Some loggers sort the keys of a JSON object, so that a long error precedes the level.
     guard line.count > limit, line[line.count - 1] == UInt8(ascii: "}"),
       let key = Platform.firstOffset(of: "evel\":\"", in: line),
-      let level = Self.level(named: key + 7..<line.skipping(from: key + 7, while: \.isLetter), in: line)
+      let level = LogLevel(named: line.extracting(key + 7..<line.skipping(from: key + 7, while: \.isLetter)))
     else { return nil }
     (self.level, end) = (level, key + 7)
   }
@@ -55,9 +55,8 @@ struct LineLevel {
   /// The level that a word names, if it appears where loggers put one.
   private static func level(ofWord word: Range<Int>, in line: Span<UInt8>) -> LogLevel? {
     let (before, after) = (byte(line, word.lowerBound - 1), byte(line, word.upperBound))
-    if word.count == 11, before == "<", line.matches("Information>", at: word.lowerBound) { return .routine }
     guard word.count > 1 else { return level(ofLetterAt: word.lowerBound, in: line) }
-    guard let level = level(named: word, in: line), before != "_", after != "_", after != "." else {
+    guard let level = LogLevel(named: line.extracting(word)), before != "_", after != "_", after != "." else {
       return nil
     }
     // A level in capitals counts anywhere except as a key; in lower case it needs a logger's delimiters.
@@ -77,42 +76,15 @@ struct LineLevel {
 
   /// The levels of glog (`E0506 08:14:02`), capnslog (`W | rafthttp`) and MongoDB (`"s":"W"`), and one letter in brackets.
   private static func level(ofLetterAt offset: Int, in line: Span<UInt8>) -> LogLevel? {
-    let level: LogLevel
-    switch byte(line, offset) {
-    case "I", "D", "N", "V": level = .routine
-    case "W": level = .warning
-    case "E": level = .error
-    case "F", "C": level = .fatal
-    default: return nil
+    guard let level = LogLevel(letter: line[offset]), offset == 0 || !line[offset - 1].isWordByte else {
+      return nil
     }
-    guard offset == 0 || !line[offset - 1].isWordByte else { return nil }
     if line.matches(" | ", at: offset + 1) || line.matches("\"s\":\"", at: offset - 5) { return level }
     if byte(line, offset - 1) == "[", byte(line, offset + 1) == "]" { return level == .fatal ? nil : level }
     let end = line.endOfDigits(from: offset + 1)
     // In glog, the letter is followed by a date of 4, 6 or 8 digits, a space and the hour.
     return [5, 7, 9].contains(end - offset) && byte(line, end) == " " && byte(line, end + 3) == ":"
       ? level : nil
-  }
-
-  private static func level(named word: Range<Int>, in line: Span<UInt8>) -> LogLevel? {
-    guard 3...8 ~= word.count else { return nil }
-    var packed: UInt64 = 0
-    for i in word { packed = packed << 8 | UInt64(line[i] | 0x20) }
-    switch UInt8(truncatingIfNeeded: line[word.lowerBound] | 0x20) {
-    case UInt8(ascii: "c")...UInt8(ascii: "f"), UInt8(ascii: "i"), UInt8(ascii: "n"), UInt8(ascii: "p"),
-      UInt8(ascii: "s"), UInt8(ascii: "t"), UInt8(ascii: "w"):
-      for name in names where name.packed == packed { return name.level }
-      return nil
-    default: return nil
-    }
-  }
-
-  private static let names: [(packed: UInt64, level: LogLevel)] = [
-    (LogLevel.routine, "info debug trace inf dbg trc dbug debu debg trac notice noti fine"),
-    (.warning, "warn warning wrn"), (.error, "error err erro eror severe crit critical"),
-    (.fatal, "fatal fata fatl ftl panic pani dpanic"),
-  ].flatMap { level, words in
-    words.split(separator: " ").map { ($0.utf8.reduce(UInt64(0)) { $0 << 8 | UInt64($1) }, level) }
   }
 
   /// Whether a value follows a key such as `level`, `lvl` or `severity`, whose first letter may be a capital.

@@ -1,0 +1,33 @@
+/// The time in a header.
+extension LineHeader {
+  /// The timestamp of a line of any logger.
+  static func timestamp(of line: Span<UInt8>) -> Timestamp? {
+    // The message of a JSON object may come first and mention another time. MongoDB's begins with its own.
+    if line.byte(0).is("{"), !line.matches("{\"t\":", at: 0),
+      let key = Platform.firstOffset(of: "\"ts\":", in: line) ?? Platform.firstOffset(
+        of: "imestamp\":", in: line)
+        ?? Platform.firstOffset(of: "\"time\":", in: line)
+    {
+      return Timestamp.first(in: line.extracting(max(key - 2, 0)...), limit: 16)
+    }
+    return Timestamp.first(in: line, limit: 64)
+  }
+
+  /// The time of a line, and whether it lacks a zone.
+  ///
+  /// - Parameter hasCollectorTimes: whether the log's events use a collector's clock; nil if that is not known.
+  static func time(
+    of bytes: Span<UInt8>, _ origin: LineOrigin, hasCollectorTimes: Bool?, calendar: inout LogCalendar
+  ) -> (nanoseconds: Int64, isLocal: Bool)? {
+    let start = bytes.byte(0).is("{") ? 0 : LinePrefix.contents(of: bytes)?.lowerBound ?? 0
+    let own = timestamp(of: bytes.extracting(start...))
+    if hasCollectorTimes == true || own == nil && hasCollectorTimes == nil {
+      let outer =
+        origin.time ?? (start == 0 ? nil : LineEnvelope.time(of: bytes).map { Int64(bitPattern: $0) })
+      if let outer { return (calendar.placing(outer), false) }
+    }
+    // Brackets at the start may hold the program's own timestamp.
+    let time = own ?? (start > 0 && bytes[0] == UInt8(ascii: "[") ? timestamp(of: bytes) : nil)
+    return time.map { (calendar.nanoseconds(of: $0), !$0.hasZone) }
+  }
+}

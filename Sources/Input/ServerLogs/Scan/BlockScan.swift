@@ -1,0 +1,65 @@
+/// Finds the run of lines at the start of a block that neither the mapping nor the error log needs.
+///
+/// Such a line states a level below warning, and has no keyword of the mapping or of a cause. One search covers many lines and
+/// the keywords of both.
+struct BlockScan {
+  /// Whole lines at the start of a block.
+  struct Run: Equatable {
+    var lineCount = 0
+    /// The range of the last line, without its newline.
+    var last = 0..<0
+    var length = 0
+
+    mutating func addLine(endingAt newline: Int) {
+      (lineCount, last, length) = (lineCount + 1, length..<newline, newline + 1)
+    }
+  }
+
+  private static let sampleLength = 32 << 10
+
+  private let filter: LineFilter
+  private let search: BlockSearch
+  private var headers = RoutineHeaders()
+
+  /// - Parameter block: lines of the file, to which the search is tuned.
+  init(_ filter: LineFilter, _ causes: CauseFilter, tunedTo block: Span<UInt8>) {
+    var sample = KeywordSearch.Sample()
+    sample.add(block.extracting(first: Self.sampleLength))
+    self.filter = filter
+    search = BlockSearch(filter.words + causes.routineKeywords, sample: sample)
+  }
+
+  mutating func irrelevantLines(in block: Span<UInt8>) -> Run {
+    var run = Run()
+    // Each step covers at most as many lines as all before it, so that little is searched in vain if hits are frequent.
+    while true {
+      var next = run
+      let wanted = max(2 * run.lineCount, 1)
+      while next.lineCount < wanted, let newline = block.offset(of: "\n", from: next.length),
+        isRoutine(next.length..<newline, in: block)
+      {
+        next.addLine(endingAt: newline)
+      }
+      if let hit = search.firstHit(in: block.extracting(run.length..<next.length)).map({ $0 + run.length }) {
+        while let newline = block.offset(of: "\n", from: run.length), newline < hit {
+          run.addLine(endingAt: newline)
+        }
+        return run
+      }
+      run = next
+      if run.lineCount < wanted { return run }
+    }
+  }
+
+  private mutating func isRoutine(_ range: Range<Int>, in block: Span<UInt8>) -> Bool {
+    let line = block.extracting(range)
+    guard !line.byte(line.count - 1).is("\r"), !filter.mayBeDamaged(line) else { return false }
+    if headers.contains(startOf: block.extracting(range.lowerBound...)) { return true }
+    // A heading or a comment may name a server.
+    guard !line.byte(0).isOne(of: "=#"), !ReadingTally.mayBeRemark(line), let header = LineHeader(line),
+      header.level == .routine
+    else { return false }
+    headers.insert(header, of: line)
+    return true
+  }
+}
