@@ -1,3 +1,5 @@
+package import RaftModel
+
 /// A mutant that is safe, but fails to take a step that Raft requires.
 ///
 /// No invariant detects it. It shows only in a run with timers, which the model does not have; so the rules of the election
