@@ -2,7 +2,6 @@ import TraceCore
 
 /// Aligns the events of one server on both sides.
 struct ServerAlignment {
-  private let pair: HistoryPair
   private let options: ComparisonOptions
   let agreement: EventAgreement
   let symbols: Sides<TraceSymbols>
@@ -19,7 +18,6 @@ struct ServerAlignment {
     _ pair: HistoryPair, symbols: Sides<TraceSymbols>, translations: Sides<SideTranslation>,
     options: ComparisonOptions, fields: FieldSet
   ) {
-    self.pair = pair
     self.symbols = symbols
     self.options = options
     let blank = ServerHistory(group: GroupID(0), server: ServerID(0))

@@ -1,6 +1,5 @@
 import RaftModel
 import RaftTraceChecker
-import TraceFormat
 import TraceRendering
 
 /// What the page shows for an address, independent of the kind of model.

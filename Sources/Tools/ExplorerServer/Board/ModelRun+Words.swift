@@ -1,4 +1,3 @@
-import RaftModel
 import TraceRendering
 
 /// The steps of a run in words.

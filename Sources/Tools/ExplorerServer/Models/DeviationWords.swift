@@ -1,5 +1,4 @@
 import RaftModel
-import TraceFormat
 
 /// How a mutant's step differs from Raft's, in the words of the whiteboard.
 enum DeviationWords {

@@ -1,6 +1,5 @@
 import RaftModel
 import TraceFormat
-import TraceRendering
 
 /// Says why a step of correct Raft has the result that it has, with the section of the paper.
 ///

@@ -1,5 +1,4 @@
 import RaftModel
-import TraceFormat
 
 /// A step in which a trace shows that the rules were followed.
 struct FollowedStep {

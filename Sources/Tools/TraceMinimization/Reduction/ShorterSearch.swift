@@ -1,5 +1,4 @@
 import RaftModel
-import TraceFormat
 
 /// Searches breadth first for a shorter run of the same model that breaks the same invariant.
 ///

@@ -1,5 +1,4 @@
 import RaftModel
-import TraceFormat
 
 /// Removes related steps together, for cases in which none can be removed alone.
 enum StepRemoval {

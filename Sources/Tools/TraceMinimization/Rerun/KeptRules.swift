@@ -1,5 +1,3 @@
-import TraceFormat
-
 /// The properties and requirements that a trace is not shown to violate.
 ///
 /// A minimized trace must not violate them either.

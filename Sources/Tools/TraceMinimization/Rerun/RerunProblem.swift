@@ -1,4 +1,3 @@
-import RaftModel
 import TraceFormat
 
 /// Decides whether a schedule, executed again, shows the violation and nothing that the original trace does not show.

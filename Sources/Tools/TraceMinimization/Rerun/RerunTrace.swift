@@ -1,4 +1,3 @@
-import RaftModel
 import TraceFormat
 
 /// The trace of a rerun, with the lines that belong to each step.

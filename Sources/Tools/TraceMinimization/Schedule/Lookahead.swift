@@ -1,4 +1,3 @@
-import RaftModel
 import TraceFormat
 
 /// Reads a server's next lines to learn what its current line leaves open.

@@ -1,5 +1,4 @@
 public import RaftModel
-import TraceFormat
 
 extension Schedule {
   /// The schedule of a run that is known in full.

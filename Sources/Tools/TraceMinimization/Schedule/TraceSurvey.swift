@@ -1,4 +1,3 @@
-import RaftModel
 import TraceFormat
 
 /// What a trace shows overall, collected before it is read line by line.

@@ -4,12 +4,6 @@ struct DisjointSets {
 
   init(count: Int) { parents = Array(0..<count) }
 
-  /// Adds a set with the next number, and returns that number.
-  mutating func add() -> Int {
-    parents.append(parents.count)
-    return parents.count - 1
-  }
-
   func root(of element: Int) -> Int {
     var element = element
     while parents[element] != element { element = parents[element] }

@@ -7,7 +7,6 @@ struct GroupDecision {
   private(set) var lifetimes = ClusterLifetimes()
 
   private let spans: [ServerSpan]
-  private let source: GroupID
   private let symbols: TraceSymbols
   private let removed: Set<ServerID>
   /// By span, the lowest span that lines connect with it.
@@ -20,7 +19,7 @@ struct GroupDecision {
   }
 
   init(_ spans: [ServerSpan], of source: GroupID, removed: Set<ServerID>, symbols: TraceSymbols) {
-    (self.spans, self.source, self.symbols) = (spans, source, symbols)
+    (self.spans, self.symbols) = (spans, symbols)
     self.removed = Set(removed.map(symbols.canonical))
     placements = spans.map { _ in LifetimeSurvey.Placement(group: source) }
     // The lines that a process logs outside of its groups belong to no cluster.

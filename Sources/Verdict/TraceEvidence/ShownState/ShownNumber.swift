@@ -9,8 +9,6 @@ package enum ShownNumber<Value: Hashable & Comparable & Sendable & BitwiseCopyab
   case atLeast(Value)
   case exactly(Value)
 
-  package init(_ observed: Observed<Value>) { self = observed.value.map { .exactly($0) } ?? .unknown }
-
   /// The number, if it is known exactly.
   @inline(__always)
   package var value: Value? {

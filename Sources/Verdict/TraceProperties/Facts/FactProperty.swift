@@ -7,8 +7,6 @@ import TraceFormat
 protocol FactProperty {
   static var description: PropertyDescription { get }
 
-  init()
-
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings)
 
   /// Draws the conclusions that need the whole trace.
