@@ -58,12 +58,11 @@ package enum FizzBeeFile {
     var earlier: [Bool] = [false, false]
     var start = 0
     while start < prefix.count {
-      var end = start
-      while end < prefix.count, prefix[end] != 0x0a { end += 1 }
+      let end = prefix.offset(of: "\n", from: start) ?? prefix.count
       let line = prefix.extracting(start..<end)
-      if StateFormatRecognition.begins(line, with: "StateSpaceOptions: ") { return true }
-      let isRule = line.count == 6 && StateFormatRecognition.begins(line, with: "------")
-      let isShort = line.count == 2 && StateFormatRecognition.begins(line, with: "--")
+      if line.matches("StateSpaceOptions: ") { return true }
+      let isRule = line.count == 6 && line.matches("------")
+      let isShort = line.count == 2 && line.matches("--")
       if isShort, earlier[0] { return true }
       earlier = [earlier[1], isRule]
       start = end + 1

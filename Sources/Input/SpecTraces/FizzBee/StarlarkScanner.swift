@@ -93,7 +93,7 @@ struct StarlarkScanner {
   private mutating func number(_ text: Span<UInt8>) throws(StarlarkError) -> SpecValue {
     let start = position
     position += 1
-    while let byte = peek(text), Self.isNumberPart(byte) { position += 1 }
+    position = text.skipping(from: position) { $0.isDigit || $0.isOne(of: ".eE+-") }
     let digits = text.extracting(start..<position).decoded
     if let number = Int64(digits) { return .integer(number) }
     guard Double(digits) != nil else {
@@ -198,8 +198,6 @@ struct StarlarkScanner {
   private static func isNamePart(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || byte >= 0x80 || byte.isOne(of: "_#.")
   }
-
-  private static func isNumberPart(_ byte: UInt8) -> Bool { byte.isDigit || byte.isOne(of: ".eE+-") }
 }
 
 /// A syntax error in FizzBee's output.

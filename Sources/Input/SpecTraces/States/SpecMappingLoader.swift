@@ -88,9 +88,7 @@ package struct SpecMappingLoader {
   }
 
   private static func texts(_ node: MappingNode) throws(MappingError) -> [String] {
-    var texts: [String] = []
-    for element in try node.list() { texts.append(try element.text()) }
-    return texts
+    try node.list().map { (element) throws(MappingError) in try element.text() }
   }
 
   private static func role(_ node: MappingNode) throws(MappingError) -> Role {

@@ -36,11 +36,6 @@ struct SpecWord: Hashable, Sendable {
 
   /// Whether another word is a part of this one.
   func contains(_ part: SpecWord) -> Bool {
-    guard !part.bytes.isEmpty, part.bytes.count <= bytes.count else { return false }
-    for start in 0...(bytes.count - part.bytes.count)
-    where bytes[start..<start + part.bytes.count].elementsEqual(part.bytes) {
-      return true
-    }
-    return false
+    !part.bytes.isEmpty && bytes.span.contains(phrase: part.bytes)
   }
 }

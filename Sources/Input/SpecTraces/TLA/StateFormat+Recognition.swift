@@ -4,17 +4,11 @@ package enum StateFormatRecognition {
   package static func isTLCText(_ prefix: Span<UInt8>) -> Bool {
     var start = 0
     while start < prefix.count {
-      let rest = prefix.extracting(start...)
-      let end =
-        start + (rest.withUnsafeBytes { Platform.firstOffset(of: UInt8(ascii: "\n"), in: $0) } ?? rest.count)
+      let end = prefix.offset(of: "\n", from: start) ?? prefix.count
       let line = prefix.extracting(start..<end)
-      if begins(line, with: "@!@!@STARTMSG ") || begins(line, with: "TLC2 Version ") { return true }
-      if begins(line, with: "Error: The behavior up to this point is:") { return true }
-      if begins(prefix.extracting(min(end + 1, prefix.count)..<prefix.count), with: #"/\ "#),
-        let header = TLCHeader(line)
-      {
-        return header.number > 0
-      }
+      if line.matches("@!@!@STARTMSG ") || line.matches("TLC2 Version ") { return true }
+      if line.matches("Error: The behavior up to this point is:") { return true }
+      if prefix.matches(#"/\ "#, at: end + 1), let header = TLCHeader(line) { return header.number > 0 }
       start = end + 1
     }
     return false
@@ -33,13 +27,6 @@ package enum StateFormatRecognition {
     let search = KeySearch(prefix)
     return search.keys.contains("states") && (search.keys.contains("vars") || search.keys.contains("#meta"))
       || search.keys.contains("#meta") && search.keys.contains("vars")
-  }
-
-  static func begins(_ bytes: Span<UInt8>, with text: StaticString) -> Bool {
-    let length = text.utf8CodeUnitCount
-    guard bytes.count >= length else { return false }
-    for i in 0..<length where bytes[i] != text.utf8Start[i] { return false }
-    return true
   }
 }
 

@@ -21,8 +21,8 @@ public struct TLAModuleReader: TraceReader {
 
   /// Whether the bytes begin a module in which TLC leaves a counterexample.
   package static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    guard StateFormatRecognition.begins(prefix, with: "---- MODULE ") else { return isExport(prefix) }
-    let text = prefix.withUnsafeBufferPointer { String(decoding: $0.prefix(4096), as: UTF8.self) }
+    guard prefix.matches("---- MODULE ") else { return isExport(prefix) }
+    let text = prefix.extracting(first: 4096).decoded
     return text.contains("\nCounterExample ==") || text.contains("_TETrace") || isExport(prefix)
   }
 
@@ -30,7 +30,7 @@ public struct TLAModuleReader: TraceReader {
   private static func isExport(_ prefix: Span<UInt8>) -> Bool {
     let head = prefix.extracting(first: 8192)
     guard let start = ToolboxExport.start(in: head) else { return false }
-    return !head.withUnsafeBufferPointer { String(decoding: $0.prefix(start), as: UTF8.self) }.contains("(?<")
+    return !head.extracting(first: start).decoded.contains("(?<")
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -77,23 +77,16 @@ public struct TLAModuleReader: TraceReader {
   private static func definition(in bytes: Span<UInt8>) -> Int? {
     var start = 0
     while start < bytes.count {
-      var end = start
-      while end < bytes.count, bytes[end] != UInt8(ascii: "\n") { end += 1 }
+      let end = bytes.offset(of: "\n", from: start) ?? bytes.count
       let line = bytes.extracting(start..<end)
-      if StateFormatRecognition.begins(line, with: "CounterExample ==") { return start + 17 }
+      if line.matches("CounterExample ==") { return start + 17 }
       // A module may also define `trace` as read from a file, so the value must be a literal sequence.
-      if StateFormatRecognition.begins(line, with: "trace =="),
-        firstByte(in: bytes, from: start + 8) == UInt8(ascii: "<")
-      {
+      if line.matches("trace =="), bytes.byte(bytes.skipping(from: start + 8) { $0 <= 0x20 }).is("<") {
         return start + 8
       }
       start = end + 1
     }
     return nil
-  }
-
-  private static func firstByte(in bytes: Span<UInt8>, from start: Int) -> UInt8? {
-    (start..<bytes.count).first { bytes[$0] > 0x20 }.map { bytes[$0] }
   }
 
   /// The states in order, each with the step that leads to it if steps are given.

@@ -32,10 +32,8 @@ struct TLAValueScanner {
   /// Consumes a text if it comes next.
   mutating func take(_ text: StaticString, _ bytes: Span<UInt8>) -> Bool {
     skipWhiteSpace(bytes)
-    let length = text.utf8CodeUnitCount
-    guard position + length <= bytes.count else { return false }
-    for i in 0..<length where bytes[position + i] != text.utf8Start[i] { return false }
-    position += length
+    guard bytes.matches(text, at: position) else { return false }
+    position += text.utf8CodeUnitCount
     return true
   }
 

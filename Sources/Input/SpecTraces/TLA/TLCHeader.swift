@@ -28,7 +28,7 @@ struct TLCHeader: Equatable {
 
   /// The action in a comment, without a number: `\* <Next line 12, col 5 to line 14, col 9 of module M>`.
   init?(comment line: Span<UInt8>) {
-    guard StateFormatRecognition.begins(line, with: #"\* <"#) else { return nil }
+    guard line.matches(#"\* <"#) else { return nil }
     number = 0
     take(line.decoded.dropFirst(4))
   }

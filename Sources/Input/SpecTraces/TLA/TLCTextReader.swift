@@ -178,7 +178,7 @@ private enum LineRole {
   /// Conjuncts begin with /\ and continuation lines with white space; a single variable has neither.
   private static func isValue(_ line: Span<UInt8>, hasText: Bool) -> Bool {
     guard line.count > 0 else { return false }
-    if line[0] == UInt8(ascii: "/"), line.count > 1, line[1] == UInt8(ascii: "\\") { return true }
+    if line.matches(#"/\"#) { return true }
     if hasText { return line[0] == UInt8(ascii: " ") || line[0] == 0x09 }
     var scanner = TLAValueScanner()
     return scanner.name(line) != nil && scanner.take("=", line)

@@ -4,27 +4,17 @@ enum ToolboxExport {
 
   /// The offset of the `<<` that opens the sequence; nil if the bytes have none.
   static func start(in bytes: Span<UInt8>) -> Int? {
-    var offset = 0
-    while offset < bytes.count {
-      if bytes[offset] == UInt8(ascii: "<") {
-        var scanner = TLAValueScanner(position: offset)
-        if scanner.take("<<", bytes), scanner.take("[", bytes), scanner.take("_TEAction", bytes) {
-          return offset
-        }
+    for offset in bytes.indices where bytes[offset] == UInt8(ascii: "<") {
+      var scanner = TLAValueScanner(position: offset)
+      if scanner.take("<<", bytes), scanner.take("[", bytes), scanner.take("_TEAction", bytes) {
+        return offset
       }
-      offset += 1
     }
     return nil
   }
 
   /// The offset of each state's `_TEAction`.
   static func stateOffsets(in bytes: Span<UInt8>, from start: Int) -> [Int] {
-    var offsets: [Int] = []
-    for offset in start..<bytes.count where bytes[offset] == UInt8(ascii: "_") {
-      if StateFormatRecognition.begins(bytes.extracting(offset..<bytes.count), with: "_TEAction") {
-        offsets.append(offset)
-      }
-    }
-    return offsets
+    (start..<bytes.count).filter { bytes.matches("_TEAction", at: $0) }
   }
 }

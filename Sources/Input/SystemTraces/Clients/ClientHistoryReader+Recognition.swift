@@ -7,8 +7,7 @@ extension ClientHistoryReader {
     let scanner = ClientJSONScanner(symbols: TraceSymbols())
     var start = 0
     for _ in 0..<recordCount where start < prefix.count {
-      var end = start
-      while end < prefix.count, prefix[end] != UInt8(ascii: "\n") { end += 1 }
+      let end = prefix.offset(of: "\n", from: start) ?? prefix.count
       if let fields = try? scanner.scan(prefix.extracting(start..<end)), isOperation(fields) { return true }
       start = end + 1
     }

@@ -7,7 +7,7 @@ struct LiteralParser {
 
   /// The value at the start of the bytes; nil if there is none.
   static func value(in bytes: Span<UInt8>) -> MaelstromValue? {
-    var parser = LiteralParser(text: bytes.withUnsafeBufferPointer { Array($0) })
+    var parser = LiteralParser(text: bytes.copied)
     return parser.value(depth: 0)
   }
 

@@ -13,7 +13,7 @@ struct MaelstromLine {
 
   /// Nil unless the line holds such a message.
   init?(_ bytes: Span<UInt8>) {
-    guard let start = bytes.indices.first(where: { bytes[$0] == UInt8(ascii: "{") }),
+    guard let start = bytes.offset(of: "{"),
       let value = MaelstromValue(bytes.extracting(start...)), let source = value["src"]?.text,
       let destination = value["dest"]?.text, let body = value["body"], body["type"]?.text != nil
     else { return nil }

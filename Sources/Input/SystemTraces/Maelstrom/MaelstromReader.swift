@@ -58,7 +58,7 @@ package struct MaelstromReader: TraceReader {
         printed = PrintedMessages()
         throw incomplete(number)
       }
-      let bytes = lines.withBytes(of: place) { $0.withUnsafeBufferPointer { Array($0) } }
+      let bytes = lines.withBytes(of: place) { $0.copied }
       let before = events.count
       if let (text, number) = printed.add(bytes, number: place.number) ?? printed.completed() {
         if let line = MaelstromLine(text.span) {

@@ -29,8 +29,7 @@ public struct EtcdWALDumpReader: TraceReader {
 
   /// Whether the first line is a metadata record.
   public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    var end = 0
-    while end < prefix.count, prefix[end] != UInt8(ascii: "\n") { end += 1 }
+    let end = prefix.offset(of: "\n") ?? prefix.count
     guard let record = try? scan(prefix.extracting(0..<end)), case .metadata = record else { return false }
     return true
   }

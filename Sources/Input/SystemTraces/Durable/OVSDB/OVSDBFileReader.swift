@@ -3,7 +3,7 @@
 /// Each record is a line `OVSDB CLUSTER <length> <SHA-1>` and a line of JSON. A truncated last record results from a crash and is
 /// skipped, as ovsdb-server does. The digests are not verified.
 public struct OVSDBFileReader: TraceReader {
-  private static let magic = "OVSDB CLUSTER "
+  private static let magic: StaticString = "OVSDB CLUSTER "
   /// The most records that one call reads.
   private static let batchRecordCount = 256
 
@@ -26,11 +26,7 @@ public struct OVSDBFileReader: TraceReader {
   }
 
   /// Whether the file begins with the magic of a clustered database.
-  public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    guard prefix.count >= magic.utf8.count else { return false }
-    for (i, byte) in magic.utf8.enumerated() where prefix[i] != byte { return false }
-    return true
-  }
+  public static func recognizes(_ prefix: Span<UInt8>) -> Bool { prefix.matches(magic) }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     if hasEnded { return false }
@@ -69,8 +65,7 @@ public struct OVSDBFileReader: TraceReader {
   private func length(of header: LineReader.Line) -> Int? {
     lines.withBytes(of: header) { bytes in
       guard Self.recognizes(bytes) else { return nil }
-      let words = bytes.extracting(Self.magic.utf8.count..<bytes.count).decoded.split(
-        separator: " ")
+      let words = bytes.extracting(Self.magic.utf8CodeUnitCount...).decoded.split(separator: " ")
       return words.count == 2 ? Int(words[0]) : nil
     }
   }
