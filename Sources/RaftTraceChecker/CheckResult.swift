@@ -47,19 +47,16 @@ public struct CheckResult {
   public var violations: [NamedViolation] {
     let ofProperties = report.violations.map { named($0.property.rawValue, $0.group, $0.witnesses) }
     let ofSteps = report.ownRefutations.map { refutation in
-      let line = Witness(
-        position: refutation.position, server: refutation.server, statement: refutation.shown)
       let name = refutation.nearMisses.first?.rule.name ?? ConformanceDescription.name
-      return named(name, refutation.group, refutation.causes + [line])
+      return named(name, refutation.group, refutation.causes + [refutation.witness])
     }
     return ofProperties + ofSteps
   }
 
   private func named(_ name: String, _ group: GroupID, _ witnesses: [Witness]) -> NamedViolation {
-    var seen: Set<String> = []
-    return NamedViolation(
+    NamedViolation(
       name: name, group: symbols[group],
-      servers: witnesses.map { symbols.displayName($0.server) }.filter { seen.insert($0).inserted },
+      servers: witnesses.map { symbols.displayName($0.server) }.uniqued,
       locations: witnesses.map { symbols.describe($0.position) })
   }
 }

@@ -68,8 +68,7 @@ public struct ViolationStory: Sendable {
     var seen: Set<PropertyName> = []
     var isConsequence: (Violation) -> Bool
     if let refutation = report.leadingRefutation {
-      let wrong = Witness(
-        position: refutation.position, server: refutation.server, statement: refutation.shown)
+      let wrong = refutation.witness
       let search = CauseSearch(proof: refutation.causes + [wrong], in: refutation.group, report, statistics)
       (subject, cause) = (.refutation(refutation), .wrongStep(wrong))
       steps = search.steps(cause, withContext: false)

@@ -9,16 +9,8 @@ struct CanonicalNames {
   let byNumber: [String]
 
   init(_ executed: [Rerun.Executed], servers: [ServerID]) {
-    var order: [ServerID] = []
-    func name(_ i: ServerID) {
-      if servers.contains(i), !order.contains(i) { order.append(i) }
-    }
-    for step in executed {
-      if let i = step.step.action.server { name(i) }
-      if let packet = step.step.action.received { name(packet.source) }
-    }
-    for i in servers { name(i) }
-    self.order = order
+    let appearances = executed.flatMap { [$0.step.action.server, $0.step.action.received?.source] }
+    order = (appearances.compactMap { $0 }.filter(servers.contains) + servers).uniqued
     let count = executed.first?.step.before.serverCount ?? servers.count
     let all = order + (0..<UInt32(count)).map { ServerID($0) }.filter { !servers.contains($0) }
     byNumber = (0..<UInt32(count)).map { number in

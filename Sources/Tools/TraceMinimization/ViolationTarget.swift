@@ -23,18 +23,11 @@ public enum ViolationTarget: Hashable, Sendable {
         targets.append(.step(nearest.requirement))
       }
     }
-    for violation in report.violations {
-      append(.property(violation.property, violation.clash.kind), to: &targets)
+    targets += report.violations.map { .property($0.property, $0.clash.kind) }
+    targets += (report.conformance?.refutations ?? []).compactMap(\.nearMisses.first).map {
+      .step($0.requirement)
     }
-    for refutation in report.conformance?.refutations ?? [] {
-      guard let nearest = refutation.nearMisses.first else { continue }
-      append(.step(nearest.requirement), to: &targets)
-    }
-    return targets
-  }
-
-  private static func append(_ target: ViolationTarget, to targets: inout [ViolationTarget]) {
-    if !targets.contains(target) { targets.append(target) }
+    return targets.uniqued
   }
 
   /// The layer of the check that finds this violation.
@@ -59,10 +52,7 @@ public enum ViolationTarget: Hashable, Sendable {
 
   /// For each instance of the target in a report, the lines that the report names for it.
   func witnesses(in report: CheckReport) -> [[Witness]] {
-    violations(in: report).map(\.witnesses)
-      + refutations(in: report).map {
-        $0.causes + [Witness(position: $0.position, server: $0.server, statement: $0.shown)]
-      }
+    violations(in: report).map(\.witnesses) + refutations(in: report).map { $0.causes + [$0.witness] }
   }
 
   /// The lines of each instance of the target in a report, restricted to those of `shape` if one is given.

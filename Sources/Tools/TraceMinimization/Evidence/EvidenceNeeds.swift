@@ -10,15 +10,7 @@ import TraceFormat
 /// - A restart without the earlier state needs the line that shows a survivor, because it would otherwise begin a new lifetime.
 /// - A line needs one that gives its server's name, if the trace has it.
 struct EvidenceNeeds {
-  /// A history: lines of one server, in the order in which they happened.
-  private struct Slot: Hashable {
-    var input: Int
-    var group: GroupID
-    var server: ServerID
-    var file: FileID
-  }
-
-  /// For each line, the number of its history.
+  /// For each line, the number of its history: the lines of one server, in the order in which they happened.
   private(set) var slots: [Int] = []
   /// For each history, its starts in order.
   private var starts: [[Int]] = []
@@ -48,12 +40,11 @@ struct EvidenceNeeds {
       else { continue }
       causes[restart] = line
     }
-    var numbers: [Slot: Int] = [:]
+    var numbers: [HistoryKey: Int] = [:]
     slots.reserveCapacity(trace.lines.count)
     for (place, line) in trace.lines.enumerated() {
       let event = line.event
-      let key = Slot(
-        input: line.input, group: event.group, server: event.server, file: event.position.file)
+      let key = HistoryKey(event, input: line.input)
       let number = numbers[key] ?? starts.count
       if number == starts.count {
         numbers[key] = number

@@ -17,11 +17,9 @@ struct EvidenceSearch {
     self.oracle = oracle
     self.target = target
     needs = EvidenceNeeds(oracle.trace, symbols: symbols)
-    var places: [SourcePosition: [Int]] = [:]
-    for (place, line) in oracle.trace.lines.enumerated() {
-      places[line.event.position, default: []].append(place)
+    placesOfPosition = Dictionary(grouping: oracle.trace.lines.indices) {
+      oracle.trace.lines[$0].event.position
     }
-    placesOfPosition = places
   }
 
   /// - Parameter report: what the check of the whole trace says.
@@ -69,14 +67,11 @@ struct EvidenceSearch {
   private func seeds(
     in report: CheckReport, _ kept: [Int], atMost maximum: Int = instanceMaximum
   ) -> [[Int]] {
-    var seeds: [[Int]] = []
     let present = kept.count == oracle.trace.lines.count ? nil : Set(kept)
-    for witnesses in target.witnesses(in: report).prefix(maximum) {
+    return target.witnesses(in: report).prefix(maximum).map { witnesses in
       let places = witnesses.flatMap { placesOfPosition[$0.position] ?? [] }
-      let seed = needs.closure(of: places.filter { present?.contains($0) ?? true })
-      if !seeds.contains(seed) { seeds.append(seed) }
-    }
-    return seeds
+      return needs.closure(of: places.filter { present?.contains($0) ?? true })
+    }.uniqued
   }
 
   /// Adds the missing lines to those that the report names, each found by bisection.

@@ -64,16 +64,14 @@ struct ShorterSearch {
 extension Bounds {
   /// The narrower bounds with one or two terms, few entries and no faults, narrowest first.
   fileprivate var narrower: [Bounds] {
-    var all: [Bounds] = []
-    for (term, length) in [(1, 1), (1, 2), (2, 1)] {
+    [(1, 1), (1, 2), (2, 1)].map { term, length -> Bounds in
       var bounds = self
       bounds.termMaximum = min(termMaximum, term)
       bounds.logLengthMaximum = min(logLengthMaximum, length)
       bounds.messageMaximum = min(messageMaximum, 2)
       bounds.restartMaximum = 0
       bounds.losesMessages = false
-      if bounds != self, !all.contains(bounds) { all.append(bounds) }
-    }
-    return all
+      return bounds
+    }.filter { $0 != self }.uniqued
   }
 }

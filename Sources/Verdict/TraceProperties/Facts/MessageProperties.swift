@@ -24,10 +24,9 @@ struct MessageProperties {
     for finding in found where finding.refutation.nearMisses.first?.rule == rule {
       let line = finding.refutation
       guard !known.contains(line.position), let clash = Self.clash(finding, name) else { continue }
-      let witness = Witness(position: line.position, server: line.server, statement: line.shown)
       findings.violate(
         Violation(
-          property: name, group: line.group, clash: clash, witnesses: line.causes + [witness],
+          property: name, group: line.group, clash: clash, witnesses: line.causes + [line.witness],
           firstUnexplained: line.position))
     }
   }

@@ -28,6 +28,9 @@ public struct Refutation: Hashable, Sendable {
     self.causes = causes
   }
 
+  /// The refuted line as a witness of its statement.
+  package var witness: Witness { Witness(position: position, server: server, statement: shown) }
+
   mutating func add(trigger line: Witness?) {
     guard let line, line.position != position else { return }
     trigger = line
