@@ -1,5 +1,3 @@
-import TraceCore
-
 /// The steps that are advised for one incident, in order.
 ///
 /// The first step is harmless. Only a cause that is certain and still going on gets more.

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let addedWithoutAnswer = Rule(
     name: "AddedWithoutAnswer", summary: "a voter that has not answered since it was added never joined",

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let faultOfTheServer = Rule(
     name: "FaultOfTheServer", summary: "a server's own fault explains what happened to it",

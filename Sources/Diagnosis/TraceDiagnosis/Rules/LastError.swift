@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let lastError = Rule(
     name: "LastError", summary: "why a process ended",

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let leaderStalled = Rule(
     name: "LeaderStalled", summary: "a leader that stalls is replaced",

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let outageBounds = Rule(
     name: "OutageBounds", summary: "how long the cluster had no leader between two leaderships",

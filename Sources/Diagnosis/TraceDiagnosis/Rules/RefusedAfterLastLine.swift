@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let refusedAfterLastLine = Rule(
     name: "RefusedAfterLastLine",

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let requiredStep = Rule(
     name: "RequiredStep", summary: "a step that Raft requires did not happen in a recording of every message",

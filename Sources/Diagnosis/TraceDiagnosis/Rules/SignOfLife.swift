@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let signOfLife = Rule(
     name: "SignOfLife", summary: "a server runs until its last line",

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let smallerStateAtRestart = Rule(
     name: "SmallerStateAtRestart",

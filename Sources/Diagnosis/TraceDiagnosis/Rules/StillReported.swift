@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let stillReported = Rule(
     name: "StillReported", summary: "an error that is repeated until the logs end still holds then",

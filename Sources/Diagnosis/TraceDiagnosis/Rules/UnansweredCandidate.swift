@@ -1,5 +1,3 @@
-import TraceCore
-
 extension Rule {
   static let unansweredCandidate = Rule(
     name: "UnansweredCandidate", summary: "a candidate that nobody hears or answers is probably partitioned",

@@ -1,5 +1,3 @@
-import TraceCore
-
 /// The answers that are parts of the history: the outages, the ends of leaderships and the restarts.
 struct HistoryAnswers {
   let reading: HistoryReading

@@ -1,5 +1,4 @@
 import TraceCore
-import TraceEvidence
 
 // Converts the facts of the history to the deprecated `Finding`, which has one set of optional members for all kinds of facts.
 

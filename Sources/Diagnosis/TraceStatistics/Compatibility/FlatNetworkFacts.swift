@@ -1,5 +1,3 @@
-import TraceCore
-
 extension MessageFlow: FlatFact {
   var flat: Finding {
     Finding(

@@ -1,4 +1,3 @@
-import LoggedErrors
 import TraceCore
 
 extension StatisticsReport.Group {

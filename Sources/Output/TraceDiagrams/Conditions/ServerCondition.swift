@@ -1,4 +1,3 @@
-import RaftTraceChecker
 import TraceFormat
 
 /// What every view shows of a server at one moment, and whether that is a fact, a guess or unknown.

@@ -1,4 +1,3 @@
-import RaftTraceChecker
 import TraceFormat
 
 /// Keeps, in bounded memory, the events among which a diagram chooses.

@@ -1,4 +1,3 @@
-import RaftTraceChecker
 package import TraceFormat
 
 /// Finds the sending of a message among those that have not arrived, in constant time.

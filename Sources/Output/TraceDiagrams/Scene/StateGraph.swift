@@ -1,4 +1,3 @@
-import RaftTraceChecker
 public import TraceFormat
 
 /// The states that a trace leads through and the events between them, without the syntax of any tool.

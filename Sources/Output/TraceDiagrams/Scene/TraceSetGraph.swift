@@ -1,4 +1,3 @@
-import RaftTraceChecker
 package import TraceFormat
 
 /// Several traces as one folded graph, which shows what they have in common and where the violating ones branch off.

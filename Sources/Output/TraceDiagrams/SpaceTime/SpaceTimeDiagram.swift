@@ -1,4 +1,3 @@
-import RaftTraceChecker
 package import TraceFormat
 
 /// A run as an SVG diagram: one lane per server, roles as bands, and messages as arrows that take time.

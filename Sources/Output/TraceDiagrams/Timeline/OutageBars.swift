@@ -1,5 +1,4 @@
 import RaftTraceChecker
-import TraceFormat
 
 /// Turns the history's periods without a leader into bars: a certain part, and before it a possible one.
 struct OutageBars {

@@ -1,4 +1,3 @@
-import RaftTraceChecker
 import TraceFormat
 
 /// Converts the axis positions of a timeline to x coordinates.

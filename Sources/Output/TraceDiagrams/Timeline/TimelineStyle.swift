@@ -1,4 +1,3 @@
-import RaftTraceChecker
 import TraceFormat
 
 /// What a bar of a timeline stands for.

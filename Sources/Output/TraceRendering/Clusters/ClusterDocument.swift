@@ -1,5 +1,4 @@
 package import RaftTraceChecker
-import TraceFormat
 
 /// One JUnit, SARIF or Markdown document for many clusters, made of a part for each.
 package struct ClusterDocument {

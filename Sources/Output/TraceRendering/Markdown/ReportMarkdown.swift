@@ -1,5 +1,4 @@
 public import RaftTraceChecker
-import TraceFormat
 
 /// The report as Markdown for an issue: the verdict, its proof, a sequence diagram, and the rest in a collapsed section.
 ///

@@ -1,5 +1,4 @@
 import RaftTraceChecker
-import TraceFormat
 
 /// The text report of a minimization: how much was removed and how, the remaining steps, and what they violate.
 public struct MinimizationText {

@@ -1,4 +1,3 @@
-import RaftTraceChecker
 package import TraceFormat
 
 /// Short labels for events on arrows and edges: "votes for n1 in term 4".

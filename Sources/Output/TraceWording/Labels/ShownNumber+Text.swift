@@ -1,5 +1,4 @@
 package import RaftTraceChecker
-import TraceFormat
 
 extension ShownNumber where Value: CustomStringConvertible {
   /// The number or its bound; nil if it is unknown, or if the bound is 0 and so says nothing.

@@ -1,5 +1,4 @@
 package import RaftTraceChecker
-import TraceFormat
 
 /// The wording of a deviation, which is a step that differs from the paper but cannot break safety.
 package struct DeviationSentences {

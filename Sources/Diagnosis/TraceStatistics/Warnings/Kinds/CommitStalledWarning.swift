@@ -1,5 +1,3 @@
-import TraceCore
-
 extension WarningKind {
   /// The commit index stopped advancing.
   public static let commitStalled = WarningKind(

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension WarningKind {
   /// Leaders crashed repeatedly.
   public static let leaderCrashes = WarningKind(

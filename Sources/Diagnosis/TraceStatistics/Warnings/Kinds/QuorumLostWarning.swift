@@ -1,5 +1,3 @@
-import TraceCore
-
 extension WarningKind {
   /// A leader lost its quorum.
   public static let quorumLost = WarningKind(

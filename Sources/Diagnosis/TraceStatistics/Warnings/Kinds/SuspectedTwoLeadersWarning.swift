@@ -1,5 +1,3 @@
-import TraceCore
-
 extension WarningKind {
   /// A term may have had two leaders.
   public static let suspectedTwoLeaders = WarningKind(

@@ -1,5 +1,3 @@
-import TraceCore
-
 extension WarningKind {
   /// Heartbeats or replies came too late for the election timeout.
   public static let timeoutTooShort = WarningKind(

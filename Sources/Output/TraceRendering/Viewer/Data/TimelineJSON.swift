@@ -1,4 +1,3 @@
-import RaftTraceChecker
 import TraceFormat
 
 /// Writes the timelines of a run as `TimelineData` of Sources/Support/ViewerAssets/Page/data.js.

@@ -1,5 +1,4 @@
 import RaftTraceChecker
-import TraceFormat
 
 /// Writes how the sentences of a first screen follow from the lines, as `check --why` prints it.
 struct DerivationText {

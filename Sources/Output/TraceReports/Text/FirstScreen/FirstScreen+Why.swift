@@ -1,5 +1,4 @@
 import RaftTraceChecker
-import TraceFormat
 
 /// The derivation of each sentence that the first screen has room for.
 extension FirstScreen {

@@ -1,5 +1,4 @@
 import RaftTraceChecker
-import TraceFormat
 
 /// Which answers the first screen of `stats` shows besides the leaders.
 extension StatisticsAnswer {
