@@ -70,9 +70,7 @@ struct LeaderWatch {
 
   mutating func observe(_ shown: Observation) { state = shown }
 
-  mutating func send(
-    _ message: Message, to peer: ServerID, rpc: UInt64?, _ stamp: Stamp, _ voters: [ServerID]
-  ) {
+  mutating func send(_ message: Message, to peer: ServerID, rpc: UInt64?, _ stamp: Stamp) {
     sentCount += 1
     overdue?.repetition.add(stamp)
     var call = Call(isSnapshot: true, number: sentCount)

@@ -119,7 +119,7 @@ struct WatchedServer {
       }
       election.lead(sent, stamp)
       following.forgetLog()
-      if sent == leading?.term { leading?.send(message, to: peer, rpc: rpc, stamp, voters) }
+      if sent == leading?.term { leading?.send(message, to: peer, rpc: rpc, stamp) }
     case .appendEntriesResponse(let response):
       guard let request,
         response.success != .known(false) || request.message.term.value == message.term.value ?? term

@@ -30,7 +30,7 @@ extension Campaigns {
   /// If the rejected campaign's term had no leader, their logs did not change in between.
   func refusalsOfSuccessors(of campaign: Campaign) -> [Refusal] {
     guard !campaign.isPreVote, let term = campaign.term, let log = campaign.log, winner(of: campaign) == nil,
-      rivals(of: campaign).isEmpty, decisions(on: campaign).allSatisfy(\.isGranted)
+      rivals(of: campaign).isEmpty, decisions(on: campaign).allSatisfy(\.vote.isGranted)
     else { return [] }
     let vote = VoteDecision(
       candidate: campaign.server, term: .known(term), isGranted: false, isPreVote: false,
@@ -40,8 +40,7 @@ extension Campaigns {
         let own = group.campaigns[place].log
       else { return nil }
       let state = VoterState(term: term, votedFor: .unknown, leader: nil, lastLog: own, logIsShown: true)
-      return Refusal(
-        voter: voter, isGranted: false, vote: vote, state: state, stamp: group.campaigns[place].begin)
+      return Refusal(voter: voter, vote: vote, state: state, stamp: group.campaigns[place].begin)
     }
   }
 
@@ -83,7 +82,7 @@ extension Campaigns {
     let (own, other) = (refusal.candidateLog, refusal.state.lastLog)
     if own.isCertainlyBehind(other) { return true }
     // A rejection that logs nothing but the two last indices was decided by comparing them.
-    guard !refusal.isGranted, !own.term.isKnown, !other.term.isKnown, refusal.state.leader == nil,
+    guard !refusal.vote.isGranted, !own.term.isKnown, !other.term.isKnown, refusal.state.leader == nil,
       !refusal.state.votedFor.isKnown, let index = own.index.value, let last = other.index.value
     else { return false }
     return index < last

@@ -21,7 +21,6 @@ struct Campaigns {
   /// A voter's decision on a vote request; despite the name, the vote may have been granted.
   struct Refusal {
     var voter: ServerID
-    var isGranted: Bool
     var vote: VoteDecision
     var state: VoterState
     var stamp: Stamp
@@ -38,9 +37,7 @@ struct Campaigns {
         let term = vote.isPreVote ? nil : vote.term.value
         let key = RefusalKey(candidate: vote.candidate, term: term, isPreVote: vote.isPreVote)
         refusals[key, default: []].append(
-          Refusal(
-            voter: history.server, isGranted: vote.isGranted, vote: vote, state: state, stamp: milestone.stamp
-          ))
+          Refusal(voter: history.server, vote: vote, state: state, stamp: milestone.stamp))
       }
     }
     self.refusals = refusals
@@ -127,7 +124,7 @@ struct Campaigns {
       return
     }
     let all = decisions(on: campaign)
-    let decisions = all.filter { !$0.isGranted }
+    let decisions = all.filter { !$0.vote.isGranted }
     let stales = (decisions + refusalsOfSuccessors(of: campaign)).filter {
       isStale($0) && !wasLost($0, campaign)
     }
@@ -175,7 +172,7 @@ struct Campaigns {
   }
 
   private func explainByOutcome(_ campaign: Campaign, _ all: [Refusal], _ failure: inout FailedCampaign) {
-    let decisions = all.filter { !$0.isGranted }
+    let decisions = all.filter { !$0.vote.isGranted }
     if let end = campaign.end { failure.lines.append(end.position) }
     if let winner = winner(of: campaign) {
       failure.cause = .lostToAnother
@@ -214,7 +211,7 @@ struct Campaigns {
       failure.cause = .noAnswer
       return
     }
-    let granted = Set(campaign.granted).union(all.filter(\.isGranted).map(\.voter))
+    let granted = Set(campaign.granted).union(all.filter(\.vote.isGranted).map(\.voter))
     // The candidate's own vote is not in `granted`.
     let needed = group.majority - 1 - granted.count
     if needed > 0, silent.count >= needed, campaign.refused.isEmpty {

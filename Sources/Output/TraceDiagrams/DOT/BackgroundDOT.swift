@@ -44,14 +44,14 @@ struct BackgroundDOT {
     case .rectangle(let corner, let width, let height, let fill, let stroke, _):
       let (x, y) = corner
       let corners = [(x, y), (x + width, y), (x + width, y + height), (x, y + height)]
-      add(.polygon(corners, fill: fill, stroke: stroke, title: nil))
+      add(.polygon(corners, fill: fill, stroke: stroke))
     case .line(let from, let to, let stroke, let width, let dashes):
       let parts = Self.dashes(from: from, to: to, dashes).map { "L \(list([$0.from, $0.to]))" }
       operations += [pen(stroke, width: width)] + parts
     case .circle(let centre, let radius, let fill, let stroke):
       let size = SVGText.number(radius)
       operations.append("\(pen(stroke)) C \(Self.counted(fill)) E \(point(centre)) \(size) \(size)")
-    case .polygon(let points, let fill, let stroke, _):
+    case .polygon(let points, let fill, let stroke):
       operations.append("\(pen(stroke)) \(fill.map { "C \(Self.counted($0)) P" } ?? "L") \(list(points))")
     case .text(let content, let at, let style, let anchor, let hasHalo):
       for offset in hasHalo ? Self.haloOffsets : [] {

@@ -51,8 +51,8 @@ struct Label {
     }
   }
 
-  mutating func add(space: Int, background: String? = nil) {
-    if space > 0 { add([], height: space, background: background) }
+  mutating func add(space: Int) {
+    if space > 0 { add([], height: space) }
   }
 
   mutating func add(_ other: Label) { rows += other.rows }

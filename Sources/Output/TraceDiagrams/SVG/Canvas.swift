@@ -15,7 +15,7 @@ struct Canvas {
     case rectangle(Point, width: Double, height: Double, fill: String, stroke: String?, title: String?)
     case line(Point, Point, stroke: String, width: Double, dashes: String?)
     case circle(Point, radius: Double, fill: String, stroke: String?)
-    case polygon([Point], fill: String?, stroke: String?, title: String?)
+    case polygon([Point], fill: String?, stroke: String?)
     /// The point is on the baseline.
     case text(String, Point, TextStyle, Anchor, hasHalo: Bool)
   }
@@ -41,8 +41,8 @@ struct Canvas {
   }
 
   /// Joins points; a shape without a fill stays open.
-  mutating func shape(_ points: [Point], fill: String? = nil, stroke: String? = nil, title: String? = nil) {
-    shapes.append(.polygon(points, fill: fill, stroke: stroke, title: title))
+  mutating func shape(_ points: [Point], fill: String? = nil, stroke: String? = nil) {
+    shapes.append(.polygon(points, fill: fill, stroke: stroke))
   }
 
   /// - Parameters:

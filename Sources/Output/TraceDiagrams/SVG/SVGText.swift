@@ -38,11 +38,11 @@ struct SVGText {
     case .circle(let centre, let radius, let fill, let stroke):
       let geometry = numbers(["cx": centre.x, "cy": centre.y, "r": radius])
       return element("circle", geometry + [("fill", fill), ("stroke", stroke)])
-    case .polygon(let points, let fill, let stroke, let title):
+    case .polygon(let points, let fill, let stroke):
       let list = points.map { "\(number($0.x)),\(number($0.y))" }.joined(separator: " ")
       return element(
         fill == nil ? "polyline" : "polygon",
-        [("points", list), ("fill", fill ?? "none"), ("stroke", stroke)], title: title)
+        [("points", list), ("fill", fill ?? "none"), ("stroke", stroke)])
     case .text(let content, let point, let style, let anchor, let hasHalo):
       var attributes = numbers(["x": point.x, "y": point.y, "font-size": style.size])
       attributes.append(("fill", style.colour))
