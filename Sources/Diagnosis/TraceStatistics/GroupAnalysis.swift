@@ -74,10 +74,10 @@ struct GroupAnalysis {
     case .noLeader: HistoryAnswers(reading: reading).noLeader
     case .depositions: HistoryAnswers(reading: reading).depositions
     case .restarts: HistoryAnswers(reading: reading).restarts
-    case .elections: Elections(group, reading.history, options).answer
+    case .elections: Elections(group: group, history: reading.history, options: options).answer
     case .campaigns: Campaigns(group).answer
     case .electable: Electable(group: group).answer
-    case .disturbance: Disturbance(group, reading.history).answer
+    case .disturbance: Disturbance(group: group, history: reading.history).answer
     case .reachability: Reachability(group: group).answer
     case .stalls: Stalls(group: group).answer
     case .disk: Disk(group: group).answer
@@ -90,9 +90,9 @@ struct GroupAnalysis {
     case .lostEntries: LostEntries(group, missingEntries).answer
     case .membership: MembershipTimeline(group, reading.history).answer
     case .timers: Timers(group: group).answer
-    case .churn: Churn(group, reading.history, options).answer
+    case .churn: Churn(group: group, history: reading.history, options: options).answer
     case .panics: Panics(group: group).answer
-    case .missingEvidence: MissingEvidence(group, gaps).answer
+    case .missingEvidence: MissingEvidence(group: group, gaps: gaps).answer
     }
   }
 

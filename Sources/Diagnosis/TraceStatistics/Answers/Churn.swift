@@ -18,13 +18,9 @@ struct Churn {
 
   private static let day: Int64 = 86_400_000_000_000
 
-  private let group: GroupRecord
-  private let history: ClusterHistory
-  private let options: StatisticsOptions
-
-  init(_ group: GroupRecord, _ history: ClusterHistory, _ options: StatisticsOptions) {
-    (self.group, self.history, self.options) = (group, history, options)
-  }
+  let group: GroupRecord
+  let history: ClusterHistory
+  let options: StatisticsOptions
 
   var answer: StatisticsAnswer {
     let facts = [any Fact](

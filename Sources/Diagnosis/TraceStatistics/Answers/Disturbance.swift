@@ -4,10 +4,8 @@ import TraceCore
 ///
 /// Dissertation §4.2.3, §9.6.
 struct Disturbance {
-  private let group: GroupRecord
-  private let history: ClusterHistory
-
-  init(_ group: GroupRecord, _ history: ClusterHistory) { (self.group, self.history) = (group, history) }
+  let group: GroupRecord
+  let history: ClusterHistory
 
   var answer: StatisticsAnswer {
     guard !group.campaigns.isEmpty || !group.heardCampaigns.isEmpty else {

@@ -5,15 +5,9 @@ import TraceCore
 /// Raft §5.2. Pre-votes do not count as elections. In a storm, any three consecutive terms begin within the window, by one
 /// server's clock, and none of them has a commit.
 struct Elections {
-  private let group: GroupRecord
-  private let history: ClusterHistory
-  private let options: StatisticsOptions
-
-  init(_ group: GroupRecord, _ history: ClusterHistory, _ options: StatisticsOptions) {
-    self.history = history
-    self.group = group
-    self.options = options
-  }
+  let group: GroupRecord
+  let history: ClusterHistory
+  let options: StatisticsOptions
 
   var answer: StatisticsAnswer {
     let preVotes = group.campaigns.count(where: \.isPreVote)

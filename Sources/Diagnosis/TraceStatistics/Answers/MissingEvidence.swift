@@ -8,13 +8,8 @@ struct FileGaps {
 
 /// Reports what the trace itself lacks: logs, timestamps and lines.
 struct MissingEvidence {
-  private let group: GroupRecord
-  private let gaps: FileGaps
-
-  init(_ group: GroupRecord, _ gaps: FileGaps) {
-    self.group = group
-    self.gaps = gaps
-  }
+  let group: GroupRecord
+  let gaps: FileGaps
 
   var answer: StatisticsAnswer {
     let missing = group.withoutLog.map { server in

@@ -153,7 +153,7 @@ public struct MinimizationText {
     context.diagnosis = nil
     let screen = FirstScreen(
       ReportText(summary.targetReport, context: context, options: options), room: ScreenRoom())
-    if let story = screen.diagnosis.story.map({ StorySections(screen, $0) }) {
+    if let story = screen.diagnosis.story.map({ StorySections(screen: screen, story: $0) }) {
       page.append(story.heading)
       page.blank()
       page.append(story.cause)

@@ -49,7 +49,7 @@ package struct FirstScreen {
 
   /// The cause and its story, the warnings and the leaders, as the detailed report shows them.
   var diagnosisSections: [TextPage] {
-    let story = diagnosis.story.map { StorySections(self, $0) }
+    let story = diagnosis.story.map { StorySections(screen: self, story: $0) }
     let remarks = section { page in
       for remark in qualifications + [testResults] where !remark.isEmpty {
         page.paragraph(remark, .undecided)
@@ -64,7 +64,7 @@ package struct FirstScreen {
   }
 
   private var sections: [TextPage] {
-    let story = diagnosis.story.map { StorySections(self, $0) }
+    let story = diagnosis.story.map { StorySections(screen: self, story: $0) }
     let verdict = section { page in
       if let story { page.append(story.heading) } else { writeVerdict(to: &page) }
       for remark in qualifications { page.paragraph(remark, .undecided, indent: 2) }

@@ -3,18 +3,13 @@ import TraceFormat
 
 /// The parts of the first screen that describe a violation.
 struct StorySections {
-  private let screen: FirstScreen
-  private let story: ViolationStory
+  let screen: FirstScreen
+  let story: ViolationStory
 
   private var room: ScreenRoom { screen.room }
   private var sentences: Sentences { screen.sentences }
 
   private var isOfStep: Bool { if case .refutation = story.subject { true } else { false } }
-
-  init(_ screen: FirstScreen, _ story: ViolationStory) {
-    self.screen = screen
-    self.story = story
-  }
 
   /// What is violated, and the rule.
   var heading: TextPage {
