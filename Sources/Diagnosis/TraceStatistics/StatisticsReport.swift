@@ -50,7 +50,6 @@ public struct StatisticsReport: Sendable {
       answers.contains { !$0.question.isAboutHosts && $0.confidence != .notObservable }
     }
 
-    /// The facts of one kind in the answer to a question.
     package func facts<Kind: Fact>(_ question: StatisticsQuestion, _ kind: Kind.Type) -> [Kind] {
       answer(question)?.facts.all(kind) ?? []
     }

@@ -53,7 +53,6 @@ extension [Report] {
     return current.isEmpty ? map(\.observed) : certain.isEmpty ? current : certain
   }
 
-  /// The reports of the most specific cause.
   var mostSpecific: [Report] {
     let best = compactMap(\.problem.cause).min { CauseTable.rank(of: $0) < CauseTable.rank(of: $1) }
     return filter { $0.problem.cause == best }

@@ -117,7 +117,6 @@ package struct GroupRecord {
   /// Whether a campaign that is not a pre-vote begins at a line.
   package func isElection(at stamp: Stamp) -> Bool { electionBegins.contains(stamp.position) }
 
-  /// The terms that a server led.
   func leaderTerms(of leader: ServerID) -> some Collection<LeaderTerm> {
     (leaderTermsByLeader[leader] ?? []).lazy.map { [leaderTerms] in leaderTerms[$0] }
   }

@@ -32,7 +32,6 @@ package struct SpaceTimeDiagram {
 
   var height: Double { lanesTop + layout.height + 12 + legend.height + 4 + footer.height + 16 }
 
-  /// The diagram as an SVG document.
   package func svg() -> String { drawing.svg }
 
   package var drawing: Drawing {

@@ -134,7 +134,7 @@ private struct InputColumns {
     let name = VisibleText.keepingEnd(of: VisibleText.name(input.file), width: file)
     return [
       TextSpan("  "), TextSpan(name, .location),
-      TextSpan(padding(file - name.count) + "  " + VisibleText.name(input.format).padded(to: format)),
+      TextSpan("".padded(to: file - name.count) + "  " + VisibleText.name(input.format).padded(to: format)),
       TextSpan("  " + right(Numerals.count(input.tally.lines, "line"), lines)),
       TextSpan("  " + right(Numerals.count(input.tally.events, "event"), events)),
       TextSpan(Self.remark(input), .undecided),
@@ -147,7 +147,5 @@ private struct InputColumns {
     return bad + (input.wasReadToEnd ? "" : "  stopped early")
   }
 
-  private func right(_ text: String, _ width: Int) -> String { padding(width - text.count) + text }
-
-  private func padding(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }
+  private func right(_ text: String, _ width: Int) -> String { "".padded(to: width - text.count) + text }
 }

@@ -13,7 +13,6 @@ package struct DeviationSentences {
     self.namesGroups = namesGroups
   }
 
-  /// The words of each deviation of a report.
   package static func all(in report: CheckReport, _ sentences: Sentences) -> [DeviationSentences] {
     report.deviations.map {
       DeviationSentences(deviation: $0, sentences: sentences, namesGroups: report.groups > 1)

@@ -28,7 +28,6 @@ package struct OutageReading {
     ledTerms = !hasUnplacedLeaders && group.withoutLog.isEmpty ? Set(group.leaderTerms.map(\.term)) : nil
   }
 
-  /// The outage before a leadership.
   mutating func outage(before led: LeaderTerm, after earlier: (led: LeaderTerm, end: EndReading)?)
     -> ClusterHistory.Outage
   {

@@ -13,7 +13,6 @@ struct SHA256 {
     for start in stride(from: 0, to: bytes.count, by: 64) { compress(bytes, at: start) }
   }
 
-  /// The digest in Base64.
   var base64: String {
     let bytes = words.flatMap { word in [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: word >> $0) } }
     return String(decoding: bytes.base64, as: UTF8.self)

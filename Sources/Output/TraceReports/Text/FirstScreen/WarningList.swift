@@ -6,7 +6,6 @@ struct WarningList {
   let words: StatisticsSentences
   let rows: EventRows
   let room: ScreenRoom
-  /// Whether a warning names its group.
   let namesGroups: Bool
 
   /// The findings that `write` shows.
@@ -58,7 +57,6 @@ struct WarningList {
       to: &page)
   }
 
-  /// Lists warnings by name only.
   func writeNames(of warnings: [ClusterWarning], _ label: String, to page: inout TextPage) {
     guard !warnings.isEmpty else { return }
     let names = warnings.map(\.kind.name).uniqued.joined(separator: ", ")
