@@ -1,4 +1,3 @@
-import RaftTraceChecker
 package import TraceFormat
 
 /// A run as an SVG diagram: one lane per server, roles as bands, and messages as arrows that take time.
@@ -33,7 +32,6 @@ package struct SpaceTimeDiagram {
 
   var height: Double { lanesTop + layout.height + 12 + legend.height + 4 + footer.height + 16 }
 
-  /// The diagram as an SVG document.
   package func svg() -> String { drawing.svg }
 
   package var drawing: Drawing {
