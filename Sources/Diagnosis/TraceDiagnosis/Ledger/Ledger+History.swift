@@ -4,7 +4,13 @@ import TraceCore
 extension ClusterHistory {
   mutating func take(_ ledger: Ledger, _ seen: Observations) {
     for i in leaderships.indices {
-      (leaderships[i].end, leaderships[i].outageBefore) = seen.graded(leaderships[i])
+      // The first change copies all leaderships, which the observations share.
+      let graded = seen.graded(leaderships[i])
+      guard
+        graded.end?.isGuess != leaderships[i].end?.isGuess
+          || graded.outage.isGuess != leaderships[i].outageBefore.isGuess
+      else { continue }
+      (leaderships[i].end, leaderships[i].outageBefore) = graded
     }
     finalOutage?.isGuess = leaderships.last?.end?.isGuess == true
     let duplicates = Set(seen.startsOfDuplicates.map(\.line))

@@ -35,6 +35,8 @@ struct Campaigns {
           continue
         }
         let term = vote.isPreVote ? nil : vote.term.value
+        // Only failed campaigns are explained.
+        if let term, group.hasLed(vote.candidate, term) { continue }
         let key = RefusalKey(candidate: vote.candidate, term: term, isPreVote: vote.isPreVote)
         refusals[key, default: []].append(
           Refusal(voter: history.server, vote: vote, state: state, stamp: milestone.stamp))
