@@ -26,7 +26,7 @@ struct LineFiller {
 
   /// The lines, each with its margin as the first span; if they exceed the maximum, the last one kept ends in `…`.
   func finished(maximum: Int = .max) -> [[TextSpan]] {
-    let all = isAtStart ? lines : lines + [line]
+    let all = isAtStart ? lines : lines + [maskedLine]
     guard all.count > maximum, maximum > 0 else { return all }
     return all.prefix(maximum - 1) + [abridged(all[maximum - 1])]
   }
@@ -63,17 +63,20 @@ struct LineFiller {
   private mutating func append(_ text: Substring, _ tone: TextTone) {
     let separator = isAtStart ? "" : " "
     if !isAtStart, let last = line.last, last.tone == tone {
-      line[line.count - 1] = TextSpan(last.text + separator + text, tone)
+      line[line.count - 1] = last.appending(separator + text)
     } else {
       if !isAtStart { line.append(TextSpan(separator)) }
-      line.append(TextSpan(String(text), tone))
+      line.append(TextSpan("", tone).appending(text))
     }
     used += separator.count + text.count
     isAtStart = false
   }
 
+  /// A name and its secret value may come from different spans.
+  private var maskedLine: [TextSpan] { line.map { TextSpan($0.text, $0.tone) } }
+
   private mutating func breakLine() {
-    lines.append(line)
+    lines.append(maskedLine)
     line = [Self.margin(hanging)]
     used = hanging
     isAtStart = true

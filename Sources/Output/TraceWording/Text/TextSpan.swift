@@ -1,6 +1,6 @@
 /// A piece of text in one tone, escaped on creation so that it is safe for a terminal.
 package struct TextSpan: Hashable, Sendable {
-  package let text: String
+  package private(set) var text: String
   package let tone: TextTone
   /// Whether the span moves to the next line as a whole instead of wrapping, as `(Raft §5.2)` does.
   package let isUnbroken: Bool
@@ -12,6 +12,13 @@ package struct TextSpan: Hashable, Sendable {
     self.tone = tone
     self.isUnbroken = isUnbroken
     self.isUncut = isUncut
+  }
+
+  /// The span with more text, which must come from another span, because it is not escaped again.
+  package func appending(_ more: some StringProtocol) -> TextSpan {
+    var span = self
+    span.text += more
+    return span
   }
 
   /// A `file:line`, which is never split so that it can be copied; it may exceed the line width.
