@@ -105,7 +105,7 @@ let package = Package(
     .package(url: "https://github.com/jpsim/Yams", from: "6.2.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.0"),
   ],
-  // In the order of Documentation/Architecture.md: a target depends only on those before it.
+  // A target depends only on those before it. Documentation/Architecture.md describes the stages.
   targets: [
     .systemLibrary(name: "CAllocator", path: "Sources/Support/CAllocator"),
     .systemLibrary(name: "CArchive", path: "Sources/Support/CArchive", providers: [.apt(["libarchive-dev"])]),

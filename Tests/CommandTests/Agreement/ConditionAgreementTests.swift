@@ -63,9 +63,10 @@ struct ConditionAgreementTests {
 
   private func compare(perfetto events: [JSONValue], group: String, _ timeline: DrawnTimeline) {
     func slices(of name: String) -> [(name: String, length: Int)] {
-      let process = events.first {
-        $0["name"]?.text == "process_name" && [name, "\(group) \(name)"].contains($0["args"]?["name"]?.text)
-      }
+      // The servers of the default group have no prefix.
+      let process = ["\(group) \(name)", name].lazy.compactMap { title in
+        events.first { $0["name"]?.text == "process_name" && $0["args"]?["name"]?.text == title }
+      }.first
       return events.filter { $0["ph"]?.text == "X" && $0["pid"] == process?["pid"] }.map { slice in
         let length =
           if case .fraction(let length)? = slice["dur"] { Int(length) } else { slice["dur"]?.number ?? 0 }
