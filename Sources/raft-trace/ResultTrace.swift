@@ -23,12 +23,12 @@ struct ResultTrace {
     self.symbols = symbols
     // Generated events have no original line, but kept lines retain theirs. If an earlier result is unchanged
     // and its events cite only their own lines (2, 3, … after the header), it counts as generated.
-    let isOfOwnFile = events.enumerated().allSatisfy { Int($1.position.line) == $0 + 2 }
+    let isFromOwnFile = events.enumerated().allSatisfy { Int($1.position.line) == $0 + 2 }
     switch minimization.method {
     case .rerun:
       trace.forgetLines()
       keepsOriginalServers = false
-    case .untouched where minimization.result.isMinimized && isOfOwnFile: trace.forgetLines()
+    case .untouched where minimization.result.isMinimized && isFromOwnFile: trace.forgetLines()
     case .untouched, .evidence: break
     }
   }

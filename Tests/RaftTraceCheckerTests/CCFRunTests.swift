@@ -209,7 +209,7 @@ struct CCFRunTests {
   }
 
   @Test("A follower that acknowledges behind an entry that it does not have")
-  func acknowledgesBehindGap() throws {
+  func acknowledgesAfterGap() throws {
     let lines = Self.run.map { line in
       guard line.function == "recv_append_entries", line.view == "3" else { return line }
       var line = line

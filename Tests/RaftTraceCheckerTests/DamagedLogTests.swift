@@ -164,7 +164,7 @@ struct DamagedLogTests {
   func twoStarts() throws { #expect(try proof(hashicorp(start, start, won, leads("a"))) == [[3], [2]]) }
 
   @Test("A server that fails at each start is shown with its last words")
-  func lastWords() throws {
+  func panicMessage() throws {
     let failure = ["1|vlog|INFO|opened log file a.log", "2|util|EMER|raft.c:1: assertion x failed in f()"]
       .map { "2031-03-07T10:00:20.100Z|" + $0 }
     let report = try check([ovsdb(at: 10, 2, "local server ID is b364")] + failure + failure)
@@ -174,7 +174,7 @@ struct DamagedLogTests {
   @Test(
     "A member of a queue that comes back with less is told, unless it was ended and made anew",
     arguments: [("0,0", false, 1), ("0,0", true, 0), ("7,1", true, 1)])
-  func queueSetback(log: String, wasEnded: Bool, count: Int) throws {
+  func queueTermRegression(log: String, wasEnded: Bool, count: Int) throws {
     let old =
       [2, 3].map { "detected a new leader {'%2F_q',b@h} in term \($0)" }
       + (wasEnded ? ["terminating with reason 'x'"] : [])

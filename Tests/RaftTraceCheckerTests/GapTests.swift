@@ -12,8 +12,8 @@ struct GapTests {
     trace.commit("n1", 9)
     trace.term("n1", 4)
     trace.commit("n1", 3)
-    #expect(check(trace, gapBehind: 4).violated == [.termMonotonic, .commitMonotonic])
-    expectNoAlarm(check(trace, gapBehind: 2))
+    #expect(check(trace, gapAfter: 4).violated == [.termMonotonic, .commitMonotonic])
+    expectNoAlarm(check(trace, gapAfter: 2))
   }
 
   @Test("What compares servers over terms and indices is compared over a gap as before")
@@ -21,10 +21,10 @@ struct GapTests {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 2)
     trace.add("n1", .leaderObserved(trace.id("n2"))) { $0.currentTerm = .known(Term(2)) }
-    #expect(check(trace, gapBehind: 1).violated == [.electionSafety])
+    #expect(check(trace, gapAfter: 1).violated == [.electionSafety])
   }
 
-  private func check(_ trace: TraceBuilder, gapBehind count: Int) -> CheckReport {
+  private func check(_ trace: TraceBuilder, gapAfter count: Int) -> CheckReport {
     var checker = TraceChecker(symbols: trace.symbols)
     for (i, event) in trace.events.enumerated() {
       checker.consider(event, dialect: trace.dialect)

@@ -122,8 +122,8 @@ struct LogSourceTests {
   }
 
   @Test("A cluster that is founded anew is one, whatever its lines' order and frame")
-  func foundedAnew() throws {
-    func life(_ second: Int, leader: Int) -> [String] {
+  func recreatedCluster() throws {
+    func incarnation(_ second: Int, leader: Int) -> [String] {
       (1...3).flatMap { n in
         [
           "n\(n) | 2031-03-07T10:0\(second):00.10\(n)Z [INFO]  raft: initial configuration: index=0 servers=[]",
@@ -135,7 +135,7 @@ struct LogSourceTests {
         "n\(leader) | 2031-03-07T10:0\(second):03.300Z [INFO]  raft: pipelining replication: peer=\"{Voter n\(leader % 3 + 1) 10.9.0.\(leader % 3 + 1):8300}\"",
       ]
     }
-    let lines = life(1, leader: 1) + life(5, leader: 2)
+    let lines = incarnation(1, leader: 1) + incarnation(5, leader: 2)
     expectNoAlarm(try check(lines.joined(separator: "\n")))
     expectNoAlarm(try check(lines.reversed().joined(separator: "\n")))
   }

@@ -81,7 +81,7 @@ struct EtcdRaftStartTests {
   }
 
   @Test("Each life of a server begins anew: the first commit shown in it is no advance")
-  func lives() {
+  func incarnations() {
     let reading = EtcdRaftReading([
       EtcdRaftFixtureLine(name: "Ready", commit: "3", log: "5"),
       EtcdRaftFixtureLine(name: "InitState", term: "0", log: "5", conf: "[[],[]]"),

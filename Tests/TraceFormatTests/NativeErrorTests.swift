@@ -162,7 +162,7 @@ struct NativeErrorTests {
   ]
 
   @Test("Reading goes on behind a bad line")
-  func goesOn() {
+  func continuesAfterBadLine() {
     let reading = NativeReading(
       """
       {"event":"start","server":"n1"}

@@ -11,9 +11,9 @@ package struct GroupDiagnosis {
   /// - Parameters:
   ///   - errors: the errors of the cluster's logs; nil unless this is its main group.
   ///   - allFiles: what was kept of each log of the input.
-  package init(_ reading: HistoryReading, errors: [FileErrors]?, allFiles: [FileID: FileErrors]) {
-    seen = Observations(reading, errors ?? [], allFiles: allFiles)
-    (ledger, history, files) = (Ledger(seen), reading.history, errors)
+  package init(_ analysis: HistoryAnalysis, errors: [FileErrors]?, allFiles: [FileID: FileErrors]) {
+    seen = Observations(analysis, errors ?? [], allFiles: allFiles)
+    (ledger, history, files) = (Ledger(seen), analysis.history, errors)
     history.take(ledger, seen)
   }
 

@@ -32,7 +32,7 @@ enum Thresholds {
   /// A quiet server is not assumed to run if its log ends this much earlier than the others.
   static let silence = 600 * second
   /// Supervisors give up on a process that does not become healthy within this time.
-  static let shortLife = 600 * second
+  static let shortProcessLifetime = 600 * second
   /// A shorter stall cannot cost a leader its leadership.
   static let stall = second / 2
 

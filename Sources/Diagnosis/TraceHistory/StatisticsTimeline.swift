@@ -65,22 +65,22 @@ public struct StatisticsTimeline: Sendable {
 extension StatisticsTimeline {
   package static let empty = StatisticsTimeline(lanes: [], gaps: [], shifts: [], hasTimes: false)
 
-  package init(_ reading: HistoryReading) {
-    let (group, clock) = (reading.evidence.group, reading.evidence.clock)
+  package init(_ analysis: HistoryAnalysis) {
+    let (group, clock) = (analysis.evidence.group, analysis.evidence.clock)
     lanes = group.servers.map { record in
       Lane(
-        server: record.server, spans: LaneReading(record, reading).spans,
-        restarts: reading.history.server(record.server)?.processes.dropFirst().compactMap(\.start).map(
+        server: record.server, spans: LaneBuilder(record, analysis).spans,
+        restarts: analysis.history.server(record.server)?.processes.dropFirst().compactMap(\.start).map(
           Stamp.init(at:)) ?? [],
         panics: record.troubles.filter { $0.trouble == .panic }.map(\.first),
         pauses: record.standstills.map { Pause(report: $0.longestAt.position, length: $0.longest ?? 0) })
     }
-    gaps = reading.outages.gaps
-    lastLine = reading.evidence.lastLine?.stamp
+    gaps = analysis.outages.gaps
+    lastLine = analysis.evidence.lastLine?.stamp
     shifts = lanes.map { clock.shift(of: $0.server) }
     hasTimes = !lanes.isEmpty && group.servers.allSatisfy { $0.times.allSatisfy { $0.withTime == $0.count } }
     for leader in group.withoutLog {
-      let spans = Self.spans(ofLeaderWithoutLog: leader, reading)
+      let spans = Self.spans(ofLeaderWithoutLog: leader, analysis)
       guard !spans.isEmpty else { continue }
       lanes.append(Lane(server: leader, spans: spans, restarts: [], panics: []))
       shifts.append(0)
@@ -88,9 +88,9 @@ extension StatisticsTimeline {
   }
 
   /// The times in which the first server that names a leader follows it, by the common clock.
-  private static func spans(ofLeaderWithoutLog leader: ServerID, _ reading: HistoryReading) -> [Span] {
-    let (group, clock) = (reading.evidence.group, reading.evidence.clock)
-    return reading.history.leaderships.filter { $0.leader == leader }.flatMap { leadership in
+  private static func spans(ofLeaderWithoutLog leader: ServerID, _ analysis: HistoryAnalysis) -> [Span] {
+    let (group, clock) = (analysis.evidence.group, analysis.evidence.clock)
+    return analysis.history.leaderships.filter { $0.leader == leader }.flatMap { leadership in
       group.servers.compactMap { record -> Span? in
         guard let first = record.firstSegment(at: leadership.start),
           let place = (first..<record.segments.count).prefix(while: {

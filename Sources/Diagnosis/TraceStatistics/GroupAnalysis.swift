@@ -17,20 +17,20 @@ struct GroupAnalysis {
   let keepsLedger: Bool
 
   var report: StatisticsReport.Group {
-    var reading = HistoryReading(group, hosts)
-    let diagnosis = GroupDiagnosis(reading, errors: errors, allFiles: allFiles)
+    var analysis = HistoryAnalysis(group, hosts)
+    let diagnosis = GroupDiagnosis(analysis, errors: errors, allFiles: allFiles)
     let history = diagnosis.history
-    reading.history = history
-    var answers = StatisticsQuestion.allCases.map { answer(to: $0, reading) }
+    analysis.history = history
+    var answers = StatisticsQuestion.allCases.map { answer(to: $0, analysis) }
     for i in answers.indices where !group.period.isUnbounded {
       answers[i].facts.removeAll { !group.period.overlaps($0.datingLines) }
     }
     var report = StatisticsReport.Group(
       group: group.group, servers: group.servers.map(\.server), answers: answers, history: history,
       timeline: options.includesTimeline
-        ? StatisticsTimeline(reading) : .empty)
+        ? StatisticsTimeline(analysis) : .empty)
     report.shownLeaderships = history.leaderships(in: group.period)
-    report.situation = situation(diagnosis, answers, reading.evidence)
+    report.situation = situation(diagnosis, answers, analysis.evidence)
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
       WarningEvidence(group, history, answers, incidents: report.incidents, divergences: divergences).warnings
@@ -65,19 +65,19 @@ struct GroupAnalysis {
       facts.all(Isolation.self).reversed(), diagnosis.history.ongoingElections, failed)
     guard var situation = diagnosis.situation(campaigns: campaigns) else { return nil }
     situation.add(
-      excerpt: ExcerptReading(evidence: evidence, history: diagnosis.history, facts: facts).excerptFacts)
+      excerpt: ExcerptAnalysis(evidence: evidence, history: diagnosis.history, facts: facts).excerptFacts)
     return situation
   }
 
-  private func answer(to question: StatisticsQuestion, _ reading: HistoryReading) -> StatisticsAnswer {
+  private func answer(to question: StatisticsQuestion, _ analysis: HistoryAnalysis) -> StatisticsAnswer {
     switch question {
-    case .noLeader: HistoryAnswers(reading: reading).noLeader
-    case .depositions: HistoryAnswers(reading: reading).depositions
-    case .restarts: HistoryAnswers(reading: reading).restarts
-    case .elections: Elections(group: group, history: reading.history, options: options).answer
+    case .noLeader: HistoryAnswers(analysis: analysis).noLeader
+    case .depositions: HistoryAnswers(analysis: analysis).depositions
+    case .restarts: HistoryAnswers(analysis: analysis).restarts
+    case .elections: Elections(group: group, history: analysis.history, options: options).answer
     case .campaigns: Campaigns(group).answer
     case .electable: Electable(group: group).answer
-    case .disturbance: Disturbance(group: group, history: reading.history).answer
+    case .disturbance: DisruptiveServers(group: group, history: analysis.history).answer
     case .reachability: Reachability(group: group).answer
     case .stalls: Stalls(group: group).answer
     case .disk: Disk(group: group).answer
@@ -86,11 +86,11 @@ struct GroupAnalysis {
     case .requests: Requests(group: group).answer
     case .commitLatency: CommitLatency(group: group).answer
     case .replicationLag: ReplicationLag(group: group).answer
-    case .quorumMargin: QuorumMargin(group, reading.history).answer
+    case .quorumMargin: QuorumMargin(group, analysis.history).answer
     case .lostEntries: LostEntries(group, missingEntries).answer
-    case .membership: MembershipTimeline(group, reading.history).answer
+    case .membership: MembershipTimeline(group, analysis.history).answer
     case .timers: Timers(group: group).answer
-    case .churn: Churn(group: group, history: reading.history, options: options).answer
+    case .churn: Churn(group: group, history: analysis.history, options: options).answer
     case .panics: Panics(group: group).answer
     case .missingEvidence: MissingEvidence(group: group, gaps: gaps).answer
     }

@@ -142,7 +142,7 @@ public struct StatisticsCollector {
       var answers = analyze(
         record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
       answers.add(symbols.lifetimes, in: period)
-      (answers.isOfTest, answers.firstPartialLine) = (
+      (answers.isFromTest, answers.firstPartialLine) = (
         record.progress != nil, progress[group]?.firstPartialLine
       )
       answers.isOneOfSeveral = clusterCounts[symbols.source(of: group)] != 1
@@ -150,11 +150,11 @@ public struct StatisticsCollector {
       return answers
     }
     // The default group is omitted if it has no Raft activity and another group exists.
-    let telling = answered.filter {
-      $0.group != TraceSymbols.defaultGroup || $0.tellsOfRaft || $0.isOneOfSeveral
+    let active = answered.filter {
+      $0.group != TraceSymbols.defaultGroup || $0.hasRaftActivity || $0.isOneOfSeveral
     }
     var report = StatisticsReport(
-      groups: telling.isEmpty ? answered : telling, eventCount: events, period: period)
+      groups: active.isEmpty ? answered : active, eventCount: events, period: period)
     if groups.isEmpty, assigned[0] != nil {
       let empty = GroupRecord(
         group: TraceSymbols.defaultGroup, symbols: symbols, tracks: [], period: period, clocks: HostClocks())

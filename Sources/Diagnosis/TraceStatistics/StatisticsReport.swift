@@ -10,7 +10,7 @@ public struct StatisticsReport: Sendable {
     /// Whether other clusters use the same group name, so that only the servers identify this one.
     public var isOneOfSeveral = false
     /// Whether the trace is a recording of a test's messages, whose faults are deliberate.
-    package var isOfTest = false
+    package var isFromTest = false
     /// The line from which that recording lacks messages.
     package var firstPartialLine: SourcePosition?
     /// The servers that have lines of their own, by name.
@@ -46,7 +46,7 @@ public struct StatisticsReport: Sendable {
     package var incidents: [Incident] { situation?.incidents ?? [] }
 
     /// Whether the group has any Raft activity; the pseudo-group of lines outside of any group has none.
-    var tellsOfRaft: Bool {
+    var hasRaftActivity: Bool {
       answers.contains { !$0.question.isAboutHosts && $0.confidence != .notObservable }
     }
 

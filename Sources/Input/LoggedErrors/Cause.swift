@@ -37,7 +37,7 @@ package final class Cause: Sendable {
     case started
 
     /// Whether the error is about a connection, so that its subject is the peer.
-    package var isOfLink: Bool { self == .cuts || isNetworkFailure }
+    package var isAboutLink: Bool { self == .cuts || isNetworkFailure }
 
     /// Whether the error says only that a connection failed, which also happens whenever a peer restarts.
     package var isNetworkFailure: Bool { self == .refused || self == .silent || self == .closed }
@@ -175,7 +175,7 @@ package final class Cause: Sendable {
   /// One of the row's texts with generic words, such as "the server", in place of its placeholders.
   package func general(_ template: String) -> String {
     let text = Self.fill(
-      template, subject: effect.isOfLink ? "the peer" : "the server", reporter: "a server", address: nil)
+      template, subject: effect.isAboutLink ? "the peer" : "the server", reporter: "a server", address: nil)
     return text.prefix(1).uppercased() + text.dropFirst()
   }
 

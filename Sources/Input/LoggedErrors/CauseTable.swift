@@ -57,15 +57,15 @@ package final class CauseTable: Sendable {
     /// The row's index in `causes`.
     package let row: Int
     /// Whether it counts below level warning too.
-    package let isOfAnyLevel: Bool
+    package let countsAtAnyLevel: Bool
   }
 
   package var keywords: [Keyword] {
     causes.enumerated().flatMap { row, cause in
       (cause.words + cause.mirroredWords).map {
-        Keyword(text: $0.keyword, row: row, isOfAnyLevel: !cause.needsWarning)
+        Keyword(text: $0.keyword, row: row, countsAtAnyLevel: !cause.needsWarning)
       }
-        + cause.endings.map { Keyword(text: $0.keyword, row: row, isOfAnyLevel: true) }
+        + cause.endings.map { Keyword(text: $0.keyword, row: row, countsAtAnyLevel: true) }
     }
   }
 

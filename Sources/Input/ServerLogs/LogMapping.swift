@@ -22,7 +22,7 @@ public final class LogMapping: Sendable {
   public let dialect: SourceDialect
 
   /// Whether each file is the log of one server, which also owns the lines that name no server.
-  let fileIsOfOneServer: Bool
+  let hasOneServerPerFile: Bool
   /// Whether a process has another server ID in each of its groups.
   let hasServerPerGroup: Bool
   /// Whether a line without a prefix is a further line of the message before it, and has its time.
@@ -53,20 +53,20 @@ public final class LogMapping: Sendable {
   let errors: ErrorKnowledge
 
   /// Whether the mapping is built in.
-  package let isOfKnownSystem: Bool
+  package let isFromKnownSystem: Bool
 
   /// The cleaning that may be applied to its input; a user's templates can contain colour codes.
   package let cleaning: TextCleaning
 
-  init(_ parts: MappingParts, isOfKnownSystem: Bool, cleaning: TextCleaning = .full) {
+  init(_ parts: MappingParts, isFromKnownSystem: Bool, cleaning: TextCleaning = .full) {
     self.cleaning = cleaning
-    self.isOfKnownSystem = isOfKnownSystem
+    self.isFromKnownSystem = isFromKnownSystem
     name = parts.name
     title = parts.title
     testing = parts.testing
     hasCompanionLogs = parts.hasCompanionLogs
     dialect = parts.dialect
-    fileIsOfOneServer = parts.fileIsOfOneServer
+    hasOneServerPerFile = parts.hasOneServerPerFile
     hasServerPerGroup = parts.hasServerPerGroup
     continuesLines = parts.continuesLines
     voters = parts.voters
@@ -74,7 +74,7 @@ public final class LogMapping: Sendable {
     lineShapeCount = parts.shapes.count
     library = parts.libraryShapes.isEmpty ? nil : LibraryMessages(parts)
     // A user's mapping has no filter, because the report counts the lines about Raft that no rule reads.
-    filter = isOfKnownSystem ? LineFilter(parts) : nil
+    filter = isFromKnownSystem ? LineFilter(parts) : nil
     serverLengthMaximum = parts.serverLengthMaximum
     openings = parts.shapes.reduce(into: ByteSet()) { $0.formUnion($1.openings) }
     keys = parts.keys
@@ -89,7 +89,7 @@ public final class LogMapping: Sendable {
 
   /// A mapping without rules, which only names a format that has a reader of its own.
   package convenience init(standingFor name: String, title: String) {
-    self.init(MappingParts(name: name, title: title), isOfKnownSystem: false)
+    self.init(MappingParts(name: name, title: title), isFromKnownSystem: false)
   }
 }
 
@@ -99,7 +99,7 @@ struct MappingParts {
   var title = ""
   var testing: LogMapping.Testing?
   var dialect = SourceDialect()
-  var fileIsOfOneServer = false
+  var hasOneServerPerFile = false
   var hasServerPerGroup = false
   var continuesLines = false
   var hasCompanionLogs = false
@@ -130,11 +130,13 @@ extension LogMapping {
       default: false
       }
     }
-    let holes =
-      shapes.flatMap(\.holes) + patterns.flatMap(\.template.holes)
-      + rules.flatMap(\.keys).flatMap(\.template.holes)
-    let hasHole = holes.contains { if case .field(let field) = $0.target { showsRole(field) } else { false } }
-    return rules.isEmpty || hasHole
+    let placeholders =
+      shapes.flatMap(\.placeholders) + patterns.flatMap(\.template.placeholders)
+      + rules.flatMap(\.keys).flatMap(\.template.placeholders)
+    let hasPlaceholder = placeholders.contains {
+      if case .field(let field) = $0.target { showsRole(field) } else { false }
+    }
+    return rules.isEmpty || hasPlaceholder
       || rules.flatMap(\.events).flatMap(\.settings).contains { setting in
         guard showsRole(setting.field) else { return false }
         guard setting.field == .event(.role), case .constant(let role) = setting.source else { return true }

@@ -80,13 +80,13 @@ extension LineMatcher {
   mutating func follows(_ line: Span<UInt8>) -> Bool {
     guard case .rule(let shape, let pattern)? = try? matchContents(of: line).outcome else { return false }
     if let maximum = mapping.serverLengthMaximum {
-      for (hole, capture) in zip(mapping.patterns[pattern].template.holes, captures)
-      where hole.target == .field(.event(.server)) && hole.type.element == .hex
+      for (placeholder, capture) in zip(mapping.patterns[pattern].template.placeholders, captures)
+      where placeholder.target == .field(.event(.server)) && placeholder.type.element == .hex
         && capture.range.count > maximum
       {
         return false
       }
     }
-    return !mapping.shapes[shape].isOfAnyProgram
+    return !mapping.shapes[shape].isFromAnyProgram
   }
 }

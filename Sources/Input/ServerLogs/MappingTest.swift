@@ -64,7 +64,7 @@ public struct MappingTest {
 
   /// The mapping line numbers of the rules that no line has matched so far.
   public var linesOfUnusedRules: [Int] {
-    mapping.rules.indices.filter { !reader.followedRules.contains($0) }.compactMap { mapping.rules[$0].line }
+    mapping.rules.indices.filter { !reader.matchedRules.contains($0) }.compactMap { mapping.rules[$0].line }
   }
 
   /// Reads the next line, or returns nil at the end; throws the same errors as normal reading.
@@ -115,15 +115,16 @@ extension MappingTest {
 
     /// The unmatched texts with digits as `#`: those about elections or commits first, then by decreasing frequency.
     public func frequentShapes(_ count: Int) -> [(text: String, count: Int)] {
-      let sorted = shapes.map { (text: $0.key, count: $0.value, isTelling: Self.isTelling($0.key)) }.sorted {
-        if $0.isTelling != $1.isTelling { return $0.isTelling }
-        return $0.count != $1.count ? $0.count > $1.count : $0.text < $1.text
-      }
+      let sorted = shapes.map { (text: $0.key, count: $0.value, isAboutRaft: Self.isAboutRaft($0.key)) }
+        .sorted {
+          if $0.isAboutRaft != $1.isAboutRaft { return $0.isAboutRaft }
+          return $0.count != $1.count ? $0.count > $1.count : $0.text < $1.text
+        }
       return sorted.prefix(count).map { ($0.text, $0.count) }
     }
 
     /// Whether a line is about an election, a commit or an applied entry; most other lines are heartbeats.
-    private static func isTelling(_ text: String) -> Bool {
+    private static func isAboutRaft(_ text: String) -> Bool {
       let text = text.lowercased()
       return ["leader", "vote", "elect", "candidate", "commit", "appl"].contains { text.contains($0) }
         && !text.contains("heartbeat")

@@ -8,7 +8,7 @@ extension TextLogReader {
   }
 
   /// Stores the line's `{$name}` captures.
-  mutating func carryHoles(of owner: LineOwner, _ line: Int) {
+  mutating func carryCaptures(of owner: LineOwner, _ line: Int) {
     for variable in facts.variables { carried.set(variable.number, to: variable.value, of: owner, at: line) }
   }
 
@@ -40,7 +40,7 @@ extension TextLogReader {
   func progress(of owner: LineOwner, _ rule: Int) -> OrderWatch.Progress {
     var progress = OrderWatch.Progress()
     for event in matcher.mapping.rules[rule].events {
-      if event.name != .troubleReported { progress.isOfRaft = true }
+      if event.name != .troubleReported { progress.isRaftEvent = true }
       switch event.name {
       case .roleChanged, .voteGranted: progress.step = UInt64(rule)
       case .start: progress.isStart = true

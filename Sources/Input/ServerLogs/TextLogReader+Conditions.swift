@@ -2,7 +2,7 @@ extension TextLogReader {
   /// Whether the line in `facts` meets the conditions of a rule whose templates it matches.
   mutating func conditionsHold(ofRule number: Int) -> Bool {
     let mapping = matcher.mapping
-    guard !mapping.rules[number].needsLife || facts.life?.isTelling == true else { return false }
+    guard !mapping.rules[number].needsLife || facts.processID?.isDistinctive == true else { return false }
     guard !mapping.rules[number].conditions.isEmpty || !facts.equals.isEmpty else { return true }
     let owner = owners.expectedOwner(facts, rule: number)
     if let owner { takeOver(as: owner) }
@@ -23,8 +23,8 @@ extension TextLogReader {
     case .field(.event(.group)): return owners.group(of: facts).map { UInt64($0.rawValue) }
     case .field(let field): return facts.value(of: field).map { canonical($0, field.kind) }
     case .variable(let number, let kind):
-      let told = facts.variables.last { $0.number == number }?.value
-      let value = told ?? owner.flatMap { carried.value(of: number, for: $0) }
+      let captured = facts.variables.last { $0.number == number }?.value
+      let value = captured ?? owner.flatMap { carried.value(of: number, for: $0) }
       return value.map { canonical($0, kind) }
     case .server: return owner.map { UInt64(symbols.canonical($0.server).rawValue) }
     case .groupName(let name): return UInt64(symbols.group(name).rawValue)

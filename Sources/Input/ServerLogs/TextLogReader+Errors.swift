@@ -9,9 +9,10 @@ extension TextLogReader: ErrorKeepingReader {
   mutating func keep(_ candidate: ErrorLog.Candidate, _ bytes: Span<UInt8>, _ line: LineReader.Line) {
     var position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
     position.time = time(ofError: bytes).map { WallTime(nanoseconds: $0) }
-    let whose = owners.whose
+    let sourceOwner = owners.sourceOwner
     let stated = lastReading.followsRule ? facts.server : nil
-    let server = whose.subject.isSeveral ? stated : whose.subject.server ?? whose.serverOfFile
+    let server =
+      sourceOwner.subject.isSeveral ? stated : sourceOwner.subject.server ?? sourceOwner.serverOfFile
     let named = lastReading.followsRule ? facts.value(of: .event(.peer)) : nil
     let peer = named.flatMap {
       $0 == FieldKind.nobody ? nil : symbols[ServerID(UInt32(truncatingIfNeeded: $0))]

@@ -11,7 +11,7 @@ extension TextLogReader {
       try considerOwner(ofShape: shape, bytes)
       takeReleases(into: &events)
     case .rule(let shape, let first):
-      guard let pattern = try followedPattern(first, shape, bytes) else {
+      guard let pattern = try applicablePattern(first, shape, bytes) else {
         lastReading = .noRule
         try considerOwner(ofShape: shape, bytes)
         return takeReleases(into: &events)
@@ -22,7 +22,7 @@ extension TextLogReader {
   }
 
   /// The first matching pattern whose rule's conditions hold; on return, `facts` holds its captures.
-  private mutating func followedPattern(
+  private mutating func applicablePattern(
     _ first: Int, _ shape: Int, _ bytes: Span<UInt8>
   ) throws(LineFault) -> Int? {
     var pattern = first
@@ -31,7 +31,7 @@ extension TextLogReader {
       try takeFacts(ofPattern: pattern, shape, bytes)
       guard mapping.patterns[pattern].isConditional else { return pattern }
       if conditionsHold(ofRule: mapping.patterns[pattern].rule) { return pattern }
-      guard let next = matcher.pattern(behind: pattern, shape, bytes) else { return nil }
+      guard let next = matcher.pattern(after: pattern, shape, bytes) else { return nil }
       pattern = next
     }
   }
@@ -70,7 +70,7 @@ extension TextLogReader {
     lastReading = .rule(line: matcher.mapping.rules[number].line)
     isFailedStart = matcher.mapping.rules[number].isStart && matcher.mapping.rules[number].reportsPanic
     rulesByLine?[line] = matcher.mapping.rules[number].line
-    if recordsEvents { followedRules.insert(number) }
+    if recordsEvents { matchedRules.insert(number) }
     if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }
     let answer = owners.assign(facts, rule: number, line: line)
     takeReleases(into: &events)
@@ -87,9 +87,9 @@ extension TextLogReader {
   /// Passes the server and the process of a line that matches no rule to the owner stage.
   private mutating func considerOwner(ofShape number: Int, _ bytes: Span<UInt8>) throws(LineFault) {
     if owners.sources.isUndecided { return }
-    if matcher.mapping.shapes[number].tellsLife {
+    if matcher.mapping.shapes[number].hasProcessID {
       try takeFacts(number, bytes)
-      if facts.life != nil { owners.consider(other: facts) }
+      if facts.processID != nil { owners.consider(other: facts) }
       return
     }
     for i in matcher.mapping.shapes[number].serverKeys.indices {
@@ -132,16 +132,16 @@ extension TextLogReader {
     if let cluster = facts.cluster { owners.names.put(server, into: cluster) }
     let owner = owners.owner(server, facts, rule: number)
     takeOver(as: owner)
-    if owners.processes.incarnations.isOfEarlierProcess(facts.lifeOfOwner, of: owner.server) { return }
+    if owners.processes.incarnations.isFromEarlierProcess(facts.ownerProcessID, of: owner.server) { return }
     for variable in unsettledVariables { carried.set(variable, to: nil, of: owner, at: line) }
-    carryHoles(of: owner, line)
+    carryCaptures(of: owner, line)
     let progress = progress(of: owner, number)
     let time = facts.value(of: .time).map { Int64(bitPattern: $0) }
     if time != nil { errorLog.latestTime = time }
     let place = order.place(UInt32(clamping: line), of: owner, at: time, progress, symbols)
     file = place.file
     if place.isBreak { carried.removeAll(of: owner) }
-    if owners.processes.incarnations.isFirst(facts.lifeOfOwner, of: owner),
+    if owners.processes.incarnations.isFirst(facts.ownerProcessID, of: owner),
       !matcher.mapping.rules[number].isStart
     {
       addStart(of: owner, line, to: &events)
@@ -156,7 +156,7 @@ extension TextLogReader {
     owners.declareAliases(facts, of: owner.server, rule: number)
     if let part = matcher.mapping.rules[number].membership { blocks.add(part, facts.members, of: owner) }
     // Store the captures again, because a restart or a break in the order may have cleared them.
-    carryHoles(of: owner, line)
+    carryCaptures(of: owner, line)
     for event in matcher.mapping.rules[number].events.indices {
       if facts.members.peers.isEmpty || matcher.mapping.rules[number].events[event].name != .troubleReported {
         add(event, ofRule: number, owner, line, to: &events)
@@ -181,7 +181,7 @@ extension TextLogReader {
       lastEvents.append(
         FilledEvent(name: .start, server: owner.server, assignments: [], configuration: nil))
     }
-    held.addBehindAll(start, to: &events)
+    held.addAfterAll(start, to: &events)
   }
 
   /// Adds the membership that the mapping declares for all servers, once for each process.

@@ -43,7 +43,7 @@ extension TextLogReader {
   ///
   /// A rule without an event declares a line irrelevant; a catch-all rule that captures only the term does not.
   mutating func noteIfUnread(_ line: Span<UInt8>, number: Int, _ outcome: LineMatcher.Outcome) {
-    guard !matcher.mapping.isOfKnownSystem else { return }
+    guard !matcher.mapping.isFromKnownSystem else { return }
     if case .rule(_, let first) = outcome, lastReading != .noRule {
       let pattern = matcher.mapping.patterns[first]
       let literals = pattern.template.literals
@@ -54,7 +54,7 @@ extension TextLogReader {
     }
     // The keys of a structured line are not part of its message.
     let message = outcome.shape.flatMap { matcher.withMessage($0, line) { $0.copied } } ?? line.copied
-    guard RaftWords.mentionsCheckedStep(message.span), !tally.tests.latestIsOfTester else { return }
-    tally.unreadSteps.note(line: number, isOfVote: !RaftWords.mentionsApplyOrCommit(message.span))
+    guard RaftWords.mentionsCheckedStep(message.span), !tally.tests.latestIsFromTester else { return }
+    tally.unreadSteps.note(line: number, isAboutVote: !RaftWords.mentionsApplyOrCommit(message.span))
   }
 }

@@ -32,7 +32,7 @@ public struct TextLogReader: TraceReader {
   /// The key that prevented a match, if the latest line's message matched a rule.
   var keyThatDiffers: (key: String, rule: Int?)?
   /// The numbers of the rules that have matched.
-  var followedRules: Set<Int> = []
+  var matchedRules: Set<Int> = []
   /// For each line that matched a rule, the rule's line in the mapping; recorded only if this is not nil.
   var rulesByLine: [Int: Int]?
   /// The number of the latest line; it decreases in a file that is read in reverse.
@@ -48,7 +48,7 @@ public struct TextLogReader: TraceReader {
   /// Whether `lookAhead()` has yet to survey the first lines.
   var looksAhead = true
   /// Whether the first lines show that the text was copied from a web page.
-  private var isOfPage = false
+  private var isFromWebPage = false
   private var ends = LineEnds()
   /// A line whose last number may be truncated, held until the next line decides.
   private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?
@@ -107,7 +107,7 @@ public struct TextLogReader: TraceReader {
     self.recordsEvents = recordsEvents
     allNames = names ?? ServerAliases(symbols: symbols)
     file = symbols.file(lines.name)
-    order = OrderWatch(of: file, isOfKnownSystem: mapping.isOfKnownSystem)
+    order = OrderWatch(of: file, isFromKnownSystem: mapping.isFromKnownSystem)
     owners = LineOwnership(ofFile: lines.name, mapping: mapping, names: allNames)
     matcher = LineMatcher(mapping)
     errorLog = ErrorLog(mapping.errors)
@@ -220,11 +220,11 @@ public struct TextLogReader: TraceReader {
           }
         }
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
-          let text = isOfPage ? PageText.line(joined.span) : joined
+          let text = isFromWebPage ? PageText.line(joined.span) : joined
           try read(text.span, line, lines.origin, isCertain: true, into: &events)
         } else if line.isTerminated, error == nil || !owners.namesServersBySource, canSkip(bytes) {
           lastReading = .otherShape
-        } else if isOfPage {
+        } else if isFromWebPage {
           try read(PageText.line(bytes).span, line, lines.origin, into: &events)
         } else {
           try read(bytes, line, lines.origin, into: &events)
@@ -248,7 +248,7 @@ public struct TextLogReader: TraceReader {
     prepare()
     beginFile()
     let prefix = lines.prefix(LineReader.probeLength)
-    isOfPage = PageText.occurs(in: prefix)
+    isFromWebPage = PageText.occurs(in: prefix)
     symbols.calendar.learnDateOrder(from: prefix)
     frames = FrameReading(matcher.mapping, prefix: prefix)
     let survey = OwnerSurvey(of: lines, matcher.mapping, frames)
@@ -258,7 +258,7 @@ public struct TextLogReader: TraceReader {
 
   /// Whether no stage has to see every line.
   private var needsOnlyHits: Bool {
-    errorLog.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isOfPage && ties == nil
+    errorLog.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isFromWebPage && ties == nil
       && doubtful == nil && !tally.tests.isActive && frames.library == nil && frames.folds == nil
       && seams?.needsLines != true
   }
@@ -279,7 +279,7 @@ public struct TextLogReader: TraceReader {
 
   /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
   private mutating func canSkip(_ line: Span<UInt8>) -> Bool {
-    guard !recordsEvents, !isOfPage, line.count > 0, line[0] != UInt8(ascii: "="),
+    guard !recordsEvents, !isFromWebPage, line.count > 0, line[0] != UInt8(ascii: "="),
       line[0] != UInt8(ascii: "#")
     else { return false }
     return matcher.skips(line) && frames.library?.keywords.occurs(in: line) != true
@@ -291,7 +291,7 @@ public struct TextLogReader: TraceReader {
   ) throws(ReadingError) {
     guard let (bytes, line, origin, _) = doubtful else { return }
     doubtful = nil
-    if LineEnds.isOfOneLog(bytes.span, next) {
+    if LineEnds.areFromSameLog(bytes.span, next) {
       try read(bytes.span, line, origin, isCertain: true, into: &events)
     } else {
       skipTruncated(bytes.span, line)
@@ -303,8 +303,8 @@ public struct TextLogReader: TraceReader {
     _ line: Span<UInt8>, _ place: LineReader.Line, _ origin: LineOrigin, isCertain: Bool = false,
     into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    let isOfWindows = line.count > 0 && line[line.count - 1] == UInt8(ascii: "\r")
-    let (whole, line) = (line.extracting(droppingLast: isOfWindows ? 1 : 0), place)
+    let hasCarriageReturn = line.count > 0 && line[line.count - 1] == UInt8(ascii: "\r")
+    let (whole, line) = (line.extracting(droppingLast: hasCarriageReturn ? 1 : 0), place)
     lastReading = .otherShape
     if recordsEvents { lastEvents = [] }
     let outcome: LineMatcher.Outcome

@@ -32,13 +32,13 @@ package struct TesterOutput: Hashable, Sendable {
   private static let lengthMaximum = 300
 
   /// Whether the output is that of the lab's tester.
-  package private(set) var isOfLab = false
+  package private(set) var isLabOutput = false
   package private(set) var passedCount = 0
   package private(set) var failedCount = 0
   /// The first failures.
   package private(set) var failures: [Failure] = []
   /// Whether the tester printed the latest line.
-  package private(set) var latestIsOfTester = false
+  package private(set) var latestIsFromTester = false
   package private(set) var currentName = ""
   /// The group of the current test, if a reader gives it another name than the test's.
   package var currentGroup = ""
@@ -67,7 +67,7 @@ package struct TesterOutput: Hashable, Sendable {
   @discardableResult
   package mutating func consider(_ bytes: Span<UInt8>, line: Int) -> LineKind {
     let kind = kind(of: bytes, line: line)
-    latestIsOfTester = kind != .other
+    latestIsFromTester = kind != .other
     return kind
   }
 
@@ -111,7 +111,7 @@ package struct TesterOutput: Hashable, Sendable {
     else { return nil }
     let part = text[..<colon.lowerBound].dropFirst(4).trimmed
     // The lab's banner names a part such as `(3A)`.
-    isOfLab = isOfLab || part.count == 4 && part.dropFirst().first?.isNumber == true
+    isLabOutput = isLabOutput || part.count == 4 && part.dropFirst().first?.isNumber == true
     guard stage != .announced else { return .tester }
     let description = text[colon.upperBound..<dots.lowerBound].trimmed
     begin(part.isEmpty ? description : "\(part.dropFirst().dropLast()): \(description)", .running)
@@ -125,7 +125,7 @@ package struct TesterOutput: Hashable, Sendable {
 
   private mutating func considerOutcome(_ text: Substring, isIndented: Bool, line: Int) -> Bool {
     if text.contains("... Passed --") {
-      isOfLab = true
+      isLabOutput = true
       if stage == .running { (passedCount, stage) = (passedCount + 1, .passed) }
     } else if text.hasPrefix("--- PASS: ") {
       if stage == .announced { (passedCount, stage) = (passedCount + 1, .idle) }
@@ -150,7 +150,7 @@ package struct TesterOutput: Hashable, Sendable {
   }
 
   private mutating func failure(_ message: Substring?, line: Int) -> Failure {
-    if let message, Self.labPhrases.contains(where: { message.contains($0) }) { isOfLab = true }
+    if let message, Self.labPhrases.contains(where: { message.contains($0) }) { isLabOutput = true }
     return Failure(
       test: currentName, group: currentGroup, line: line,
       message: message.map { Redaction.quotation(String($0)) })

@@ -3,10 +3,10 @@ package struct UnreadSteps: Hashable, Sendable {
   package private(set) var count = 0
   /// The line to show: the first about applying or committing, or else the first about voting.
   package private(set) var example: Int?
-  private var exampleIsOfVote = true
+  private var exampleIsVote = true
 
-  package mutating func note(line: Int, isOfVote: Bool) {
+  package mutating func note(line: Int, isAboutVote: Bool) {
     count += 1
-    if example == nil || exampleIsOfVote && !isOfVote { (example, exampleIsOfVote) = (line, isOfVote) }
+    if example == nil || exampleIsVote && !isAboutVote { (example, exampleIsVote) = (line, isAboutVote) }
   }
 }

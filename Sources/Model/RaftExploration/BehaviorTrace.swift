@@ -69,7 +69,7 @@ public struct BehaviorTrace {
   {
     for i in servers ?? Array(state.allServers) {
       var story = StepStory(of: i, as: state[i], memories[Int(i.rawValue)], words)
-      story.tell(.start)
+      story.emit(.start)
       add(story, clock)
     }
   }
@@ -83,9 +83,9 @@ public struct BehaviorTrace {
     var story = StepStory(of: i, as: step.before[i], memories[Int(i.rawValue)], words)
     story.describesReads = showsVolatileState
     if case .lose(let packet) = step.action {
-      story.tell(.messageDropped(words.message(packet)))
+      story.emit(.messageDropped(words.message(packet)))
     } else {
-      story.tell(step, sent: packets ?? sent(in: step))
+      story.emit(step, sent: packets ?? sent(in: step))
     }
     memories[Int(i.rawValue)] = story.memory
     let first = events.count
@@ -98,7 +98,7 @@ public struct BehaviorTrace {
 
   private mutating func add(_ story: StepStory, _ clock: SimulatedClock?) {
     let time = Observed(clock?.time(at: story.server))
-    for (kind, observation) in story.told {
+    for (kind, observation) in story.emitted {
       line += 1
       events.append(
         TraceEvent(

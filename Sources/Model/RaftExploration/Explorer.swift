@@ -100,12 +100,12 @@ private struct ExplorationRun<System: TransitionSystem> {
       for begin in stride(from: 0, to: frontier.count, by: explorer.batchSize) {
         let end = min(begin + explorer.batchSize, frontier.count)
         expand(begin..<end, of: frontier, into: &next)
-        let goesOn = progress(
+        let shouldContinue = progress(
           ExplorationProgress(
             generatedCount: generatedCount, distinctCount: tree.count,
             queueCount: frontier.count - end + next.count, depth: depth + 1))
         let isFull = explorer.distinctMaximum.map { tree.count >= $0 } ?? false
-        if isFinished || isFull || !goesOn {
+        if isFinished || isFull || !shouldContinue {
           isExhaustive = false
           if next.count > 0 { depth += 1 }
           return

@@ -65,7 +65,7 @@ public struct RestrictedSystem<Base: TransitionSystem>: TransitionSystem {
     if isWhole {
       base.judge(before: before, action, after: after, into: &tally)
     } else {
-      judgeEach(before: before, action, after: after, into: &tally)
+      evaluateEach(before: before, action, after: after, into: &tally)
     }
   }
 

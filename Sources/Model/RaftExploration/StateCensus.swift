@@ -71,8 +71,8 @@ package struct StateCensus<System: TransitionSystem> {
       for (state, source, depth) in level {
         system.forEachSuccessor(of: state) { action, next in
           let key = bytes(next)
-          let hasRoom = groups.count < extent.stateMaximum && depth < extent.depthMaximum ?? .max
-          guard hasRoom || groups[key] != nil else {
+          let hasCapacity = groups.count < extent.stateMaximum && depth < extent.depthMaximum ?? .max
+          guard hasCapacity || groups[key] != nil else {
             openGroups.insert(source)
             return
           }

@@ -4,23 +4,23 @@ import TraceCore
 /// Terms, votes and roles.
 extension StepStory {
   /// A higher term in a message is adopted before the message is handled (§5.1).
-  mutating func tellNewTerm(_ received: Packet?, _ after: ServerState, _ sent: [Packet]) {
+  mutating func emitNewTerm(_ received: Packet?, _ after: ServerState, _ sent: [Packet]) {
     guard let received, received.term > view.currentTerm, received.term <= after.currentTerm,
       received.bindsReceiver || after.role == .follower
     else { return }
     view.currentTerm = received.term
-    // A vote that this step casts is left to the events of `tellVote` or `tellCampaign`.
+    // A vote that this step casts is left to the events of `emitVote` or `emitCampaign`.
     let isVoteOfThisStep = after.votedFor == received.source && sent.contains { $0.isGrant }
     let hasCampaigned = after.currentTerm > received.term
     view.votedFor = hasCampaigned || isVoteOfThisStep ? nil : after.votedFor
     memory.leader = nil
     // Only a mutant remains candidate or leader after it adopts a higher term.
     let keepsRole = !hasCampaigned && after.role == view.role && after.role != .follower
-    if keepsRole { tell(.observed) } else { change(to: .follower) }
+    if keepsRole { emit(.observed) } else { change(to: .follower) }
   }
 
   /// Records the decision on a vote or pre-vote request, as the response shows it.
-  mutating func tellVote(_ received: Packet?, _ after: ServerState, _ sent: [Packet]) {
+  mutating func emitVote(_ received: Packet?, _ after: ServerState, _ sent: [Packet]) {
     guard let received, received.kind == .requestVoteRequest || received.kind == .preVoteRequest else {
       return
     }
@@ -28,7 +28,7 @@ extension StepStory {
     let isGranted = sent.contains { $0.isAnswer(to: received) && $0.voteGranted }
     guard isGranted || sent.contains(where: { $0.isAnswer(to: received) }) else { return }
     if isGranted, !isPreVote { view.votedFor = after.votedFor }
-    tell(
+    emit(
       .voteDecided(
         VoteDecision(
           candidate: words[received.source], term: .known(received.term), isGranted: isGranted,
@@ -37,30 +37,30 @@ extension StepStory {
   }
 
   /// Records a campaign or a pre-vote, which a timeout, a TimeoutNow or a quorum of pre-votes starts.
-  mutating func tellCampaign(_ action: Action, _ after: ServerState, _ sent: [Packet]) {
+  mutating func emitCampaign(_ action: Action, _ after: ServerState, _ sent: [Packet]) {
     let asks = sent.contains { $0.kind == .requestVoteRequest }
     let becomesCandidate =
       asks || after.role == .candidate && view.role != .candidate
       || (after.role == .candidate || after.role == .leader) && after.currentTerm > view.currentTerm
     if becomesCandidate {
-      if action.received?.kind == .timeoutNow { tell(.campaignStarted, .before) }
+      if action.received?.kind == .timeoutNow { emit(.campaignStarted, .before) }
       view.currentTerm = after.currentTerm
       view.votedFor = after.votedFor
       memory.leader = nil
       change(to: .candidate)
-      if after.votedFor == server { tellOwnVote(term: after.currentTerm, isPreVote: false) }
+      if after.votedFor == server { emitOwnVote(term: after.currentTerm, isPreVote: false) }
       return
     }
     guard case .electionTimeout = action, after.role == .preCandidate else { return }
     memory.leader = nil
     change(to: .preCandidate)
     if after.votesGranted.contains(server) {
-      tellOwnVote(term: Term(after.currentTerm.rawValue + 1), isPreVote: true)
+      emitOwnVote(term: Term(after.currentTerm.rawValue + 1), isPreVote: true)
     }
   }
 
-  private mutating func tellOwnVote(term: Term, isPreVote: Bool) {
-    tell(
+  private mutating func emitOwnVote(term: Term, isPreVote: Bool) {
+    emit(
       .voteDecided(
         VoteDecision(
           candidate: words[server], term: .known(term), isGranted: true, isPreVote: isPreVote,
@@ -68,7 +68,7 @@ extension StepStory {
   }
 
   /// Records a role change within a term, unless a leader commits its removal: that commit must come first.
-  mutating func tellRole(_ after: ServerState) {
+  mutating func emitRole(_ after: ServerState) {
     guard view.role != after.role, view.currentTerm == after.currentTerm else { return }
     if view.role == .leader, after.commitIndex != view.commitIndex { return }
     change(to: after.role)
@@ -77,16 +77,16 @@ extension StepStory {
   mutating func change(to role: Role) {
     if role == .leader { memory.leader = server } else if view.role == .leader { memory.leader = nil }
     view.role = role
-    tell(.roleChanged(role))
+    emit(.roleChanged(role))
   }
 
   /// Records the sender of entries or of a snapshot as the leader of the term.
-  mutating func tellLeader(_ received: Packet?) {
+  mutating func emitLeader(_ received: Packet?) {
     guard let received, received.kind == .appendEntriesRequest || received.kind == .installSnapshotRequest,
       received.term == view.currentTerm, view.role == .follower, memory.leader != received.source
     else { return }
     memory.leader = received.source
-    tell(.leaderObserved(words[received.source]))
+    emit(.leaderObserved(words[received.source]))
   }
 }
 

@@ -3,19 +3,19 @@ import TraceCore
 
 /// The events for log changes, commits, applied entries and snapshots.
 extension StepStory {
-  mutating func tellLog(_ after: ServerState, _ action: Action) {
+  mutating func emitLog(_ after: ServerState, _ action: Action) {
     let membership = view.membership
-    if after.log.snapshot != view.log.snapshot, !action.takesSnapshot { tellSnapshotInstalled(after) }
-    tellEntries(after.log)
+    if after.log.snapshot != view.log.snapshot, !action.takesSnapshot { emitSnapshotInstalled(after) }
+    emitEntries(after.log)
     guard view.membership != membership, case .known(let configuration) = words.configuration(view.membership)
     else { return }
     let index = view.log.membershipIndex
-    tell(
+    emit(
       .configurationInUse(
         ConfigurationChange(configuration: configuration, index: index == .zero ? .unknown : .known(index))))
   }
 
-  private mutating func tellSnapshotInstalled(_ after: ServerState) {
+  private mutating func emitSnapshotInstalled(_ after: ServerState) {
     let snapshot = after.log.snapshot
     let end = snapshot.position.index
     if after.log.lastIndex == end || end < view.log.snapshot.position.index {
@@ -28,18 +28,18 @@ extension StepStory {
       view.lastApplied = end
       view.machine = snapshot.content
     }
-    tell(.snapshotInstalled(words.snapshot(snapshot)))
+    emit(.snapshotInstalled(words.snapshot(snapshot)))
   }
 
   /// Records a truncation and an append, both starting at the first index at which `target` differs.
-  private mutating func tellEntries(_ target: ServerLog) {
+  private mutating func emitEntries(_ target: ServerLog) {
     var index = max(view.log.firstIndex, target.firstIndex)
     while index <= min(view.log.lastIndex, target.lastIndex), view.log[index] == target[index] {
       index = index.next
     }
     if index <= view.log.lastIndex {
       view.log.truncate(from: index)
-      tell(.logTruncated(from: index))
+      emit(.logTruncated(from: index))
     }
     guard index <= target.lastIndex else { return }
     var entries: [LogEntry] = []
@@ -48,31 +48,31 @@ extension StepStory {
       if !view.log.isFull { view.log.append(entry) }
       index = index.next
     }
-    tell(.entriesAppended(EntryBatch(entries)))
+    emit(.entriesAppended(EntryBatch(entries)))
   }
 
-  mutating func tellCommit(_ after: ServerState) {
+  mutating func emitCommit(_ after: ServerState) {
     guard after.commitIndex != view.commitIndex else { return }
     view.commitIndex = after.commitIndex
     let term = after.log.term(at: after.commitIndex)
-    tell(.committed(CommitAdvance(index: after.commitIndex, entryTerm: Observed(term))))
+    emit(.committed(CommitAdvance(index: after.commitIndex, entryTerm: Observed(term))))
   }
 
-  mutating func tellApplied(_ after: ServerState) {
+  mutating func emitApplied(_ after: ServerState) {
     while view.lastApplied < after.lastApplied {
       view.lastApplied = view.lastApplied.next
       showsMachine = view.lastApplied == after.lastApplied
       if showsMachine { view.machine = after.machine }
       let index = view.lastApplied
       guard let entry = view.log[index] ?? after.log[index] else { continue }
-      tell(.applied(words.entry(entry, at: index)))
+      emit(.applied(words.entry(entry, at: index)))
     }
   }
 
-  mutating func tellSnapshotTaken(_ after: ServerState, _ action: Action) {
+  mutating func emitSnapshotTaken(_ after: ServerState, _ action: Action) {
     guard action.takesSnapshot, after.log.snapshot != view.log.snapshot else { return }
     view.log = after.log
-    tell(.snapshotTaken(words.snapshot(after.log.snapshot)))
+    emit(.snapshotTaken(words.snapshot(after.log.snapshot)))
   }
 }
 

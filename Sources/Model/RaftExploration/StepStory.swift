@@ -1,7 +1,7 @@
 import RaftModel
 import TraceCore
 
-/// Builds the trace events for what one server does in one step; each `tell` method records events.
+/// Builds the trace events for what one server does in one step; each `emit` method records events.
 ///
 /// `view` starts as the server's state before the step. Each event copies the fields that it changes from the
 /// state after the step, so every event shows the server's state at that moment.
@@ -10,7 +10,7 @@ struct StepStory {
   let words: ModelWords
   var view: ServerState
   var memory: BehaviorTrace.ServerMemory
-  private(set) var told: [(kind: EventKind, observation: Observation)] = []
+  private(set) var emitted: [(kind: EventKind, observation: Observation)] = []
   /// False between two entries applied in one step: the digest of the state machine is known only at the end.
   var showsMachine = true
   /// Whether a read shows its method and its read index.
@@ -25,54 +25,54 @@ struct StepStory {
     view = state
   }
 
-  mutating func tell(_ kind: EventKind, _ moment: Observation.Moment = .after) {
+  mutating func emit(_ kind: EventKind, _ moment: Observation.Moment = .after) {
     var observation = words.observation(view, leader: memory.leader)
     observation.moment = moment
     if !showsMachine { observation.stateHash = .unknown }
-    told.append((kind, observation))
+    emitted.append((kind, observation))
   }
 
   /// Records a step in this order: cause, term, vote, role, log, commit index, and sent messages.
   ///
   /// Messages come last because a server persists its state before it responds (Figure 2).
-  mutating func tell(_ step: Step, sent: [Packet]) {
+  mutating func emit(_ step: Step, sent: [Packet]) {
     let after = step.after[server]
-    tellCause(step)
-    tellNewTerm(step.action.received, after, sent)
-    tellVote(step.action.received, after, sent)
-    tellCampaign(step.action, after, sent)
+    emitCause(step)
+    emitNewTerm(step.action.received, after, sent)
+    emitVote(step.action.received, after, sent)
+    emitCampaign(step.action, after, sent)
     // If a server campaigns and wins in one step, its vote requests must precede its change to leader.
     let asks =
       after.role == .leader && view.role != .leader ? sent.filter { $0.kind == .requestVoteRequest } : []
-    tellSent(asks, step)
-    tellRole(after)
-    tellLeader(step.action.received)
-    tellLog(after, step.action)
-    tellCommit(after)
+    emitSent(asks, step)
+    emitRole(after)
+    emitLeader(step.action.received)
+    emitLog(after, step.action)
+    emitCommit(after)
     if view.role != after.role { change(to: after.role) }
-    tellApplied(after)
-    tellSnapshotTaken(after, step.action)
-    tellRest(after)
-    tellSent(sent.filter { !asks.contains($0) }, step)
-    tellReadServed(step)
+    emitApplied(after)
+    emitSnapshotTaken(after, step.action)
+    emitRemainingChanges(after)
+    emitSent(sent.filter { !asks.contains($0) }, step)
+    emitReadServed(step)
     showIgnoredTerm(step.action.received, after)
   }
 
   /// Makes the receipt of an ignored higher term show the state after it, which proves that it was ignored.
   private mutating func showIgnoredTerm(_ received: Packet?, _ after: ServerState) {
     guard let received, received.bindsReceiver, received.term > after.currentTerm,
-      case .messageReceived? = told.last?.kind
+      case .messageReceived? = emitted.last?.kind
     else { return }
-    told[told.count - 1].observation.moment = .after
+    emitted[emitted.count - 1].observation.moment = .after
   }
 
-  private mutating func tellCause(_ step: Step) {
+  private mutating func emitCause(_ step: Step) {
     switch step.action {
     case .receive(let packet, let again):
-      if again { tell(.messageDuplicated(words.message(packet))) }
-      tell(.messageReceived(words.message(packet)), .before)
-    case .electionTimeout: tell(.campaignStarted, .before)
-    case .restart: tellRestart(step)
+      if again { emit(.messageDuplicated(words.message(packet))) }
+      emit(.messageReceived(words.message(packet)), .before)
+    case .electionTimeout: emit(.campaignStarted, .before)
+    case .restart: emitRestart(step)
     case .requestRead:
       memory.read += 1
       var operation = words.read(memory.read)
@@ -80,50 +80,50 @@ struct StepStory {
         operation.readMethod = .known(.readIndex)
         operation.index = .known(view.commitIndex)
       }
-      tell(.clientCalled(operation))
-    case .changeMembership, .leaveJointMembership: tellProposal(step.after[server])
+      emit(.clientCalled(operation))
+    case .changeMembership, .leaveJointMembership: emitProposal(step.after[server])
     case .clientAppend, .sendAppendEntries, .sendHeartbeat, .lose, .stepDown, .apply, .takeSnapshot,
       .sendInstallSnapshot, .transferLeadership, .abortTransfer:
       break
     }
   }
 
-  private mutating func tellRestart(_ step: Step) {
-    tell(.crash)
+  private mutating func emitRestart(_ step: Step) {
+    emit(.crash)
     let after = step.after[server]
     memory.leader = nil
     view = after
     view.lastApplied = min(after.lastApplied, after.log.snapshot.position.index)
     showsMachine = view.lastApplied == after.lastApplied
-    tell(.start)
+    emit(.start)
   }
 
-  private mutating func tellProposal(_ after: ServerState) {
+  private mutating func emitProposal(_ after: ServerState) {
     guard case .known(let configuration) = words.configuration(after.membership) else { return }
-    tell(
+    emit(
       .configurationProposed(
         ConfigurationChange(configuration: configuration, index: .known(after.log.membershipIndex))))
   }
 
   /// Records any change that no other event has shown; correct Raft leaves none.
-  private mutating func tellRest(_ after: ServerState) {
+  private mutating func emitRemainingChanges(_ after: ServerState) {
     showsMachine = true
     let shown = words.observation(view, leader: memory.leader)
     view = after
-    if words.observation(view, leader: memory.leader) != shown { tell(.observed) }
+    if words.observation(view, leader: memory.leader) != shown { emit(.observed) }
   }
 
-  private mutating func tellSent(_ sent: [Packet], _ step: Step) {
+  private mutating func emitSent(_ sent: [Packet], _ step: Step) {
     for packet in sent {
-      tell(.messageSent(words.message(packet)))
+      emit(.messageSent(words.message(packet)))
       // The network drops a message if it is full or already has an equal one.
       if !step.after.network.contains(packet) || step.before.network.contains(packet) {
-        tell(.messageDropped(words.message(packet)))
+        emit(.messageDropped(words.message(packet)))
       }
     }
   }
 
-  private mutating func tellReadServed(_ step: Step) {
+  private mutating func emitReadServed(_ step: Step) {
     if case .restart = step.action { return }
     let earlier = step.before[server].read
     var isRequest = false
@@ -135,6 +135,6 @@ struct StepStory {
     if isServed {
       operation.index = .known(isRequest ? step.before[server].commitIndex : earlier.readIndex)
     }
-    tell(.clientReturned(operation))
+    emit(.clientReturned(operation))
   }
 }

@@ -56,11 +56,11 @@ extension TransitionSystem {
   public func decode(_ bytes: inout StateReader, into state: inout State) { state = decode(&bytes) }
 
   public func judge(before: State, _ action: Action, after: State, into tally: inout PropertyTally) {
-    judgeEach(before: before, action, after: after, into: &tally)
+    evaluateEach(before: before, action, after: after, into: &tally)
   }
 
   /// The default implementation of `judge(before:_:after:into:)`.
-  package func judgeEach(before: State, _ action: Action, after: State, into tally: inout PropertyTally) {
+  package func evaluateEach(before: State, _ action: Action, after: State, into tally: inout PropertyTally) {
     let chosen = tally.chosen
     judge(chosen, before: before, action, after: after) { tally.record($1, of: chosen[$0]) }
   }

@@ -75,7 +75,7 @@ public struct ReportContext {
 
   /// Whether the input has only the results of the tester of MIT's Raft lab, and no events from the servers.
   package func hasOnlyTestResults(_ report: CheckReport) -> Bool {
-    report.isGuess && report.events == 0 && inputs.contains { $0.tally.tests.isOfLab }
+    report.isGuess && report.events == 0 && inputs.contains { $0.tally.tests.isLabOutput }
   }
 
   /// Whether the input has no events, but has logged errors that the report summarizes.
@@ -96,7 +96,7 @@ public struct ReportContext {
   package func fails(on name: String) -> Bool { failingWarnings?.contains(name) ?? failsOnWarning }
 
   /// Whether all inputs are server logs of a built-in format.
-  package var isOfLogs: Bool { inputs.allSatisfy { LogMappings.isBuiltIn($0.format) } }
+  package var isFromLogs: Bool { inputs.allSatisfy { LogMappings.isBuiltIn($0.format) } }
 
   /// The sum over all files.
   package var tally: ReadingTally {

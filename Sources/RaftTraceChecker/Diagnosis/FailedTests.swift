@@ -5,18 +5,18 @@ extension ClusterWarning {
   static func failedTests(in files: [TraceInput.File], _ symbols: TraceSymbols) -> [ClusterWarning] {
     let traces = files.filter { $0.tally.events > 0 }.compactMap { $0.name.split(separator: "/").last }
     // A recorder names a trace after its test, and the tester's output may have other tests too.
-    func isOfTrace(_ test: String) -> Bool {
+    func belongsToTrace(_ test: String) -> Bool {
       !traces.allSatisfy { $0.hasPrefix("Test") } || !test.hasPrefix("Test")
         || traces.contains { $0.hasPrefix(test + ".") || $0.hasPrefix(test + "-") }
     }
-    let printed = files.filter(\.format.isOfTester).flatMap { $0.tally.tests.failures.map(\.test) }
+    let printed = files.filter(\.format.isTesterOutput).flatMap { $0.tally.tests.failures.map(\.test) }
     return files.flatMap { file in
       let failures = file.tally.tests.failures.filter { failure in
-        if file.format.isOfTester { return isOfTrace(failure.test) }
+        if file.format.isTesterOutput { return belongsToTrace(failure.test) }
         if file.format.name == InputFormat.native.name {
-          return printed.isEmpty || !printed.contains(where: isOfTrace)
+          return printed.isEmpty || !printed.contains(where: belongsToTrace)
         }
-        return file.tally.tests.isOfLab || file.format.name == LogGuess.format.name
+        return file.tally.tests.isLabOutput || file.format.name == LogGuess.format.name
       }
       return failures.map { failure in
         let fact = TestFailure(

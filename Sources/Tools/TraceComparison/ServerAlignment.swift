@@ -44,8 +44,8 @@ struct ServerAlignment {
         a: histories.a.position(a[start - 1]), b: histories.b.position(b[start - 1]))
     }
     guard start < max(a.count, b.count), !isCut(at: start) else { return }
-    tellDivergence(at: start)
-    tellStretches(from: start)
+    reportDivergence(at: start)
+    reportStretches(from: start)
   }
 
   /// The position of the diverging event on one side.
@@ -71,15 +71,15 @@ struct ServerAlignment {
     for name in EventName.allCases where name != .serverNamed && name != .troubleReported {
       let count = names.map { $0[name, default: 0] }
       guard count != Sides(a: 0, b: 0) else { continue }
-      let isOfOneSide =
+      let isOneSided =
         options.kinds == .shared && ComparedSide.allCases.contains { name.isAbsent(from: names[$0]) }
-      guard isOfOneSide || options.ignoredEvents.contains(name) else {
+      guard isOneSided || options.ignoredEvents.contains(name) else {
         chosen.insert(name)
         continue
       }
       leftOut.append(
         ComparisonReport.LeftOut(
-          reason: isOfOneSide ? .onlyOneSide : .ignored, event: name, server: number, count: count))
+          reason: isOneSided ? .onlyOneSide : .ignored, event: name, server: number, count: count))
     }
     for side in ComparedSide.allCases {
       let history = histories[side]

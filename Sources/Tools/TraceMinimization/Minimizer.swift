@@ -67,7 +67,7 @@ public struct Minimizer {
     case .rerun: return rerun(report, &effort, progress)
     case .automatic: break
     }
-    if trace.isOfMessages { return ofMessages(report, &effort, progress) }
+    if trace.isMessageRecording { return ofMessages(report, &effort, progress) }
     // An incomplete trace cannot be re-executed.
     guard trace.dialects.allSatisfy(\.isComplete) else { return evidence(report, &effort, progress) }
     if trace.dialects.allSatisfy(\.isOrdered) {

@@ -44,7 +44,7 @@ final class JoinedFiles: LiveSource {
     let formats = readers.compactMap { options.format ?? (try? options.table.guess($0)) }
     guard let format = formats.first, formats.allSatisfy({ $0.name == format.name }) else { return [] }
     return readers.enumerated().compactMap { number, lines in
-      guard let examined = lines.restoreOrder(isOfOneServer: { _ in false }), !lines.needsWholeInput else {
+      guard let examined = lines.restoreOrder(isFromOneServer: { _ in false }), !lines.needsWholeInput else {
         return nil
       }
       return format.logFile(lines, number: number, examined: examined)

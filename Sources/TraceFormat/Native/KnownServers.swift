@@ -7,7 +7,7 @@ struct KnownServers {
   /// Indexed by the numbers in `numbers`.
   private(set) var servers: [ServerID] = []
 
-  func hasRoom(for server: ServerID) -> Bool { servers.count < Self.maximum && !servers.contains(server) }
+  func hasCapacity(for server: ServerID) -> Bool { servers.count < Self.maximum && !servers.contains(server) }
 
   /// Adds a server whose name needs no escapes.
   mutating func add(_ server: ServerID, named name: String) {

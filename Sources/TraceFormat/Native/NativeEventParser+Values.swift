@@ -6,7 +6,7 @@ extension NativeEventParser {
     }
     let name = try scanner.string(line)
     let server = name.withUTF8(in: line) { symbols.server($0) }
-    if !name.hasEscapes, knownServers.hasRoom(for: server) {
+    if !name.hasEscapes, knownServers.hasCapacity(for: server) {
       knownServers.add(server, named: name.text(in: line))
     }
     return server

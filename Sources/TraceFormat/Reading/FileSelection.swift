@@ -63,10 +63,10 @@ struct FileSelection {
     }
     let segments = files.filter { isStored($0, as: "wal") }.sorted()
     let members = Set(segments.compactMap { place($0)?.member })
-    func isOfMember(_ path: String) -> Bool { place(path).map { members.contains($0.member) } ?? false }
+    func belongsToMember(_ path: String) -> Bool { place(path).map { members.contains($0.member) } ?? false }
     return (
-      files.filter { !isOfMember($0) },
-      segments + files.filter { isOfMember($0) && isStored($0, as: "snap") }.sorted()
+      files.filter { !belongsToMember($0) },
+      segments + files.filter { belongsToMember($0) && isStored($0, as: "snap") }.sorted()
     )
   }
 

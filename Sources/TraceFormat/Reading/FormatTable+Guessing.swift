@@ -11,7 +11,7 @@ extension FormatTable {
     // wording may happen to match a built-in mapping, which would treat all tests as one cluster.
     let isOpen = zip(detected, readers).map { result, lines in
       switch result {
-      case .success(let format): format.mapping != nil && LogGuess.isOfLab(lines)
+      case .success(let format): format.mapping != nil && LogGuess.isLabOutput(lines)
       case .failure(let error): if case .unknownFormat = error.kind { true } else { false }
       }
     }
@@ -40,7 +40,7 @@ extension FormatTable {
     let prefix = lines.prefix(prefixLength)
     var tried: Set<String> = []
     return known.first { format in
-      format.mapping.map { tried.insert($0.name).inserted && $0.isOfOwnProgram(prefix) } == true
+      format.mapping.map { tried.insert($0.name).inserted && $0.isFromOwnProgram(prefix) } == true
     }
   }
 

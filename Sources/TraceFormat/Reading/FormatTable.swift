@@ -66,10 +66,10 @@ public struct FormatTable: Sendable {
         let source = try? ByteSource(path: lines.name)
       else { throw error }
       try ByteSource(path: lines.name).requireBoundedExpansion()
-      let telling = RaftWords.lines(of: self.lines(of: source), lengthMaximum: Self.prefixLength)
-      guard !telling.isEmpty else { throw error }
+      let raftLines = RaftWords.lines(of: self.lines(of: source), lengthMaximum: Self.prefixLength)
+      guard !raftLines.isEmpty else { throw error }
       do throws(ReadingError) {
-        return try guess(telling, file: lines.name)
+        return try guess(raftLines, file: lines.name)
       } catch let later {
         // If the start already shows that the file is not a log, the first error explains more.
         throw ForeignInput(prefix, lines: prefix.split(separator: UInt8(ascii: "\n"))) == nil ? later : error
@@ -102,9 +102,9 @@ public struct FormatTable: Sendable {
 
   /// Removes collectors' wrappers, and from a trace also the lines of other programs.
   private func unwrap(_ lines: LineReader, as format: InputFormat?) {
-    if format?.isOfDisk == true { return }
+    if format?.isFromDisk == true { return }
     let traces = format.map { $0.mapping == nil ? [$0] : [] } ?? marked
-    let mappings = (own + [format]).compactMap { $0?.mapping }.filter { !$0.isOfKnownSystem }
+    let mappings = (own + [format]).compactMap { $0?.mapping }.filter { !$0.isFromKnownSystem }
     lines.unwrap(
       WrapperDetector { prefix, claimants in
         if claimants == .documents { return Self.best(of: traces.filter(\.isDocument), for: prefix) != nil }

@@ -11,7 +11,7 @@ extension InputDoubts {
     }
     let dialect = input.options.overriding(mapping.dialect)
     // Backward steps in progress or time always count; other doubts count only if no line may be missing.
-    let isWhole = dialect.coverage == .whole || dialect.isComplete && mapping.isOfKnownSystem
+    let isWhole = dialect.coverage == .whole || dialect.isComplete && mapping.isFromKnownSystem
     let places = file.tally.orderDoubts.places.filter {
       isWhole || $0.cause == .progressGoesBack || $0.cause == .timeGoesBack
     }

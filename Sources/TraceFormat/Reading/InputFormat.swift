@@ -38,7 +38,7 @@ public enum InputFormat: Sendable {
   /// The formats that show a server's persistent state rather than its process's actions.
   public static let ofDisks: [InputFormat] = [.ovsdbFile, .etcdWAL, .etcdWALDump, .etcdSnapshot]
 
-  var isOfDisk: Bool { Self.ofDisks.contains { $0.name == name } }
+  var isFromDisk: Bool { Self.ofDisks.contains { $0.name == name } }
   var isClientHistory: Bool { name == Self.clients.name || name == Self.jepsen.name }
 
   /// Whether unreadable lines are skipped; a server that is killed or runs out of disk space leaves a partial line in its log.
@@ -70,7 +70,7 @@ public enum InputFormat: Sendable {
   }
 
   /// Whether the file has only the results of tests.
-  package var isOfTester: Bool { name == Self.testerName.name }
+  package var isTesterOutput: Bool { name == Self.testerName.name }
 
   /// Whether a line of the format can identify a leader.
   package var mayShowLeader: Bool { mapping?.mayShowLeader ?? true }

@@ -108,7 +108,7 @@ struct RunSelection {
       case .unrelatedServers: "their servers do not mention each other"
       }
     let advice =
-      if InputPath.isOfStandardInput(root) {
+      if InputPath.isFromStandardInput(root) {
         "unpack the archive and run 'raft-trace check --each DIR/*'"
       } else if Platform.isFolder(path(parent)) {
         "to check each separately, run: raft-trace check --each \(word(parent))/*"

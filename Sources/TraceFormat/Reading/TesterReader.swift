@@ -22,7 +22,7 @@ struct TesterReader: TraceReader {
   static func recognizes(_ prefix: [UInt8]) -> Bool {
     var tests = TesterOutput(expectsTests: true)
     let kinds = prefix.split(separator: UInt8(ascii: "\n")).map { tests.consider(Array($0).span, line: 0) }
-    return tests.isOfLab || kinds.contains(.beginsTest)
+    return tests.isLabOutput || kinds.contains(.beginsTest)
       || tests.failures.contains { $0.test.hasPrefix("Test") }
   }
 

@@ -23,7 +23,7 @@ extension TraceInput {
   }
 
   /// Queues the successor of a file that has ended.
-  mutating func goOn(from file: Int) {
+  mutating func queueSuccessor(from file: Int) {
     guard let next = sources[file].successor else { return }
     sources[next].awaitsPredecessor = false
     queue.add(next, at: RaftProgress())
@@ -43,7 +43,7 @@ extension InputFormat {
     // The kinds of log that one server writes side by side do not continue each other.
     let kind = mapping.hasCompanionLogs ? " " + RotatedName(lines.name).kind : ""
     return LogFile(
-      lines, number: number, examined: examined, format: name, isOfKnownSystem: mapping.isOfKnownSystem,
+      lines, number: number, examined: examined, format: name, isFromKnownSystem: mapping.isFromKnownSystem,
       isAboutRaft: RaftWords.occur(in:),
       server: { OwnerSurvey.onlyServer(of: lines, mapping).map { $0 + kind } })
   }

@@ -310,7 +310,11 @@ public struct TraceInput {
     sources[next].progress.advance(past: events.span.extracting(start...))
     symbols.logOwners.note(events[start...])
     Redaction.learn(events[start...], symbols)
-    if sources[next].hasEnded { goOn(from: next) } else { queue.add(next, at: sources[next].progress) }
+    if sources[next].hasEnded {
+      queueSuccessor(from: next)
+    } else {
+      queue.add(next, at: sources[next].progress)
+    }
     if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
     return batch
   }

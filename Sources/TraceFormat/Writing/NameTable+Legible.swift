@@ -8,10 +8,10 @@ extension NameTable {
     var rest = name
     var text = ""
     while let invalid = UTF8Sequence.firstInvalid(rest.span) {
-      let behind = rest.startIndex + invalid + 1
-      text += String(decoding: rest[..<(behind - 1)], as: UTF8.self) + #"\x"#
-      text += String(rest[behind - 1], radix: 16)
-      rest = rest[behind...]
+      let next = rest.startIndex + invalid + 1
+      text += String(decoding: rest[..<(next - 1)], as: UTF8.self) + #"\x"#
+      text += String(rest[next - 1], radix: 16)
+      rest = rest[next...]
     }
     return text + String(decoding: rest, as: UTF8.self)
   }

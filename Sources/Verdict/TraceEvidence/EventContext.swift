@@ -5,7 +5,7 @@ package struct EventContext {
   /// The index into per-server state: a dense number for the lines of one server in one group and file.
   package let slot: Int
   /// What earlier lines of the server's current incarnation establish.
-  package let life: ServerIncarnation
+  package let incarnationState: ServerIncarnation
   /// The assumptions about the event's source.
   package let dialect: SourceDialect
 
@@ -13,10 +13,11 @@ package struct EventContext {
   package let group: Int
   package let symbols: TraceSymbols
 
-  package init(slot: Int, life: ServerIncarnation, dialect: SourceDialect, group: Int, symbols: TraceSymbols)
-  {
+  package init(
+    slot: Int, incarnationState: ServerIncarnation, dialect: SourceDialect, group: Int, symbols: TraceSymbols
+  ) {
     self.slot = slot
-    self.life = life
+    self.incarnationState = incarnationState
     self.dialect = dialect
     self.group = group
     self.symbols = symbols
@@ -24,7 +25,7 @@ package struct EventContext {
 
   /// The event's incarnation; a start is the first event of the next one.
   package func incarnation(of event: TraceEvent) -> UInt32 {
-    event.isStart ? life.incarnation + 1 : life.incarnation
+    event.isStart ? incarnationState.incarnation + 1 : incarnationState.incarnation
   }
 
   /// Whether the event may start a new server that reuses the ID: a start in term 0, or without a term.
@@ -41,12 +42,14 @@ package struct EventContext {
 
   /// The configuration that governs the server at an event, where the trace shows it.
   package func configuration(of event: TraceEvent) -> ShownConfiguration? {
-    if let shown = event.observation.configuration.value ?? life.configuration {
+    if let shown = event.observation.configuration.value ?? incarnationState.configuration {
       return ShownConfiguration(lists: symbols[shown], isLasting: false)
     }
     // If messages are not logged, a new configuration may arrive unseen.
     guard dialect.showsMessages else { return nil }
-    return life.lastingConfiguration.map { ShownConfiguration(lists: symbols[$0], isLasting: true) }
+    return incarnationState.lastingConfiguration.map {
+      ShownConfiguration(lists: symbols[$0], isLasting: true)
+    }
   }
 }
 

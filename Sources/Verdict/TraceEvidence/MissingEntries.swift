@@ -89,7 +89,7 @@ package struct MissingEntries {
   package func all(_ symbols: TraceSymbols, hasLed: (GroupID, ServerID, Term) -> Bool) -> [AbandonedEntries] {
     // Histories do not say to which of several groups a write went.
     let isOneGroup = Set(candidates.keys.map(\.group)).count == 1
-    var told: Set<TermOfGroup> = []
+    var reported: Set<TermOfGroup> = []
     let ordered = candidates.sorted {
       ($0.key.group, $0.key.term, $0.key.server) < ($1.key.group, $1.key.term, $1.key.server)
     }
@@ -97,7 +97,7 @@ package struct MissingEntries {
       let key = TermOfGroup(group: GroupID(UInt32(candidacy.group)), term: log.end.term)
       let leader = symbols.canonical(candidacy.server)
       guard let held = longest[key], held.index > log.end.index, hasLed(key.group, leader, candidacy.term),
-        told.insert(key).inserted
+        reported.insert(key).inserted
       else { return nil }
       return AbandonedEntries(
         group: key.group, leader: leader, term: candidacy.term, elected: log,

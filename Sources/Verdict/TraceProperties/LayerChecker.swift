@@ -15,7 +15,7 @@ struct LayerChecker {
   private var batchNamesProcesses = false
   private var separateRuns = SeparateRuns()
   private var slots: ServerSlots
-  private var lives = SlotArray<ServerIncarnation>(ServerIncarnation())
+  private var incarnations = SlotArray<ServerIncarnation>(ServerIncarnation())
   private var nameless = NamelessServers()
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
@@ -78,7 +78,7 @@ struct LayerChecker {
       // A verdict may rest only on the state that a diagnostic shows.
       var state = event
       state.kind = .observed
-      judge(state, dialect, input)
+      evaluate(state, dialect, input)
       // The replay gets the original event, because a diagnostic may be logged in the middle of a step.
       if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
     case .clientCalled, .clientReturned:
@@ -113,7 +113,7 @@ struct LayerChecker {
   }
 
   private mutating func checkLayers(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    judge(event, dialect, input)
+    evaluate(event, dialect, input)
     if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
   }
 
@@ -125,7 +125,7 @@ struct LayerChecker {
   }
 
   /// Passes an event of a server to everything except the replay of complete sources.
-  private mutating func judge(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+  private mutating func evaluate(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     suspicions.consider(ofServerOrClient: event)
     let slot = take(event, dialect, input)
     if !dialect.isComplete { partialReplay?.consider(event, slot: slot, dialect: dialect, input: input) }
@@ -142,7 +142,8 @@ struct LayerChecker {
 
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let context = EventContext(
-      slot: 0, life: ServerIncarnation(), dialect: dialect, group: Int(event.group.rawValue), symbols: symbols
+      slot: 0, incarnationState: ServerIncarnation(), dialect: dialect, group: Int(event.group.rawValue),
+      symbols: symbols
     )
     properties?.considerClients(event, context, followsGap: clients.hasGap(input: input))
   }
@@ -152,24 +153,25 @@ struct LayerChecker {
   private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) -> Int {
     let slot = slots.slot(of: event, input: input)
     // A server that logs after its end has restarted, whether or not a line says so.
-    if lives[slot].hasEnded, !event.isStart {
+    if incarnations[slot].hasEnded, !event.isStart {
       take(
         TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start), dialect,
         input)
     }
     show(event, slot: slot, dialect)
-    lives[slot].advance(past: event)
+    incarnations[slot].advance(past: event)
     if event.isStart { partialReplay?.restart(slot: slot) }
     return slot
   }
 
   /// Passes an event with its context to the properties and their helpers.
   ///
-  /// The context shares storage with `lives`, so it must be released before the caller changes them.
+  /// The context shares storage with `incarnations`, so it must be released before the caller changes them.
   @inline(never)
   private mutating func show(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
     let context = EventContext(
-      slot: slot, life: lives[slot], dialect: dialect, group: Int(event.group.rawValue), symbols: symbols)
+      slot: slot, incarnationState: incarnations[slot], dialect: dialect, group: Int(event.group.rawValue),
+      symbols: symbols)
     nameless.consider(event, symbols)
     suspicions.consider(event, context)
     if let vote = voteTerms.confirmed(by: event, slot) { properties?.consider(vote.event, context) }

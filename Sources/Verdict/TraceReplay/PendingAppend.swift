@@ -78,7 +78,7 @@ struct PendingAppend {
     while index < reach {
       let run = terms(index.next)
       let last = min(run.last, reach)
-      accepted.append(last.rawValue - index.rawValue, of: run.term, behind: index)
+      accepted.append(last.rawValue - index.rawValue, of: run.term, after: index)
       index = last
     }
     return accepted

@@ -108,7 +108,7 @@ package struct Replay {
     for s in servers.indices where servers[s].input == input {
       servers[s] = ReplayedServer(group: servers[s].group, server: servers[s].server, input: input)
       servers[s].loseTerm()
-      servers[s].isToldVaguely = true
+      servers[s].hasUnknownEffect = true
     }
   }
 
@@ -127,7 +127,7 @@ package struct Replay {
       servers.append(ReplayedServer(group: event.group, server: event.server, input: input))
       // The server may have been running, and may have received anything, before its first line.
       servers[slot].loseTerm()
-      servers[slot].isToldVaguely = true
+      servers[slot].hasUnknownEffect = true
       if event.kind == .start { servers[slot].seenSince = event.observation.currentTerm.value }
     }
     lastSlot = (key, slot)
@@ -214,7 +214,7 @@ struct ReplayLine {
   let configurationBefore: ConfigurationID?
 
   /// Whether the end of the log is known from the event, or from an earlier event of the same line.
-  var tellsEndOfLog: Bool {
+  var showsEndOfLog: Bool {
     switch event.kind {
     case .entriesAppended, .logTruncated: true
     case .start, .stop, .crash, .serverNamed, .roleChanged, .campaignStarted, .voteDecided, .leaderObserved,

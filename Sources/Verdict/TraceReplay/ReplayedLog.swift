@@ -69,11 +69,11 @@ struct ReplayedLog: Hashable {
   /// A neighboring entry that rules out this term at an index, because terms never decrease along a log.
   func neighbour(contradicting term: Term?, at index: LogIndex) -> LogPosition? {
     guard let term, last.map({ index <= $0 }) ?? true else { return nil }
-    let behind = runs.firstIndex { $0.first > index } ?? runs.count
-    if let next = runs[behind...].first(where: { $0.term != nil }), let later = next.term, later < term {
+    let firstLater = runs.firstIndex { $0.first > index } ?? runs.count
+    if let next = runs[firstLater...].first(where: { $0.term != nil }), let later = next.term, later < term {
       return LogPosition(term: later, index: next.first)
     }
-    if let previous = runs[..<behind].last(where: { $0.term != nil }), let earlier = previous.term,
+    if let previous = runs[..<firstLater].last(where: { $0.term != nil }), let earlier = previous.term,
       earlier > term
     {
       return LogPosition(term: earlier, index: previous.first)
@@ -93,7 +93,7 @@ struct ReplayedLog: Hashable {
   }
 
   /// The first index after another at which the two logs certainly hold entries of different terms.
-  func firstDifference(from other: ReplayedLog, behind index: LogIndex) -> LogIndex? {
+  func firstDifference(from other: ReplayedLog, after index: LogIndex) -> LogIndex? {
     guard let last else { return nil }
     var compared = index
     while compared < last {
@@ -105,9 +105,9 @@ struct ReplayedLog: Hashable {
   }
 
   /// Forgets what follows an index, and where the log ends.
-  mutating func forget(behind index: LogIndex) {
+  mutating func forget(after index: LogIndex) {
     let index = last.map { min($0, index) } ?? index
-    cut(behind: index)
+    cut(after: index)
     runs.append(Run(first: index.next, term: nil))
     last = nil
   }
@@ -115,7 +115,7 @@ struct ReplayedLog: Hashable {
   /// Sets the end of the log; any entries beyond its old end are unknown.
   mutating func truncate(to index: LogIndex) {
     if let last, last < index { runs.append(Run(first: last.next, term: nil)) }
-    cut(behind: index)
+    cut(after: index)
     last = index
   }
 
@@ -124,13 +124,13 @@ struct ReplayedLog: Hashable {
     heard = max(heard, last.map { min($0, index) } ?? index)
   }
 
-  private mutating func cut(behind index: LogIndex) {
+  private mutating func cut(after index: LogIndex) {
     heard = min(heard, index)
     while let run = runs.last, run.first > index { runs.removeLast() }
   }
 
   /// Adds entries of one term, or of unknown terms, after an index at which the log ends.
-  mutating func append(_ count: UInt64, of term: Term?, behind index: LogIndex) {
+  mutating func append(_ count: UInt64, of term: Term?, after index: LogIndex) {
     guard count > 0, index < LogIndex(.max) else { return }
     truncate(to: index)
     if runs.last?.term != term || runs.isEmpty { runs.append(Run(first: index.next, term: term)) }
@@ -175,7 +175,7 @@ struct ReplayedLog: Hashable {
       if common.last.map({ $0.term != term }) ?? (term != nil) { common.append(Run(first: next, term: term)) }
     }
     var joined = ReplayedLog(runs: common, last: last == other.last ? last : nil)
-    if last != other.last, let end = Self.lower(last, other.last) { joined.forget(behind: end) }
+    if last != other.last, let end = Self.lower(last, other.last) { joined.forget(after: end) }
     return joined
   }
 

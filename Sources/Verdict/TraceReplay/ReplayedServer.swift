@@ -36,7 +36,7 @@ struct ReplayedServer {
   /// Whether the current incarnation has shown `lastApplied`; the first value may be a recovered one.
   var hasShownApplied = false
   /// The index of the last `applied` event.
-  var lastTold: LogIndex?
+  var lastAppliedShown: LogIndex?
   var configuration: ConfigurationID?
   /// The position of the leader's latest configuration entry, if known.
   var configurationEntry: LogPosition?
@@ -51,7 +51,7 @@ struct ReplayedServer {
   /// Whether only background events (`ReplayLine.isBackground`) have been logged since `cause`.
   var causeIsFresh = false
   /// The highest term that the server received since a line showed its own; it may or may not have adopted it.
-  var toldTerm = Term.zero
+  var highestReceivedTerm = Term.zero
   /// The higher term of a received message, which the next line that shows a term must confirm.
   var adopted: Adoption?
   /// The expected effect of the last received message, if it is an AppendEntries or InstallSnapshot request.
@@ -62,7 +62,7 @@ struct ReplayedServer {
   /// The highest index of a snapshot that was installed after further messages had arrived.
   var lateSnapshotIndex = LogIndex.zero
   /// Whether the last message's effect on the log is unknown: it shows too little, or it has no line.
-  var isToldVaguely = false
+  var hasUnknownEffect = false
   /// The term at the server's first line if that is a start; nil if it was already running.
   ///
   /// Any message of a higher term was sent after that line.
@@ -83,7 +83,7 @@ struct ReplayedServer {
   var position: SourcePosition?
 
   /// Whether the server's steps may result from a message that it received before its first line.
-  var mayFollowUnseenCause: Bool { cause == nil && isToldVaguely }
+  var mayFollowUnseenCause: Bool { cause == nil && hasUnknownEffect }
 
   mutating func restore(through index: LogIndex) { restoredIndex = max(restoredIndex, index) }
 
@@ -111,8 +111,8 @@ struct ReplayedServer {
     (term, vote, lines.vote, role) = (state.term, state.vote, state.voteLine, state.role)
     (election, leadership, following) = (state.election, state.leadership, state.following)
     if state.isBlurred {
-      isToldVaguely = true
-      log.forget(behind: commitFloor)
+      hasUnknownEffect = true
+      log.forget(after: commitFloor)
     }
   }
 
@@ -149,7 +149,7 @@ struct LostTerm {
 
   /// The role, unless it may have changed without a line.
   func lastingRole(_ kinds: ShownKinds) -> Role? {
-    kinds.tellsRoles || role == .follower || role == .learner ? role : nil
+    kinds.showsRoles || role == .follower || role == .learner ? role : nil
   }
 
   /// The vote, if one was cast; it cannot change within its term.

@@ -73,7 +73,7 @@ struct FastPathTests {
     withKnownIssue { _ = compare(model, along: [model.initialState]) }
   }
 
-  @Test func aTallyJudgesOnlyTheChosenProperties() throws {
+  @Test func aTallyChecksOnlyTheChosenProperties() throws {
     let model = RaftModel(serverCount: 3)
     let names = model.properties.map(\.name)
     let chosen = try ["VoterKnown", "TransferSafe", "TermMonotonic"].map {

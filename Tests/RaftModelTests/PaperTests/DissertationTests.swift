@@ -24,7 +24,7 @@ struct TransferTests {
   }
 
   @Test("While it hands over, a leader takes no commands but replicates; afterwards it takes them again")
-  func handsOver() throws {
+  func transfersLeadership() throws {
     var cluster = try led()
     try cluster.replicate(n1, to: n2)
     try cluster.take(.transferLeadership(from: n1, to: n2))

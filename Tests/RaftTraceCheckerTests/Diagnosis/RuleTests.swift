@@ -21,7 +21,7 @@ import TraceFormat
     $0.campaign(3, during: 11...30)
   }
   private static let replaced = healthy.then { $0.elect(2, term: 3, at: 12, by: [3]) }
-  private static let handedOver = healthy.then {
+  private static let transferred = healthy.then {
     $0.shutDown(1, at: 10)
     $0.elect(2, term: 3, at: 12, by: [3])
   }
@@ -112,7 +112,7 @@ import TraceFormat
       claim: "SmallerStateAtRestart inferred lostState n3",
       fires: healthy.then { $0.start(3, at: 20, term: 0) },
       nearly: healthy.then { $0.start(3, at: 20, term: 2) }),
-    Example(claim: "EndOfLeadership inferred leadershipEnded n1", fires: handedOver, nearly: replaced),
+    Example(claim: "EndOfLeadership inferred leadershipEnded n1", fires: transferred, nearly: replaced),
     Example(claim: "OutageBounds guessed outage n2", fires: replaced, nearly: healthy),
     Example(
       claim: "LeaderStalled guessed explains SlowDisk n1",
@@ -201,7 +201,7 @@ import TraceFormat
   @Test(arguments: [90.0, -90, 7200, -18_000], 1...3)
   func oneWrongClockChangesNoClaim(seconds: Double, server: Int) throws {
     for cluster in [
-      Self.killed, Self.partitioned, Self.handedOver, Self.withoutMajority(Self.healthy, lost: [1, 3]),
+      Self.killed, Self.partitioned, Self.transferred, Self.withoutMajority(Self.healthy, lost: [1, 3]),
     ] {
       let claims = try [cluster, cluster.then { $0.shiftClock(of: server, by: seconds) }].map {
         try $0.claims().filter { !$0.hasPrefix("SharedEvents") && !$0.hasPrefix("OutageBounds") }.sorted()

@@ -116,7 +116,7 @@ import TraceFormat
     #expect(exploration.sometimes.first { $0.condition == "a leader is elected" }?.isMet == true)
   }
 
-  @Test func aBoundThatCutsIsTold() {
+  @Test func aBoundThatLimitsTheSearchIsReported() {
     var explorer = Explorer(Self.model())
     explorer.depthMaximum = 2
     #expect(!explorer.run().isExhaustive)

@@ -13,7 +13,7 @@ import TraceFormat
     (VotesAgainstCommitted(), ["VoteUpToDate"]),
     (CountsOfFourWrongly(), ["CommitQuorum"]),
     (AcknowledgesWholeLogToHeartbeats(), ["AckTruthful"]),
-    (DropsLogBehindSnapshotOnRestart(), ["LogChangesExplained", "RestartRestores"]),
+    (DropsLogAfterSnapshotOnRestart(), ["LogChangesExplained", "RestartRestores"]),
     (CommitsAtRestart(), ["CommitQuorum", "RestartRestores"]),
     (ElectsByUnion(), ["LeaderHasQuorum", "JointRules"]),
   ]
@@ -106,7 +106,7 @@ private struct AcknowledgesWholeLogToHeartbeats: RaftRules {
 }
 
 /// A server that restarts has its snapshot only.
-private struct DropsLogBehindSnapshotOnRestart: RaftRules {
+private struct DropsLogAfterSnapshotOnRestart: RaftRules {
   var options = ModelOptions([.snapshots])
 
   func restart(_ i: ServerID, in state: inout ClusterState) throws(DisabledAction) {

@@ -118,7 +118,7 @@ import TraceFormat
     #expect(run.groups.allSatisfy { $0.history.finalState.hasLeader == true })
   }
 
-  @Test func membershipChangesAreToldOnceAndInOrder() throws {
+  @Test func membershipChangesAreReportedOnceAndInOrder() throws {
     let history = try Incident(recording: "etcd-3.4-108-add-member+remove-member").history()
     #expect(history.membershipChanges.map(\.kind).filter { $0 != .promoted }.count == 2)
     #expect(history.membershipChanges.last?.kind == .removed)

@@ -33,7 +33,7 @@ struct CounterexampleSearch {
   /// Adds what is found behind the steps of a direction, where there is one.
   private func direct(_ file: inout CounterexampleFile, _ mutation: any Mutation.Type) throws {
     guard let text = try? PackageFile.text("Tests/Fixtures/Directions/\(mutation.name).txt") else { return }
-    let directed = try Counterexample.search(mutation, behind: Direction(text), distinctMaximum: 30_000)
+    let directed = try Counterexample.search(mutation, after: Direction(text), distinctMaximum: 30_000)
     for (k, found) in directed.enumerated()
     where file.counterexamples[k].lines.isEmpty && !found.lines.isEmpty {
       file.counterexamples[k].lines = found.lines

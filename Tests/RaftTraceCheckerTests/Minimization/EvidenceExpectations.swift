@@ -81,8 +81,8 @@ struct EvidenceExpectations {
         continue
       }
       let claimsAll = result.claims.contains(.isComplete)
-      let life = claimsAll ? first : all[...first].lastIndex { $0.kind == .start } ?? first
-      let starts = all[life...last].filter { $0.kind == .start }
+      let incarnationStart = claimsAll ? first : all[...first].lastIndex { $0.kind == .start } ?? first
+      let starts = all[incarnationStart...last].filter { $0.kind == .start }
       #expect(kept.filter { $0.kind == .start } == starts, hint)
     }
   }

@@ -124,7 +124,7 @@ import Testing
   }
 
   @Test(arguments: Way.allCases)
-  func stopsWhenToldWithTheBestSoFar(_ way: Way) throws {
+  func stopsOnRequestWithTheBestSoFar(_ way: Way) throws {
     let needed: Set = [3, 50, 51, 99]
     var last = Int.max
     for limit in 0..<40 {
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func whatDoesNotShowItIsNotReduced() {
+  @Test func anInputWithoutTheViolationIsNotReduced() {
     #expect(Reduction(NumberProblem(needing: [7]), start: [1, 2, 3]) == nil)
   }
 }

@@ -55,7 +55,7 @@ import TraceFormat
   }
 
   @Test(arguments: mutations)
-  func reducedAgainItStaysWhatItIs(_ name: String) throws {
+  func reductionIsIdempotent(_ name: String) throws {
     for (seed, run) in try Self.runs(name).prefix(4) {
       let once = try #require(Self.reduction(run).run())
       let same = try #require(Self.reduction(run).run())
@@ -66,7 +66,7 @@ import TraceFormat
     }
   }
 
-  @Test func stopsWhenToldWithTheBestSoFar() throws {
+  @Test func stopsOnRequestWithTheBestSoFar() throws {
     let (seed, run) = try #require(
       try Self.runs("commit-on-receipt").max { $0.run.steps.count < $1.run.steps.count })
     let whole = try #require(Self.reduction(run).run())
@@ -91,7 +91,7 @@ import TraceFormat
     #expect(!outcome.isOneMinimal)
   }
 
-  @Test func whatBreaksNothingIsNotReduced() throws {
+  @Test func aRunWithoutAViolationIsNotReduced() throws {
     let run = try #require(try Self.runs("vote-twice").first?.run)
     #expect(Self.reduction(run, start: []).run() == nil)
     #expect(Self.reduction(run, start: Array(run.steps.dropLast())).run() == nil)

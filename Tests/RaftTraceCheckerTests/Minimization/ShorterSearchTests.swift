@@ -41,7 +41,7 @@ import TraceFormat
     #expect(search.shorterRun(than: shorter) { true } == nil)
   }
 
-  @Test func endsWhenTold() throws {
+  @Test func endsOnRequest() throws {
     var search = try #require(ShorterSearch(Self.model, invariant: "OneVotePerTerm"))
     #expect(search.shorterRun(than: Self.longRun) { false } == nil)
     search.distinctMaximum = 2

@@ -38,7 +38,7 @@ struct CommitTests {
   }
 
   @Test("In a complete trace the leader's term need not stand on the line of its commit")
-  func termOfLife() {
+  func termOfIncarnation() {
     var trace = TraceBuilder { $0.isComplete = true }
     trace.role("n1", .leader, term: 4)
     trace.commit("n1", 5, entryTerm: 3)
@@ -272,7 +272,7 @@ struct CommitTests {
   }
 
   @Test("What comes behind a server's end is of another life, also where no line tells its start")
-  func lifeBehindEnd() {
+  func incarnationAfterEnd() {
     var trace = TraceBuilder()
     trace.commit("n1", 2)
     trace.add("n1", .stop)

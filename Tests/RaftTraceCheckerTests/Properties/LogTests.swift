@@ -27,8 +27,7 @@ struct LogTests {
     expectViolations([.logWellFormed], ahead)
   }
 
-  private func appendBehind(_ last: UInt64, term: UInt64, _ entries: [LogEntry], _ trace: inout TraceBuilder)
-  {
+  private func appendAfter(_ last: UInt64, term: UInt64, _ entries: [LogEntry], _ trace: inout TraceBuilder) {
     trace.add("n1", .entriesAppended(EntryBatch(entries))) {
       $0.moment = .before
       $0.lastLogIndex = .known(LogIndex(last))
@@ -37,12 +36,12 @@ struct LogTests {
   }
 
   @Test("An append behind a gap, or behind a later term, violates it where the line shows the log before it")
-  func behindShownEnd() {
+  func afterShownEnd() {
     for (index, term, violated) in [(5, 2, true), (4, 1, true), (4, 2, false), (3, 3, false)]
       as [(UInt64, UInt64, Bool)]
     {
       var trace = TraceBuilder()
-      appendBehind(3, term: 2, [trace.entry(index, term: term)], &trace)
+      appendAfter(3, term: 2, [trace.entry(index, term: term)], &trace)
       expectViolations(violated ? [.logWellFormed] : [], trace)
     }
   }
@@ -63,7 +62,7 @@ struct LogTests {
   }
 
   @Test("In a complete trace an append is compared with what the lines before it put there")
-  func appendedBehind() {
+  func appendedAfter() {
     for isComplete in [true, false] {
       var trace = TraceBuilder { $0.isComplete = isComplete }
       trace.append("n1", [trace.entry(1, term: 1)])

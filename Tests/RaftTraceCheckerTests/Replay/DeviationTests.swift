@@ -20,7 +20,7 @@ struct DeviationTests {
     Forms(description: "higherTermIsAdopted", dialect: .mayIgnoreAnswers) { story, isHarmless in
       story.start("n1")
       story.get("n1", from: "n2", term: 1, isHarmless ? rejection : .entries())
-      story.tell("n1", .campaignStarted)
+      story.emit("n1", .campaignStarted)
     },
     Forms(description: "candidateRaisesTerm", dialect: .untracedMessages) { story, isHarmless in
       story.start("n1") { $0.term = 1 }
@@ -39,8 +39,8 @@ struct DeviationTests {
     },
     Forms(description: "truncateOnlyOnConflict") { story, isHarmless in
       story.start("n1") { ($0.term, $0.last) = (2, (1, 1)) }
-      story.get("n1", from: "n2", term: 2, .entries(behind: 1, isHarmless ? 2 : 1))
-      story.tell("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
+      story.get("n1", from: "n2", term: 2, .entries(after: 1, isHarmless ? 2 : 1))
+      story.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     },
     Forms(description: "changeWaitsForCommit") { story, isHarmless in
       story.leadAloneWithCommit("n1")
@@ -49,7 +49,7 @@ struct DeviationTests {
         isHarmless
         ? story.configuration(["n1", "n2"], learners: ["n3"]) : story.configuration(["n1", "n2", "n3"])
       let change = ConfigurationChange(configuration: configuration, index: .known(LogIndex(3)))
-      story.tell("n1", .configurationProposed(change))
+      story.emit("n1", .configurationProposed(change))
     },
     Forms(description: "restartKeepsTerm", dialect: .untracedMessages) { story, isHarmless in
       story.start("n1") { $0.term = 2 }

@@ -46,7 +46,7 @@ struct LineFaultTests {
           if faulty.conformance()?.departures.isEmpty == false {
             refuted += 1
           } else {
-            tellMiss(fault, run.events[k], features, seed)
+            reportMiss(fault, run.events[k], features, seed)
           }
         }
       }
@@ -56,7 +56,7 @@ struct LineFaultTests {
     if Self.environment["MISSES"] != nil { print("SHARE \(fault): \(refuted) of \(count)") }
   }
 
-  private func tellMiss(_ fault: LineFault, _ event: TraceEvent, _ features: Features, _ seed: UInt64) {
+  private func reportMiss(_ fault: LineFault, _ event: TraceEvent, _ features: Features, _ seed: UInt64) {
     guard Self.environment["MISSES"] != nil else { return }
     print("MISS \(fault) in \(event.kind.name): \(features), seed \(seed), line \(event.position.line)")
   }

@@ -34,7 +34,7 @@ struct ReplayAlarmTests {
         let mask = TraceMask(&random)
         expectConforms(run.showing(mask), "mask \(i), \(name)", hasFacts: false)
         expectConforms(
-          run.told(before: 1, &random).showing(mask), "mask \(i), before, \(name)", hasFacts: false)
+          run.observing(before: 1, &random).showing(mask), "mask \(i), before, \(name)", hasFacts: false)
       }
       var aspects = Set(TraceAspect.allCases.filter { _ in !random.isOnce(in: 3) })
       // What changes a log is one kind of event.
@@ -57,7 +57,7 @@ struct ReplayAlarmTests {
         expectConforms(shown, name, hasFacts: hiding.rate < 0.1 && extent != .kinds)
         expectConforms(shown.merged(&random), "merged, \(name)", hasFacts: false)
         expectConforms(
-          run.told(before: 0.5, &random).hiding(&hiding), "before, \(name)", hasFacts: false)
+          run.observing(before: 0.5, &random).hiding(&hiding), "before, \(name)", hasFacts: false)
       }
     }
   }
@@ -91,9 +91,9 @@ struct ReplayAlarmTests {
   @Test("Lines that show their server before what they tell", arguments: Features.all)
   func before(_ features: Features) throws {
     try Self.runs(features, 32_452_843) { run, random, name in
-      expectConforms(run.told(before: 1, &random), "before, \(name)")
-      expectConforms(run.told(before: 0.5, &random), "some before, \(name)")
-      expectConforms(run.told(before: 0.5, &random).merged(&random), "merged, some before, \(name)")
+      expectConforms(run.observing(before: 1, &random), "before, \(name)")
+      expectConforms(run.observing(before: 0.5, &random), "some before, \(name)")
+      expectConforms(run.observing(before: 0.5, &random).merged(&random), "merged, some before, \(name)")
     }
   }
 }

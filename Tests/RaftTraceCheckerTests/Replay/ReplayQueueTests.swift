@@ -36,9 +36,9 @@ struct ReplayQueueTests {
     let follower = #"{"event":"observed","server":"a","after":{"currentTerm":2,"role":"follower"}}"#
     let trouble = #"{"event":"troubleReported","server":"a","trouble":"slowDisk","after":{"currentTerm":2}}"#
     let adopted = #"{"event":"observed","server":"a","after":{"currentTerm":3}}"#
-    let told = request("Received", from: "b", to: "a", term: 3)
-    #expect(try unmet("", follower, told, trouble, adopted) == [])
-    #expect(try unmet("", follower, told, adopted, trouble) == [.termDoesNotFall])
+    let incoming = request("Received", from: "b", to: "a", term: 3)
+    #expect(try unmet("", follower, incoming, trouble, adopted) == [])
+    #expect(try unmet("", follower, incoming, adopted, trouble) == [.termDoesNotFall])
   }
 
   @Test("A higher term may have been followed, whatever came between it and the next line on the server")
@@ -55,8 +55,8 @@ struct ReplayQueueTests {
 
   @Test("Where a message is handled in steps, other lines may stand between it and its term")
   func steps() throws {
-    let told = request("Received", from: "b", to: "a", term: 3)
-    #expect(try unmet(#""handlesInSteps""#, leader, told, steppedDown) == [])
+    let incoming = request("Received", from: "b", to: "a", term: 3)
+    #expect(try unmet(#""handlesInSteps""#, leader, incoming, steppedDown) == [])
   }
 
   @Test("No snapshot goes over a newer one")

@@ -84,7 +84,7 @@ extension ReplayedRun {
   private var servers: [ServerID] { Set(events.map(\.server)).sorted() }
 
   /// Some lines show their server before instead of after what they tell.
-  func told(before rate: Double, _ random: inout SeededRandom) -> ReplayedRun {
+  func observing(before rate: Double, _ random: inout SeededRandom) -> ReplayedRun {
     var run = self
     var last: [ServerID: Observation] = [:]
     for k in events.indices {

@@ -211,8 +211,8 @@ struct CampaignAnswerTests {
     let known = reason { refuse(&$0, "n2", leader: "n3") }
     #expect(known?.reason == .leaderKnown && known?.others.count == 1)
     // Of a candidate whose own lines are missing too.
-    let untold = StatisticsTrace { refuse(&$0, "n2", leader: "n3") }.findings(.campaigns)
-    #expect(untold.map(\.reason) == [.leaderKnown])
+    let termless = StatisticsTrace { refuse(&$0, "n2", leader: "n3") }.findings(.campaigns)
+    #expect(termless.map(\.reason) == [.leaderKnown])
   }
 
   @Test("a candidate that begins anew was not given a majority in time")

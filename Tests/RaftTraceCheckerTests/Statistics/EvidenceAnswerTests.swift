@@ -20,7 +20,7 @@ struct EvidenceAnswerTests {
   }
 
   @Test("a start that is told by two lines is one restart, behind the end that came before")
-  func startToldTwice() {
+  func startLoggedTwice() {
     let trace = StatisticsTrace { trace in
       trace.start("n1")
       trace.role("n1", .follower, term: 1)

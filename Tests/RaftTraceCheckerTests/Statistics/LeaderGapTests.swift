@@ -27,7 +27,7 @@ struct LeaderGapTests {
     func lower(_ others: (inout TraceBuilder) -> Void) throws -> Observed<Int64>? {
       let findings = StatisticsTrace { trace in
         trace.term("n2", 2)
-        trace.tell("n2", .leaderLost, peer: "n1")
+        trace.addDiagnostic("n2", .leaderLost, peer: "n1")
         trace.add("n2", .roleChanged(.candidate))
         others(&trace)
         for _ in 0..<20 { trace.add("n2", .observed) }
@@ -122,10 +122,10 @@ struct ShownLeaderTests {
   @Test("leaderships without a term are counted, and a transfer ends one")
   func withoutTerm() {
     let trace = StatisticsTrace { trace in
-      let handover = Message(
+      let transfer = Message(
         source: trace.id("n1"), destination: .known(trace.id("n2")), term: .unknown, body: .timeoutNow)
       trace.add("n1", .roleChanged(.leader))
-      trace.add("n1", .messageSent(handover))
+      trace.add("n1", .messageSent(transfer))
       trace.add("n1", .roleChanged(.follower))
     }
     #expect(trace.findings(.elections).first?.count == 1)
@@ -136,7 +136,7 @@ struct ShownLeaderTests {
   func panic() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
-      trace.tell("n1", .panic)
+      trace.addDiagnostic("n1", .panic)
       trace.start("n1", term: 1)
       trace.role("n2", .leader, term: 2)
       trace.start("n1", term: 2)
@@ -149,14 +149,14 @@ struct ShownLeaderTests {
   func laterTerm() {
     let numbered = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 4)
-      trace.tell("n1", .laterTerm, peer: "n3")
+      trace.addDiagnostic("n1", .laterTerm, peer: "n3")
       trace.add("n1", .roleChanged(.follower))
       trace.role("n2", .leader, term: 6)
     }
-    let deposition = numbered.findings(.depositions).first
-    #expect(deposition?.reason == .higherTerm && deposition?.others.last == numbered.id("n3"))
+    let leaderChange = numbered.findings(.depositions).first
+    #expect(leaderChange?.reason == .higherTerm && leaderChange?.others.last == numbered.id("n3"))
     let unnumbered = StatisticsTrace { trace in
-      trace.tell("n1", .laterTerm, peer: "n3")
+      trace.addDiagnostic("n1", .laterTerm, peer: "n3")
       trace.add("n1", .roleChanged(.follower))
     }
     let leader = unnumbered.findings(.noLeader).first

@@ -8,9 +8,9 @@ struct LeadershipAnswerTests {
   @Test("a killed leader is told as one, and nobody leads from the loss to the first commit")
   func killed() throws {
     let trace = StatisticsTrace.leaderKilled
-    let deposition = try #require(trace.findings(.depositions).first)
-    #expect(deposition.reason == .died)
-    #expect(deposition.server == trace.id("n1") && deposition.others == [trace.id("n2")])
+    let leaderChange = try #require(trace.findings(.depositions).first)
+    #expect(leaderChange.reason == .died)
+    #expect(leaderChange.server == trace.id("n1") && leaderChange.others == [trace.id("n2")])
     let gap = try #require(trace.findings(.noLeader).last { $0.term == Term(2) })
     #expect(gap.reason == .firstSign || gap.reason == .firstCommit)
     let bounds = try #require(gap.duration)
@@ -40,23 +40,23 @@ struct LeadershipAnswerTests {
       trace.role("n2", .leader, term: 2)
     }
     #expect(alone.findings(.depositions).first?.reason == .steppedDownAlone)
-    let disturbed = StatisticsTrace { trace in
+    let disrupted = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
       trace.receive("n1", from: "n3", term: 4, StatisticsTrace.ask)
       trace.role("n1", .follower, term: 4)
       trace.role("n2", .leader, term: 5)
     }
-    let deposition = disturbed.findings(.depositions).first
-    #expect(deposition?.reason == .higherTerm)
-    #expect(deposition?.others == [disturbed.id("n2"), disturbed.id("n3")])
+    let leaderChange = disrupted.findings(.depositions).first
+    #expect(leaderChange?.reason == .higherTerm)
+    #expect(leaderChange?.others == [disrupted.id("n2"), disrupted.id("n3")])
   }
 
   @Test("a leader that steps down where no line shows its term may have met a later one, unless it says why")
   func termNotShown() {
-    func reason(_ tells: Bool) -> FindingReason? {
+    func reason(_ logsLoss: Bool) -> FindingReason? {
       StatisticsTrace { trace in
         trace.role("n1", .leader, term: 1)
-        if tells { trace.tell("n1", .quorumLost) }
+        if logsLoss { trace.addDiagnostic("n1", .quorumLost) }
         trace.add("n1", .roleChanged(.follower))
         trace.role("n2", .leader, term: 2)
       }.findings(.depositions).first?.reason
@@ -69,7 +69,7 @@ struct LeadershipAnswerTests {
   func withoutTerm() throws {
     let old = StatisticsTrace { trace in
       trace.add("n1", .roleChanged(.leader))
-      trace.tell("n1", .quorumLost)
+      trace.addDiagnostic("n1", .quorumLost)
       trace.add("n1", .roleChanged(.follower))
       trace.add("n1", .roleChanged(.candidate))
     }
@@ -78,10 +78,10 @@ struct LeadershipAnswerTests {
     #expect(finding.duration?.lower == .known(StatisticsTrace.step))
     let lost = StatisticsTrace { trace in
       trace.role("n2", .candidate, term: 5)
-      trace.tell("n2", .leaderLost, peer: "n1")
+      trace.addDiagnostic("n2", .leaderLost, peer: "n1")
       trace.role("n2", .leader, term: 5)
       trace.role("n3", .candidate, term: 6)
-      trace.tell("n3", .leaderLost, peer: "n2")
+      trace.addDiagnostic("n3", .leaderLost, peer: "n2")
     }
     let findings = lost.findings(.noLeader)
     #expect(findings.map(\.kind) == [.ledBefore, .noLeaderUntil])
@@ -174,7 +174,7 @@ struct LeadershipAnswerTests {
   }
 
   @Test("a leader whose term no line told does not lead the term in which it steps down")
-  func untoldTerm() {
+  func unloggedTerm() {
     let trace = StatisticsTrace { trace in
       trace.add("n1", .roleChanged(.leader))
       trace.role("n1", .follower, term: 3)
@@ -185,7 +185,7 @@ struct LeadershipAnswerTests {
   }
 
   @Test("a leader that hands over before it loses its quorum was not cut off")
-  func handedOverInVain() {
+  func failedTransfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
       trace.send("n1", to: "n2", term: 1, .timeoutNow)

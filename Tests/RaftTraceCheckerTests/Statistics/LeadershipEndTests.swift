@@ -20,15 +20,15 @@ struct LeadershipEndTests {
       trace.role("n1", .leader, term: 7)
       trace.role("n3", .candidate, term: 3)
     }
-    let deposition = try #require(trace.findings(.depositions).first)
-    #expect(deposition.reason == .higherTerm && deposition.by == trace.id("n2"))
-    #expect(deposition.evidence.first?.line == 2)
+    let leaderChange = try #require(trace.findings(.depositions).first)
+    #expect(leaderChange.reason == .higherTerm && leaderChange.by == trace.id("n2"))
+    #expect(leaderChange.evidence.first?.line == 2)
   }
 
   @Test(
     "a later term that no message shows is of the only server that campaigned for it, or of nobody")
   func candidates() {
-    func disturber(_ others: [String]) -> ServerID? {
+    func disruptiveServer(_ others: [String]) -> ServerID? {
       let trace = StatisticsTrace { trace in
         trace.role("n1", .leader, term: 1)
         trace.term("n1", 4)
@@ -39,9 +39,9 @@ struct LeadershipEndTests {
       }
       return trace.findings(.depositions).first?.by
     }
-    #expect(disturber(["n3"]) == ServerID(2))
-    #expect(disturber(["n2", "n3"]) == nil)
-    #expect(disturber([]) == nil)
+    #expect(disruptiveServer(["n3"]) == ServerID(2))
+    #expect(disruptiveServer(["n2", "n3"]) == nil)
+    #expect(disruptiveServer([]) == nil)
   }
 
   @Test(
@@ -110,7 +110,7 @@ struct LeadershipEndTests {
   }
 
   @Test("a leader that told another to campaign handed over, though that one's term reached it")
-  func handover() {
+  func transfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
       trace.send("n1", to: "n2", term: 1, .timeoutNow)
@@ -119,8 +119,8 @@ struct LeadershipEndTests {
       trace.role("n3", .candidate, term: 3)
       trace.role("n3", .leader, term: 3)
     }
-    let deposition = trace.findings(.depositions).first
-    #expect(deposition?.reason == .transfer && deposition?.by == trace.id("n2"))
+    let leaderChange = trace.findings(.depositions).first
+    #expect(leaderChange?.reason == .transfer && leaderChange?.by == trace.id("n2"))
   }
 
   @Test("a leader that lost its vote was removed, whoever says so", arguments: ["n1", "n2"])
@@ -128,7 +128,7 @@ struct LeadershipEndTests {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
       trace.follow("n2", "n1", term: 1)
-      trace.tell(witness, .notVoter, peer: witness == "n1" ? nil : "n1")
+      trace.addDiagnostic(witness, .notVoter, peer: witness == "n1" ? nil : "n1")
       trace.role("n2", .candidate, term: 2)
       trace.role("n2", .leader, term: 2)
     }

@@ -119,13 +119,13 @@ struct MisleadingLineTests {
   }
 
   @Test("Who answers a leader that stood still has neither disturbed it nor led", arguments: [true, false])
-  func standstill(isTold: Bool) {
+  func standstill(isLogged: Bool) {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
       trace.role("n2", .candidate, term: 3)
       var stall = TroubleReport(.stalled)
       stall.duration = .known(2_000_000_000)
-      if isTold { trace.add("n1", .troubleReported(stall)) }
+      if isLogged { trace.add("n1", .troubleReported(stall)) }
       trace.receive("n1", from: "n2", term: 3, .appendEntriesResponse(.init()))
       trace.role("n1", .follower, term: 3)
       trace.role("n1", .candidate, term: 4)
@@ -133,7 +133,7 @@ struct MisleadingLineTests {
       trace.role("n1", .leader, term: 4)
       trace.follow("n2", "n1", term: 4)
     }
-    #expect(trace.findings(.depositions).first?.reason == (isTold ? .timeoutAfterSilence : .higherTerm))
+    #expect(trace.findings(.depositions).first?.reason == (isLogged ? .timeoutAfterSilence : .higherTerm))
     #expect(trace.findings(.elections).first?.count == 2)
   }
 

@@ -32,7 +32,7 @@ struct PatternAnswerTests {
   func electionTimer(milliseconds: UInt64) {
     let trace = StatisticsTrace {
       $0.role("n1", .candidate, term: 1)
-      $0.tell("n1", TroubleReport(.slowDisk, duration: .known(milliseconds * 1_000_000)))
+      $0.addDiagnostic("n1", TroubleReport(.slowDisk, duration: .known(milliseconds * 1_000_000)))
       $0.role("n1", .candidate, term: 2)
       $0.role("n1", .candidate, term: 9)
     }
@@ -45,7 +45,7 @@ struct PatternAnswerTests {
     "Round trips and heartbeats are held against the timeout that is set", arguments: [UInt64(150), 1000])
   func ratios(milliseconds: UInt64) {
     let trace = StatisticsTrace {
-      $0.tell("n1", TroubleReport(.electionTimeout, duration: .known(milliseconds * 1_000_000)))
+      $0.addDiagnostic("n1", TroubleReport(.electionTimeout, duration: .known(milliseconds * 1_000_000)))
       $0.role("n1", .candidate, term: 1)
       for voter in ["n2", "n3", "n4"] {
         $0.send("n1", to: voter, term: 1, StatisticsTrace.ask)
@@ -70,7 +70,7 @@ struct PatternAnswerTests {
       for term in UInt64(1)...4 {
         $0.start("n1", term: term - 1)
         $0.role("n1", .leader, term: term)
-        if term == 1 { $0.tell("n1", TroubleReport(.stopRequested)) }
+        if term == 1 { $0.addDiagnostic("n1", TroubleReport(.stopRequested)) }
       }
     }
     #expect(trace.all(.leaderChanges).map(\.reason) == [.died, .stopped])
@@ -97,7 +97,7 @@ struct PatternAnswerTests {
     let trace = StatisticsTrace {
       $0.role("n1", .leader, term: 1)
       for _ in 0..<20 { $0.follow("n3", "n1", term: 1) }
-      $0.tell("n1", TroubleReport(.stalled, duration: .known(2_000_000_000)))
+      $0.addDiagnostic("n1", TroubleReport(.stalled, duration: .known(2_000_000_000)))
       for _ in 0..<3 { $0.follow("n3", "n1", term: 1) }
       $0.role("n1", .follower, term: 2)
       $0.role("n1", .candidate, term: 3)
@@ -139,7 +139,7 @@ struct PatternAnswerTests {
   func snapshots() {
     let trace = StatisticsTrace {
       for index in [UInt64(10), 10, 20, 30] {
-        $0.tell("n1", TroubleReport(.snapshotNeeded, index: .known(LogIndex(index))))
+        $0.addDiagnostic("n1", TroubleReport(.snapshotNeeded, index: .known(LogIndex(index))))
       }
     }
     #expect(trace.all(.snapshotLoop, slowedBy: 100).map(\.count) == [3])
@@ -210,7 +210,7 @@ extension StatisticsTrace {
 }
 
 extension TraceBuilder {
-  fileprivate mutating func tell(_ server: String, _ report: TroubleReport) {
+  fileprivate mutating func addDiagnostic(_ server: String, _ report: TroubleReport) {
     add(server, .troubleReported(report))
   }
 }

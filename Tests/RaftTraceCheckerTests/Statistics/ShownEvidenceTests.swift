@@ -40,13 +40,13 @@ struct ShownEvidenceTests {
   }
 
   @Test("a server that says whom it lost was led until then")
-  func toldLoss() throws {
+  func reportedLoss() throws {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
       trace.role("n1", .follower, term: 3)
       for _ in 0..<50 { trace.add("n1", .observed) }
       trace.role("n1", .candidate, term: 4)
-      trace.tell("n1", .leaderLost, peer: "n2")
+      trace.addDiagnostic("n1", .leaderLost, peer: "n2")
       trace.role("n1", .leader, term: 4)
     }
     let gap = try #require(trace.findings(.noLeader).last { $0.term == Term(4) })
@@ -54,7 +54,7 @@ struct ShownEvidenceTests {
   }
 
   @Test("the last sign of a leader may stand in an earlier life of its successor")
-  func earlierLife() throws {
+  func earlierIncarnation() throws {
     let trace = StatisticsTrace { trace in
       trace.follow("n2", "n1", term: 1)
       trace.add("n2", .observed)
@@ -118,16 +118,16 @@ struct ShownEvidenceTests {
       trace.role("n2", .candidate, term: 6)
       trace.follow("n4", "n3", term: 8)
     }
-    let deposition = trace.findings(.depositions).first
-    #expect(deposition?.reason == .timeoutAfterSilence)
-    #expect(deposition?.others == [trace.id("n3"), trace.id("n2")])
+    let leaderChange = trace.findings(.depositions).first
+    #expect(leaderChange?.reason == .timeoutAfterSilence)
+    #expect(leaderChange?.others == [trace.id("n3"), trace.id("n2")])
   }
 
   @Test("a leader that loses its quorum led the term in which it steps down")
   func keptTerm() {
     let trace = StatisticsTrace { trace in
       trace.add("n1", .roleChanged(.follower))
-      trace.tell("n1", .quorumLost)
+      trace.addDiagnostic("n1", .quorumLost)
       trace.role("n1", .follower, term: 1272)
     }
     #expect(trace.findings(.noLeader).first?.earlierTerm == Term(1272))
@@ -136,7 +136,7 @@ struct ShownEvidenceTests {
   @Test("leaders of terms that are not shown stand in the order of the clock that shows them")
   func orderOfEarlier() {
     let trace = StatisticsTrace { trace in
-      trace.tell("n1", .leaderLost, peer: "n2")
+      trace.addDiagnostic("n1", .leaderLost, peer: "n2")
       trace.add("n1", .roleChanged(.leader))
       trace.add("n1", .roleChanged(.follower))
     }
@@ -156,7 +156,7 @@ struct ShownEvidenceTests {
           let id = trace.symbols.configuration(Configuration(voters: [name]))
           trace.add(own, .configurationInUse(ConfigurationChange(configuration: id)))
         }
-        trace.tell(own, .laterTerm, peer: "n5")
+        trace.addDiagnostic(own, .laterTerm, peer: "n5")
       }.findings(.noLeader).count
     }
     #expect(leaders(showsChanges: true) == 1)
@@ -197,7 +197,7 @@ struct ShownEvidenceTests {
   }
 
   @Test("a leader may tell of handing over when it has done so")
-  func toldTransfer() {
+  func reportedTransfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
       trace.add("n1", .roleChanged(.follower))

@@ -122,7 +122,7 @@ struct TermEvidenceTests {
     func complaints(_ isStopped: Bool, _ detail: String? = nil) -> [FlatFindingKind] {
       StatisticsTrace { trace in
         for name in ["n1", "n2", "n3"] { trace.start(name, term: 1, last: 0) }
-        for peer in ["n2", "n3"] { trace.tell("n1", .peerUnreachable, peer: peer, detail: detail) }
+        for peer in ["n2", "n3"] { trace.addDiagnostic("n1", .peerUnreachable, peer: peer, detail: detail) }
         if !isStopped { for _ in 0..<20 { trace.add("n1", .observed) } }
         trace.start("n1", term: 1)
       }.findings(.stalls).map(\.kind)

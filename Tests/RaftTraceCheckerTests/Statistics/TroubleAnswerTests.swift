@@ -11,7 +11,7 @@ struct TroubleAnswerTests {
       trace.start("n1", term: 1, last: 0)
       trace.start("n2", term: 1, last: 0)
       trace.role("n1", .leader, term: 2)
-      trace.tell("n1", .slowDisk, duration: 1_200_000_000)
+      trace.addDiagnostic("n1", .slowDisk, duration: 1_200_000_000)
       trace.role("n2", .candidate, term: 3)
       trace.role("n2", .leader, term: 3)
       trace.role("n1", .follower, term: 3)
@@ -27,7 +27,7 @@ struct TroubleAnswerTests {
   func longBefore() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
-      trace.tell("n1", .slowDisk, duration: 1_200_000_000)
+      trace.addDiagnostic("n1", .slowDisk, duration: 1_200_000_000)
       for _ in 0..<60 { trace.add("n2", .observed) }
       trace.role("n2", .leader, term: 3)
       trace.role("n1", .follower, term: 3)
@@ -40,7 +40,7 @@ struct TroubleAnswerTests {
     func kinds(_ peers: [String]) -> [FlatFindingKind] {
       StatisticsTrace { trace in
         for name in ["n1", "n2", "n3"] { trace.start(name, term: 1, last: 0) }
-        for peer in peers { trace.tell("n1", .lateHeartbeat, peer: peer, duration: 1) }
+        for peer in peers { trace.addDiagnostic("n1", .lateHeartbeat, peer: peer, duration: 1) }
       }.findings(.stalls).map(\.kind)
     }
     #expect(kinds(["n2", "n3"]) == [.troubledWithAll, .troubled, .troubled])
@@ -52,7 +52,7 @@ struct TroubleAnswerTests {
     func blames(_ error: String) -> Bool {
       StatisticsTrace { trace in
         for name in ["n1", "n2", "n3"] { trace.start(name, term: 1, last: 0) }
-        for peer in ["n2", "n3"] { trace.tell("n1", .peerUnreachable, peer: peer, detail: error) }
+        for peer in ["n2", "n3"] { trace.addDiagnostic("n1", .peerUnreachable, peer: peer, detail: error) }
       }.findings(.stalls).contains { $0.kind == .troubledWithAll }
     }
     #expect(blames("read tcp 10.0.0.1:7->10.0.0.2:7: i/o timeout"))
@@ -63,8 +63,8 @@ struct TroubleAnswerTests {
   @Test("who has no vote, and that a quorum is missing, is told")
   func membership() {
     let trace = StatisticsTrace { trace in
-      trace.tell("n1", .notVoter, peer: "n2")
-      trace.tell("n1", .quorumMissing, detail: "2 down")
+      trace.addDiagnostic("n1", .notVoter, peer: "n2")
+      trace.addDiagnostic("n1", .quorumMissing, detail: "2 down")
     }
     #expect(trace.findings(.campaigns).map(\.trouble) == [.notVoter])
     #expect(trace.findings(.quorumMargin).map(\.trouble) == [.quorumMissing])
@@ -75,10 +75,10 @@ struct TroubleAnswerTests {
     let trace = StatisticsTrace { trace in
       trace.start("n1", term: 1, last: 9)
       trace.start("n1", term: 0, last: 4)
-      trace.tell("n1", .panic, count: 15, index: 19)
-      trace.tell("n1", .panic, detail: "out of range")
+      trace.addDiagnostic("n1", .panic, count: 15, index: 19)
+      trace.addDiagnostic("n1", .panic, detail: "out of range")
       trace.start("n1", term: 1, last: 4)
-      trace.tell("n1", .panic)
+      trace.addDiagnostic("n1", .panic)
     }
     let panics = trace.findings(.panics)
     #expect(panics.map(\.index) == [LogIndex(19), nil] && panics.map(\.earlierIndex) == [LogIndex(4), nil])
@@ -91,7 +91,7 @@ struct TroubleAnswerTests {
     func findings(_ applied: [UInt64]) -> [Finding] {
       StatisticsTrace { trace in
         for index in applied {
-          trace.tell("n1", .applyBehind, count: Int(900 - index), index: 900)
+          trace.addDiagnostic("n1", .applyBehind, count: Int(900 - index), index: 900)
           for _ in 0..<9 { trace.add("n2", .observed) }
         }
       }.findings(.applyLag)
@@ -106,7 +106,7 @@ struct TroubleAnswerTests {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2, group: "a")
       trace.role("n2", .leader, term: 2, group: "b")
-      trace.tell("n1", .stalled, duration: 5)
+      trace.addDiagnostic("n1", .stalled, duration: 5)
     }
     let groups = trace.report.groups
     #expect(groups.map { trace.builder.symbols[$0.group] } == ["a", "b"])
@@ -115,7 +115,7 @@ struct TroubleAnswerTests {
 }
 
 extension TraceBuilder {
-  mutating func tell(
+  mutating func addDiagnostic(
     _ server: String, _ trouble: TroubleReport.Trouble, peer: String? = nil, duration: UInt64? = nil,
     count: Int? = nil, index: UInt64? = nil, detail: String? = nil
   ) {

@@ -95,7 +95,7 @@ struct WorkAnswerTests {
 
   @Test("a silent leader is told where it logs heartbeats, and leads no more when it wakes")
   func silence() {
-    func isTold(_ entries: EntryBatch, loses: Bool) -> Bool {
+    func isReported(_ entries: EntryBatch, loses: Bool) -> Bool {
       StatisticsTrace { trace in
         trace.role("n1", .leader, term: 1)
         func beat(_ count: Int) {
@@ -109,8 +109,8 @@ struct WorkAnswerTests {
         trace.role("n1", .follower, term: 2)
       }.findings(.stalls).contains { $0.kind == .silentToAll }
     }
-    #expect(isTold(EntryBatch(count: 0), loses: true))
-    #expect(!isTold(EntryBatch(count: 0), loses: false))
-    #expect(!isTold(EntryBatch(count: 1), loses: true))
+    #expect(isReported(EntryBatch(count: 0), loses: true))
+    #expect(!isReported(EntryBatch(count: 0), loses: false))
+    #expect(!isReported(EntryBatch(count: 1), loses: true))
   }
 }

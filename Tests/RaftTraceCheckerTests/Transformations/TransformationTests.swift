@@ -69,17 +69,19 @@ struct TransformationTests {
     let expected = trace.check()
     var random = SeededRandom(seed: 1)
     // These leave properties open or begin a lifetime: see DamagedLogTests and RecoveryTests.
-    let telling: [TroubleReport.Trouble] = [.secondVote, .groupDeleted, .newClusterForced, .membershipForced]
-    let troubles = TroubleReport.Trouble.allCases.filter { !telling.contains($0) }
+    let significant: [TroubleReport.Trouble] = [
+      .secondVote, .groupDeleted, .newClusterForced, .membershipForced,
+    ]
+    let troubles = TroubleReport.Trouble.allCases.filter { !significant.contains($0) }
     trace.lines = trace.lines.flatMap { line in
-      var told = line
-      told.event.kind = .troubleReported(
+      var diagnostic = line
+      diagnostic.event.kind = .troubleReported(
         TroubleReport(
           random.element(of: troubles), peer: .known(line.event.server),
           count: .known(1),
           index: .known(LogIndex(9))))
-      told.event.observation = Observation()
-      return random.isOnce(in: 3) ? [told, line] : [line]
+      diagnostic.event.observation = Observation()
+      return random.isOnce(in: 3) ? [diagnostic, line] : [line]
     }
     let report = trace.check()
     #expect(report.properties.map(\.facts) == expected.properties.map(\.facts))

@@ -13,9 +13,9 @@ public struct InputSample: Sendable, CustomStringConvertible {
   /// One sample of each kind with a violation, and one without.
   public static let all: [InputSample] = [
     InputSample(
-      .etcd, violates: true, "samples/etcd-two-leaders", ["n2.log", "n3.log"], keeping: isOfEtcdRaft),
+      .etcd, violates: true, "samples/etcd-two-leaders", ["n2.log", "n3.log"], keeping: isFromEtcdRaft),
     InputSample(
-      .etcd, violates: false, "samples/etcd-leader-killed", ["n1.log", "n2.log"], keeping: isOfEtcdRaft),
+      .etcd, violates: false, "samples/etcd-leader-killed", ["n1.log", "n2.log"], keeping: isFromEtcdRaft),
     InputSample(
       .hashicorp, violates: true, "Tests/Fixtures/Forms/hashicorp-two-leaders",
       ["n1.log", "n2.log", "n3.log"]),
@@ -40,7 +40,7 @@ public struct InputSample: Sendable, CustomStringConvertible {
   }
 
   /// Keeps the samples short: most of etcd's lines are about other subsystems.
-  private static func isOfEtcdRaft(_ line: Substring) -> Bool {
+  private static func isFromEtcdRaft(_ line: Substring) -> Bool {
     ["became", "starting local member", "cast MsgVote", "elected leader"].contains { line.contains($0) }
   }
 }

@@ -24,12 +24,12 @@ public struct Counterexample: Sendable {
   public static func search(
     _ mutation: any Mutation.Type, distinctMaximum: Int
   ) -> (found: [Counterexample], distinctCount: Int) {
-    search(LayeredModel(mutation), behind: [], distinctMaximum: distinctMaximum)
+    search(LayeredModel(mutation), after: [], distinctMaximum: distinctMaximum)
   }
 
   /// The counterexamples that begin with given steps, and are as short as any that do.
   public static func search(
-    _ mutation: any Mutation.Type, behind direction: Direction, distinctMaximum: Int
+    _ mutation: any Mutation.Type, after direction: Direction, distinctMaximum: Int
   ) throws -> [Counterexample] {
     var model = mutation.model
     direction.widen(&model.bounds)
@@ -39,7 +39,7 @@ public struct Counterexample: Sendable {
     let views = LayeredModel(mutation).views
     let prefix = start.map(\.action.line)
     var found = search(
-      LayeredModel(begun, views: views), behind: prefix, distinctMaximum: distinctMaximum
+      LayeredModel(begun, views: views), after: prefix, distinctMaximum: distinctMaximum
     ).found
     let whole = LayeredModel(model, views: views)
     for view in views.indices {
@@ -50,7 +50,7 @@ public struct Counterexample: Sendable {
   }
 
   private static func search(
-    _ model: LayeredModel, behind prefix: [String], distinctMaximum: Int
+    _ model: LayeredModel, after prefix: [String], distinctMaximum: Int
   ) -> (found: [Counterexample], distinctCount: Int) {
     var explorer = Explorer(model)
     explorer.findsAllBreaks = true

@@ -38,16 +38,16 @@ public struct EtcdTwin {
 
   /// Writes the events of one step.
   public mutating func write(_ events: some Sequence<TraceEvent>) {
-    var told: ServerID?
+    var lastServer: ServerID?
     for event in events {
       write(event)
       last[event.server] = event.observation
-      told = event.server
+      lastServer = event.server
     }
-    guard let told, let observation = last[told] else { return }
-    add("Ready", told, observation)
-    giveBack(told)
-    voteBefore[told] = nil
+    guard let lastServer, let observation = last[lastServer] else { return }
+    add("Ready", lastServer, observation)
+    giveBack(lastServer)
+    voteBefore[lastServer] = nil
   }
 
   private mutating func write(_ event: TraceEvent) {

@@ -113,10 +113,10 @@ package struct TimedModelRun {
     let before = state[i]
     let replies = take(.receive(packet), rpc: delivery.rpc)
     if state[i].role == .leader { return before.role == .leader ? () : fireTimer(i) }
-    let isOfLeader = packet.kind == .appendEntriesRequest && packet.term == state[i].currentTerm
+    let isFromLeader = packet.kind == .appendEntriesRequest && packet.term == state[i].currentTerm
     if before.role == .leader
       || replies.contains(where: { $0.kind == .requestVoteResponse && $0.voteGranted })
-      || isOfLeader && mutation?.resetsTimerOnAppendEntries != false
+      || isFromLeader && mutation?.resetsTimerOnAppendEntries != false
     {
       resetTimer(i)
     }

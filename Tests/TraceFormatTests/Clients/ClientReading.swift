@@ -22,9 +22,9 @@ struct ClientReading {
   }
 
   /// Each event as `line: client verb key=value outcome @index`.
-  var story: [String] { events.map(tell) }
+  var story: [String] { events.map(describe) }
 
-  private func tell(_ event: TraceEvent) -> String {
+  private func describe(_ event: TraceEvent) -> String {
     switch event.kind {
     case .clientCalled(let operation): "\(event.position.line): \(words(operation, "calls"))"
     case .clientReturned(let operation): "\(event.position.line): \(words(operation, "gets"))"

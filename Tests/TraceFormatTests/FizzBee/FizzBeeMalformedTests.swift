@@ -26,9 +26,9 @@ struct FizzBeeMalformedTests {
     for count in lines.indices {
       let reading = FizzBeeReading(lines[..<count].joined(separator: "\n"), symbols: whole.symbols)
       #expect(reading.errors.count <= 1)
-      let told = reading.events.map(\.kind)
-      #expect(told.count <= whole.events.count)
-      for (read, expected) in zip(told, whole.events.map(\.kind)) where read != expected {
+      let kinds = reading.events.map(\.kind)
+      #expect(kinds.count <= whole.events.count)
+      for (read, expected) in zip(kinds, whole.events.map(\.kind)) where read != expected {
         // Only the last step may be an unfinished one.
         #expect(reading.events.last?.kind == read, "\(count) lines")
       }

@@ -42,7 +42,7 @@ struct TesterOutputTests {
     ])
   func failure(_ text: String, _ expected: String) {
     let tests = read(text)
-    #expect(tests.isOfLab && tests.passedCount == 0 && tests.failedCount == 1)
+    #expect(tests.isLabOutput && tests.passedCount == 0 && tests.failedCount == 1)
     #expect(tests.failures.map { "\($0.test) \($0.line) \($0.message ?? "")" } == [expected])
   }
 

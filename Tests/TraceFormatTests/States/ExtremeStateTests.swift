@@ -14,7 +14,7 @@ struct ExtremeStateTests {
 
   @Test("lastApplied far beyond the log applies only the entries that exist")
   func lastApplied() throws {
-    let events = try StateFixtures.tell([state("lastApplied", 0), state("lastApplied", .max)]).events
+    let events = try StateFixtures.interpret([state("lastApplied", 0), state("lastApplied", .max)]).events
     #expect(events.count { $0.kind.name == .applied } == 1)
   }
 
@@ -26,14 +26,14 @@ struct ExtremeStateTests {
       StateFixtures.state(terms: [1, 1], messages: $0)
     }
     if count == 2 {
-      #expect(try StateFixtures.tell(states).events.count { $0.kind.name == .messageSent } == 2)
+      #expect(try StateFixtures.interpret(states).events.count { $0.kind.name == .messageSent } == 2)
     } else {
-      #expect(throws: StateError.self) { try StateFixtures.tell(states) }
+      #expect(throws: StateError.self) { try StateFixtures.interpret(states) }
     }
   }
 
   @Test("A log that would continue beyond the largest integer is an error")
   func logOffset() {
-    #expect(throws: StateError.self) { try StateFixtures.tell([state("logOffset", .max)]) }
+    #expect(throws: StateError.self) { try StateFixtures.interpret([state("logOffset", .max)]) }
   }
 }

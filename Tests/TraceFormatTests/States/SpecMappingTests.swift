@@ -46,8 +46,8 @@ struct SpecMappingTests {
     }
     let lines = String(decoding: writer.takeBytes(), as: UTF8.self).split(separator: "\n")
     return lines.map { line in
-      let behind = line.split(separator: ",\"at\"", maxSplits: 1)
-      return behind[0] + (behind.count == 1 ? "\n" : "}\n")
+      let halves = line.split(separator: ",\"at\"", maxSplits: 1)
+      return halves[0] + (halves.count == 1 ? "\n" : "}\n")
     }.joined()
   }
 
@@ -89,7 +89,7 @@ struct SpecMappingTests {
       throws: StateError(
         found: #"nothing in the variable "ballot""#,
         expected: "the votedFor of each server, as declared in the mapping")
-    ) { try StateFixtures.tell([StateFixtures.state(terms: [0, 0])], mapping: mapping) }
+    ) { try StateFixtures.interpret([StateFixtures.state(terms: [0, 0])], mapping: mapping) }
   }
 
   @Test("A field of a record is named behind a dot, and a dialect is declared")
@@ -103,7 +103,7 @@ struct SpecMappingTests {
           "mood": .byServer([.text("Leader"), .text("Follower")]),
         ])
       ], position: SourcePosition(file: FileID(0), line: 1))
-    let reading = try StateFixtures.tell([state], mapping: mapping)
+    let reading = try StateFixtures.interpret([state], mapping: mapping)
     #expect(reading.events.map { $0.observation.currentTerm } == [.known(Term(3)), .known(Term(4))])
     #expect(reading.events[0].observation.role == .known(.leader))
     #expect(reading.dialect.isComplete == false)
@@ -121,9 +121,9 @@ struct SpecMappingTests {
   @Test("Who the voters are is not known where a specification counts changes of the membership")
   func hiddenMembership() throws {
     var state = StateFixtures.state(terms: [1, 1])
-    #expect(try StateFixtures.tell([state]).events[0].observation.configuration.isKnown)
+    #expect(try StateFixtures.interpret([state]).events[0].observation.configuration.isKnown)
     state.variables["history"] = .record(["hadNumMembershipChanges": .integer(0)])
-    #expect(try !StateFixtures.tell([state]).events[0].observation.configuration.isKnown)
+    #expect(try !StateFixtures.interpret([state]).events[0].observation.configuration.isKnown)
   }
 
   @Test("A value of one of Apalache's types is called as what stands before the type")
@@ -149,10 +149,10 @@ struct SpecMappingTests {
   @Test("What is on disk, or held back, apart from what is in memory makes several steps of one")
   func stages() throws {
     var state = StateFixtures.state(terms: [1, 1], messages: .sequence([]))
-    #expect(try StateFixtures.tell([state]).dialect.durability == .atOnce)
+    #expect(try StateFixtures.interpret([state]).dialect.durability == .atOnce)
     state.variables["durableState"] = .byServer([.integer(0), .integer(0)])
     state.variables["pendingMessages"] = .sequence([])
-    let dialect = try StateFixtures.tell([state]).dialect
+    let dialect = try StateFixtures.interpret([state]).dialect
     #expect(dialect.durability == .onEvidence && !dialect.showsMessages)
   }
 
@@ -173,7 +173,8 @@ struct SpecMappingTests {
         "mtype": .text("AppendEntriesRequest"), "mterm": .integer(1), "mprevLogIndex": .integer(0),
         "mprevLogTerm": .integer(0), entries: .sequence([]), "msource": .text("n1"), "mdest": .text("n2"),
       ])
-      return try StateFixtures.tell([StateFixtures.state(terms: [1, 1], messages: .bag([request]))]).dialect
+      return try StateFixtures.interpret([StateFixtures.state(terms: [1, 1], messages: .bag([request]))])
+        .dialect
         .isComplete
     }
     #expect(try isComplete("mentries"))
@@ -187,7 +188,7 @@ struct SpecMappingTests {
       state.variables[name] = nil
       state.variables["v_\(name)"] = value
     }
-    let start = try StateFixtures.tell([state]).events[0].observation
+    let start = try StateFixtures.interpret([state]).events[0].observation
     #expect(start.role == .known(.leader) && start.currentTerm == .known(Term(1)))
   }
 }

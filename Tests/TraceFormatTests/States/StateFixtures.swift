@@ -69,7 +69,7 @@ enum StateFixtures {
   }
 
   /// What an interpreter makes of states, each at the line of its number.
-  static func tell(_ states: [SpecState], mapping: SpecMapping = .standard) throws -> Reading {
+  static func interpret(_ states: [SpecState], mapping: SpecMapping = .standard) throws -> Reading {
     let symbols = TraceSymbols()
     var reading = Reading(symbols: symbols)
     var interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
@@ -84,7 +84,7 @@ enum StateFixtures {
 
   /// The same without the starts at line 1.
   static func steps(_ states: [SpecState], mapping: SpecMapping = .standard) throws -> [String] {
-    try tell(states, mapping: mapping).lines.filter { !$0.contains(":1 ") }
+    try interpret(states, mapping: mapping).lines.filter { !$0.contains(":1 ") }
   }
 
   static func text(_ kind: EventKind, _ symbols: TraceSymbols) -> String {

@@ -23,7 +23,7 @@ struct StateInterpreterTests {
       terms: [1, 0], roles: ["Candidate"], votes: ["n1"], messages: .bag([Self.request]))
     let after = F.state(
       terms: [1, 1], roles: ["Candidate"], votes: ["n1", "n1"], messages: .bag([Self.grant]))
-    let reading = try F.tell([before, after])
+    let reading = try F.interpret([before, after])
     #expect(
       reading.lines.suffix(4) == [
         "n2:2 received RequestVoteRequest", "n2:2 observed", "n2:2 vote n1 true",
@@ -72,7 +72,7 @@ struct StateInterpreterTests {
   func restart(_ action: String) throws {
     let before = F.state(terms: [2, 2], roles: ["Leader"], votes: ["n1"], logs: [[1]], commits: [1])
     let after = F.state(terms: [2, 2], votes: ["n1"], logs: [[1]], action: action)
-    let reading = try F.tell([before, after])
+    let reading = try F.interpret([before, after])
     #expect(reading.lines.suffix(2) == ["n1:2 crash", "n1:2 start"])
     #expect(reading.events.last?.observation.lastLogIndex == .known(LogIndex(1)))
   }
@@ -155,15 +155,15 @@ struct StateInterpreterTests {
   @Test("Of a set no message is told, of numbered messages in a set each is")
   func sets() throws {
     let empty = F.state(terms: [1, 1], messages: .set([]))
-    let plain = try F.tell([empty, F.state(terms: [1, 1], messages: .set([Self.request]))])
+    let plain = try F.interpret([empty, F.state(terms: [1, 1], messages: .set([Self.request]))])
     #expect(plain.lines.count == 2 && plain.dialect.showsMessages == false && plain.dialect.isComplete)
     guard case .function(let pairs) = Self.request else {
       Issue.record("the request is not a record")
       return
     }
     let numbered = SpecValue.function(pairs + [.init(.text("seq"), .integer(1))])
-    let told = try F.tell([empty, F.state(terms: [1, 1], messages: .set([numbered]))])
-    #expect(told.lines.last == "n1:2 sent RequestVoteRequest" && told.dialect.showsMessages)
+    let interpreted = try F.interpret([empty, F.state(terms: [1, 1], messages: .set([numbered]))])
+    #expect(interpreted.lines.last == "n1:2 sent RequestVoteRequest" && interpreted.dialect.showsMessages)
   }
 
   @Test("Votes that are counted without taking their message out make the messages say nothing")
@@ -173,7 +173,7 @@ struct StateInterpreterTests {
     }
     states[0].variables["votesGranted"] = .byServer([.set([]), .set([])])
     states[1].variables["votesGranted"] = .byServer([.set([.text("n2")]), .set([])])
-    let reading = try F.tell(states)
+    let reading = try F.interpret(states)
     #expect(reading.dialect.isComplete == false && reading.dialect.showsMessages == false)
   }
 
@@ -188,7 +188,7 @@ struct StateInterpreterTests {
     let byPair = SpecValue.function([.init(.sequence([.text("n1"), .text("n2")]), .sequence([inner]))])
     for queues in [pairs, boxes, byPair] {
       let before = F.state(terms: [1, 1], messages: .byServer([Self.empty, Self.empty]))
-      let reading = try F.tell([before, F.state(terms: [1, 1], messages: queues)])
+      let reading = try F.interpret([before, F.state(terms: [1, 1], messages: queues)])
       #expect(reading.lines.last == "n1:2 sent RequestVoteRequest")
       guard case .messageSent(let message)? = reading.events.last?.kind else {
         Issue.record("the last event sends no message")
@@ -203,7 +203,7 @@ struct StateInterpreterTests {
     let fetch = SpecValue.record([
       "mtype": .text("FetchRequest"), "msource": .text("n1"), "mdest": .text("n2"),
     ])
-    let reading = try F.tell([
+    let reading = try F.interpret([
       F.state(terms: [1, 1], messages: Self.empty), F.state(terms: [1, 1], messages: .bag([fetch])),
     ])
     #expect(reading.dialect.isComplete == false && reading.dialect.showsMessages == false)
@@ -217,7 +217,7 @@ struct StateInterpreterTests {
       "mprevLogIndex": .integer(1), "mprevLogTerm": .integer(1), "mcommitIndex": .integer(1),
       "mentries": .sequence([.record(["value": .text("v2"), "term": .integer(2)])]),
     ])
-    let reading = try F.tell([
+    let reading = try F.interpret([
       F.state(terms: [2, 2], roles: ["Leader"], logs: [[1], [1]], messages: Self.empty),
       F.state(terms: [2, 2], roles: ["Leader"], logs: [[1, 2], [1]], messages: .bag([append])),
     ])
@@ -244,7 +244,7 @@ struct StateInterpreterTests {
     #expect(own == ["n1:2 snapshotTaken 2"])
     let leaders = try F.steps([state([], snapshot: 0, commit: 0), state([], snapshot: 2, commit: 2)])
     #expect(leaders == ["n1:2 snapshotInstalled 2"])
-    let kept = try F.tell([
+    let kept = try F.interpret([
       state([1, 1, 1], snapshot: 0, commit: 2), state([1, 1, 1], snapshot: 2, commit: 2),
     ])
     #expect(kept.events.last?.observation.lastLogIndex == .known(LogIndex(3)))
@@ -270,32 +270,34 @@ struct StateInterpreterTests {
 
   @Test("A sentinel in front of the log has index 0; one that is committed is an entry")
   func sentinel() throws {
-    let sentinel = try F.tell([F.state(terms: [1, 1], logs: [[0], [0]])])
+    let sentinel = try F.interpret([F.state(terms: [1, 1], logs: [[0], [0]])])
     #expect(sentinel.events[0].observation.lastLogIndex == .known(.zero))
-    let committed = try F.tell([F.state(terms: [1, 1], logs: [[0], [0]], commits: [1, 1])])
+    let committed = try F.interpret([F.state(terms: [1, 1], logs: [[0], [0]], commits: [1, 1])])
     #expect(committed.events[0].observation.lastLogIndex == .known(LogIndex(1)))
-    let fromZero = try F.tell([F.state(terms: [1, 1], commits: [-1, -1])])
+    let fromZero = try F.interpret([F.state(terms: [1, 1], commits: [-1, -1])])
     #expect(fromZero.events[0].observation.commitIndex == .known(.zero))
   }
 
   @Test("Words for roles and for nobody that are not known say nothing")
   func unknownWords() throws {
-    let reading = try F.tell([F.state(terms: [1], roles: ["Dreamer"], votes: ["Nil"])])
+    let reading = try F.interpret([F.state(terms: [1], roles: ["Dreamer"], votes: ["Nil"])])
     #expect(reading.events[0].observation.role == .unknown)
     #expect(reading.events[0].observation.votedFor == .known(nil))
-    let later = try F.tell([F.state(terms: [1]), F.state(terms: [2], votes: ["stranger"])])
+    let later = try F.interpret([F.state(terms: [1]), F.state(terms: [2], votes: ["stranger"])])
     #expect(later.events.last?.observation.votedFor == .unknown)
   }
 
   @Test("All servers are members where no variable speaks of members")
   func members() throws {
-    let plain = try F.tell([F.state(terms: [1, 1])])
+    let plain = try F.interpret([F.state(terms: [1, 1])])
     #expect(plain.events[0].observation.configuration.isKnown)
     var state = F.state(terms: [1, 1])
     state.variables["reconfigCount"] = .integer(0)
-    #expect(try F.tell([state]).events[0].observation.configuration == .unknown)
+    #expect(try F.interpret([state]).events[0].observation.configuration == .unknown)
     state.variables["config"] = .byServer([.set([.text("n1")]), .set([.text("n1"), .text("n2")])])
-    let told = try F.tell([state])
-    #expect(told.events[0].observation.configuration.map { told.symbols[$0].voters.count } == .known(1))
+    let interpreted = try F.interpret([state])
+    #expect(
+      interpreted.events[0].observation.configuration.map { interpreted.symbols[$0].voters.count }
+        == .known(1))
   }
 }

@@ -15,7 +15,7 @@ struct StateRoundTripTests {
     [1, 2, 3, 4] as [UInt64])
   func same(_ syntax: StateSyntax, seed: UInt64) throws {
     let states = states(seed: seed)
-    let expected = try StateFixtures.tell(states)
+    let expected = try StateFixtures.interpret(states)
     let reading = try StateFixtures.read(syntax.text(states))
     #expect(reading.errors.isEmpty)
     #expect(reading.kinds == expected.kinds, "seed \(seed)")

@@ -132,7 +132,7 @@ import Testing
   }
 
   @Test("Within a life no server's term steps back, and each life begins with what it recovered")
-  func livesBeginWithTheirStart() throws {
+  func incarnationsBeginWithTheirStart() throws {
     for file in Self.files {
       var reader = TextLogReader(
         LineReader(try ByteSource(path: file)), mapping: try Self.mapping(), symbols: TraceSymbols())
@@ -230,7 +230,7 @@ import Testing
   }
 
   @Test("What was printed before a start shows another term than it: of the life before")
-  func heldLineOfEarlierLife() throws {
+  func heldLineOfEarlierIncarnation() throws {
     let log = """
       {"msg":"a1 became follower at term 11"}
       {"msg":"newRaft a1 [peers: [], term: 12, commit: 98, applied: 0, lastindex: 103, lastterm: 12]"}

@@ -137,18 +137,18 @@ import Testing
 
   @Test("Behind words that may or may not be sources, lines without a server are nobody's")
   func wordsBeforeLines() throws {
-    #expect(try Self.last(behind: "prod a-1 app: ").hasPrefix("2: skipped, server unknown"))
+    #expect(try Self.last(after: "prod a-1 app: ").hasPrefix("2: skipped, server unknown"))
   }
 
   @Test(
     "One or two words with a digit are taken for a host's name",
     arguments: ["a-1 app ", "host1 kv: ", "c14 "])
   func hostsBeforeLines(words: String) throws {
-    #expect(try Self.last(behind: words).hasPrefix("2: observed server=file:n1.log?"))
+    #expect(try Self.last(after: words).hasPrefix("2: observed server=file:n1.log?"))
   }
 
   /// What a line that names no server is, behind words that differ from those before another server's line.
-  private static func last(behind words: String) throws -> String {
+  private static func last(after words: String) throws -> String {
     let log = """
       \(words)\(Self.text(#"entering candidate state: node="Node at a:1 [Candidate]" term=7"#))
       \(words.replacing("1", with: "2"))\(Self.text("duplicate requestVote for same term: term=5"))

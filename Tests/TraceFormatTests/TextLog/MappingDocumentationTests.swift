@@ -37,7 +37,7 @@ import Testing
     let text = try Self.document().text
     let names =
       MappingField.EventField.allCases.map(\.rawValue) + MappingField.MessageField.allCases.map(\.rawValue)
-      + MappingField.StateField.allCases.map(\.rawValue) + HoleType.named.map(\.name)
+      + MappingField.StateField.allCases.map(\.rawValue) + PlaceholderType.named.map(\.name)
     for name in names { #expect(text.contains("`\(name)`"), "\(name)") }
   }
 }

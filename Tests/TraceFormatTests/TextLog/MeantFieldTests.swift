@@ -17,7 +17,7 @@ struct MeantFieldTests {
         "start server=n1 after.role=leader after.lastLogIndex=7 after.leader=none"
       ),
     ])
-  func holes(_ event: String, _ shown: String) throws {
+  func placeholders(_ event: String, _ shown: String) throws {
     let mapping = try TextLogFixtures.text(
       "rules:\n  - line: \"{server} is {role} with {lastLogIndex}\"\n    \(event)")
     #expect(try TextLogFixtures.lines("n1 is leader with 7", mapping) == ["1: \(shown)"])

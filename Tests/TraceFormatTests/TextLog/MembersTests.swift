@@ -63,8 +63,8 @@ import Testing
       """
     let events = try TextLogFixtures.events(
       "a starts\na is in 1\nb is in 1\na starts", TextLogFixtures.mapping(mapping))
-    let told = events.map { if case .configurationInUse = $0.kind { true } else { false } }
-    #expect(told == [false, true, false, false, true, false, true])
+    let isConfiguration = events.map { if case .configurationInUse = $0.kind { true } else { false } }
+    #expect(isConfiguration == [false, true, false, false, true, false, true])
   }
 
   @Test("What a line's shape shows may be the state before the event")

@@ -42,7 +42,7 @@ import Testing
   @Test(
     "Blanks, what ends a colour, and a quotation mark like that before the line are no part of its last value"
   )
-  func behind() throws {
+  func afterPrefix() throws {
     let mapping = try TextLogFixtures.mapping(Self.mapping)
     for (prefix, suffix) in [
       ("", " "), ("", "\t "), ("", "\u{1b}[0m"), ("\"", "\""), ("`", "` "), ("'", "'"),

@@ -10,7 +10,7 @@ import Testing
 
   @Test(
     "A hole may have to equal what an earlier line of the server has told; otherwise the next rule is tried")
-  func equalHoles() throws {
+  func equalPlaceholders() throws {
     let rules = """
         - line: "{server} got vote {$tally} in {$vote}"
           event: observed

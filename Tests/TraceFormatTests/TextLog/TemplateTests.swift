@@ -35,7 +35,7 @@ import Testing
       ("in {duration}, {_}", "in 1h2m3.5s, 7", ["1h2m3.5s", "7"]),
       ("long {duration} poll", "long 4002ms poll", ["4002ms"]),
     ])
-  func holes(template: String, text: String, expected: [String]) throws {
+  func placeholders(template: String, text: String, expected: [String]) throws {
     #expect(try captured(template, text) == expected)
   }
 
@@ -115,7 +115,7 @@ import Testing
   }
 
   @Test("A trial that keeps what templates share finds what trying each anew finds")
-  func trialAgreesWithTryingAnew() throws {
+  func trialAgreesWithSeparateMatches() throws {
     var parser = TemplateParser()
     let templates = try [
       "[{_:int}] {time:date} [{_:word}] RAFT {_}", "[{_:int}] {time:date} [{_:word}] JetStream {_}",

@@ -136,9 +136,9 @@ import Testing
       """#, TextLogFixtures.mapping(Self.json))
     var events: [TraceEvent] = []
     var errors: [ReadingError] = []
-    var goesOn = true
-    while goesOn {
-      do throws(ReadingError) { goesOn = try reader.read(into: &events) } catch { errors.append(error) }
+    var hasMore = true
+    while hasMore {
+      do throws(ReadingError) { hasMore = try reader.read(into: &events) } catch { errors.append(error) }
     }
     #expect(errors.map(\.line) == [3, 4, 6])
     try #require(errors.count == 3)

@@ -17,7 +17,7 @@ package struct OrderDoubts: Hashable, Sendable {
     package let position: SourcePosition
     package let server: ServerID
     /// Whether later places of this cause, server and file are not kept, so that one may lie between any two later lines.
-    package let standsForLaterOnes: Bool
+    package let representsLaterOnes: Bool
   }
 
   /// Beyond this many places of a cause, only one more is kept for each server and file.
@@ -31,11 +31,11 @@ package struct OrderDoubts: Hashable, Sendable {
 
   package mutating func add(_ cause: Cause, at position: SourcePosition, of server: ServerID) {
     let isCovered = places.contains {
-      $0.standsForLaterOnes && $0.cause == cause && $0.server == server && $0.position.file == position.file
+      $0.representsLaterOnes && $0.cause == cause && $0.server == server && $0.position.file == position.file
     }
     guard !isCovered else { return }
     let isBeyondLimit = places.count { $0.cause == cause } >= Self.placeMaximum
     places.append(
-      Place(cause: cause, position: position, server: server, standsForLaterOnes: isBeyondLimit))
+      Place(cause: cause, position: position, server: server, representsLaterOnes: isBeyondLimit))
   }
 }

@@ -29,7 +29,7 @@ package struct LineSource: Hashable {
 
 extension LineSource {
   /// Whether the name identifies a server: equal names are one server, and different names are different servers.
-  package var tellsServer: Bool { kind != .text }
+  package var identifiesServer: Bool { kind != .text }
 
   /// The program with its process, as `etcd[4711]`.
   var programName: String {
@@ -47,7 +47,7 @@ extension LineSource {
   /// Whether both are one process under different names, as when the journal keeps the name of the script that ran it.
   ///
   /// Process IDs of up to three digits do not count, because the first processes of all containers share them.
-  package func isOfProcess(of other: LineSource?) -> Bool {
+  package func belongsToProcess(of other: LineSource?) -> Bool {
     process.count > 3 && process == other?.process && name == other?.name && scope == other?.scope
       && !name.isEmpty
   }

@@ -39,7 +39,7 @@ public struct RotatedName {
   package var kind: String { String(log.split(separator: "/").last?.filter(\.isLetter) ?? "") }
 
   /// Whether a path has the ending of a log, ignoring the suffixes of rotation and compression.
-  package static func isOfLog(_ path: String) -> Bool {
+  package static func hasLogExtension(_ path: String) -> Bool {
     (endings + otherEndings).contains(where: RotatedName(path).log.hasSuffix)
   }
 

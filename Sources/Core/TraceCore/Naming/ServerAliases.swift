@@ -151,7 +151,7 @@ public final class ServerAliases {
     }
     let file = FileServers.prefix + files.name(of: path)
     let server =
-      source == nil && isOfNode(path)
+      source == nil && isNamedAfterNode(path)
       ? self.server(FileServers.displayName(file))
       : symbols.server(file + (source.map { (scope.map { "/" + $0 } ?? "") + FileServers.part($0) } ?? ""))
     if identities[server] == nil {
@@ -173,7 +173,7 @@ public final class ServerAliases {
   }
 
   /// Whether a file is named after an Erlang node.
-  package func isOfNode(_ path: String) -> Bool {
+  package func isNamedAfterNode(_ path: String) -> Bool {
     let name = FileServers.displayName(FileServers.prefix + files.name(of: path))
     return name.contains("@") && !name.contains("/")
   }

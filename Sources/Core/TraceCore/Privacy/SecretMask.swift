@@ -12,7 +12,7 @@ package struct SecretMask {
   private var arguments: [SecretArgument] = []
   /// Whether the text has named a login module of JAAS, whose options `user_NAME` hold passwords.
   private var hasLoginModule = false
-  private lazy var speaksOfKeys = text.mentions(
+  private lazy var mentionsKeys = text.mentions(
     ["key", "unseal", "encrypt", "secret", "token"], in: 0..<text.count)
 
   private init(_ bytes: [UInt8]) { text = ScannedText(bytes) }
@@ -252,7 +252,7 @@ package struct SecretMask {
     let run = start..<text.end(from: digits.upperBound) { [text] in text.has("=", at: $0) }
     let encoded = EncodedText(text.bytes[run])
     if encoded.isPrivateKey || isKeyLine(run) || !Self.ranges(in: encoded.leadingText).isEmpty { return run }
-    return encoded.mayBeKey && speaksOfKeys ? run : nil
+    return encoded.mayBeKey && mentionsKeys ? run : nil
   }
 
   /// Whether Base64 is a full line of a key in PEM or OpenSSH form, whose first line may be elsewhere.

@@ -36,20 +36,20 @@ extension WallTime {
     let (second, nanosecond) = nanosecondOfDay.quotientAndRemainder(dividingBy: 1_000_000_000)
     let date = CivilDate(daysSince1970: day)
     Self.append(date.year, digits: 4, to: &bytes)
-    Self.append(date.month, digits: 2, behind: "-", to: &bytes)
-    Self.append(date.day, digits: 2, behind: "-", to: &bytes)
-    Self.append(second / 3600, digits: 2, behind: "T", to: &bytes)
-    Self.append(second / 60 % 60, digits: 2, behind: ":", to: &bytes)
-    Self.append(second % 60, digits: 2, behind: ":", to: &bytes)
+    Self.append(date.month, digits: 2, after: "-", to: &bytes)
+    Self.append(date.day, digits: 2, after: "-", to: &bytes)
+    Self.append(second / 3600, digits: 2, after: "T", to: &bytes)
+    Self.append(second / 60 % 60, digits: 2, after: ":", to: &bytes)
+    Self.append(second % 60, digits: 2, after: ":", to: &bytes)
     if nanosecond > 0 {
-      Self.append(nanosecond, digits: 9, behind: ".", to: &bytes)
+      Self.append(nanosecond, digits: 9, after: ".", to: &bytes)
       while bytes.last == UInt8(ascii: "0") { bytes.removeLast() }
     }
     bytes.append(UInt8(ascii: "Z"))
   }
 
   private static func append(
-    _ value: Int64, digits: Int, behind mark: Unicode.Scalar? = nil, to bytes: inout [UInt8]
+    _ value: Int64, digits: Int, after mark: Unicode.Scalar? = nil, to bytes: inout [UInt8]
   ) {
     if let mark { bytes.append(UInt8(ascii: mark)) }
     var divisor: Int64 = 1

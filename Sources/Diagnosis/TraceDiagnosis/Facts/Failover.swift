@@ -22,10 +22,11 @@ package struct Failover: ServerFact {
       ? "Commits \(probably)resumed after" : "There was \(probably)no leader for"
     let length = outage?.briefLength(words, marksGuess: false).map { " \(lead) \($0)." } ?? ""
     let (old, new) = (words.name(server), words.name(successor.leader))
-    let isTelling = [.silent, .stalled, .quorumLost].contains(end.reason)
+    let isLeaderFailure = [.silent, .stalled, .quorumLost].contains(end.reason)
     let change =
       old == new
-      ? "\(new) was elected again" : isTelling ? "\(new) replaced it" : "\(new) replaced \(old) as leader"
-    return (isTelling ? "Leader \(old) \(end.phrase(words)), and " : "") + "\(change)\(term).\(length)"
+      ? "\(new) was elected again"
+      : isLeaderFailure ? "\(new) replaced it" : "\(new) replaced \(old) as leader"
+    return (isLeaderFailure ? "Leader \(old) \(end.phrase(words)), and " : "") + "\(change)\(term).\(length)"
   }
 }

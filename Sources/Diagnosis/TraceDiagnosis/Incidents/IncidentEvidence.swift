@@ -75,7 +75,8 @@ struct IncidentEvidence {
       report in
       let problem = report.problem
       if problem.effect.isNetworkFailure {
-        return isSilentCause && incident.impact != .noLeader && problem.isOfCluster && problem.isContinuous
+        return isSilentCause && incident.impact != .noLeader && problem.isWithinCluster
+          && problem.isContinuous
           && problem.culprit.map(incident.culprits.contains) == true
       }
       let isOwn =
@@ -91,12 +92,12 @@ struct IncidentEvidence {
     return (causes.filter { $0 == main } + causes.filter { $0 != main }).compactMap { cause in
       let all = problems.filter { $0.cause == cause }
       let own = all.filter { problem in
-        guard cause == main, problem.effect.isOfLink, let server = problem.culprit?.server else {
+        guard cause == main, problem.effect.isAboutLink, let server = problem.culprit?.server else {
           return true
         }
         return culprits.contains(.server(server))
       }
-      var quotation = ProblemReading.merged(own.isEmpty ? all : own)
+      var quotation = ProblemBuilder.merged(own.isEmpty ? all : own)
       quotation?.isLabelled =
         cause != main && [.stops, .excludes, .empty, .cuts, .slows].contains(cause.effect)
       return quotation

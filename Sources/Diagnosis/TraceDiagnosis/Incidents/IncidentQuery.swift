@@ -124,12 +124,12 @@ struct IncidentQuery {
   }
 
   private static func belongTogether(_ first: Incident, _ second: Incident) -> Bool {
-    let isOfSameServer =
+    let isAboutSameServer =
       second.culprits.contains(where: first.culprits.contains) && first.cause?.isEndOfProcess != true
-    guard first.interval.overlaps(second.interval, slack: isOfSameServer ? Thresholds.retry : 0) else {
+    guard first.interval.overlaps(second.interval, slack: isAboutSameServer ? Thresholds.retry : 0) else {
       return false
     }
-    return isOfSameServer || first.isOngoing == second.isOngoing
+    return isAboutSameServer || first.isOngoing == second.isOngoing
   }
 
   private static func add(_ other: Draft, to draft: inout Draft) {

@@ -42,16 +42,16 @@ package struct Ledger: Sendable {
     _ says: Proposition, during: Interval, _ extent: Claim.Extent = .ended, lines: [SourcePosition],
     fact: (any Fact)? = nil
   ) -> Claim {
-    guard says.kind == .started, rule != nil, isOfDoubledServer(says) else {
+    guard says.kind == .started, rule != nil, isAboutDuplicateServer(says) else {
       return append(says, .observed, during, extent, lines, fact)
     }
     return conclude(says, during: during, extent, from: [], lines: lines, fact: fact)
   }
 
-  private func isOfDoubledServer(_ says: Proposition) -> Bool {
-    let isOfProcess =
+  private func isAboutDuplicateServer(_ says: Proposition) -> Bool {
+    let isAboutProcess =
       [.started, .down].contains(says.kind) || says.kind == .suffers && says.cause?.effect != .cuts
-    return isOfProcess && says.subjects.contains(where: doubled.contains)
+    return isAboutProcess && says.subjects.contains(where: doubled.contains)
   }
 
   /// Adds a conclusion of the current rule.
@@ -66,7 +66,7 @@ package struct Ledger: Sendable {
     let ids = premises.map(\.id).uniqued
     let doubt =
       assumption ?? premises.lazy.compactMap(\.assumption).first
-      ?? (isOfDoubledServer(says) ? .oneServer : nil)
+      ?? (isAboutDuplicateServer(says) ? .oneServer : nil)
     let basis: Claim.Basis =
       doubt.map { .guessed(rule, from: ids, assuming: $0) } ?? .inferred(rule, from: ids)
     return append(says, basis, during, extent, lines, fact)

@@ -31,9 +31,10 @@ extension Ledger {
     let subjects = culprits.contains { $0.server != nil } ? culprits.filter { $0.server != nil } : culprits
     let reporters = reports.map(\.problem.reporter).uniqued
     let peers = reporters.filter { !subjects.contains($0) }
-    let isOfLink = reports[0].problem.effect.isOfLink && subjects.count == 1 && !peers.isEmpty
+    let isAboutLink = reports[0].problem.effect.isAboutLink && subjects.count == 1 && !peers.isEmpty
     return conclude(
-      Proposition(.suffers, subjects, others: isOfLink ? peers : reporters, cause: reports[0].problem.cause),
+      Proposition(
+        .suffers, subjects, others: isAboutLink ? peers : reporters, cause: reports[0].problem.cause),
       during: reports.period, min(reports.extent, .open), from: reports.map(\.observed))
   }
 }

@@ -10,18 +10,18 @@ extension Rule {
       """
   ) { seen, ledger in
     let links = ledger.reports.filter {
-      $0.problem.effect.isOfLink && $0.problem.isContinuous && $0.problem.level != .fatal
+      $0.problem.effect.isAboutLink && $0.problem.isContinuous && $0.problem.level != .fatal
         && !ledger.isWhileDown($0, seen)
     }
     let graph = FailedLinks(seen: seen, links: links, ledger: ledger)
     for (suspect, reports) in links.episodes(by: graph.suspect) {
       guard reports.contains(where: { graph.isWorthShowing($0, among: reports) }) else { continue }
       let inbound = reports.filter { $0.problem.culprit == suspect }
-      let telling = inbound.contains { $0.problem.effect != .closed } ? inbound : reports
-      let cause = ledger.concludeCause(of: telling.mostSpecific)
+      let relevant = inbound.contains { $0.problem.effect != .closed } ? inbound : reports
+      let cause = ledger.concludeCause(of: relevant.mostSpecific)
       // The address from which a rejected connection came is not one that anybody tries to reach.
       let failures = reports.filter {
-        $0.problem.effect != .closed && $0.problem.isOfCluster
+        $0.problem.effect != .closed && $0.problem.isWithinCluster
           && ($0.problem.effect != .cuts || $0.problem.culprit?.isBareIP != true
             || suspect?.server != nil && suspect != $0.problem.reporter)
       }
@@ -62,10 +62,10 @@ extension Ledger {
       down.during.begin <= end &+ Thresholds.jitter ? max(end, down.during.end) : end
     }
     guard report.problem.effect != .cuts else { return report.during.end <= end }
-    let isOfRunningProcess = all(.suffers, about: peer, during: report.during).contains {
+    let isAboutRunningProcess = all(.suffers, about: peer, during: report.during).contains {
       $0.says.cause == Cause.notListening && $0.premises.contains(report.observed.id)
     }
-    return report.during.end <= end &+ Thresholds.staleReport && !isOfRunningProcess
+    return report.during.end <= end &+ Thresholds.staleReport && !isAboutRunningProcess
   }
 }
 
@@ -84,7 +84,7 @@ private struct FailedLinks {
       seen.errors.problems.filter { $0.effect == .noLeader && $0.status == .ongoing }.map(\.reporter))
     broken = IntervalIndex(links.indices) {
       let problem = links[$0].problem
-      return problem.isOfCluster && (problem.effect == .silent || problem.effect == .cuts)
+      return problem.isWithinCluster && (problem.effect == .silent || problem.effect == .cuts)
         ? problem.interval : nil
     }
   }
@@ -108,7 +108,7 @@ private struct FailedLinks {
   /// The end of a link that is at fault; nil if the line names no peer.
   func suspect(_ report: Report) -> Party? {
     let (problem, near) = (report.problem, simultaneous(with: report.during))
-    guard problem.isOfCluster, problem.effect != .refused, problem.culprit != problem.reporter else {
+    guard problem.isWithinCluster, problem.effect != .refused, problem.culprit != problem.reporter else {
       return problem.culprit
     }
     var peer = problem.culprit
@@ -125,8 +125,8 @@ private struct FailedLinks {
       return isReported || !leads(problem.reporter, through: report.during, losing: own)
         ? problem.reporter : peer
     }
-    let isOfLeader = own == other && problem.effect != .cuts && seen.record(of: peer) != nil
-    return isOfLeader && leads(peer, through: report.during, losing: other) ? problem.reporter : peer
+    let involvesLeader = own == other && problem.effect != .cuts && seen.record(of: peer) != nil
+    return involvesLeader && leads(peer, through: report.during, losing: other) ? problem.reporter : peer
   }
 
   /// Whether a server was the leader at the end of a period, and could spare the peers that it had lost.
@@ -140,18 +140,18 @@ private struct FailedLinks {
   func isWorthShowing(_ report: Report, among episode: [Report]) -> Bool {
     let problem = report.problem
     // An error about a client or another service matters only if the logs show nothing about Raft.
-    guard problem.isOfCluster else { return problem.status != .ended && !seen.showsLeaderOrFollower }
+    guard problem.isWithinCluster else { return problem.status != .ended && !seen.showsLeaderOrFollower }
     if seen.incumbent == nil,
       problem.status == .ongoing || problem.status == .lapsed && endsWithoutLeader(problem.reporter)
     {
       return true
     }
-    let isOfMember = problem.culprit?.server != nil || !seen.evidence.hasAllLogs
+    let involvesMember = problem.culprit?.server != nil || !seen.evidence.hasAllLogs
     switch problem.effect {
     case .cuts:
-      return problem.count >= (isOfMember ? Thresholds.repetitions : Thresholds.manyRepetitions)
+      return problem.count >= (involvesMember ? Thresholds.repetitions : Thresholds.manyRepetitions)
         && problem.interval.length >= Thresholds.jitter
-    case .silent where isOfMember:
+    case .silent where involvesMember:
       let isConfirmed =
         episode.contains { $0.problem.effect == .silent && $0.problem.reporter != problem.reporter }
         || problem.culprit.map {
@@ -160,7 +160,7 @@ private struct FailedLinks {
         } == true
       return isConfirmed || problem.count >= Thresholds.repetitions
         || problem.interval.length >= Thresholds.failure
-    case .refused: return isOfMember && problem.interval.length >= Thresholds.failure
+    case .refused: return involvesMember && problem.interval.length >= Thresholds.failure
     default: return false
     }
   }
@@ -179,7 +179,7 @@ private struct FailedLinks {
       reporters.count { counterparts(of: $0, in: near) < counterparts(of: suspect, in: near) } > 1
       || inbound.contains { report in
         let (reporter, problem) = (report.problem.reporter, report.problem)
-        return problem.effect == .refused || problem.effect == .cuts && problem.cause?.isOfSubject == true
+        return problem.effect == .refused || problem.effect == .cuts && problem.cause?.blamesSubject == true
           || leads(reporter, through: report.during, losing: counterparts(of: reporter, in: near))
       }
     if isCorroborated {
@@ -235,7 +235,7 @@ extension Party {
 
 extension Cause {
   /// Whether the row says that the fault is at the other end of the link, as with that end's certificate.
-  fileprivate var isOfSubject: Bool { !says.contains("{reporter}") }
+  fileprivate var blamesSubject: Bool { !says.contains("{reporter}") }
 }
 
 extension Observations {

@@ -23,7 +23,7 @@ extension Rule {
         // A server stays unreachable if it is restarted sealed, however long after it stopped.
         guard row == Cause.sealed ? effect.isCurrent : cause.comesFirst(for: effect) else { return false }
         // Any failed connection keeps a server from joining.
-        if effect.kind == .cannotJoin, row.effect.isOfLink { return cause.says.others.contains(party) }
+        if effect.kind == .cannotJoin, row.effect.isAboutLink { return cause.says.others.contains(party) }
         guard cause.says.subjects.contains(party) else { return false }
         return [Cause.partition, .notListening, .paused, .sealed, .neverStarted].contains(row)
           || row.measure == .disk
@@ -33,13 +33,14 @@ extension Rule {
       if effect.kind == .cannotJoin, best.id == own.id {
         // A single failed request is no fault of a link, but it is enough to fail a join.
         let failures = ledger.reports.filter {
-          $0.problem.reporter == party && $0.problem.effect.isOfLink && $0.problem.cause?.role == .reason
+          $0.problem.reporter == party && $0.problem.effect.isAboutLink && $0.problem.cause?.role == .reason
             && $0.during.overlaps(effect.during, slack: Thresholds.retry)
         }
         if !failures.isEmpty { best = ledger.concludeCause(of: failures.mostSpecific) }
       }
-      let isOfSameLines = best.id == own.id || best.says.cause?.effect != .stops && effect.kind != .cannotJoin
-      ledger.explain(effect, by: best, assuming: isOfSameLines ? nil : .sameFault)
+      let isFromSameLines =
+        best.id == own.id || best.says.cause?.effect != .stops && effect.kind != .cannotJoin
+      ledger.explain(effect, by: best, assuming: isFromSameLines ? nil : .sameFault)
     }
   }
 }

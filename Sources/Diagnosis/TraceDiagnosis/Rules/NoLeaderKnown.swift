@@ -20,7 +20,7 @@ extension Rule {
       guard last?.leader == nil else { continue }
       let own = reports[party] ?? []
       guard let server = party.server, let last, last.isCampaigning else {
-        if !own.isEmpty, !seen.isOfEndedElection(own, of: party), !seen.hasStart(after: own.period.end) {
+        if !own.isEmpty, !seen.belongToEndedElection(own, of: party), !seen.hasStart(after: own.period.end) {
           ledger.conclude(
             Proposition(.lacksLeader, [party]), during: Interval(own.period.begin, seen.end), .current,
             from: own.support)
@@ -79,7 +79,7 @@ extension Observations {
   }
 
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.
-  fileprivate func isOfEndedElection(_ reports: [Report], of party: Party) -> Bool {
+  fileprivate func belongToEndedElection(_ reports: [Report], of party: Party) -> Bool {
     guard let incumbent else { return false }
     let start = party.server.flatMap { evidence.lifetimes[$0]?.last?.start?.time } ?? .min
     return reports.period.end &- max(time(incumbent.start), start) <= 2 * Thresholds.reaction

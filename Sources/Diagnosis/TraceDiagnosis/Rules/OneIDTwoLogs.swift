@@ -42,10 +42,10 @@ extension Observations {
       let earlier = process.serving ?? process.start
     else { return false }
     let file = earlier.stamp.position.file
-    let goesOn =
+    let continues =
       process.start?.stamp.position.file == file
       && coverage.fileEnds[file] ?? .min > later.stamp.position.time?.nanoseconds ?? .max
-    return (goesOn || hasSeveralAddresses(server)) && earlier.server == server
+    return (continues || hasSeveralAddresses(server)) && earlier.server == server
       && file != later.stamp.position.file
       && !errors.problems.contains {
         $0.culprit == .server(server) && $0.effect.isNetworkFailure
@@ -62,7 +62,7 @@ extension Observations {
 
   /// Whether a server has more logs than the ends of its processes account for, so that they may be those of two servers.
   func hasSurplusLog(_ party: Party) -> Bool {
-    guard let record = record(of: party), !record.isOfDisk else { return false }
+    guard let record = record(of: party), !record.isFromDisk else { return false }
     let processes = evidence.lifetimes[record.server] ?? []
     // Files that do not overlap are read as one log.
     let files =

@@ -19,7 +19,7 @@ extension Rule {
       guard let manner = process.manner, let ended = process.ended ?? process.serving,
         !process.isShownByPeers || manner != .killed, !seen.mayBeTwoServers(server, process, next)
       else { continue }
-      guard next != nil || !ProcessEnded.isOfOneGroup(server, process, reports, seen) else {
+      guard next != nil || !ProcessEnded.affectsOneGroup(server, process, reports, seen) else {
         ProcessEnded.addStopOfRaft(ended, until: nil, seen, &ledger)
         continue
       }
@@ -178,7 +178,9 @@ private struct ProcessEnded {
   }
 
   /// Whether only one of a server's Raft groups ended with an error, and no line shows that its process did.
-  static func isOfOneGroup(_ server: ServerID, _ process: Lifetime, _ reports: [Report], _ seen: Observations)
+  static func affectsOneGroup(
+    _ server: ServerID, _ process: Lifetime, _ reports: [Report], _ seen: Observations
+  )
     -> Bool
   {
     process.manner == .fatalError && !seen.group.symbols.isUnnamed(seen.group.group)

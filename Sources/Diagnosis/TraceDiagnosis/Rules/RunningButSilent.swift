@@ -9,7 +9,7 @@ extension Rule {
       requests in that time.
       """
   ) { seen, ledger in
-    let reports = ledger.reports.filter { $0.problem.effect == .silent && $0.problem.isOfCluster }
+    let reports = ledger.reports.filter { $0.problem.effect == .silent && $0.problem.isWithinCluster }
     for effect in ledger.all(.unreachable, .cutOff) {
       guard let party = effect.subject, let cause = ledger.premises(of: effect).first?.says.cause,
         cause.effect == .silent,

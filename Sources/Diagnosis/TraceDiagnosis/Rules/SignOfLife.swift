@@ -10,14 +10,14 @@ extension Rule {
     let leads = ledger.current(.leads).first
     let suspects = Set(
       ledger.reports.filter {
-        $0.problem.effect.isOfLink && $0.problem.status != .ended && $0.problem.effect != .closed
+        $0.problem.effect.isAboutLink && $0.problem.status != .ended && $0.problem.effect != .closed
       }
       .filter { report in
         // A server that is cut off fails to reach peers that are sound.
         ledger.current(.cutOff, .unreachable, about: report.problem.reporter).isEmpty
       }.compactMap(\.problem.culprit))
     for claim in ledger.all(.logShows) {
-      guard let party = claim.subject, let record = seen.record(of: party), !record.isOfDisk,
+      guard let party = claim.subject, let record = seen.record(of: party), !record.isFromDisk,
         let log = seen.coverage.logs[party], ledger.current(.down, about: party).isEmpty,
         seen.evidence.lifetimes[record.server]?.last.map({ $0.manner == nil || $0.isShownByPeers }) != false
       else { continue }

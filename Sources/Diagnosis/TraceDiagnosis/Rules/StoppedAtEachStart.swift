@@ -14,7 +14,7 @@ extension Rule {
       let ended = all.dropLast(all.last?.manner == nil ? 1 : 0).suffix(Thresholds.repetitions)
       let stops = ended.compactMap { process -> Sighting? in
         guard process.manner == .shutdown, let start = process.start?.time, let stop = process.serving?.time,
-          stop &- start <= Thresholds.shortLife
+          stop &- start <= Thresholds.shortProcessLifetime
         else { return nil }
         return process.serving
       }

@@ -14,11 +14,11 @@ package struct ClockAlignment {
   package private(set) var clocks = HostClocks()
 
   package init(_ tracks: [ServerTrack], _ files: [FileErrors], _ symbols: TraceSymbols) {
-    let servers = tracks.lazy.filter { !$0.isOfDisk }.map { symbols.canonical($0.server) }
+    let servers = tracks.lazy.filter { !$0.isFromDisk }.map { symbols.canonical($0.server) }
     guard Set(servers).count <= Thresholds.clockServers else { return }
     let errors = files.flatMap(\.groups)
     if !errors.isEmpty { addConnections(errors, PeerDirectory(tracks, errors, symbols), symbols) }
-    for track in tracks where !track.isOfDisk { add(track, symbols) }
+    for track in tracks where !track.isFromDisk { add(track, symbols) }
     clocks = Self.clocks(from: relations)
   }
 

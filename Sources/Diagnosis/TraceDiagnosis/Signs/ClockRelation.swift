@@ -33,7 +33,7 @@ struct ClockRelation {
     let second: SourcePosition
     let offset: Int64
     /// Whether both lines are about the first event of their kind.
-    let isOfFirstEvent: Bool
+    let isAboutFirstEvent: Bool
 
     /// How much later than their timestamps the lines may have been written.
     var rounding: Int64 {
@@ -82,7 +82,7 @@ struct ClockRelation {
     /// A server that was cut off logs an election late, but it is not equally late twice.
     var isUnmistakable: Bool {
       let hasTerm = hasVote || exact.contains { if case .term = $0.key { true } else { false } }
-      return exact.contains(where: \.isOfFirstEvent) || hasTerm && moments > 1
+      return exact.contains(where: \.isAboutFirstEvent) || hasTerm && moments > 1
     }
   }
 
@@ -154,7 +154,7 @@ struct ClockRelation {
           Pairing(
             key: key, first: line, second: other,
             offset: (other.time?.nanoseconds ?? 0) &- (line.time?.nanoseconds ?? 0),
-            isOfFirstEvent: isPrompt && first.isFromFirstStart && second.isFromFirstStart
+            isAboutFirstEvent: isPrompt && first.isFromFirstStart && second.isFromFirstStart
               && isFirst(line, of: lines)
               && isFirst(other, of: others))
         }

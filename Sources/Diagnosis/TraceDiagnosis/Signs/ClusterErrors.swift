@@ -26,7 +26,7 @@ package struct ClusterErrors {
       for track in own(i) where ofFiles[symbols[track.file]] == nil { ofFiles[symbols[track.file]] = main }
       // A main group gets a situation even without errors if it comes from disks or from timestamped logs.
       if main == i,
-        own(i).contains(where: { $0.isOfDisk || !$0.isComplete && $0.first?.time.isKnown == true })
+        own(i).contains(where: { $0.isFromDisk || !$0.isComplete && $0.first?.time.isKnown == true })
           || !files.isEmpty
       {
         for lifetime in lifetimes[i] ?? [] { errors[lifetime] = [] }

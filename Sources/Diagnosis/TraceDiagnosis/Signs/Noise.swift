@@ -5,17 +5,17 @@ struct Noise {
   let seen: Observations
 
   func contains(_ problem: Problem) -> Bool {
-    if isOfUnknownProcess(problem) || isOfEarlierSession(problem) { return true }
+    if isFromUnknownProcess(problem) || isCausedByEarlierSession(problem) { return true }
     guard problem.level != .fatal, problem.cause != Cause.memberRemoved else { return false }
-    if problem.effect.isOfLink {
-      return isOfShutdown(problem) || precedesJoin(problem) || isOfStartup(problem)
-        || isOfFormerMember(problem)
+    if problem.effect.isAboutLink {
+      return isDuringShutdown(problem) || precedesJoin(problem) || isDuringStartup(problem)
+        || involvesFormerMember(problem)
     }
-    return problem.effect == .excludes && isOfShutdown(problem)
+    return problem.effect == .excludes && isDuringShutdown(problem)
   }
 
   /// Whether a process that never named itself failed long before the end; it may have been any of the named servers.
-  private func isOfUnknownProcess(_ problem: Problem) -> Bool {
+  private func isFromUnknownProcess(_ problem: Problem) -> Bool {
     guard case .file = problem.reporter, problem.level == .fatal, !seen.group.servers.isEmpty else {
       return false
     }
@@ -23,7 +23,7 @@ struct Noise {
   }
 
   /// Whether a restarted server was taken for a duplicate only until the session of its earlier process expired.
-  private func isOfEarlierSession(_ problem: Problem) -> Bool {
+  private func isCausedByEarlierSession(_ problem: Problem) -> Bool {
     guard problem.cause == Cause.duplicateIdentity, problem.status == .ended, problem.level != .fatal else {
       return false
     }
@@ -35,7 +35,7 @@ struct Noise {
   }
 
   /// Whether a link failed only until its peer was started for the first time, or joined.
-  private func isOfStartup(_ problem: Problem) -> Bool {
+  private func isDuringStartup(_ problem: Problem) -> Bool {
     guard problem.status != .ongoing else { return false }
     if problem.effect == .refused, precedesFirstConnection(problem) { return true }
     // Without the peer's log, the reporter's own start is used instead.
@@ -75,7 +75,7 @@ struct Noise {
   }
 
   /// Whether the reporter logged a problem only while one of its processes was shutting down.
-  private func isOfShutdown(_ problem: Problem) -> Bool {
+  private func isDuringShutdown(_ problem: Problem) -> Bool {
     let lifetimes = problem.reporter.server.flatMap { seen.evidence.lifetimes[$0] } ?? []
     return lifetimes.contains { lifetime in
       guard lifetime.manner == .shutdown, let request = lifetime.serving?.time, let end = lifetime.ended?.time
@@ -86,7 +86,7 @@ struct Noise {
   }
 
   /// Whether a link failed only after one of its ends had been removed from the cluster.
-  private func isOfFormerMember(_ problem: Problem) -> Bool {
+  private func involvesFormerMember(_ problem: Problem) -> Bool {
     [problem.reporter.server, problem.culprit?.server].contains { server in
       guard let server, seen.evidence.membership.isRemoved(server), !seen.group.symbols.isDoubtful(server),
         let removal = seen.evidence.membership.changes.last(where: { $0.change.server == server })

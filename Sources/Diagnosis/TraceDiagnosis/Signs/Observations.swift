@@ -7,7 +7,7 @@ struct Observations {
   /// The last leadership, unless a line shows its end.
   let incumbent: ClusterHistory.Leadership?
   let coverage: Coverage
-  let errors: ProblemReading
+  let errors: ProblemBuilder
   /// False for a group whose servers log errors, but which is not the main group to which those are assigned.
   let seesErrors: Bool
   /// Whether the input has no log besides those of this cluster.
@@ -19,15 +19,15 @@ struct Observations {
   var group: GroupRecord { evidence.group }
   var end: Int64 { coverage.end }
 
-  init(_ reading: HistoryReading, _ files: [FileErrors], allFiles: [FileID: FileErrors]) {
+  init(_ analysis: HistoryAnalysis, _ files: [FileErrors], allFiles: [FileID: FileErrors]) {
     seesErrors = !files.isEmpty || allFiles.isEmpty
-    (evidence, history, incumbent) = (reading.evidence, reading.history, reading.incumbent)
+    (evidence, history, incumbent) = (analysis.evidence, analysis.history, analysis.incumbent)
     isReplaced = evidence.group.symbols.lifetimes.isReplaced(evidence.group.group)
     let groups = files.flatMap(\.groups)
     let directory =
       files.isEmpty ? PeerDirectory(evidence.group.symbols) : PeerDirectory(evidence.group, groups)
     coverage = Coverage(evidence, files, allFiles: allFiles, directory, isReplaced: isReplaced)
-    errors = ProblemReading(groups, evidence, directory, coverage)
+    errors = ProblemBuilder(groups, evidence, directory, coverage)
     seesAllLogs = files.count >= allFiles.count
     areVotersStated = findWhetherVotersAreStated()
   }
@@ -50,7 +50,7 @@ struct Observations {
   ///
   /// A disk does not record how a process ended.
   var detailedProcesses: [(server: ServerID, process: Lifetime, next: Lifetime?)] {
-    group.servers.filter { !$0.isOfDisk }.flatMap { record in
+    group.servers.filter { !$0.isFromDisk }.flatMap { record in
       let all = evidence.lifetimes[record.server] ?? []
       return all.indices.suffix(Thresholds.detail).map {
         (server: record.server, process: all[$0], next: $0 + 1 < all.count ? all[$0 + 1] : nil)

@@ -56,14 +56,14 @@ struct PeerDirectory {
     for error in errors {
       guard let address = error.address,
         case let named = named(in: error, besides: reporter(of: error).server),
-        named.count == 1, error.match?.cause.effect.isOfLink == true
+        named.count == 1, error.match?.cause.effect.isAboutLink == true
       else { continue }
       hosts[Self.host(of: address), default: []].insert(named[0])
     }
     for (host, owners) in hosts where servers[host] == nil {
       servers[host] = owners.count == 1 ? owners.first : .some(nil)
     }
-    joinStrangers(errors.filter { $0.match?.cause.effect.isOfLink == true })
+    joinStrangers(errors.filter { $0.match?.cause.effect.isAboutLink == true })
   }
 
   /// Gives one name to a peer that some lines call by its ID, and others by its address with or without a port.
@@ -110,7 +110,7 @@ struct PeerDirectory {
       ?? error.names.first { $0.contains("@") }.map(Party.address)
   }
 
-  func isOfCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
+  func isWithinCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
     let text = error.text.lowercased()
     if text.contains("client endpoint") { return false }
     if peer?.server != nil { return true }

@@ -30,7 +30,7 @@ package struct Problem: Hashable, Sendable {
   /// The line that shows recovery.
   package internal(set) var recovery: SourcePosition?
   /// Whether a link's other end is a server of the cluster, and not a client or another service.
-  package internal(set) var isOfCluster = true
+  package internal(set) var isWithinCluster = true
   /// Whether all lines have the wording of the first.
   var isUniform = true
   /// Whether `text` comes from an earlier line, whose numbers may differ.

@@ -41,7 +41,7 @@ package struct Contradiction: Fact {
     ]
   }
 
-  package var isOfLeaders: Bool { if case .becameLeader = first { true } else { false } }
+  package var isBetweenLeaders: Bool { if case .becameLeader = first { true } else { false } }
 
   package var term: Term? {
     switch first {

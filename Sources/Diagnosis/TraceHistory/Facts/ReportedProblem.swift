@@ -38,7 +38,7 @@ package struct ReportedProblem: ServerFact {
   }
 
   /// Whether the server reports that it has no vote itself, which concerns the membership even without a campaign.
-  package var isOfNonvoter: Bool { trouble == .notVoter && peers.isEmpty }
+  package var isFromNonvoter: Bool { trouble == .notVoter && peers.isEmpty }
 
   package func sentence(_ words: any Wording) -> String {
     let name = words.name(server)

@@ -37,9 +37,10 @@ struct HandlerWatch {
   /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
   mutating func answer(_ response: Message, to peer: ServerID, rpc: UInt64?) -> Request? {
     unanswered = nil
-    let isOfVote = response.body.type == .requestVoteResponse
+    let isAboutVote = response.body.type == .requestVoteResponse
     let place = requests.firstIndex {
-      $0.rpc == rpc && $0.message.source == peer && ($0.message.body.type == .requestVoteRequest) == isOfVote
+      $0.rpc == rpc && $0.message.source == peer
+        && ($0.message.body.type == .requestVoteRequest) == isAboutVote
     }
     return place.map { requests.remove(at: $0) }
   }

@@ -60,8 +60,8 @@ package struct ProgressWatch {
     switch failure.kind {
     case .voteRefused, .votesNotRequested, .votesNotCounted:
       failure.lastsToEnd = failure.term > latestLeaderTerm
-      let isOfLastElections = failure.lastsToEnd && (total > 1 || failure.duration != nil)
-      return isOfLastElections || failure.count >= Self.habitMinimum ? failure : nil
+      let concernsLastElections = failure.lastsToEnd && (total > 1 || failure.duration != nil)
+      return concernsLastElections || failure.count >= Self.habitMinimum ? failure : nil
     case .splitVotes, .equalTimeouts: return failure.term > latestLeaderTerm ? failure : nil
     case .timerNotReset: return total > (hasFailed ? 0 : 2) ? failure : nil
     // A busy machine delays a heartbeat now and then.

@@ -42,9 +42,9 @@ package struct Campaign {
 
   static func all(_ servers: [ServerRecord]) -> [Campaign] {
     servers.flatMap { history in
-      var reading = CampaignReading(server: history.server)
-      for milestone in history.milestones { reading.consider(milestone) }
-      var own = reading.finished
+      var builder = CampaignBuilder(server: history.server)
+      for milestone in history.milestones { builder.consider(milestone) }
+      var own = builder.finished
       for i in own.indices.dropLast() where own[i].isApart(from: own[i + 1]) {
         (own[i].outcome, own[i].end) = (.open, nil)
       }

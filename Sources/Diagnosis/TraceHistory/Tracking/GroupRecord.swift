@@ -235,12 +235,12 @@ package struct GroupRecord {
         return NaturalOrder.isBefore(symbols[a.file], symbols[b.file])
       }
       // If the server also has a log, its disk contents do not count as a separate incarnation.
-      let isLogged = own.contains { !$0.isOfDisk }
+      let isLogged = own.contains { !$0.isFromDisk }
       var record = ServerRecord(server)
-      for track in own where !(isLogged && track.isOfDisk) {
+      for track in own where !(isLogged && track.isFromDisk) {
         record.append(track, symbols)
       }
-      for track in own where isLogged && track.isOfDisk { record.appendDisk(track) }
+      for track in own where isLogged && track.isFromDisk { record.appendDisk(track) }
       return record
     }
   }

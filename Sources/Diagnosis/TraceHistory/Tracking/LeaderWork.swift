@@ -32,7 +32,7 @@ package struct LeaderWork {
   /// Discards the pending entries when a leadership begins or ends.
   ///
   /// - Parameter end: the known end of the log, up to which earlier leaders appended.
-  mutating func reset(behind end: LogIndex = .zero) {
+  mutating func reset(after end: LogIndex = .zero) {
     pending.removeAll(keepingCapacity: true)
     newest = end
     lastStored = nil

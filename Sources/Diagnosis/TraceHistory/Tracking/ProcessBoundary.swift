@@ -20,17 +20,17 @@ extension ServerRecord {
   /// In the order of the server's lines.
   package var processBoundaries: [ProcessBoundary] {
     segments.indices.dropFirst().compactMap { i in
-      guard !segments[i].isUp || startsLife(i) else { return nil }
-      let (next, life) = (segments[i].begin, segments[i - 1])
+      guard !segments[i].isUp || startsIncarnation(i) else { return nil }
+      let (next, previous) = (segments[i].begin, segments[i - 1])
       guard segments[i].isUp else { return ProcessBoundary(next: next.position, last: next) }
-      return ProcessBoundary(next: next.position, last: life.lastAlive)
+      return ProcessBoundary(next: next.position, last: previous.lastAlive)
     }
   }
 }
 
 extension GroupRecord {
   /// Whether a server reported a lost peer as its own process ended, or closed the connection itself.
-  package func isOfEnd(_ spell: TroubleSpell, _ ends: [ProcessBoundary]) -> Bool {
+  package func isCausedByProcessEnd(_ spell: TroubleSpell, _ ends: [ProcessBoundary]) -> Bool {
     guard spell.trouble == .peerUnreachable || spell.trouble == .lateHeartbeat else { return false }
     if spell.symptom == .unknown { return true }
     let place = spell.first.position

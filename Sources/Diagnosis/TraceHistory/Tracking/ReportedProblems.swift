@@ -10,7 +10,7 @@ extension GroupRecord {
   private func problems(of record: ServerRecord, _ trouble: TroubleReport.Trouble) -> [ReportedProblem] {
     var sums: [TroubleSpell] = []
     let ends = trouble == .peerUnreachable ? record.processBoundaries : []
-    for spell in record.troubles where spell.trouble == trouble && !isOfEnd(spell, ends) {
+    for spell in record.troubles where spell.trouble == trouble && !isCausedByProcessEnd(spell, ends) {
       guard period.overlaps([spell.first.position, spell.last.position]) else { continue }
       if let i = sums.firstIndex(where: { $0.peer == spell.peer }) {
         sums[i].extend(by: spell)

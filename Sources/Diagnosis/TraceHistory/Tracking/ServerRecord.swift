@@ -64,7 +64,7 @@ package struct ServerRecord {
   /// Whether no source of this server omits events of the kinds that it logs.
   package var isComplete = true
   /// Whether all its files come from a data directory, and none is a log of the process.
-  package var isOfDisk = true
+  package var isFromDisk = true
   /// Whether the end of its log was read from its disk.
   package var hasDisk = false
   package var first: Stamp?
@@ -75,7 +75,7 @@ package struct ServerRecord {
   mutating func append(_ track: ServerTrack, _ symbols: TraceSymbols) {
     let canonical = symbols.canonical
     if !files.contains(track.file) { files.append(track.file) }
-    isOfDisk = isOfDisk && track.isOfDisk && !track.isComplete
+    isFromDisk = isFromDisk && track.isFromDisk && !track.isComplete
     isComplete = isComplete && track.isComplete
     eventCount += track.eventCount
     leftOut += track.leftOut + track.troubles.leftOut
@@ -133,7 +133,7 @@ package struct ServerRecord {
     standstills += track.troubles.spells.filter(Self.isStandstill)
     times.append(track.times)
     if track.lastLogAt != nil {
-      (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isOfDisk)
+      (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isFromDisk)
     }
     if first == nil { first = track.first }
     last = track.last ?? last
@@ -158,7 +158,7 @@ package struct ServerRecord {
     eventCount += track.eventCount
     leftOut += track.leftOut
     if track.lastLogAt != nil {
-      (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isOfDisk)
+      (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isFromDisk)
     }
   }
 
@@ -178,7 +178,7 @@ extension ServerRecord {
   func firstSegment(at line: SourcePosition) -> Int? { segmentPlaces[LineKey(line)].map(Int.init) }
 
   /// Whether a segment begins with a process start.
-  package func startsLife(_ place: Int) -> Bool {
+  package func startsIncarnation(_ place: Int) -> Bool {
     let segment = segments[place]
     return milestones[min(segment.firstMilestone, milestones.count)...].prefix { $0.stamp == segment.begin }
       .contains { $0.isStart }

@@ -73,7 +73,7 @@ extension ServerTrack {
       reach(commit: advance.index, advance.entryTerm.value, isAdvance: true, stamp)
     case .applied(let entry): reach(commit: entry.index, entry.term.value, stamp)
     case .snapshotInstalled(let snapshot):
-      if !isOfDisk || isComplete { snapshots.note(to: server, upTo: snapshot.lastIncludedIndex, stamp) }
+      if !isFromDisk || isComplete { snapshots.note(to: server, upTo: snapshot.lastIncludedIndex, stamp) }
       endLog(at: LogEnd(index: .known(snapshot.lastIncludedIndex), term: snapshot.lastIncludedTerm), stamp)
       noteProgress(stamp)
     case .configurationInUse(let change), .configurationProposed(let change):

@@ -71,7 +71,7 @@ package struct ServerTrack {
   /// Whether the source leaves out no line of the kinds that it shows.
   package var isComplete: Bool { dialect.isComplete }
   /// Whether the source shows what was on a disk, and not what the process did.
-  package var isOfDisk: Bool { dialect.durability == .atOnce }
+  package var isFromDisk: Bool { dialect.durability == .atOnce }
   var current: Segment? { segments.last }
   /// The current term, read without copying the segment because this runs for every event.
   var term: Term? { segments.isEmpty ? nil : segments[segments.count - 1].term }
@@ -220,7 +220,7 @@ package struct ServerTrack {
     if leader != nil || !isUp { denials = nil }
     // Another leadership begins, or this one ends.
     if role == .leader ? !present.leads || !fillsIn : present.leads {
-      work.reset(behind: lastLog.index.value ?? .zero)
+      work.reset(after: lastLog.index.value ?? .zero)
       commits.reset()
     }
     if fillsIn {

@@ -20,12 +20,13 @@ extension ServerRecord {
   func standstill(until end: Stamp) -> Standstill? {
     guard let time = end.time.value?.nanoseconds else { return nil }
     for spell in standstills {
-      guard let length = spell.longest, let told = spell.longestAt.time.value?.nanoseconds,
-        (-Self.awakening...Self.awakening + end.delayMaximum).contains(told &- time),
-        told &- length < time &+ end.delayMaximum
+      guard let length = spell.longest, let loggedAt = spell.longestAt.time.value?.nanoseconds,
+        (-Self.awakening...Self.awakening + end.delayMaximum).contains(loggedAt &- time),
+        loggedAt &- length < time &+ end.delayMaximum
       else { continue }
       return Standstill(
-        begin: Stamp(position: spell.longestAt.position, time: .known(WallTime(nanoseconds: told &- length))),
+        begin: Stamp(
+          position: spell.longestAt.position, time: .known(WallTime(nanoseconds: loggedAt &- length))),
         length: length, isLateHeartbeat: spell.trouble == .lateHeartbeat)
     }
     return nil

@@ -64,7 +64,7 @@ extension Campaigns {
   }
 
   /// The campaigns that are known only from rejections without a term.
-  var untold: [FailedCampaign] {
+  var termless: [FailedCampaign] {
     group.attempts.compactMap { attempts in
       guard let first = attempts.stamps.first, !refusalsWithoutTerm(of: attempts.server).isEmpty else {
         return nil

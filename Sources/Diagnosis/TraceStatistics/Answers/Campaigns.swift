@@ -53,17 +53,17 @@ struct Campaigns {
 
   var answer: StatisticsAnswer {
     let campaigns = group.campaigns + group.heardCampaigns
-    let untold = untold + failedAttempts
+    let termless = termless + failedAttempts
     guard
-      !campaigns.isEmpty || !untold.isEmpty || group.servers.contains(where: { $0.tellsOfRefusals })
+      !campaigns.isEmpty || !termless.isEmpty || group.servers.contains(where: { $0.logsRefusals })
     else {
       return .notObservable(.campaigns, [.votes] + group.missingLogs)
     }
     let failed = campaigns.filter { !hasWon($0) }
     var failures = failed.filter { !$0.isPreVote }.map { failure(of: $0) }
-    failures += preVotes(failed.filter(\.isPreVote)) + untold
+    failures += preVotes(failed.filter(\.isPreVote)) + termless
     failures.sort { ($0.term ?? .zero) < ($1.term ?? .zero) }
-    let refusals = group.troubles([.notVoter, .requestIgnored, .quorumRefused]).filter { !$0.isOfNonvoter }
+    let refusals = group.troubles([.notVoter, .requestIgnored, .quorumRefused]).filter { !$0.isFromNonvoter }
     let isIncomplete = failures.contains { [.unknown, .noAnswer, .endNotShown].contains($0.cause) }
     return StatisticsAnswer(
       .campaigns, group.troubles([.secondVote]), splitVotes.asList, fallingBehind, repeatedTerms, failures,
@@ -239,7 +239,7 @@ struct Campaigns {
 }
 
 extension ServerRecord {
-  fileprivate var tellsOfRefusals: Bool {
+  fileprivate var logsRefusals: Bool {
     troubles.contains {
       [.requestIgnored, .quorumRefused].contains($0.trouble) || $0.trouble == .notVoter && $0.peer != nil
     }

@@ -100,7 +100,7 @@ struct Elections {
     let next = terms.first { $0.term > max(first.term, Term(1)) } ?? first
     // A jump of more than two terms just after a start means that the server joined a running cluster.
     let isLate =
-      next.term.rawValue - first.term.rawValue > 2 && (first.term <= Term(1) || history.startsLife(0))
+      next.term.rawValue - first.term.rawValue > 2 && (first.term <= Term(1) || history.startsIncarnation(0))
     return Rises(
       server: history.server, first: first, joined: isLate ? next : first,
       last: terms.first { $0.term == last.term } ?? last, end: end)
@@ -148,7 +148,7 @@ struct Elections {
     var latestRise: Stamp?
     var rises: [Rise] = []
     for i in history.segments.indices {
-      if history.startsLife(i) { latestRise = nil }
+      if history.startsIncarnation(i) { latestRise = nil }
       guard let term = history.segments[i].term, term > latest else { continue }
       let segment = history.segments[i]
       var count = 1

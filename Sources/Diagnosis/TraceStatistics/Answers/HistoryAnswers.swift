@@ -1,9 +1,9 @@
 /// The answers that are parts of the history: the outages, the ends of leaderships and the restarts.
 struct HistoryAnswers {
-  let reading: HistoryReading
+  let analysis: HistoryAnalysis
 
-  private var group: GroupRecord { reading.evidence.group }
-  private var history: ClusterHistory { reading.history }
+  private var group: GroupRecord { analysis.evidence.group }
+  private var history: ClusterHistory { analysis.history }
 
   var noLeader: StatisticsAnswer {
     let facts = [any Fact](
@@ -11,7 +11,7 @@ struct HistoryAnswers {
       history.ongoingElections)
     var missing = group.leaderTerms.isEmpty ? [Lack.leaders] : []
     guard !facts.isEmpty else { return .notObservable(.noLeader, missing + group.missingLogs) }
-    missing += reading.outages.missing
+    missing += analysis.outages.missing
     if !group.leaderTerms.isEmpty {
       if !group.hasTimes { missing.append(.times) }
       if group.leaderTerms.allSatisfy({ $0.firstCommit == nil }) {

@@ -14,7 +14,7 @@ struct MembershipTimeline {
   var answer: StatisticsAnswer {
     let facts = [any Fact](
       joining: group.troubles(TroubleReport.Trouble.operatorActions + [.noVoters]),
-      group.troubles([.notVoter]).filter(\.isOfNonvoter), outsiders, loopbackAddresses, changes,
+      group.troubles([.notVoter]).filter(\.isFromNonvoter), outsiders, loopbackAddresses, changes,
       configurations,
       reports(of: .memberAdded), reports(of: .memberRemoved))
     guard !facts.isEmpty else { return .notObservable(.membership, [.memberships]) }

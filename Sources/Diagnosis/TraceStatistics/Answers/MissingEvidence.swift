@@ -35,9 +35,9 @@ struct MissingEvidence {
     let areNamed = !group.servers.contains { group.symbols.isNamedByFile($0.server) }
     return group.troubles(
       (group.servers.count == 1 ? [.peerUnreachable] : []) + (areNamed ? [.memberAdded] : [])
-    ).compactMap { told in
-      guard let peer = told.peers.first, seen.insert(peer).inserted else { return nil }
-      return MissingLog(server: peer, lines: Array(told.lines.prefix(1)))
+    ).compactMap { reported in
+      guard let peer = reported.peers.first, seen.insert(peer).inserted else { return nil }
+      return MissingLog(server: peer, lines: Array(reported.lines.prefix(1)))
     }
   }
 
@@ -49,7 +49,7 @@ struct MissingEvidence {
     var facts: [any Fact] = []
     let (server, times) = (record.server, record.times)
     let files = Set(record.files.map { group.symbols[$0] }).count
-    if files > 1, !record.isOfDisk { facts.append(SplitLog(server: server, files: files)) }
+    if files > 1, !record.isFromDisk { facts.append(SplitLog(server: server, files: files)) }
     if record.leftOut > 0 { facts.append(IgnoredEvents(server: server, count: record.leftOut)) }
     let withTime = times.reduce(0) { $0 + $1.withTime }
     let steps = times.reduce(0) { $0 + $1.stepsBack }

@@ -57,8 +57,8 @@ struct Stalls {
       var times: [TroubleSpell] = []
       var open: [TroubleSpell] = []
       for spell in history.troubles
-      where spell.trouble == trouble && spell.peer != nil && isOfSilence(spell)
-        && !group.isOfEnd(spell, ends)
+      where spell.trouble == trouble && spell.peer != nil && indicatesSilence(spell)
+        && !group.isCausedByProcessEnd(spell, ends)
       {
         open.removeAll { $0.peer == spell.peer || !isTogether($0, spell) }
         open.append(spell)
@@ -74,7 +74,7 @@ struct Stalls {
   }
 
   /// Whether the logged error, if there is one, is a timeout or a broken connection.
-  private func isOfSilence(_ spell: TroubleSpell) -> Bool {
+  private func indicatesSilence(_ spell: TroubleSpell) -> Bool {
     [nil, .closed, .silent].contains(spell.symptom)
   }
 

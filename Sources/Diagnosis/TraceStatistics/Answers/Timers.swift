@@ -34,10 +34,10 @@ struct Timers {
   }
 
   private func setting(of history: ServerRecord) -> TimerSetting? {
-    guard let told = history.troubles.last(where: { $0.trouble == .electionTimeout && $0.longest != nil })
+    guard let reported = history.troubles.last(where: { $0.trouble == .electionTimeout && $0.longest != nil })
     else { return nil }
-    return told.longest.map {
-      TimerSetting(server: history.server, timeout: $0, lines: [told.longestAt.position])
+    return reported.longest.map {
+      TimerSetting(server: history.server, timeout: $0, lines: [reported.longestAt.position])
     }
   }
 

@@ -15,8 +15,8 @@ extension PossibleSecondVote: FlatFact {
 extension Contradiction: FlatFact {
   var flat: Finding {
     Finding(
-      kind: isOfLeaders ? .possibleRivals : .troubled,
-      others: isOfLeaders ? [firstServer, secondServer] : [], term: term,
+      kind: isBetweenLeaders ? .possibleRivals : .troubled,
+      others: isBetweenLeaders ? [firstServer, secondServer] : [], term: term,
       trouble: subject == nil ? nil : .secondVote, contradiction: witnesses)
   }
 }

@@ -77,7 +77,7 @@ struct WarningEvidence {
   }
 
   /// Whether a fact lies between its server's first start and its first leader, when its peers may not be up yet.
-  func isOfStartup(_ fact: any Fact) -> Bool {
+  func isDuringStartup(_ fact: any Fact) -> Bool {
     guard let record = fact.subject.flatMap(group.history), record.milestones.contains(where: \.isStart),
       let line = fact.lines.last
     else { return false }
@@ -98,7 +98,7 @@ struct WarningEvidence {
   }
 
   /// Whether a fact is about the last minute of a cluster whose servers all shut down.
-  func isOfShutdown(_ fact: any Fact) -> Bool {
+  func isDuringShutdown(_ fact: any Fact) -> Bool {
     guard group.servers.allSatisfy({ $0.segments.last?.isUp != true }), let begin = fact.lines.first?.time
     else { return false }
     let records = fact.subject.flatMap(group.history).map { [$0] } ?? group.servers

@@ -1,6 +1,6 @@
 extension LogMapping {
   /// Whether a text without a line about Raft is the log of one of the programs that write this format.
-  package func isOfOwnProgram(_ prefix: [UInt8]) -> Bool {
+  package func isFromOwnProgram(_ prefix: [UInt8]) -> Bool {
     guard let programs = errors.programs, LogEvidence.hasErrors(prefix) else { return false }
     var signs = ProgramSigns(among: Program.all)
     for line in prefix.nonEmptyLines { signs.read(line.span) }

@@ -90,7 +90,7 @@ struct MappingKeywords: Sendable {
 
     /// Consumes a quoted template and returns its longest run of literal bytes that no logger escapes.
     private mutating func longestLiteral(before quote: UInt8) -> Range<Int> {
-      var (longestStart, longestEnd, start, isInHole) = (0, 0, position, false)
+      var (longestStart, longestEnd, start, isInPlaceholder) = (0, 0, position, false)
       while position < yaml.count, yaml[position] != UInt8(ascii: "\n") {
         let (byte, next) = (yaml[position], position + 1 < yaml.count ? yaml[position + 1] : 0)
         position += 1
@@ -98,9 +98,9 @@ struct MappingKeywords: Sendable {
         if byte == quote || byte == UInt8(ascii: "\\") && quote == UInt8(ascii: "\"") {
           position += 1
         } else if byte == UInt8(ascii: "{") {
-          if next == byte { position += 1 } else { isInHole = true }
-        } else if isInHole {
-          isInHole = byte != UInt8(ascii: "}")
+          if next == byte { position += 1 } else { isInPlaceholder = true }
+        } else if isInPlaceholder {
+          isInPlaceholder = byte != UInt8(ascii: "}")
         } else if byte.isNeverEscaped {
           if position - start > longestEnd - longestStart { (longestStart, longestEnd) = (start, position) }
           continue

@@ -88,12 +88,12 @@ struct DraftHearing {
   /// Any other differing value may identify another Raft group. If `namesMayReturn` is set and all servers restarted between the
   /// lines, the names may belong to another cluster.
   func isPlain(_ objection: DraftObjection, _ rule: DraftRule, namesMayReturn: Bool) -> Bool {
-    let told = objection.lines.compactMap { lines[$0] }
-    guard objection.isOfTwoLines, let first = told.first, told.count == objection.lines.count,
-      told.allSatisfy({ $0.rule == first.rule && $0.message.count == first.message.count })
+    let cited = objection.lines.compactMap { lines[$0] }
+    guard objection.isOfTwoLines, let first = cited.first, cited.count == objection.lines.count,
+      cited.allSatisfy({ $0.rule == first.rule && $0.message.count == first.message.count })
     else { return false }
     let isAlike = first.message.indices.allSatisfy { place in
-      rule.holes[place] != nil || told.allSatisfy { $0.message[place] == first.message[place] }
+      rule.placeholders[place] != nil || cited.allSatisfy { $0.message[place] == first.message[place] }
     }
     return isAlike && !(namesMayReturn && areAllStarted(amid: objection.lines))
   }

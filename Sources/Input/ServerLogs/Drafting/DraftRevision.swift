@@ -86,7 +86,7 @@ struct DraftRevision {
   /// Whether the logs state the violation explicitly, in lines whose servers are known.
   private func isPlain(_ objection: DraftObjection, _ hearing: DraftHearing) -> Bool {
     guard let line = hearing.rules(of: objection).first, let rule = text.rule(at: line) else { return false }
-    let isNamed = frame.namesServers || rules[rule].holes.values.contains("{server}")
+    let isNamed = frame.namesServers || rules[rule].placeholders.values.contains("{server}")
     return isNamed
       && hearing.isPlain(objection, rules[rule], namesMayReturn: frame.layout.testBeginning == nil)
   }
@@ -98,7 +98,7 @@ extension DraftRule {
   /// A rule that does not capture the field itself is disabled. Every revision thus removes something, and the revising ends.
   fileprivate mutating func give(up fall: DraftTrial.Fall) {
     let place = "from \(fall.from) to \(fall.to) at \(DraftText.shortName(of: fall.file)):\(fall.line)"
-    if [.observed, .committed, .applied].contains(event) || !holes.values.contains("{\(fall.field)}") {
+    if [.observed, .committed, .applied].contains(event) || !placeholders.values.contains("{\(fall.field)}") {
       question =
         "{\(fall.field)} decreases \(place). Is it the logging server's own value, and is there a rule with event: start for restarts?"
     } else {
@@ -108,7 +108,7 @@ extension DraftRule {
 
   /// Drops the term or disables the rule, because it leads to the violation that `words` describes.
   fileprivate mutating func give(up words: String) {
-    if event == .roleChanged, holes.values.contains("{currentTerm}") {
+    if event == .roleChanged, placeholders.values.contains("{currentTerm}") {
       drop(
         "currentTerm",
         because: "Did this happen? If so, write {currentTerm} for the term. With it, check reports \(words).")

@@ -2,7 +2,7 @@
 struct DraftRule {
   let shape: MessageForm
   /// The placeholders, keyed by the position of their value (see `MessageForm`); other values are ignored.
-  var holes: [Int: String] = [:]
+  var placeholders: [Int: String] = [:]
   var event: EventName?
   var settings: [(field: String, value: String)] = []
   /// The question to answer before the rule is enabled; nil if the wording proves the rule.
@@ -37,16 +37,16 @@ struct DraftRule {
     for (place, piece) in shape.pieces.enumerated() {
       switch piece {
       case .text(let text): line += sample.template(ofNext: text)
-      case .number: line += holes[place] ?? "{_:int}"
+      case .number: line += placeholders[place] ?? "{_:int}"
       case .list: line += "{_}"
       case .command:
         let type = place + 1 == shape.pieces.count ? "rest" : "text"
-        line += holes[place] == nil ? "{_}" : "{payload:\(type)}"
-      case .word(let word): line += word.isEmpty ? "{_}" : holes[place] ?? "{_:word}"
+        line += placeholders[place] == nil ? "{_}" : "{payload:\(type)}"
+      case .word(let word): line += word.isEmpty ? "{_}" : placeholders[place] ?? "{_:word}"
       }
       if let value = piece.value { sample.skip(value) }
     }
-    if sample.hasHoles { line = HiddenText.joiningHoles(line) }
+    if sample.hasPlaceholders { line = HiddenText.joiningPlaceholders(line) }
     guard settings.contains(where: { $0 == ("role", "leader") }) else { return line }
     // A healthy run shows only candidates becoming leader, but a faulty server may become leader from another role.
     return line.replacing(/([ .:=])(?i:candidate)( ?[-=]+> ?)/) { "\($0.1){_:word}\($0.2)" }
@@ -61,13 +61,13 @@ struct DraftRule {
   /// The templates for keys other than the message.
   var keys: [(key: String, template: String)] {
     shape.keys.enumerated().compactMap { number, key in
-      holes[shape.pieces.count + number].map { (key.key, $0) }
+      placeholders[shape.pieces.count + number].map { (key.key, $0) }
     }
   }
 
   /// Removes a field's placeholder and adds the reason as a hint.
   mutating func drop(_ field: String, because reason: String) {
-    for (place, hole) in holes where hole == "{\(field)}" { holes[place] = nil }
+    for (place, placeholder) in placeholders where placeholder == "{\(field)}" { placeholders[place] = nil }
     hints.append(reason)
   }
 }

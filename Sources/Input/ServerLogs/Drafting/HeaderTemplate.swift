@@ -20,10 +20,10 @@ struct HeaderTemplate {
   /// The range of a line's timestamp, and its time unless it is only a counter.
   static func timestamp(of line: [UInt8]) -> (range: Range<Int>, time: Timestamp?)? {
     if let time = Timestamp.read(line.span), time.hasSeconds { return (0..<time.end, time) }
-    guard let (range, hole) = HeaderTemplate(line).time() else { return nil }
+    guard let (range, placeholder) = HeaderTemplate(line).time() else { return nil }
     // A long number further into the line is more likely a command or an ID.
-    guard range.lowerBound < reach / 3 || !hole.hasPrefix("{time:") else { return nil }
-    return (range, hole == "{_:int}" ? nil : Timestamp.read(line.span, at: range.lowerBound))
+    guard range.lowerBound < reach / 3 || !placeholder.hasPrefix("{time:") else { return nil }
+    return (range, placeholder == "{_:int}" ? nil : Timestamp.read(line.span, at: range.lowerBound))
   }
 
   private init(_ line: [UInt8]) { self.line = line }
@@ -31,7 +31,7 @@ struct HeaderTemplate {
   private mutating func scan() {
     if let time = time() {
       cover(upTo: time.range.lowerBound)
-      template += time.hole
+      template += time.placeholder
       position = time.range.upperBound
     }
     if let end = endOfGlogHeader() {
@@ -53,7 +53,7 @@ struct HeaderTemplate {
     if template.hasSuffix("}") { template = "" }
   }
 
-  private func time() -> (range: Range<Int>, hole: String)? {
+  private func time() -> (range: Range<Int>, placeholder: String)? {
     var start = 0
     var isWithinWord = false
     var isFirst = true
@@ -85,7 +85,7 @@ struct HeaderTemplate {
   }
 
   /// The placeholder for the timestamp that begins at an offset, and the range that it matches.
-  private func placeholder(forTimeAt start: Int) -> (range: Range<Int>, hole: String)? {
+  private func placeholder(forTimeAt start: Int) -> (range: Range<Int>, placeholder: String)? {
     guard let time = Template.date(in: line.span, at: start) ?? Timestamp.read(line.span, at: start),
       time.hasSeconds
     else { return nil }

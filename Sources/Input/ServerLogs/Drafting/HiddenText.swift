@@ -14,11 +14,11 @@ struct HiddenText {
     hidden = Redaction.hiddenRanges(in: self.sample)
   }
 
-  var hasHoles: Bool { !hidden.isEmpty }
+  var hasPlaceholders: Bool { !hidden.isEmpty }
 
   /// Moves past the next piece of the sample.
   mutating func skip(_ piece: String) {
-    if hasHoles, let range = sample[offset...].firstRange(of: piece.utf8) { offset = range.upperBound }
+    if hasPlaceholders, let range = sample[offset...].firstRange(of: piece.utf8) { offset = range.upperBound }
   }
 
   /// The template for the next piece of literal text, with `{_}` for each hidden part and `{` escaped as `{{`.
@@ -26,21 +26,21 @@ struct HiddenText {
     skip(piece)
     let bytes = Array(piece.utf8)
     var template: [UInt8] = []
-    var isInHole = false
+    var isInPlaceholder = false
     for (i, byte) in bytes.enumerated() {
       // Punctuation at either end separates this placeholder from that of the neighbouring piece.
       let isSeparator = (i == 0 || i == bytes.count - 1) && byte < 0x80 && !byte.isAlphanumeric
       // `skip` has moved `offset` to the end of the piece.
       let isHidden = !isSeparator && hidden.contains { $0.contains(offset - bytes.count + i) }
-      if isHidden, !isInHole { template += "{_}".utf8 }
+      if isHidden, !isInPlaceholder { template += "{_}".utf8 }
       if !isHidden { template += byte == UInt8(ascii: "{") ? [byte, byte] : [byte] }
-      isInHole = isHidden
+      isInPlaceholder = isHidden
     }
     return String(decoding: template, as: UTF8.self)
   }
 
   /// Merges unnamed placeholders that touch, which a template does not allow.
-  static func joiningHoles(_ template: String) -> String {
+  static func joiningPlaceholders(_ template: String) -> String {
     template.replacing(/(\{_(:\w+)?\}){2,}/, with: "{_}")
   }
 }

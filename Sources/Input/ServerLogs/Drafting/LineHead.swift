@@ -19,7 +19,7 @@ struct LineHead {
     for shape in shapes {
       guard let server = place(shape) else { continue }
       lines += shape.count
-      guard server == found ?? server, Self.hasTerm(shape, behind: server) else { continue }
+      guard server == found ?? server, Self.hasTerm(shape, after: server) else { continue }
       found = server
       forms.append(shape)
     }
@@ -37,7 +37,7 @@ struct LineHead {
     self.forms = forms
   }
 
-  private static func hasTerm(_ shape: MessageForm, behind server: Int) -> Bool {
+  private static func hasTerm(_ shape: MessageForm, after server: Int) -> Bool {
     let place = server + 2
     guard place < shape.pieces.count, shape.pieces[place].isNumber,
       case .text(let text) = shape.pieces[place - 1],
@@ -49,7 +49,7 @@ struct LineHead {
 
   /// The position of the term in a shape; nil if the shape lacks this prefix.
   func term(in shape: MessageForm) -> Int? {
-    shape.pieces.starts(with: pieces[..<server]) && Self.hasTerm(shape, behind: server) ? server + 2 : nil
+    shape.pieces.starts(with: pieces[..<server]) && Self.hasTerm(shape, after: server) ? server + 2 : nil
   }
 
   /// The catch-all rule for lines that no other rule matches.
@@ -57,7 +57,7 @@ struct LineHead {
     var form = MessageForm(pieces, keys: [], file: forms[0].file, line: forms[0].line, text: forms[0].text)
     form.count = forms.reduce(0) { $0 + $1.count }
     var rule = DraftRule(
-      shape: form, holes: [server: "{server}", server + 2: "{currentTerm}"], event: .observed)
+      shape: form, placeholders: [server: "{server}", server + 2: "{currentTerm}"], event: .observed)
     rule.takesAnyLine = true
     rule.hints = ["Every line contains the current term of the server that logs it."]
     return rule

@@ -31,13 +31,13 @@ struct LogLayout {
       if let contents = LinePrefix.contents(of: line) {
         let inner = self.form(of: line.extracting(contents).copied)
         let isCollected = LineEnvelope.source(of: line, before: contents.lowerBound)?.kind == .collector
-        if !Self.isTelling(form) || (isCollected && Self.isTelling(inner)) { form = inner }
+        if !Self.isDistinctive(form) || (isCollected && Self.isDistinctive(inner)) { form = inner }
       }
       counts[form, default: 0] += 1
     }
 
     /// Whether a form is distinctive: JSON, logfmt, or text with a time.
-    private static func isTelling(_ form: Form) -> Bool {
+    private static func isDistinctive(_ form: Form) -> Bool {
       guard case .text(let template) = form else { return true }
       return template.contains("{time}")
     }

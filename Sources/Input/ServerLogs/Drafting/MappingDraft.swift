@@ -24,13 +24,13 @@ public struct MappingDraft {
     open: @escaping (Int) throws(ReadingError) -> LineReader
   ) throws(ReadingError) {
     let layout = try Self.layout(fileCount, open)
-    let tellsLife = layout.forms.contains { form in
+    let hasProcessID = layout.forms.contains { form in
       if case .text(let template) = form { template.contains("{life}") } else { false }
     }
     let survey = try Self.survey(fileCount, layout, open)
     let mergedKey = survey.owners.serverKeys.isEmpty ? survey.owners.mergedKey : nil
     let serverKey = survey.owners.serverKeys.first ?? mergedKey
-    let proposer = RuleProposer(survey, tellsLife: tellsLife, serverKey: serverKey)
+    let proposer = RuleProposer(survey, hasProcessID: hasProcessID, serverKey: serverKey)
     let isMerge = proposer.merged != nil || mergedKey != nil
     let frame = DraftFrame(
       survey: survey, layout: layout, serverKey: serverKey, isMerge: isMerge,
@@ -47,7 +47,9 @@ public struct MappingDraft {
         "\(open.count - shown.count) rarer kinds of lines about applying, committing or voting have no question; formats --test lists them"
       )
     }
-    if revision.rules.contains(where: { $0.event == .applied && !$0.holes.values.contains("{payload}") }) {
+    if revision.rules.contains(where: {
+      $0.event == .applied && !$0.placeholders.values.contains("{payload}")
+    }) {
       warnings.append(
         "a rule for applied entries captures no command, so it cannot show that servers applied different ones"
       )

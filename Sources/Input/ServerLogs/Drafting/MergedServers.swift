@@ -8,7 +8,7 @@ struct MergedServers {
     /// A name, identified by its characters other than digits: `S` in `S0`.
     case name(String)
     /// A number after a fixed text: `[` in `[0]`, `{Node ` in `{Node 0}`.
-    case number(behind: String)
+    case number(after: String)
   }
 
   /// Words that mark the following number as a server.
@@ -108,14 +108,14 @@ struct MergedServers {
         isShared = isShared || values.some.count > 1
       }
       if isShared { sharedLines += shape.count }
-      for other in MergedServers.mentions(shape, behind: place) {
+      for other in MergedServers.mentions(shape, after: place) {
         for file in 0..<fileCount { mentioned.formUnion(shape.values[file]?[other]?.some ?? []) }
       }
     }
   }
 
   /// The positions after `place` that may name a server: any name, and any number after a word that introduces a server.
-  private static func mentions(_ shape: MessageForm, behind place: Int) -> [Int] {
+  private static func mentions(_ shape: MessageForm, after place: Int) -> [Int] {
     let tokens = Phrase(shape.pieces).tokens
     return tokens.indices.compactMap { i in
       guard case .value(let other) = tokens[i], other > place else { return nil }
@@ -143,11 +143,11 @@ extension MergedServers.Form {
       self = .name(form)
     case .number:
       guard place > 0 else {
-        self = .number(behind: "")
+        self = .number(after: "")
         return
       }
       guard case .text(let text) = pieces[place - 1] else { return nil }
-      self = .number(behind: text)
+      self = .number(after: text)
     }
   }
 }

@@ -8,7 +8,7 @@ extension RuleProposer {
       if let term = term ?? values.term {
         rule.campaignTerm = values.text(term)
         rule.hints.append(Self.questionOnCampaign(values.text(term)))
-      } else if let number = values.unnamedNumber(except: Set(rule.holes.keys)) {
+      } else if let number = values.unnamedNumber(except: Set(rule.placeholders.keys)) {
         rule.hints.append(Self.questionOnCampaign(values.text(number)))
       }
       return
@@ -17,7 +17,7 @@ extension RuleProposer {
       rule.settings = [("role", "\(role)")]
       guard role != .preCandidate else { return }
       if let term = term ?? values.term {
-        rule.holes[term] = "{currentTerm}"
+        rule.placeholders[term] = "{currentTerm}"
         if role == .leader, values.some(term).contains("0") {
           rule.drop(
             "currentTerm",
@@ -39,7 +39,7 @@ extension RuleProposer {
     else { return }
     for i in rules.indices
     where rules[i].settings.contains(where: { $0.value == "leader" })
-      && !rules[i].holes.values.contains("{currentTerm}")
+      && !rules[i].placeholders.values.contains("{currentTerm}")
     {
       rules[i].hints.append(
         "The line contains no term. If a leader's term is that of its last election, write {$term} for the \(term) in line \(campaign.shape.line), and give this rule set: {role: leader, currentTerm: $term}."
@@ -54,23 +54,25 @@ extension RuleProposer {
 
   /// Asks whether an unlabelled number near the start of the line is the current term.
   private func hintAtNumber(_ rule: inout DraftRule, _ values: ShapeValues) {
-    guard values.term == nil, let number = values.unnamedNumber(except: Set(rule.holes.keys)) else { return }
+    guard values.term == nil, let number = values.unnamedNumber(except: Set(rule.placeholders.keys)) else {
+      return
+    }
     rule.hints.append(
       "If \(values.text(number)) is the logging server's current term, write {currentTerm} for it.")
   }
 
   /// Fills in a line that names a leader; with a term, it captures only the term and hints at the leader.
   func seeLeader(_ leader: Int, _ rule: inout DraftRule, _ values: ShapeValues) {
-    guard !values.isNumbered(leader) else { return tellState(&rule, values, isOwn: false) }
+    guard !values.isNumbered(leader) else { return fillState(&rule, values, isOwn: false) }
     if let term = values.term {
       rule.event = .observed
-      rule.holes[term] = "{currentTerm}"
+      rule.placeholders[term] = "{currentTerm}"
       rule.hints.append(
         "If \(values.text(leader)) is the leader of this term, write {leader} for it and use event: leaderObserved."
       )
     } else {
       rule.event = .leaderObserved
-      rule.holes[leader] = "{leader}"
+      rule.placeholders[leader] = "{leader}"
       rule.question = "Is \(values.text(leader)) the leader of the logging server's current term?"
     }
   }
@@ -79,9 +81,9 @@ extension RuleProposer {
   func vote(
     for candidate: Int, _ isPreVote: Bool, _ isReal: Bool, _ rule: inout DraftRule, _ values: ShapeValues
   ) {
-    rule.holes[candidate] = "{candidate}"
+    rule.placeholders[candidate] = "{candidate}"
     rule.event = isPreVote ? .preVoteGranted : .voteGranted
-    if !isPreVote, let term = values.voteTerm { rule.holes[term] = "{term}" }
+    if !isPreVote, let term = values.voteTerm { rule.placeholders[term] = "{term}" }
     if values.isPartOfPair(candidate) {
       rule.question = "Which value identifies the candidate? Write {candidate} for that value."
     } else if !isPreVote, values.voteTerm == nil {
@@ -92,8 +94,8 @@ extension RuleProposer {
   }
 
   /// Handles a state dump that includes the vote, which belongs to the term in the same line.
-  func tellVote(for candidate: Int, _ rule: inout DraftRule, _ values: ShapeValues, isOwn: Bool) {
-    tellState(&rule, values, isOwn: isOwn)
+  func fillVote(for candidate: Int, _ rule: inout DraftRule, _ values: ShapeValues, isOwn: Bool) {
+    fillState(&rule, values, isOwn: isOwn)
     addVote(for: candidate, &rule, values)
   }
 
@@ -105,66 +107,66 @@ extension RuleProposer {
     else {
       return
     }
-    rule.holes[candidate] = serverNames.contains("0") ? "{votedFor:word}" : "{votedFor:word?}"
+    rule.placeholders[candidate] = serverNames.contains("0") ? "{votedFor:word}" : "{votedFor:word?}"
   }
 
   /// Fills in a vote that the server received, as a response message from `voter`.
   func hearVote(
     from voter: Int, _ isPreVote: Bool, _ phrase: Phrase, _ rule: inout DraftRule, _ values: ShapeValues
   ) {
-    rule.holes[voter] = "{message.from}"
+    rule.placeholders[voter] = "{message.from}"
     rule.event = .messageReceived
     rule.settings = [
       ("message.type", isPreVote ? "PreVoteResponse" : "RequestVoteResponse"),
       ("message.voteGranted", "true"),
     ]
-    if !isPreVote, let term = values.term { rule.holes[term] = "{message.term}" }
+    if !isPreVote, let term = values.term { rule.placeholders[term] = "{message.term}" }
     let isYes = phrase.has(["granted", "grant", "grants"])
-    if !isYes || values.isAnswerAValue || !(isPreVote || isOfRealVotes(phrase)) {
+    if !isYes || values.isAnswerAValue || !(isPreVote || isAboutRealVotes(phrase)) {
       rule.question = "Does this line always report a response that grants a real vote, never a pre-vote?"
     }
   }
 
   func progress(_ meaning: ValueMeaning, _ rule: inout DraftRule, _ values: ShapeValues) {
     guard let index = values.only(meaning) ?? values.only(.index) else {
-      return tellState(&rule, values, isOwn: false)
+      return fillState(&rule, values, isOwn: false)
     }
     rule.event = meaning == .commitIndex ? .committed : .applied
-    rule.holes[index] = "{index}"
-    if let term = values.only(.entryTerm) { rule.holes[term] = "{term}" }
-    if meaning == .appliedIndex, let command = values.command, rule.holes[command] == nil {
-      rule.holes[command] = "{payload}"
+    rule.placeholders[index] = "{index}"
+    if let term = values.only(.entryTerm) { rule.placeholders[term] = "{term}" }
+    if meaning == .appliedIndex, let command = values.command, rule.placeholders[command] == nil {
+      rule.placeholders[command] = "{payload}"
     } else if meaning == .appliedIndex {
       rule.hints.append(
         "No command was found in this line. If it shows one, write {payload:rest} for it; otherwise the servers' commands are not compared."
       )
     }
     if meaning == .commitIndex, let former = values.former(of: index) {
-      rule.holes[former] = "{before.commitIndex}"
+      rule.placeholders[former] = "{before.commitIndex}"
       if let term = values.term {
         rule.hints.append(
           "If \(values.text(term)) is the logging server's current term, not an entry's term, write {before.currentTerm} for it."
         )
       }
     }
-    if !knowsLives {
+    if !detectsRestarts {
       rule.question =
         "Which line does a new process log first? Give it event: start; otherwise the index appears to decrease after a restart."
     }
   }
 
   /// Fills in an `observed` event; `isOwn` says that the line's values are known to be the logging server's.
-  func tellState(_ rule: inout DraftRule, _ values: ShapeValues, isOwn: Bool) {
+  func fillState(_ rule: inout DraftRule, _ values: ShapeValues, isOwn: Bool) {
     let own = values.only(.ownTerm)
     guard let term = own ?? values.only(.term) else { return }
     rule.event = .observed
-    rule.holes[term] = "{currentTerm}"
+    rule.placeholders[term] = "{currentTerm}"
     if own == nil, !isOwn {
       rule.question =
         "Is \(values.text(term)) the logging server's current term, not the term of a message or of another server?"
     }
-    guard own != nil || isOwn, knowsLives else { return }
-    if let index = values.only(.commitIndex) { rule.holes[index] = "{commitIndex}" }
-    if let index = values.only(.appliedIndex) { rule.holes[index] = "{lastApplied}" }
+    guard own != nil || isOwn, detectsRestarts else { return }
+    if let index = values.only(.commitIndex) { rule.placeholders[index] = "{commitIndex}" }
+    if let index = values.only(.appliedIndex) { rule.placeholders[index] = "{lastApplied}" }
   }
 }

@@ -43,7 +43,7 @@ extension RuleProposer {
       case .campaigns, .winsElection, .hasMajority, .votes, .isGivenVote, .takesRole(.leader, _),
         .takesRole(.candidate, _):
         lines.merge(shape.firstLines, uniquingKeysWith: min)
-      case .takesRole, .seesLeader, .tellsVote, .commits, .applies, .tellsState, nil: break
+      case .takesRole, .seesLeader, .reportsVote, .commits, .applies, .reportsState, nil: break
       }
     }
     return lines

@@ -2,7 +2,7 @@
 struct RuleProposer {
   let survey: LogSurvey
   /// Whether any line format includes a process ID.
-  let tellsLife: Bool
+  let hasProcessID: Bool
   /// The server of each file, if the first values of its lines name it.
   private let owners: [Int: String]?
   /// The servers, if several share one file.
@@ -13,20 +13,20 @@ struct RuleProposer {
   private let starts: [Int]
   private var head: LineHead?
 
-  init(_ survey: LogSurvey, tellsLife: Bool, serverKey: String?) {
+  init(_ survey: LogSurvey, hasProcessID: Bool, serverKey: String?) {
     self.survey = survey
-    self.tellsLife = tellsLife
+    self.hasProcessID = hasProcessID
     let servers = survey.owners.servers(at: .message)
-    let isOfOneServer = survey.fileNames.count > 1 && servers != nil
-    merged = isOfOneServer || serverKey != nil ? nil : MergedServers(survey)
+    let isFromOneServer = survey.fileNames.count > 1 && servers != nil
+    merged = isFromOneServer || serverKey != nil ? nil : MergedServers(survey)
     owners = merged == nil ? servers : nil
     preVoteTwins = Set(survey.shapes.map { Phrase($0.pieces) }.filter(\.isAboutPreVote).map(Self.ofVote))
     starts = Self.starts(survey, merged)
-    head = LineHead(survey.shapes) { shape in ownerHoles(shape).first { $0.value == "{server}" }?.key }
+    head = LineHead(survey.shapes) { shape in ownerPlaceholders(shape).first { $0.value == "{server}" }?.key }
   }
 
   /// Whether restarts can be detected, from a process ID or a startup line.
-  var knowsLives: Bool { tellsLife || !starts.isEmpty }
+  var detectsRestarts: Bool { hasProcessID || !starts.isEmpty }
 
   func rules() -> [DraftRule] {
     var rules = rulesOfShapes()
@@ -46,13 +46,13 @@ struct RuleProposer {
 
   /// The rule for a startup line.
   func start(_ shape: MessageForm, isFirst: Bool) -> DraftRule {
-    var rule = DraftRule(shape: shape, holes: ownerHoles(shape), event: .start)
-    let isNamed = rule.holes.values.contains("{server}")
+    var rule = DraftRule(shape: shape, placeholders: ownerPlaceholders(shape), event: .start)
+    let isNamed = rule.placeholders.values.contains("{server}")
     if isFirst, !isNamed, owners != nil { rule.ownerFollows = true }
     rule.hints.append(
       "This rule assumes that each new process logs this line once, before it logs its state.")
     let values = ShapeValues(shape, Phrase(shape.pieces))
-    if let term = values.term, rule.holes[term] == nil {
+    if let term = values.term, rule.placeholders[term] == nil {
       rule.hints.append(
         "If \(values.text(term)) is the term that the server recovered from disk, write {currentTerm} for it."
       )
@@ -61,15 +61,15 @@ struct RuleProposer {
   }
 
   /// The placeholders for the line's server and group.
-  private func ownerHoles(_ shape: MessageForm) -> [Int: String] {
-    var holes: [Int: String] = [:]
-    if let group = ShapeValues(shape, Phrase(shape.pieces)).group { holes[group] = "{group}" }
+  private func ownerPlaceholders(_ shape: MessageForm) -> [Int: String] {
+    var placeholders: [Int: String] = [:]
+    if let group = ShapeValues(shape, Phrase(shape.pieces)).group { placeholders[group] = "{group}" }
     if let merged {
-      if let place = merged.place(in: shape.pieces) { holes[place] = "{server}" }
+      if let place = merged.place(in: shape.pieces) { placeholders[place] = "{server}" }
     } else if let first = LineOwners.first(shape.pieces), isOwner(first, shape) {
-      holes[first] = "{server}"
+      placeholders[first] = "{server}"
     }
-    return holes
+    return placeholders
   }
 
   /// Whether the value at a position is the file's server in every line of the shape.
@@ -93,7 +93,7 @@ struct RuleProposer {
     switch subject {
     case .printer: true
     case .word: false
-    case .value(let place): rule.holes[place] != nil || isOwner(place, rule.shape)
+    case .value(let place): rule.placeholders[place] != nil || isOwner(place, rule.shape)
     }
   }
 
@@ -103,7 +103,7 @@ struct RuleProposer {
   }
 
   /// Whether a message refers only to real votes: the log has no pre-votes, or they have a parallel message of their own.
-  func isOfRealVotes(_ phrase: Phrase) -> Bool {
+  func isAboutRealVotes(_ phrase: Phrase) -> Bool {
     preVoteTwins.isEmpty || preVoteTwins.contains(Self.ofVote(phrase))
   }
 
@@ -112,19 +112,19 @@ struct RuleProposer {
     let phrase = Phrase(shape.pieces)
     let term = head?.term(in: shape) ?? tag(of: shape)?.number
     let values = ShapeValues(shape, phrase, ownTerm: term)
-    var rule = DraftRule(shape: shape, holes: ownerHoles(shape))
+    var rule = DraftRule(shape: shape, placeholders: ownerPlaceholders(shape))
     let isPreVote = phrase.isAboutPreVote
     let statement = RaftStatement(phrase)
     let isKeyed = !shape.keys.isEmpty && statement != nil
     if values.isStatus, term == nil, !isKeyed, !phrase.isAboutMessage, !phrase.appliesEntry {
       // A status line, such as `term: 3, commit: 7, applied: 7`.
-      tellState(&rule, values, isOwn: !values.namesOthers(except: survey.owners.serverKeys))
+      fillState(&rule, values, isOwn: !values.namesOthers(except: survey.owners.serverKeys))
       return rule.event == nil ? nil : rule
     }
     if let candidate = RaftStatement.grantedVote(phrase, values) {
-      vote(for: candidate, isPreVote, isOfRealVotes(phrase), &rule, values)
+      vote(for: candidate, isPreVote, isAboutRealVotes(phrase), &rule, values)
       if let answer = values.answer {
-        rule.holes[answer] = "true"
+        rule.placeholders[answer] = "true"
       } else if !phrase.has(Vocabulary.grants) {
         rule.question = "Does this line always report a granted vote, never a pre-vote?"
       }
@@ -149,33 +149,34 @@ struct RuleProposer {
       guard !isPreVote else { return nil }
       takeRole(.candidate, &rule, values)
     case .seesLeader? where phrase.isAboutMessage:
-      tellState(&rule, values, isOwn: false)
+      fillState(&rule, values, isOwn: false)
     case .seesLeader(let leader)?:
       seeLeader(leader, &rule, values)
-    case .tellsVote(let candidate)?:
-      tellVote(for: candidate, &rule, values, isOwn: !phrase.isAboutMessage)
+    case .reportsVote(let candidate)?:
+      fillVote(for: candidate, &rule, values, isOwn: !phrase.isAboutMessage)
     case .votes(let candidate)? where mayBeNobody(values.some(candidate)) || shape.isNegative(candidate):
-      tellVote(for: candidate, &rule, values, isOwn: !phrase.isAboutMessage)
+      fillVote(for: candidate, &rule, values, isOwn: !phrase.isAboutMessage)
     case .votes(let candidate)?:
-      vote(for: candidate, isPreVote, isOfRealVotes(phrase), &rule, values)
+      vote(for: candidate, isPreVote, isAboutRealVotes(phrase), &rule, values)
     case .isGivenVote(let voter)?:
       hearVote(from: voter, isPreVote, phrase, &rule, values)
     case .commits?:
       progress(.commitIndex, &rule, values)
     case .applies?:
       progress(.appliedIndex, &rule, values)
-    case .tellsState?:
-      tellState(&rule, values, isOwn: !phrase.isAboutMessage)
+    case .reportsState?:
+      fillState(&rule, values, isOwn: !phrase.isAboutMessage)
     case nil where phrase.namesLeaderOnly:
       takeRole(.leader, &rule, values)
       rule.question = "Does this line mean that the logging server becomes leader?"
     case nil:
-      tellState(&rule, values, isOwn: false)
+      fillState(&rule, values, isOwn: false)
     }
-    if values.tellsOwnTerm, let vote = RaftStatement.namedVote(phrase) { addVote(for: vote, &rule, values) }
+    if values.showsOwnTerm, let vote = RaftStatement.namedVote(phrase) { addVote(for: vote, &rule, values) }
     // The catch-all rule already captures the term in the line prefix.
-    if let term, rule.event == .observed, rule.holes.values.filter({ $0 != "{server}" }) == ["{currentTerm}"],
-      rule.holes[term] != nil
+    if let term, rule.event == .observed,
+      rule.placeholders.values.filter({ $0 != "{server}" }) == ["{currentTerm}"],
+      rule.placeholders[term] != nil
     {
       return nil
     }
@@ -184,15 +185,15 @@ struct RuleProposer {
 
   /// The role and the term after the server, as in `p2(L,4)`; nil unless the shape shows both.
   private func tag(of shape: MessageForm) -> StateTag? {
-    let server = ownerHoles(shape).first { $0.value == "{server}" }?.key
+    let server = ownerPlaceholders(shape).first { $0.value == "{server}" }?.key
     return server.map { StateTag(shape.pieces, server: $0) }.flatMap { $0.role == nil ? nil : $0 }
   }
 
   /// The rule for a line with no recognized statement but with its server's role and term.
   private func ruleForTag(_ shape: MessageForm) -> DraftRule? {
     guard let tag = tag(of: shape), let role = tag.role, let term = tag.number else { return nil }
-    var rule = DraftRule(shape: shape, holes: ownerHoles(shape), event: .observed)
-    rule.holes[term] = "{currentTerm}"
+    var rule = DraftRule(shape: shape, placeholders: ownerPlaceholders(shape), event: .observed)
+    rule.placeholders[term] = "{currentTerm}"
     rule.settings = [("role", "\(role)")]
     // A leader that adopts a higher term may log that before it changes its role.
     if role == .leader,
@@ -213,7 +214,7 @@ struct RuleProposer {
       guard !known.contains([shape.file, shape.line]),
         RaftWords.mentionsCheckedStep(Array(shape.text.utf8).span)
       else { return nil }
-      var rule = DraftRule(shape: shape, holes: ownerHoles(shape))
+      var rule = DraftRule(shape: shape, placeholders: ownerPlaceholders(shape))
       if let own = rule.template, templates.contains(where: { $0.takesAll(of: own) }) { return nil }
       rule.question = Self.openQuestion(on: Phrase(shape.pieces))
       return rule
@@ -240,14 +241,14 @@ struct RuleProposer {
     // Lines about other changes, such as `commit index changed`, also have the role in a key.
     guard !shape.keys.isEmpty, phrase.has(["role", "state"]),
       phrase.has(changes),
-      RaftStatement(phrase) == nil || RaftStatement(phrase) == .tellsState
+      RaftStatement(phrase) == nil || RaftStatement(phrase) == .reportsState
     else { return [] }
     let values = ShapeValues(shape, phrase)
     guard let (key, roles) = values.newRole else { return [] }
     return roles.map { word, role in
-      var rule = DraftRule(shape: shape, holes: ownerHoles(shape))
+      var rule = DraftRule(shape: shape, placeholders: ownerPlaceholders(shape))
       takeRole(role, &rule, values)
-      rule.holes[key] = word
+      rule.placeholders[key] = word
       if values.namesOthers(except: survey.owners.serverKeys) {
         rule.question = "Does this line always refer to the server that logs it?"
       }

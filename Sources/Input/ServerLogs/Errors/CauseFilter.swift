@@ -16,7 +16,7 @@ final class CauseFilter: Sendable {
     self.table = table
     keywords = table.keywords
     // Without its first letter, a phrase is also found at the start of a sentence.
-    routineKeywords = keywords.filter(\.isOfAnyLevel).map { $0.text.dropFirst() }.filter {
+    routineKeywords = keywords.filter(\.countsAtAnyLevel).map { $0.text.dropFirst() }.filter {
       $0.count >= Self.routineLengthMinimum
     }
     routineWords = KeywordSearch(routineKeywords)

@@ -173,7 +173,7 @@ struct ErrorLog {
       errors.groups[place].add(line, duration: duration)
       return count(place, line, duration: duration)
     }
-    if places.count >= 4 * Self.groupMaximum || errors.groups.count >= Self.groupMaximum { makeRoom() }
+    if places.count >= 4 * Self.groupMaximum || errors.groups.count >= Self.groupMaximum { freeCapacity() }
     peerCounts[key.words.form, default: 0] += 1
     let message = ErrorMessage(bytes, headerEnd: candidate.headerEnd)
     if linesSeen > Self.thoroughLineCount { signs.read(bytes) }
@@ -189,11 +189,11 @@ struct ErrorLog {
       return
     }
     var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
-    if namesPeers, let peer, match?.cause.effect.isOfLink == true {
+    if namesPeers, let peer, match?.cause.effect.isAboutLink == true {
       // The quoted request may also have the sender's address.
       (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? peer)
     }
-    if let address, let match, match.cause.effect.isOfLink || match.side == .mirrored {
+    if let address, let match, match.cause.effect.isAboutLink || match.side == .mirrored {
       Redaction.learn(peer: address)
     }
     let duration = Self.duration(in: text, match)
@@ -222,7 +222,7 @@ struct ErrorLog {
   }
 
   /// Keeps half of the groups: the first of each cause, then fatal errors, then the frequent ones, then the recent ones.
-  private mutating func makeRoom() {
+  private mutating func freeCapacity() {
     let groups = errors.groups
     var seen: Set<Cause> = []
     let weights = groups.map { group in

@@ -35,11 +35,11 @@ enum MappingField: Hashable, Sendable {
       self = .event(field)
     } else if let field = StateField(rawValue: name) {
       self = .state(field, .after)
-    } else if let field = Self.tail(of: name, behind: "message.").flatMap(MessageField.init) {
+    } else if let field = Self.tail(of: name, after: "message.").flatMap(MessageField.init) {
       self = .message(field)
-    } else if let field = Self.tail(of: name, behind: "before.").flatMap(StateField.init) {
+    } else if let field = Self.tail(of: name, after: "before.").flatMap(StateField.init) {
       self = .state(field, .before)
-    } else if let field = Self.tail(of: name, behind: "after.").flatMap(StateField.init) {
+    } else if let field = Self.tail(of: name, after: "after.").flatMap(StateField.init) {
       self = .state(field, .after)
     } else {
       return nil
@@ -67,7 +67,7 @@ enum MappingField: Hashable, Sendable {
     }
   }
 
-  private static func tail(of name: String, behind prefix: String) -> String? {
+  private static func tail(of name: String, after prefix: String) -> String? {
     name.hasPrefix(prefix) ? String(name.dropFirst(prefix.count)) : nil
   }
 }

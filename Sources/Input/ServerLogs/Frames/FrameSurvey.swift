@@ -43,15 +43,15 @@ struct FrameSurvey {
     let pattern = mapping.patterns[found.pattern]
     evidenceByRule[pattern.rule] = found.evidence
     framedLines += 1
-    let holes = mapping.shapes[found.shape].holes + pattern.template.holes
-    if holes.contains(where: { $0.target == .field(.event(.group)) }) { linesWithGroup += 1 }
+    let placeholders = mapping.shapes[found.shape].placeholders + pattern.template.placeholders
+    if placeholders.contains(where: { $0.target == .field(.event(.group)) }) { linesWithGroup += 1 }
     return .framed
   }
 
   private mutating func noteFields(_ line: Span<UInt8>, _ shape: Int) {
     let frame = LineFrame(fieldsOf: line, matcher.mapping)
     let hasOwnTime = matcher.mapping.shapes[shape].keys.contains { key in
-      matcher.values.hasValue(key.slot) && key.template.holes.contains { $0.target == .field(.time) }
+      matcher.values.hasValue(key.slot) && key.template.placeholders.contains { $0.target == .field(.time) }
     }
     if frame.group != nil || frame.server != nil || frame.time != nil && !hasOwnTime {
       hasForeignFields = true

@@ -8,7 +8,7 @@ struct FrameWord {
   /// Whether the word looks like part of a logger's frame, so that a message may begin after it.
   ///
   /// A plain word continues a sentence: "Server 2 became leader at term 3" is not etcd's "2 became leader at term 3".
-  let isOfFrame: Bool
+  let isPartOfFrame: Bool
 
   /// Splits the start of a line at blanks, and after `]`, `|` and `>`.
   static func all(in line: [UInt8]) -> [FrameWord] {
@@ -25,8 +25,8 @@ struct FrameWord {
       }
       let endsColumn =
         end + 1 < line.count && (line[end] == UInt8(ascii: "\t") || line[end + 1] == UInt8(ascii: " "))
-      let isOfFrame = time != nil || endsColumn || looksLikeFrame(line[start..<end])
-      words.append(FrameWord(range: start..<end, time: time, isOfFrame: isOfFrame))
+      let isPartOfFrame = time != nil || endsColumn || looksLikeFrame(line[start..<end])
+      words.append(FrameWord(range: start..<end, time: time, isPartOfFrame: isPartOfFrame))
       start = end
     }
     return words
@@ -44,8 +44,8 @@ struct FrameWord {
     if let time = Timestamp.read(line.span, at: start) {
       // A bare number is a time only at the start of a line, and the ID of a server may begin with digits.
       let isNumber = line.span.endOfDigits(from: start) == time.end
-      let goesOn = time.end < line.count && LineEnvelope.isPartOfWord(line[time.end])
-      return isNumber && start > 0 || goesOn ? nil : time
+      let continues = time.end < line.count && LineEnvelope.isPartOfWord(line[time.end])
+      return isNumber && start > 0 || continues ? nil : time
     }
     return "[(<IWEFD".utf8.contains(line[start]) ? Timestamp.read(line.span, at: start + 1) : nil
   }

@@ -95,7 +95,7 @@ private struct FrameSearch {
     for (i, word) in words.enumerated() {
       let start = word.range.lowerBound
       if fields.contains(where: { $0.range.lowerBound < start && start < $0.range.upperBound }) { continue }
-      let followsFrame = i == 0 || words[i - 1].isOfFrame
+      let followsFrame = i == 0 || words[i - 1].isPartOfFrame
       for end in ends where end > start {
         guard let found = match(start..<end, followsFrame: followsFrame, supplied, &matcher) else { continue }
         guard matcher.mapping.shapes[found.shape].isBare,
@@ -124,7 +124,7 @@ private struct FrameSearch {
       // In the middle of a sentence, a message needs specific wording and a fixed start or a long ID.
       if followsFrame || library.isMarked(shape) { return true }
       let template = mapping.patterns[pattern].template
-      return library.evidence(shape, pattern) > 0 && (hasLongIdentity || !template.beginsWithHole)
+      return library.evidence(shape, pattern) > 0 && (hasLongIdentity || !template.beginsWithPlaceholder)
     }
     guard let (shape, pattern) = found else { return nil }
     let evidence = library.evidence(shape, pattern)
@@ -187,5 +187,5 @@ private struct FrameSearch {
 
 extension Template {
   /// Whether the template begins with a placeholder that matches spaces, and so would also match a frame.
-  fileprivate var beginsWithAnyText: Bool { beginsWithHole && holes[0].type.element == .text }
+  fileprivate var beginsWithAnyText: Bool { beginsWithPlaceholder && placeholders[0].type.element == .text }
 }

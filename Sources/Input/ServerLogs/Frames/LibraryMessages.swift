@@ -22,7 +22,7 @@ final class LibraryMessages: Sendable {
       isAboutRaft =
         RaftWords.occur(in: text.span)
         || LibraryMessages.raftWords.contains { text.span.contains(phrase: $0) }
-      capturesValue = templates.flatMap(\.holes).contains {
+      capturesValue = templates.flatMap(\.placeholders).contains {
         ![.ignored, .message, .line, .pairs, .field(.event(.detail))].contains($0.target)
       }
       hasKeyword = template.keyword != nil

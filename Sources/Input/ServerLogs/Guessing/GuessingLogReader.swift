@@ -54,7 +54,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       let before = events.count
       lines.withBytes(of: line) { bytes in
         if guessesEvents { read(bytes, line, into: &events) }
-        if !tally.tests.isOfLab,
+        if !tally.tests.isLabOutput,
           let error = errorLog.candidate(bytes, number: line.number, tag: lines.origin.source?.program)
         {
           keep(error, bytes, line)
@@ -97,7 +97,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     var event = TraceEvent(group: owner.group, server: owner.server, position: position, kind: .observed)
     event.time = Observed(time(of: line.time))
     let terms = Self.terms(line.pieces, meaning)
-    guard !isOfKilledServer(event, terms, meaning) else { return }
+    guard !isFromKilledServer(event, terms, meaning) else { return }
     for (kind, term) in interpret(line.pieces, meaning, shape, terms, owner) {
       event.kind = kind
       event.observation.currentTerm = Observed(term)
@@ -135,13 +135,15 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
     guard named != nil || !style.namesGroups else { return nil }
     let group = named ?? testClusters.latest ?? TraceSymbols.defaultGroup
-    if serversOfSources != nil, !tally.tests.isOfLab {
+    if serversOfSources != nil, !tally.tests.isLabOutput {
       return lines.origin.source.map {
         LineOwner(server: server(of: $0.place, pieces, meaning), group: group)
       }
     }
     // The servers of a test share its log, even if only one of them has logged an election so far.
-    guard style.isMerged || tally.tests.isOfLab else { return LineOwner(server: ownServer(), group: group) }
+    guard style.isMerged || tally.tests.isLabOutput else {
+      return LineOwner(server: ownServer(), group: group)
+    }
     return meaning.server.map { LineOwner(server: server(pieces[$0]), group: group) }
   }
 
@@ -183,7 +185,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   }
 
   /// Whether the line is from a server of the previous test that is still running; such a server cannot win an election.
-  private mutating func isOfKilledServer(
+  private mutating func isFromKilledServer(
     _ event: TraceEvent, _ terms: GuessedServer.Terms, _ meaning: LineMeaning
   ) -> Bool {
     guard testClusters.latest != nil, let term = terms.highest else { return false }
@@ -261,7 +263,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     let name = style.name(value)
     if style.servers.contains(name) { return true }
     return value.utf8.contains(where: \.isDigit) && !style.isCode(value)
-      && (value != "0" || tally.tests.isOfLab)
+      && (value != "0" || tally.tests.isLabOutput)
   }
 }
 

@@ -73,7 +73,7 @@ struct LineMeaning {
     case .applies? where !values.isStatus || values.command != nil:
       let index = values.only(.index) ?? values.only(.appliedIndex)
       return index.map { .applies(index: $0, command: values.command) }
-    case .seesLeader?, .votes?, .applies?, .tellsVote?, .isGivenVote?, .tellsState?, nil:
+    case .seesLeader?, .votes?, .applies?, .reportsVote?, .isGivenVote?, .reportsState?, nil:
       return request(phrase, values)
     }
   }

@@ -29,7 +29,7 @@ struct LogEvidence {
   mutating func add(_ line: GuessedLine, text: [UInt8]) {
     lines.all += 1
     if Self.reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { isReport = true }
-    if !line.hasTimestamp, Self.isOfDocument(text) { documentLineCount += 1 }
+    if !line.hasTimestamp, Self.isMarkdown(text) { documentLineCount += 1 }
     guard RaftWords.mayShowState(text.span) else { return lines.likeLog += line.hasTimestamp ? 1 : 0 }
     let meaning = meanings[line.pieces].meaning
     let words = Phrase(line.pieces).words
@@ -72,7 +72,7 @@ struct LogEvidence {
       let text = Array(line.prefix(ErrorMessage.lengthMaximum))
       if reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { return false }
       let (level, hasTime) = (LineHeader(text.span)?.level, LineHeader.timestamp(of: text.span) != nil)
-      if !hasTime, isOfDocument(text) || isCodeOrRequest(text) && level == nil { documentLines += 1 }
+      if !hasTime, isMarkdown(text) || isCodeOrRequest(text) && level == nil { documentLines += 1 }
       // The frames of a stack trace are indented.
       guard hasTime || level != nil || text[0] > UInt8(ascii: " ") else { continue }
       let cause = hasCause ? nil : CauseFilter.builtIn.match(text, level: level ?? .warning)?.cause
@@ -102,7 +102,7 @@ struct LogEvidence {
   }
 
   /// Whether a line is a heading or a table's row in Markdown, or opens a block of source code.
-  private static func isOfDocument(_ text: [UInt8]) -> Bool {
+  private static func isMarkdown(_ text: [UInt8]) -> Bool {
     ["# ", "## ", "### ", "| "].contains { text.starts(with: $0.utf8) }
       // The line ends in `) {`.
       || text.reversed().starts(with: "{ )".utf8)

@@ -5,7 +5,7 @@ package struct LogGuess {
     var parts = MappingParts(
       name: "guess", title: "any other log of Raft: a guess from its wording, never a verdict")
     parts.dialect.isGuess = true
-    return LogMapping(parts, isOfKnownSystem: false)
+    return LogMapping(parts, isFromKnownSystem: false)
   }()
 
   /// A longer sample is taken if the first bytes show no election.
@@ -35,12 +35,12 @@ package struct LogGuess {
   }
 
   /// Whether a text begins with output of the tester of MIT's Raft lab.
-  package static func isOfLab(_ lines: LineReader) -> Bool {
+  package static func isLabOutput(_ lines: LineReader) -> Bool {
     var tests = TesterOutput()
     for line in lines.prefix(labSampleLength).split(separator: UInt8(ascii: "\n")) {
       tests.consider(line.span, line: 0)
     }
-    return tests.isOfLab
+    return tests.isLabOutput
   }
 
   /// Whether a log has timestamps without fractions of a second, and no line that may show the state of Raft.
@@ -68,7 +68,7 @@ package struct LogGuess {
     style = survey.style
     var evidence = LogEvidence(style: style)
     for (line, text) in lines { evidence.add(line, text: text) }
-    isRaftLog = tests.isOfLab || evidence.showsRaftLog
+    isRaftLog = tests.isLabOutput || evidence.showsRaftLog
     hasErrors = LogEvidence.hasErrors(sample)
   }
 }

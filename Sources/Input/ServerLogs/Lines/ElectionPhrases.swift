@@ -66,7 +66,7 @@ extension LogMapping {
   /// Whether a pattern has no fixed words, and only marks all remaining messages as known.
   func discardsAnyMessage(_ pattern: Int) -> Bool {
     patterns[pattern].template.literals.count <= 2
-      && patterns[pattern].template.holes.last?.target == .ignored
+      && patterns[pattern].template.placeholders.last?.target == .ignored
       && rules[patterns[pattern].rule].events.isEmpty
   }
 }

@@ -15,17 +15,22 @@ struct HeldEvents {
   /// Holds or emits an event, after emitting the held events of its server that it proves to be earlier.
   mutating func add(_ event: TraceEvent, rule: Int, mayPrecedeStart: Bool, to output: inout [TraceEvent]) {
     if held.isEmpty, !mayPrecedeStart { return output.append(event) }
-    if case .troubleReported = event.kind, held.contains(where: { Self.areOfOne($0.event, event) }) {
+    if case .troubleReported = event.kind,
+      held.contains(where: { Self.haveSameServerAndGroup($0.event, event) })
+    {
       // A diagnostic does not show which incarnation it belongs to.
       held.append(Held(event: event, rule: -1))
     } else if mayPrecedeStart {
       let earlier = held.lastIndex { held in
-        held.rule == rule && Self.areOfOne(held.event, event) && held.event.position != event.position
+        held.rule == rule && Self.haveSameServerAndGroup(held.event, event)
+          && held.event.position != event.position
       }
       release(upTo: earlier, of: event, to: &output)
       held.append(Held(event: event, rule: rule))
     } else if event.kind == .start {
-      let earlier = held.lastIndex { Self.areOfOne($0.event, event) && Self.showOtherTerms($0.event, event) }
+      let earlier = held.lastIndex {
+        Self.haveSameServerAndGroup($0.event, event) && Self.showOtherTerms($0.event, event)
+      }
       release(upTo: earlier, of: event, to: &output)
       output.append(event)
       release(upTo: held.indices.last, of: event, to: &output)
@@ -41,7 +46,7 @@ struct HeldEvents {
   }
 
   /// Emits a start after all held events of its server, which belong to the previous incarnation.
-  mutating func addBehindAll(_ start: TraceEvent, to output: inout [TraceEvent]) {
+  mutating func addAfterAll(_ start: TraceEvent, to output: inout [TraceEvent]) {
     release(upTo: held.indices.last, of: start, to: &output)
     output.append(start)
   }
@@ -63,7 +68,7 @@ struct HeldEvents {
     guard let last else { return }
     var kept: [Held] = []
     for (i, one) in held.enumerated() {
-      if i <= last, Self.areOfOne(one.event, event) {
+      if i <= last, Self.haveSameServerAndGroup(one.event, event) {
         output.append(one.event)
       } else {
         kept.append(one)
@@ -80,7 +85,7 @@ struct HeldEvents {
     return a != b
   }
 
-  private static func areOfOne(_ a: TraceEvent, _ b: TraceEvent) -> Bool {
+  private static func haveSameServerAndGroup(_ a: TraceEvent, _ b: TraceEvent) -> Bool {
     a.server == b.server && a.group == b.group
   }
 }

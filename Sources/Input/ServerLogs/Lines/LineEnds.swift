@@ -37,7 +37,7 @@ struct LineEnds {
   }
 
   /// Whether two lines appear to come from the same log, judged by their first three bytes.
-  static func isOfOneLog(_ a: Span<UInt8>, _ b: Span<UInt8>) -> Bool {
+  static func areFromSameLog(_ a: Span<UInt8>, _ b: Span<UInt8>) -> Bool {
     let own = (LinePrefix.contents(of: a)?.lowerBound ?? 0, LinePrefix.contents(of: b)?.lowerBound ?? 0)
     return a.count > own.0 + 2 && b.count > own.1 + 2
       && (0..<3).allSatisfy { a[own.0 + $0].isLike(b[own.1 + $0]) }
@@ -56,8 +56,9 @@ struct LineEnds {
 
 extension Template {
   var endsInCount: Bool {
-    parts.last?.isHole == true
-      && (holes.last?.target == .field(.event(.count)) || holes.last?.target == .field(.message(.count)))
+    parts.last?.isPlaceholder == true
+      && (placeholders.last?.target == .field(.event(.count))
+        || placeholders.last?.target == .field(.message(.count)))
   }
 }
 

@@ -13,9 +13,9 @@ enum LineEnvelope {
   }
 
   /// The offset of the next word after `start` whose first byte is in `openings`.
-  static func nextWord(of line: Span<UInt8>, behind start: Int, openings: ByteSet) -> Int? {
+  static func nextWord(of line: Span<UInt8>, after start: Int, openings: ByteSet) -> Int? {
     for i in start + 1..<max(start + 1, min(line.count, lengthMaximum)) where openings.contains(line[i]) {
-      if !isPartOfWord(line[i - 1]) || isBehindColour(line, i) { return i }
+      if !isPartOfWord(line[i - 1]) || isAfterColour(line, i) { return i }
     }
     return nil
   }
@@ -40,7 +40,7 @@ enum LineEnvelope {
 
   static func isPartOfWord(_ byte: UInt8) -> Bool { byte.isAlphanumeric || byte >= 0x80 }
 
-  private static func isBehindColour(_ line: Span<UInt8>, _ i: Int) -> Bool {
+  private static func isAfterColour(_ line: Span<UInt8>, _ i: Int) -> Bool {
     line[i - 1] == UInt8(ascii: "m") && startOfColour(line, endingAt: i) != nil
   }
 

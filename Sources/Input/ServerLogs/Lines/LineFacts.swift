@@ -19,20 +19,20 @@ struct LineFacts {
   /// Captured values that must equal variables.
   private(set) var equals: [(number: Int, value: UInt64)] = []
   /// The process ID that `{life}` captured.
-  private(set) var life: ProcessLife?
+  private(set) var processID: LoggedProcessID?
   /// The line's sequence number within its process.
   private(set) var sequence: UInt64?
   private(set) var cluster: NameID?
   /// Whether the line identifies its server by a wildcard address, which all servers share.
-  private(set) var isOfUnnamedServer = false
+  private(set) var isFromUnnamedServer = false
   /// A reusable buffer for the captures of a key.
   private var captures: [Capture] = []
 
   mutating func clear() {
     cluster = nil
-    isOfUnnamedServer = false
+    isFromUnnamedServer = false
     if !equals.isEmpty { equals.removeAll(keepingCapacity: true) }
-    life = nil
+    processID = nil
     sequence = nil
     otherGroup = nil
     if !assignments.isEmpty { assignments.removeAll(keepingCapacity: true) }
@@ -43,7 +43,9 @@ struct LineFacts {
   }
 
   /// The process ID of the line's server or group; nil for a per-group ID on a line that names no group.
-  var lifeOfOwner: ProcessLife? { life?.isOfGroup == true && value(of: .event(.group)) == nil ? nil : life }
+  var ownerProcessID: LoggedProcessID? {
+    processID?.isPerGroup == true && value(of: .event(.group)) == nil ? nil : processID
+  }
 
   /// The value of a field; nil if no placeholder filled it.
   func value(of field: MappingField) -> UInt64? { assignments.last { $0.field == field }?.value }
@@ -69,11 +71,11 @@ struct LineFacts {
   mutating func add(
     _ template: Template, _ captures: ArraySlice<Capture>, of text: Span<UInt8>, names: ServerAliases
   ) throws(LineFault) {
-    for i in 0..<min(template.holes.count, captures.count) {
-      if case .ignored = template.holes[i].target { continue }
+    for i in 0..<min(template.placeholders.count, captures.count) {
+      if case .ignored = template.placeholders[i].target { continue }
       let capture = captures[captures.startIndex + i]
       if capture.isTooLarge { throw .numberTooLarge(ReadingError.quote(text.extracting(capture.range))) }
-      add(template.holes[i], capture, text, names)
+      add(template.placeholders[i], capture, text, names)
     }
   }
 
@@ -104,9 +106,9 @@ struct LineFacts {
     }
     if let fault = thrown ?? nil { throw fault }
     let rule = mapping.patterns[number].rule
-    var start = mapping.patterns[number].template.holes.count
+    var start = mapping.patterns[number].template.placeholders.count
     for i in mapping.rules[rule].keys.indices {
-      let end = start + mapping.rules[rule].keys[i].template.holes.count
+      let end = start + mapping.rules[rule].keys[i].template.placeholders.count
       let thrown: LineFault?? = matcher.values.withValue(mapping.rules[rule].keys[i].slot, in: line) {
         value in
         fault(of: mapping.rules[rule].keys[i].template, matcher.captures[start..<end], value, names)
@@ -145,42 +147,43 @@ struct LineFacts {
   }
 
   private mutating func add(
-    _ hole: Template.Hole, _ capture: Capture, _ text: Span<UInt8>, _ names: ServerAliases
+    _ placeholder: Template.Placeholder, _ capture: Capture, _ text: Span<UInt8>, _ names: ServerAliases
   ) {
-    switch hole.target {
+    switch placeholder.target {
     case .ignored, .source, .message, .line, .pairs: break
     case .alias(.event(.group)): otherGroup = names.symbols.group(text.extracting(capture.range))
     case .alias(let field):
-      if let name = names.number(of: capture, hole.type, in: text) { aliases.append((field, name)) }
+      if let name = names.number(of: capture, placeholder.type, in: text) { aliases.append((field, name)) }
       if field == .event(.server) {
         let name = names.symbols.name(text.extracting(capture.range))
         assignments.append(Assignment(field: .event(.name), value: UInt64(name.rawValue)))
       }
     case .title(let field): titles.append((field, names.symbols.name(text.extracting(capture.range))))
-    case .life(let isOfGroup): life = ProcessLife(text.extracting(capture.range), isOfGroup: isOfGroup)
+    case .processID(let isPerGroup):
+      processID = LoggedProcessID(text.extracting(capture.range), isPerGroup: isPerGroup)
     case .sequence: sequence = capture.number
     case .members(let forms): members.read(text.extracting(capture.range), forms, names)
     case .cluster: cluster = names.symbols.name(text.extracting(capture.range))
     case .variable(let number):
-      if let value = Self.variable(hole, capture, text, names) { variables.append((number, value)) }
+      if let value = Self.variable(placeholder, capture, text, names) { variables.append((number, value)) }
     case .equal(let number):
-      if let value = Self.variable(hole, capture, text, names) { equals.append((number, value)) }
+      if let value = Self.variable(placeholder, capture, text, names) { equals.append((number, value)) }
     case .field(let field):
       if field.kind == .servers {
-        members.set(field, to: names.servers(of: capture, hole.type, in: text))
-      } else if let value = names.value(of: capture, as: field.kind, hole.type, in: text) {
+        members.set(field, to: names.servers(of: capture, placeholder.type, in: text))
+      } else if let value = names.value(of: capture, as: field.kind, placeholder.type, in: text) {
         assignments.append(Assignment(field: field, value: value))
       } else if field == .event(.server), text.extracting(capture.range).isAddressOfAll {
-        isOfUnnamedServer = true
+        isFromUnnamedServer = true
       }
     }
   }
 
   private static func variable(
-    _ hole: Template.Hole, _ capture: Capture, _ text: Span<UInt8>, _ names: ServerAliases
+    _ placeholder: Template.Placeholder, _ capture: Capture, _ text: Span<UInt8>, _ names: ServerAliases
   ) -> UInt64? {
-    let kind: FieldKind = hole.type.element == .int ? .number : .server
-    return names.value(of: capture, as: kind, hole.type, in: text)
+    let kind: FieldKind = placeholder.type.element == .int ? .number : .server
+    return names.value(of: capture, as: kind, placeholder.type, in: text)
   }
 }
 

@@ -63,7 +63,7 @@ struct LineMatcher {
   mutating func match(_ line: Span<UInt8>) throws(JSONError) -> Outcome {
     let mapping = mapping
     var latest: Int?
-    for shape in 0..<mapping.lineShapeCount where try hasShape(shape, of: mapping, behind: &latest, line) {
+    for shape in 0..<mapping.lineShapeCount where try hasShape(shape, of: mapping, after: &latest, line) {
       guard let pattern = pattern(shape, line) else { return .noRule(shape: shape) }
       return .rule(shape: shape, pattern: pattern)
     }
@@ -102,7 +102,7 @@ struct LineMatcher {
         values.supply(field.value, for: field.path)
       }
       var last: Int?
-      while let found = pattern(behind: last, shape, text) {
+      while let found = pattern(after: last, shape, text) {
         if accepts(shape, found) { return (shape, found) }
         last = found
       }
@@ -118,17 +118,17 @@ struct LineMatcher {
   ) {
     let outcome = try match(line)
     if case .rule(let shape, let pattern) = outcome {
-      if mapping.shapes[shape].isBare, mapping.patterns[pattern].template.beginsWithHole,
+      if mapping.shapes[shape].isBare, mapping.patterns[pattern].template.beginsWithPlaceholder,
         let inner = try matchWithoutPrefix(line)
       {
         return inner
       }
       return try matchWithoutEnd(line, shape, pattern) ?? (outcome, line.indices)
     }
-    let isPlain = !isTelling(outcome)
+    let isPlain = !isDistinctive(outcome)
     if isPlain || mayBeCollected, let contents = LinePrefix.contents(of: line) {
       let inner = try match(line.extracting(contents))
-      if isPlain ? inner.isRule || isTelling(inner) : inner.isRule && isTelling(inner) {
+      if isPlain ? inner.isRule || isDistinctive(inner) : inner.isRule && isDistinctive(inner) {
         collectorSearches = nil
         return (inner, contents)
       }
@@ -151,11 +151,11 @@ struct LineMatcher {
     _ line: Span<UInt8>
   ) throws(JSONError) -> (outcome: Outcome, contents: Range<Int>)? {
     if let contents = LinePrefix.contents(of: line), let inner = try? match(line.extracting(contents)),
-      inner.isRule, isTelling(inner)
+      inner.isRule, isDistinctive(inner)
     {
       return (inner, contents)
     }
-    if let quoted = matchQuotation(in: line), quoted.outcome.isRule, isTelling(quoted.outcome) {
+    if let quoted = matchQuotation(in: line), quoted.outcome.isRule, isDistinctive(quoted.outcome) {
       return quoted
     }
     _ = try match(line)
@@ -187,12 +187,12 @@ struct LineMatcher {
     while true {
       let contents = start..<LineEnvelope.end(of: line, from: start)
       if start > 0 || contents.count < line.count, let outcome = try? match(line.extracting(contents)),
-        isTelling(outcome) || (start == 0 && outcome.isRule)
+        isDistinctive(outcome) || (start == 0 && outcome.isRule)
       {
         searches = nil
         return (outcome, contents)
       }
-      guard let next = LineEnvelope.nextWord(of: line, behind: start, openings: mapping.openings) else {
+      guard let next = LineEnvelope.nextWord(of: line, after: start, openings: mapping.openings) else {
         return nil
       }
       start = next
@@ -200,7 +200,7 @@ struct LineMatcher {
   }
 
   /// Whether the line has a distinctive shape; a bare `{message}` matches any text.
-  private func isTelling(_ outcome: Outcome) -> Bool {
+  private func isDistinctive(_ outcome: Outcome) -> Bool {
     switch outcome {
     case .otherShape: false
     case .noRule(let shape), .rule(let shape, _): !mapping.shapes[shape].isBare
@@ -249,7 +249,7 @@ struct LineMatcher {
 
   /// `latest` is the last text shape that was tried on this line.
   private mutating func hasShape(
-    _ shape: Int, of mapping: LogMapping, behind latest: inout Int?, _ line: Span<UInt8>
+    _ shape: Int, of mapping: LogMapping, after latest: inout Int?, _ line: Span<UInt8>
   ) throws(JSONError) -> Bool {
     switch mapping.shapes[shape].layout {
     case .json:
@@ -269,14 +269,15 @@ struct LineMatcher {
   private mutating func hasPrefix(_ prefix: Template, sharing shared: Int, _ line: Span<UInt8>) -> Bool {
     guard prefixes.matches(prefix, sharing: shared, line) else { return false }
     values.clear()
-    for i in prefix.holes.indices {
-      switch prefix.holes[i].target {
+    for i in prefix.placeholders.indices {
+      switch prefix.placeholders[i].target {
       case .message: message = prefixCaptures[i].range
       case .line: message = line.indices
       case .pairs:
         _ = values.scan(pairs: line, from: prefixCaptures[i].start)
         values.setRest(prefixCaptures[i].range)
-      case .ignored, .field, .alias, .title, .variable, .equal, .life, .sequence, .source, .members, .cluster:
+      case .ignored, .field, .alias, .title, .variable, .equal, .processID, .sequence, .source, .members,
+        .cluster:
         break
       }
     }
@@ -284,7 +285,7 @@ struct LineMatcher {
   }
 
   /// The first pattern after `last` that the line matches.
-  mutating func pattern(behind last: Int? = nil, _ shape: Int, _ line: Span<UInt8>) -> Int? {
+  mutating func pattern(after last: Int? = nil, _ shape: Int, _ line: Span<UInt8>) -> Int? {
     let mapping = mapping
     // The buffers are moved out of `self`, so that the closure can change them while `self` is in use.
     var messages = TemplateTrial()
@@ -302,7 +303,7 @@ struct LineMatcher {
         let text = message.extracting(0..<end)
         let isKnown = last == nil && known.isEqual(to: text)
         var isFirstMatch = last == nil && !isKnown
-        return mapping.dispatch.first(for: text, behind: isKnown ? known.firstPattern - 1 : last) { number in
+        return mapping.dispatch.first(for: text, after: isKnown ? known.firstPattern - 1 : last) { number in
           let shared = mapping.sharedBeginnings.count(of: number, with: latest)
           latest = number
           guard messages.matches(mapping.patterns[number].template, sharing: shared, text) else {

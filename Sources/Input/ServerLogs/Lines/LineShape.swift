@@ -19,7 +19,7 @@ struct LineShape: Sendable {
   /// Those of `keys` that name the logging server.
   let serverKeys: [KeyTemplate]
   /// Whether the format includes a process ID.
-  let tellsLife: Bool
+  let hasProcessID: Bool
   /// Whether the format has a placeholder for the time.
   let hasTime: Bool
   /// Whether the message is the last part of a line.
@@ -34,19 +34,23 @@ struct LineShape: Sendable {
     self.messageSlot = messageSlot
     self.prefix = prefix
     self.keys = keys
-    serverKeys = keys.filter { key in key.template.holes.contains { $0.target == .field(.event(.server)) } }
-    tellsLife = (keys.flatMap(\.template.holes) + prefix.holes).contains {
-      $0.target == .life(isOfGroup: false)
+    serverKeys = keys.filter { key in
+      key.template.placeholders.contains { $0.target == .field(.event(.server)) }
     }
-    hasTime = (keys.flatMap(\.template.holes) + prefix.holes).contains { $0.target == .field(.time) }
-    let last = prefix.parts.last?.isHole == true ? prefix.holes.last?.target : nil
+    hasProcessID = (keys.flatMap(\.template.placeholders) + prefix.placeholders).contains {
+      $0.target == .processID(isPerGroup: false)
+    }
+    hasTime = (keys.flatMap(\.template.placeholders) + prefix.placeholders).contains {
+      $0.target == .field(.time)
+    }
+    let last = prefix.parts.last?.isPlaceholder == true ? prefix.placeholders.last?.target : nil
     endsWithMessage = last == .message || last == .line
     endsWithPairs = last == .pairs
     isBare = layout == .text && prefix.parts.count == 1
   }
 
   /// Whether any program may print a line of this shape, such as a runtime's panic message.
-  var isOfAnyProgram: Bool { prefix.holes.contains { $0.target == .line } }
+  var isFromAnyProgram: Bool { prefix.placeholders.contains { $0.target == .line } }
 
   /// The bytes that a line of the shape can begin with.
   var openings: ByteSet {
@@ -58,7 +62,7 @@ struct LineShape: Sendable {
   }
 
   /// The placeholders of the prefix and the keys.
-  var holes: [Template.Hole] { keys.flatMap(\.template.holes) + prefix.holes }
+  var placeholders: [Template.Placeholder] { keys.flatMap(\.template.placeholders) + prefix.placeholders }
 }
 
 /// The template that a key's value must match.

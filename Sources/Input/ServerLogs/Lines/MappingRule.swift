@@ -14,7 +14,7 @@ struct MappingRule: Sendable {
   let keeps: [(variable: Int, source: Setting.Source)]
   /// The conditions under which the rule applies.
   let conditions: [RuleCondition]
-  /// Whether the rule applies only to lines with a distinctive process ID (`ProcessLife.isTelling`).
+  /// Whether the rule applies only to lines with a distinctive process ID (`LoggedProcessID.isDistinctive`).
   let needsLife: Bool
   /// Whether this line and the following ones belong to the next server that a line names.
   let ownerFollows: Bool

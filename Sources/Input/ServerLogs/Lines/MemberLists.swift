@@ -70,10 +70,10 @@ struct MemberLists {
   ) {
     var server: ServerID?
     var name: Int?
-    for (hole, capture) in zip(form.holes, captures) {
-      switch hole.target {
+    for (placeholder, capture) in zip(form.placeholders, captures) {
+      switch placeholder.target {
       case .field(let field):
-        guard let value = names.value(of: capture, as: .server, hole.type, in: text) else { continue }
+        guard let value = names.value(of: capture, as: .server, placeholder.type, in: text) else { continue }
         let member = ServerID(UInt32(value))
         server = member
         switch field {
@@ -82,7 +82,7 @@ struct MemberLists {
         case .event(.peer): peers.append(member)
         default: voters.append(member)
         }
-      case .alias: name = names.number(of: capture, hole.type, in: text)
+      case .alias: name = names.number(of: capture, placeholder.type, in: text)
       default: break
       }
     }

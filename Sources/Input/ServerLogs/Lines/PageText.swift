@@ -11,7 +11,7 @@ package enum PageText {
 
   /// The text with every line restored.
   package static func plain(_ prefix: [UInt8]) -> [UInt8] {
-    let isOfPage = occurs(in: prefix)
+    let isFromWebPage = occurs(in: prefix)
     var text: [UInt8] = []
     text.reserveCapacity(prefix.count)
     var start = 0
@@ -19,7 +19,7 @@ package enum PageText {
       let length = prefix[start...].withUnsafeBytes { Platform.firstOffset(of: UInt8(ascii: "\n"), in: $0) }
       let line = prefix[start..<(length.map { start + $0 } ?? prefix.count)]
       if start > 0 { text.append(UInt8(ascii: "\n")) }
-      let own = isOfPage ? Self.line(line.span)[...] : line
+      let own = isFromWebPage ? Self.line(line.span)[...] : line
       text += own.prefix(end(of: own.span))
       start = line.endIndex + 1
     }

@@ -25,7 +25,7 @@ struct RuleDispatch: Sendable {
 
   /// The number of the first candidate pattern after `last` for which `matches` returns true.
   @inline(__always)
-  func first(for text: Span<UInt8>, behind last: Int? = nil, where matches: (Int) -> Bool) -> Int? {
+  func first(for text: Span<UInt8>, after last: Int? = nil, where matches: (Int) -> Bool) -> Int? {
     let start = last.map { $0 + 1 } ?? 0
     let blank = text.endOfWord(from: 0)
     let a = Int(text.isEmpty ? 0 : text[0]) * wordCount
@@ -51,24 +51,24 @@ extension Template {
   fileprivate var requiredBytes: (first: [UInt8]?, second: [UInt8]?, third: [UInt8]?) {
     let first = parts.isEmpty ? [0] : bytesAtBegin(of: 0)
     for i in parts.indices {
-      if parts[i].isHole {
-        guard holes[Int(parts[i].hole)].type.hasNoBlank else { return (first, nil, nil) }
+      if parts[i].isPlaceholder {
+        guard placeholders[Int(parts[i].placeholder)].type.hasNoBlank else { return (first, nil, nil) }
         continue
       }
       let literal = Array(self.literal(parts[i]))
       guard let blank = literal.firstIndex(of: UInt8(ascii: " ")) else { continue }
-      let behind = literal[(blank + 1)...]
-      if behind.count >= 2 { return (first, [literal[blank + 1]], [literal[blank + 2]]) }
+      let rest = literal[(blank + 1)...]
+      if rest.count >= 2 { return (first, [literal[blank + 1]], [literal[blank + 2]]) }
       let next = i + 1 < parts.count ? bytesAtBegin(of: i + 1) : [0]
-      if behind.isEmpty { return (first, next, i + 1 < parts.count ? nil : [0]) }
+      if rest.isEmpty { return (first, next, i + 1 < parts.count ? nil : [0]) }
       return (first, [literal[blank + 1]], next)
     }
     return (first, [0], [0])
   }
 
   private func bytesAtBegin(of part: Int) -> [UInt8]? {
-    guard parts[part].isHole else { return [literals[Int(parts[part].start)]] }
-    switch holes[Int(parts[part].hole)].type.element {
+    guard parts[part].isPlaceholder else { return [literals[Int(parts[part].start)]] }
+    switch placeholders[Int(parts[part].placeholder)].type.element {
     case .int, .decimalAsHex, .seconds, .milliseconds, .microseconds, .nanoseconds, .date, .duration:
       return Array("0123456789".utf8)
     case .hex: return Array("0123456789abcdefABCDEF".utf8)
@@ -78,7 +78,7 @@ extension Template {
   }
 }
 
-extension HoleType {
+extension PlaceholderType {
   /// Whether the placeholder never matches a space.
   fileprivate var hasNoBlank: Bool {
     guard !isList else { return false }

@@ -1,7 +1,9 @@
 /// Converts captured text to values.
 extension ServerAliases {
   /// Encodes a capture as a value of `kind`; nil if it names no known server and the kind cannot express that.
-  func value(of capture: Capture, as kind: FieldKind, _ type: HoleType, in text: Span<UInt8>) -> UInt64? {
+  func value(of capture: Capture, as kind: FieldKind, _ type: PlaceholderType, in text: Span<UInt8>)
+    -> UInt64?
+  {
     switch kind {
     case .time:
       if capture.isLocalTime { symbols.hasLocalTimes = true }
@@ -26,7 +28,7 @@ extension ServerAliases {
     }
   }
 
-  func servers(of capture: Capture, _ type: HoleType, in text: Span<UInt8>) -> [ServerID] {
+  func servers(of capture: Capture, _ type: PlaceholderType, in text: Span<UInt8>) -> [ServerID] {
     var servers: [ServerID] = []
     var position = capture.start
     while position < capture.end {
@@ -38,7 +40,7 @@ extension ServerAliases {
   }
 
   /// The number of a captured name, for `declare`; nil if it names no known server.
-  func number(of capture: Capture, _ type: HoleType, in text: Span<UInt8>) -> Int? {
+  func number(of capture: Capture, _ type: PlaceholderType, in text: Span<UInt8>) -> Int? {
     let name = text.extracting(content(of: capture, type))
     guard !name.isNobody, !name.isZero, !name.isUnknown else { return nil }
     if type.element == .hex { return number(of: name.plainHexadecimal.span) }
@@ -47,13 +49,13 @@ extension ServerAliases {
   }
 
   /// The server that a capture names; nil where it says that there is none, or that it is unknown.
-  private func server(of capture: Capture, _ type: HoleType, in text: Span<UInt8>) -> ServerID? {
+  private func server(of capture: Capture, _ type: PlaceholderType, in text: Span<UInt8>) -> ServerID? {
     let name = text.extracting(content(of: capture, type))
     if name.isNobody || name.isUnknown || (type.mayBeNobody && name.isZero) { return nil }
     return server(type.element, name)
   }
 
-  private func server(_ element: HoleType.Element, _ name: Span<UInt8>) -> ServerID {
+  private func server(_ element: PlaceholderType.Element, _ name: Span<UInt8>) -> ServerID {
     switch element {
     case .hex:
       if name.isPlainHexadecimal { return server(name) }
@@ -69,7 +71,7 @@ extension ServerAliases {
   }
 
   /// The range of a capture without its quotation marks.
-  private func content(of capture: Capture, _ type: HoleType) -> Range<Int> {
+  private func content(of capture: Capture, _ type: PlaceholderType) -> Range<Int> {
     type.element == .quoted ? capture.start + 1..<capture.end - 1 : capture.range
   }
 }

@@ -18,7 +18,7 @@ extension Span<UInt8> {
   ///
   /// Most programs mean "no server" by this, but some mean their first server.
   var isZero: Bool {
-    for i in indices where self[i] != UInt8(ascii: "0") && self[i].isOfName { return false }
+    for i in indices where self[i] != UInt8(ascii: "0") && self[i].isNameByte { return false }
     return true
   }
 
@@ -66,8 +66,8 @@ extension Span<UInt8> {
   /// The range of the text without surrounding punctuation.
   private var core: Range<Int> {
     var range = indices
-    while let first = range.first, !self[first].isOfName { range.removeFirst() }
-    while let last = range.last, !self[last].isOfName { range.removeLast() }
+    while let first = range.first, !self[first].isNameByte { range.removeFirst() }
+    while let last = range.last, !self[last].isNameByte { range.removeLast() }
     return range
   }
 
@@ -109,7 +109,7 @@ extension Span<UInt8> {
 
 extension UInt8 {
   /// Whether a name can begin or end with the byte: an ASCII letter or digit, or any non-ASCII byte.
-  fileprivate var isOfName: Bool { isDigit || isLetter || self >= 0x80 }
+  fileprivate var isNameByte: Bool { isDigit || isLetter || self >= 0x80 }
 }
 
 private enum Mask {

@@ -49,8 +49,8 @@ extension MappingLoader {
   /// Resolves a field name, preferring a field that a line format captures.
   private func field(_ name: String, _ events: [EventName]) -> MappingField? {
     guard let field = MappingField(name) else { return nil }
-    let isOfShape = parts.shapes.contains { $0.holes.contains { $0.target == .field(field) } }
-    return isOfShape ? field : field.meant(for: events)
+    let isCapturedByShape = parts.shapes.contains { $0.placeholders.contains { $0.target == .field(field) } }
+    return isCapturedByShape ? field : field.meant(for: events)
   }
 
   private func variable(

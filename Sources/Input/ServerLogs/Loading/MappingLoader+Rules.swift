@@ -195,7 +195,7 @@ extension MappingLoader {
 
   private func needsLife(_ node: MappingNode?) throws(MappingError) -> Bool {
     guard let node, try node.boolean() else { return false }
-    guard parts.shapes.contains(where: \.tellsLife) else {
+    guard parts.shapes.contains(where: \.hasProcessID) else {
       throw node.error(found: "needsLife", expected: "a {life} placeholder under lines")
     }
     return true
@@ -238,7 +238,7 @@ extension Template {
   /// The template of a rule that matches only on keys.
   fileprivate static var anything: Template {
     var template = Template()
-    template.append(Hole(target: .ignored, type: HoleType(element: .rest)))
+    template.append(Placeholder(target: .ignored, type: PlaceholderType(element: .rest)))
     return template
   }
 }

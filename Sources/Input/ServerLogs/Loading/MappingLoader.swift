@@ -52,11 +52,11 @@ struct MappingLoader {
 
   /// Rejects a mapping whose events could never have a server.
   private func checkThatServersAreNamed() throws(MappingError) {
-    let holes =
-      parts.shapes.flatMap(\.holes) + parts.patterns.flatMap(\.template.holes)
-      + parts.rules.flatMap(\.keys).flatMap(\.template.holes)
-    guard !parts.fileIsOfOneServer, parts.rules.contains(where: { !$0.events.isEmpty }),
-      !holes.contains(where: { $0.target == .field(.event(.server)) })
+    let placeholders =
+      parts.shapes.flatMap(\.placeholders) + parts.patterns.flatMap(\.template.placeholders)
+      + parts.rules.flatMap(\.keys).flatMap(\.template.placeholders)
+    guard !parts.hasOneServerPerFile, parts.rules.contains(where: { !$0.events.isEmpty }),
+      !placeholders.contains(where: { $0.target == .field(.event(.server)) })
     else { return }
     throw try required("rules").error(
       found: "no {server} placeholder", expected: "one under lines or rules, or servers: {file: one}")
@@ -85,15 +85,15 @@ struct MappingLoader {
     for voter in try servers["voters"]?.list() ?? [] { parts.voters.append(try voter.text()) }
     if let type = servers["type"] {
       let name = try type.text()
-      guard let element = HoleType.named.first(where: { $0.name == name })?.element,
-        HoleType(element: element).gives(.server)
+      guard let element = PlaceholderType.named.first(where: { $0.name == name })?.element,
+        PlaceholderType(element: element).gives(.server)
       else { throw type.error(found: "\"\(name)\"", expected: "hex, decimalAsHex, word, quoted or text") }
-      parser.serverType = HoleType(element: element)
+      parser.serverType = PlaceholderType(element: element)
     }
     if let file = servers["file"] {
       let text = try file.text()
       guard text == "one" else { throw file.error(found: "\"\(text)\"", expected: "one") }
-      parts.fileIsOfOneServer = true
+      parts.hasOneServerPerFile = true
     }
   }
 
@@ -116,7 +116,7 @@ struct MappingLoader {
       var entries: [(word: String, means: String)] = []
       for (word, means) in try words.pairs() { entries.append((try word.text(), try means.text())) }
       let name = try key.text()
-      guard !entries.isEmpty, HoleType.named.allSatisfy({ $0.name != name }) else {
+      guard !entries.isEmpty, PlaceholderType.named.allSatisfy({ $0.name != name }) else {
         throw key.error(
           found: "the table \"\(name)\"",
           expected: "a non-empty table whose name is not that of a built-in type")
@@ -173,7 +173,7 @@ struct MappingLoader {
   private mutating func prefix(_ node: MappingNode) throws(MappingError) -> Template {
     let text = try node.textOfLine()
     let template = try template(text, of: node, at: .prefix)
-    guard template.holes.filter({ $0.target == .message || $0.target == .line }).count == 1 else {
+    guard template.placeholders.filter({ $0.target == .message || $0.target == .line }).count == 1 else {
       throw node.error(found: "\"\(text)\"", expected: "exactly one {message} placeholder")
     }
     return template
@@ -214,6 +214,6 @@ extension LogMapping {
     var loader = try MappingLoader(text: text, file: file, isChecked: isChecked)
     let hasColours =
       !isChecked && ["\u{1b}", #"\e["#, #"\x1b"#, #"\u001b"#].contains { text.lowercased().contains($0) }
-    self.init(try loader.load(), isOfKnownSystem: isChecked, cleaning: hasColours ? .keepingColours : .full)
+    self.init(try loader.load(), isFromKnownSystem: isChecked, cleaning: hasColours ? .keepingColours : .full)
   }
 }

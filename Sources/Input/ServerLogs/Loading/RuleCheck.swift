@@ -10,12 +10,14 @@ struct RuleCheck {
   }
 
   /// The placeholders of the rule's template and keys.
-  private var holes: [Template.Hole] { template.holes + rule.keys.flatMap(\.template.holes) }
+  private var placeholders: [Template.Placeholder] {
+    template.placeholders + rule.keys.flatMap(\.template.placeholders)
+  }
 
   private func checkThatFieldsAreUsed(_ node: MappingNode) throws(MappingError) {
     var seen: [MappingField] = []
-    for hole in holes {
-      guard case .field(let field) = hole.target else { continue }
+    for placeholder in placeholders {
+      guard case .field(let field) = placeholder.target else { continue }
       guard !seen.contains(field) else {
         throw node.error(found: "two placeholders for \(field.name)", expected: "only one")
       }
@@ -37,11 +39,11 @@ struct RuleCheck {
   private func check(_ event: EventRule, _ node: MappingNode) throws(MappingError) {
     var fields = event.settings.map(\.field)
     if rule.membership == .ends { fields.append(.event(.voters)) }
-    for hole in holes + shapes.flatMap(\.holes) {
-      if case .members = hole.target { fields.append(.event(.voters)) }
-      if case .alias(.event(.server)) = hole.target { fields.append(.event(.name)) }
-      guard case .field(let field) = hole.target else { continue }
-      if !hole.type.mayBeNobody || field.kind == .serverOrNobody { fields.append(field) }
+    for placeholder in placeholders + shapes.flatMap(\.placeholders) {
+      if case .members = placeholder.target { fields.append(.event(.voters)) }
+      if case .alias(.event(.server)) = placeholder.target { fields.append(.event(.name)) }
+      guard case .field(let field) = placeholder.target else { continue }
+      if !placeholder.type.mayBeNobody || field.kind == .serverOrNobody { fields.append(field) }
     }
     let moments = Set(fields.compactMap(\.moment))
     guard moments.count < 2 || rule.showsStateBefore else {
@@ -64,8 +66,8 @@ struct RuleCheck {
     for setting in event.settings where setting.field == .message(.type) {
       if case .constant(let value) = setting.source { return [value] }
     }
-    for hole in holes where hole.target == .field(.message(.type)) {
-      if case .table(let table) = hole.type.element { return table.entries.map(\.value) }
+    for placeholder in placeholders where placeholder.target == .field(.message(.type)) {
+      if case .table(let table) = placeholder.type.element { return table.entries.map(\.value) }
     }
     return [nil]
   }

@@ -3,7 +3,7 @@ extension LineEnvelope {
   static func source(of whole: Span<UInt8>, before start: Int) -> LineSource? {
     guard start > 1, start <= whole.count else { return nil }
     if LinePrefix.containerRuntime.match(whole)?.end == start { return nil }
-    let line = whole.extracting(startBehindTimes(whole.extracting(0..<start))..<start)
+    let line = whole.extracting(startAfterTimes(whole.extracting(0..<start))..<start)
     let name: Range<Int>?
     if LinePrefix.endOfParentheses(line) != nil {
       name = line.firstIndex(of: UInt8(ascii: ")"), before: lengthMaximum).map { 1..<$0 }
@@ -25,7 +25,7 @@ extension LineEnvelope {
   }
 
   /// The host in a trailing tab-separated column, as log viewers export it.
-  static func column(behind line: Span<UInt8>) -> LineSource? {
+  static func column(after line: Span<UInt8>) -> LineSource? {
     let tail = line.extracting(last: 64)
     let length = tail.count - tail.skippingBack(from: tail.count) { isPartOfWord($0) || $0.is("-") }
     let start = line.count - length
@@ -78,7 +78,7 @@ extension LineEnvelope {
   }
 
   /// The offset after any leading timestamps, which a tool that merges logs may add to each line.
-  private static func startBehindTimes(_ line: Span<UInt8>) -> Int {
+  private static func startAfterTimes(_ line: Span<UInt8>) -> Int {
     var start = 0
     while let end = line.extracting(start..<line.count).firstIndex(
       of: UInt8(ascii: " "), before: lengthMaximum),

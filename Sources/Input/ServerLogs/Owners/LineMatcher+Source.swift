@@ -16,7 +16,7 @@ extension LineMatcher {
     {
       return source
     }
-    let own = LineEnvelope.source(of: whole, before: start) ?? LineEnvelope.column(behind: whole)
+    let own = LineEnvelope.source(of: whole, before: start) ?? LineEnvelope.column(after: whole)
     // Words inside a wrapper that names the source are the program's own.
     return own?.kind == .collector ? own : origin.source ?? own
   }
@@ -25,7 +25,7 @@ extension LineMatcher {
   func source(of outcome: Outcome, in line: Span<UInt8>) -> [UInt8]? {
     guard let shape = outcome.shape, mapping.shapes[shape].layout == .text else { return nil }
     let prefix = mapping.shapes[shape].prefix
-    for i in prefix.holes.indices where prefix.holes[i].target == .source {
+    for i in prefix.placeholders.indices where prefix.placeholders[i].target == .source {
       return LineEnvelope.words(line.extracting(prefixCaptures[i].range))
     }
     return nil
@@ -36,8 +36,8 @@ extension LineMatcher {
     guard let shape = outcome.shape, mapping.shapes[shape].layout == .text else { return 0 }
     if mapping.shapes[shape].isBare { return LinePrefix.contents(of: line)?.lowerBound ?? 0 }
     guard
-      mapping.shapes[shape].prefix.parts.first?.isHole == true,
-      mapping.shapes[shape].prefix.holes[0].target == .ignored
+      mapping.shapes[shape].prefix.parts.first?.isPlaceholder == true,
+      mapping.shapes[shape].prefix.placeholders[0].target == .ignored
     else { return 0 }
     return prefixCaptures[0].end
   }

@@ -20,7 +20,7 @@ struct LineNumbering {
   ///
   /// Its sequence number does not increase, or numbers are skipped while time goes backwards. A clock reset alone skips no
   /// numbers. `begins` says that the line starts a process, so it is not compared with earlier lines.
-  mutating func isOfOtherProcess(_ facts: LineFacts, at line: Int, begins: Bool) -> Bool {
+  mutating func isFromOtherProcess(_ facts: LineFacts, at line: Int, begins: Bool) -> Bool {
     if begins { latest = nil }
     guard let number = facts.sequence else { return false }
     let time = facts.value(of: .time)

@@ -30,7 +30,7 @@ struct LineOwnership {
   /// The releases that the reader has not yet handled.
   var releases: [Release] = []
   /// What is known about the server behind the latest line's source (its pod, host or file).
-  private(set) var whose = SourceOwner()
+  private(set) var sourceOwner = SourceOwner()
   private(set) var sources = LineSources()
   /// The file or server that the latest heading of a paste names.
   private(set) var heading: LineSource?
@@ -60,13 +60,13 @@ struct LineOwnership {
     file = symbols.file(fileName)
     scopeOfFile = Array((FileServers.namespace(of: fileName) ?? "").utf8)
     processes = ProcessTracker(mapping)
-    if mapping.fileIsOfOneServer { names.addFile(fileName) }
+    if mapping.hasOneServerPerFile { names.addFile(fileName) }
   }
 
   /// Applies the results of surveying the file's first lines.
   mutating func expect(_ survey: OwnerSurvey) {
     if survey.hasSeveralSources { sources.expectsSeveral = true }
-    if survey.isMerge { whose.subject.showSeveral() }
+    if survey.isMerge { sourceOwner.subject.showSeveral() }
   }
 
   /// Handles a heading that names the file or server of the following lines; false for any other line.
@@ -101,7 +101,7 @@ struct LineOwnership {
     // Lines with and without labels come from one source, unless the labels separate clusters.
     source?.scope = names === allNames ? [] : scope
     if begins != nil, !isExport, program == nil { sources.noteRaftLine(from: outer) }
-    sources.enter(source, begins: begins, &whose)
+    sources.enter(source, begins: begins, &sourceOwner)
   }
 
   private mutating func enterScope(_ labels: [UInt8], isAboutRaft: Bool) {
@@ -119,35 +119,37 @@ struct LineOwnership {
 
   /// Decides which server logged a line that matches a rule.
   mutating func assign(_ facts: LineFacts, rule: Int, line: Int) -> Answer {
-    if mapping.rules[rule].beginsProcess { whose.subject.noteBeginning() }
+    if mapping.rules[rule].beginsProcess { sourceOwner.subject.noteBeginning() }
     // A new process is either announced by a startup line ("told") or inferred from sequence numbers.
-    let isTold = mapping.rules[rule].ownerFollows && whose.numbering.mayBeFirst(facts.sequence)
-    let isOfOther = whose.numbering.isOfOtherProcess(facts, at: line, begins: isTold)
-    if mapping.rules[rule].isStart, whose.serverOfFile != nil { whose.hasNewProcess = true }
+    let isStartupLine = mapping.rules[rule].ownerFollows && sourceOwner.numbering.mayBeFirst(facts.sequence)
+    let isFromOther = sourceOwner.numbering.isFromOtherProcess(facts, at: line, begins: isStartupLine)
+    if mapping.rules[rule].isStart, sourceOwner.serverOfFile != nil { sourceOwner.hasNewProcess = true }
     let named = facts.server
-    if let named, mapping.hasServerPerGroup, let group = group(of: facts), !whose.subject.isFirst(group) {
+    if let named, mapping.hasServerPerGroup, let group = group(of: facts), !sourceOwner.subject.isFirst(group)
+    {
       return .server(named)
     }
-    if named == nil, !facts.isOfUnnamedServer, isTold || isOfOther || whose.waiting.isWaiting,
-      !whose.subject.isSeveral
+    if named == nil, !facts.isFromUnnamedServer,
+      isStartupLine || isFromOther || sourceOwner.waiting.isWaiting,
+      !sourceOwner.subject.isSeveral
     {
       wait(
         WaitingLines.Line(facts: facts, rule: rule, number: line),
-        begins: isTold ? .told : isOfOther ? .untold : nil)
+        begins: isStartupLine ? .startupLine : isFromOther ? .sequenceBreak : nil)
       return .waiting
     }
-    if isOfOther {
+    if isFromOther {
       // A server name in this line does not apply to the previous process.
-      whose.hasNewProcess = whose.serverOfFile != nil
-      whose.waiting.endProcess()
+      sourceOwner.hasNewProcess = sourceOwner.serverOfFile != nil
+      sourceOwner.waiting.endProcess()
     }
-    guard let server = whose.waiting.isWaiting ? serverEndingWait(named) : server(named) else {
+    guard let server = sourceOwner.waiting.isWaiting ? serverEndingWait(named) : server(named) else {
       if mapping.rules[rule].isStart { releases.append(.unknownStart) }
       return .nobody
     }
     guard named != nil || !refusesItself(server, facts, rule) else {
       // No server refuses its own candidacy, so the file holds another server's lines too.
-      whose.subject.showSeveral()
+      sourceOwner.subject.showSeveral()
       return .nobody
     }
     return .server(server)
@@ -155,8 +157,8 @@ struct LineOwnership {
 
   /// Records the server and the process named by a line that matches no rule.
   mutating func consider(other facts: LineFacts) {
-    if let life = facts.life {
-      if let server = server(facts.server) { processes.incarnations.note(life, of: server) }
+    if let processID = facts.processID {
+      if let server = server(facts.server) { processes.incarnations.note(processID, of: server) }
     } else if let server = facts.server {
       show(server)
     }
@@ -183,8 +185,8 @@ struct LineOwnership {
 
   /// Records the latest line's owner, and returns its server's previous ID if the server has just been renamed.
   mutating func formerName(of owner: LineOwner) -> ServerID? {
-    defer { whose.latest = owner }
-    guard let latest = whose.latest, latest.server != owner.server,
+    defer { sourceOwner.latest = owner }
+    guard let latest = sourceOwner.latest, latest.server != owner.server,
       symbols.canonical(latest.server) == owner.server
     else { return nil }
     return latest.server
@@ -202,7 +204,7 @@ struct LineOwnership {
     for alias in facts.aliases {
       if let value = facts.value(of: alias.field), value != FieldKind.nobody {
         names.declare(alias.name, as: ServerID(UInt32(value)))
-      } else if alias.field == .event(.server), whose.subject.showName(alias.name, rule: rule) {
+      } else if alias.field == .event(.server), sourceOwner.subject.showName(alias.name, rule: rule) {
         names.declareOwn(alias.name, as: owner)
       }
     }
@@ -210,15 +212,15 @@ struct LineOwnership {
 
   /// Records an event of the latest line; false if it comes from a server that an earlier test killed.
   mutating func accepts(_ event: TraceEvent) -> Bool {
-    if processes.isOfKilledServer(event) { return false }
-    whose.subject.consider(event, symbols)
+    if processes.isFromKilledServer(event) { return false }
+    sourceOwner.subject.consider(event, symbols)
     return true
   }
 
   /// Releases all lines that still wait, because no further line will name their server.
   mutating func finish() {
     releaseUnnamed()
-    releaseHarmless(whose.waiting.take())
+    releaseHarmless(sourceOwner.waiting.take())
     releases += sources.releaseWaiting().map(Release.dropped)
   }
 
@@ -232,20 +234,21 @@ struct LineOwnership {
   ///
   /// - Parameter mayBeNew: whether a server may be named after the file, if none has been so far.
   private mutating func serverOfNamelessLine(mayBeNew: Bool = true) -> ServerID? {
-    if let server = whose.unnamedProcess, !whose.subject.isSeveral { return server }
-    if let server = whose.subject.server { return server }
-    guard whose.subject.isUnknown, mapping.fileIsOfOneServer else { return nil }
-    if let server = whose.serverOfFile { return server }
-    guard mayBeNew || names.isOfNode(fileName) else { return nil }
-    let server = names.serverOfFile(fileName, source: namesServersBySource ? whose.source : nil)
+    if let server = sourceOwner.unnamedProcess, !sourceOwner.subject.isSeveral { return server }
+    if let server = sourceOwner.subject.server { return server }
+    guard sourceOwner.subject.isUnknown, mapping.hasOneServerPerFile else { return nil }
+    if let server = sourceOwner.serverOfFile { return server }
+    guard mayBeNew || names.isNamedAfterNode(fileName) else { return nil }
+    let server = names.serverOfFile(fileName, source: namesServersBySource ? sourceOwner.source : nil)
     // A pod or host is a better name than a file's such as `paste.log`.
-    if let source = whose.source, source.tellsServer, !namesServersBySource, symbols.isNamedByFile(server),
+    if let source = sourceOwner.source, source.identifiesServer, !namesServersBySource,
+      symbols.isNamedByFile(server),
       !symbols.displayName(server).contains(where: \.isNumber), source.name.contains(where: \.isDigit)
     {
       symbols.setDisplayName(
         symbols.name(String(decoding: source.name.prefix { !$0.is(" ") }, as: UTF8.self)), of: server)
     }
-    whose.serverOfFile = server
+    sourceOwner.serverOfFile = server
     return server
   }
 
@@ -254,18 +257,18 @@ struct LineOwnership {
 
   /// Whether the running process may be another server than the one of the file's first lines, which named none.
   private var mayHaveNewIdentity: Bool {
-    whose.hasNewProcess && mapping.dialect.mixesClusters && !mapping.dialect.reusesIdentities
+    sourceOwner.hasNewProcess && mapping.dialect.mixesClusters && !mapping.dialect.reusesIdentities
   }
 
   /// Records that a line names its own server.
   private mutating func show(_ server: ServerID) {
-    whose.unnamedProcess = nil
-    guard whose.subject.show(server, symbols) else { return }
-    if let serverOfFile = whose.serverOfFile, !mayHaveNewIdentity {
+    sourceOwner.unnamedProcess = nil
+    guard sourceOwner.subject.show(server, symbols) else { return }
+    if let serverOfFile = sourceOwner.serverOfFile, !mayHaveNewIdentity {
       names.identify(serverOfFile, as: server)
       releases.append(.identified(serverOfFile, as: server))
     }
-    if isExport, namesServersBySource, let source = whose.source, source.kind == .collector,
+    if isExport, namesServersBySource, let source = sourceOwner.source, source.kind == .collector,
       !source.name.isEmpty
     {
       symbols.offerDisplayName(names.qualified(symbols.name(source.name.span)), of: server)
@@ -281,37 +284,39 @@ struct LineOwnership {
   }
 
   private mutating func wait(_ line: WaitingLines.Line, begins: WaitingLines.Beginning?) {
-    if begins != nil { (whose.hasNewProcess, whose.unnamedProcess) = (whose.serverOfFile != nil, nil) }
-    releases += whose.waiting.add(line, begins: begins).map(Release.dropped)
-    if whose.waiting.isFull, whose.waiting.lines.last?.number == line.number { releaseUnnamed() }
+    if begins != nil {
+      (sourceOwner.hasNewProcess, sourceOwner.unnamedProcess) = (sourceOwner.serverOfFile != nil, nil)
+    }
+    releases += sourceOwner.waiting.add(line, begins: begins).map(Release.dropped)
+    if sourceOwner.waiting.isFull, sourceOwner.waiting.lines.last?.number == line.number { releaseUnnamed() }
   }
 
   /// Returns the server of the line that ends a wait, and releases the waiting lines.
   ///
   /// A process between two processes of one server belongs to that server. Any other may come from a log that precedes this one.
   private mutating func serverEndingWait(_ named: ServerID?) -> ServerID? {
-    let before = whose.subject.server.map(symbols.canonical)
+    let before = sourceOwner.subject.server.map(symbols.canonical)
     guard let server = server(named) else { return nil }
-    if whose.waiting.isBroken { releases.append(.unknownStart) }
-    if named != nil, whose.waiting.isTold, before == symbols.canonical(server) {
-      whose.subject.noteRestart { [mapping] in mapping.rules[$0].ownerFollows }
+    if sourceOwner.waiting.isBroken { releases.append(.unknownStart) }
+    if named != nil, sourceOwner.waiting.hasStartupLine, before == symbols.canonical(server) {
+      sourceOwner.subject.noteRestart { [mapping] in mapping.rules[$0].ownerFollows }
     }
-    for process in whose.waiting.takeEarlier() {
+    for process in sourceOwner.waiting.takeEarlier() {
       if before == symbols.canonical(server) { release(process, to: server) } else { releaseEnded(process) }
     }
-    release(whose.waiting.take(), to: server)
+    release(sourceOwner.waiting.take(), to: server)
     return server
   }
 
   /// Releases the waiting lines that can be attributed without a name.
   private mutating func releaseUnnamed() {
-    for process in whose.waiting.takeEarlier() { releaseEnded(process) }
-    guard mapping.fileIsOfOneServer, !whose.waiting.lines.isEmpty else { return }
-    if whose.subject.isUnknown, !mayHaveNewIdentity, let server = serverOfNamelessLine() {
-      release(whose.waiting.take(), to: server)
-    } else if let server = server(ofUnnamed: whose.waiting.lines) {
-      whose.unnamedProcess = server
-      release(whose.waiting.take(), to: server)
+    for process in sourceOwner.waiting.takeEarlier() { releaseEnded(process) }
+    guard mapping.hasOneServerPerFile, !sourceOwner.waiting.lines.isEmpty else { return }
+    if sourceOwner.subject.isUnknown, !mayHaveNewIdentity, let server = serverOfNamelessLine() {
+      release(sourceOwner.waiting.take(), to: server)
+    } else if let server = server(ofUnnamed: sourceOwner.waiting.lines) {
+      sourceOwner.unnamedProcess = server
+      release(sourceOwner.waiting.take(), to: server)
     }
   }
 
@@ -337,7 +342,7 @@ struct LineOwnership {
 
   /// A placeholder server for one unnamed process, if its sequence numbers show that it ran long enough to take part in Raft.
   private func server(ofUnnamed lines: [WaitingLines.Line]) -> ServerID? {
-    guard !whose.subject.isSeveral,
+    guard !sourceOwner.subject.isSeveral,
       lines.contains(where: { !LineNumbering.mayBegin($0.facts.sequence) && !$0.showsNoState(mapping) })
     else { return nil }
     return names.serverOfProcess(

@@ -69,7 +69,7 @@ struct LineSources {
   }
 
   private mutating func enter(known source: LineSource?, begins: Bool?, _ owner: inout SourceOwner) {
-    guard source != latest, source?.isOfProcess(of: latest) != true else { return }
+    guard source != latest, source?.belongsToProcess(of: latest) != true else { return }
     // Many programs write to a journal, so a program becomes a source only when one of its lines matches a rule.
     if begins == nil, let source, !source.program.isEmpty, others[source] == nil {
       isUndecided = true
@@ -90,7 +90,7 @@ struct LineSources {
     }
     hasSeveral = true
     // A source that does not identify one server is treated as a merged log.
-    if latest?.tellsServer != true { owner.subject.showSeveral() }
+    if latest?.identifiesServer != true { owner.subject.showSeveral() }
     others[latest] = owner
     if let known = others.removeValue(forKey: source) {
       owner = known
@@ -98,7 +98,7 @@ struct LineSources {
       owner = SourceOwner()
       if let source { note(source, &owner) }
     }
-    if source?.tellsServer != true { owner.subject.showSeveral() }
+    if source?.identifiesServer != true { owner.subject.showSeveral() }
     latest = source
   }
 

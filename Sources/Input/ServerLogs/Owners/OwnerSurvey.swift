@@ -20,13 +20,13 @@ package struct OwnerSurvey {
         return !hasSeveralSources
       }
     }
-    guard mapping.fileIsOfOneServer else { return }
+    guard mapping.hasOneServerPerFile else { return }
     var wasBeginning = false
     Self.read(lines.preview(), mapping, frames) { reader in
-      let (waiting, subject) = (reader.owners.whose.waiting, reader.owners.whose.subject)
-      defer { wasBeginning = waiting.isTold }
+      let (waiting, subject) = (reader.owners.sourceOwner.waiting, reader.owners.sourceOwner.subject)
+      defer { wasBeginning = waiting.hasStartupLine }
       // A merge shows as alternating unnamed processes, or as a second server without a startup line.
-      if waiting.isBroken, !waiting.isTold, subject.isUnknown {
+      if waiting.isBroken, !waiting.hasStartupLine, subject.isUnknown {
         isMerge = true
       } else if subject.isSeveral, !reader.owners.sources.isBesideSources {
         isMerge = !wasBeginning
@@ -103,7 +103,7 @@ package struct OwnerSurvey {
   @discardableResult
   private static func read(
     _ lines: LineReader, _ mapping: LogMapping, _ frames: FrameReading? = nil,
-    while goesOn: (borrowing TextLogReader) -> Bool
+    while shouldContinue: (borrowing TextLogReader) -> Bool
   ) -> TraceSymbols {
     var reader = TextLogReader(lines, mapping: mapping, symbols: TraceSymbols())
     (reader.looksAhead, reader.isTrial) = (false, true)
@@ -116,7 +116,7 @@ package struct OwnerSurvey {
       } catch {
         if !error.linesBehindAreReadable { break }
       }
-    } while goesOn(reader)
+    } while shouldContinue(reader)
     return reader.symbols
   }
 }

@@ -11,7 +11,7 @@ struct ProcessTracker {
 
   init(_ mapping: LogMapping) {
     unloggedRestarts = UnloggedRestarts(mapping)
-    if mapping.rules.contains(where: \.beginsCluster), !mapping.shapes.contains(where: \.tellsLife) {
+    if mapping.rules.contains(where: \.beginsCluster), !mapping.shapes.contains(where: \.hasProcessID) {
       killed = KilledServers()
     }
   }
@@ -19,7 +19,7 @@ struct ProcessTracker {
   mutating func beginCluster() { killed?.beginCluster() }
 
   /// Records an event and returns whether its term shows that it comes from a server of the previous test.
-  mutating func isOfKilledServer(_ event: TraceEvent) -> Bool { killed?.areShown(by: event) ?? false }
+  mutating func isFromKilledServer(_ event: TraceEvent) -> Bool { killed?.areShown(by: event) ?? false }
 
   /// Records a line and returns whether its term or commit index was reset, as happens only in a restart.
   mutating func impliesRestart(_ progress: OrderWatch.Progress, of owner: LineOwner) -> Bool {

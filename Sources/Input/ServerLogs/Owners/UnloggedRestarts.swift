@@ -7,7 +7,9 @@ struct UnloggedRestarts {
 
   /// Nil if inference is unnecessary: the mapping is built in, its logs are complete, or its lines have process IDs.
   init?(_ mapping: LogMapping) {
-    if mapping.isOfKnownSystem || mapping.dialect.isComplete || mapping.shapes.contains(where: \.tellsLife) {
+    if mapping.isFromKnownSystem || mapping.dialect.isComplete
+      || mapping.shapes.contains(where: \.hasProcessID)
+    {
       return nil
     }
   }

@@ -13,9 +13,9 @@ struct WaitingLines {
   /// How a line shows that it is the first of a process.
   enum Beginning {
     /// The line is a startup line: its rule has `ownerFollows`.
-    case told
+    case startupLine
     /// The line's sequence number does not continue that of the previous line.
-    case untold
+    case sequenceBreak
   }
 
   /// Whether lines that name no server wait for one that does.
@@ -23,7 +23,7 @@ struct WaitingLines {
   /// Whether lines of several processes alternate, so that they cannot be attributed.
   private(set) var isBroken = false
   /// Whether a startup line was seen.
-  private(set) var isTold = false
+  private(set) var hasStartupLine = false
   /// The lines of the latest process.
   private(set) var lines: [Line] = []
   /// The lines of each earlier process that was never named.
@@ -35,10 +35,11 @@ struct WaitingLines {
 
   /// Queues a line, which may begin a process; returns the lines that must be dropped.
   mutating func add(_ line: Line, begins: Beginning?) -> [Line] {
-    if begins == .told { isTold = true }
+    if begins == .startupLine { hasStartupLine = true }
     // The numbering breaks in the middle of a process, or too early: several processes' lines alternate.
-    if begins == .untold, !lines.isEmpty,
-      !LineNumbering.mayBegin(line.facts.sequence) || !isTold && lines.count < LineNumbering.firstLineCount
+    if begins == .sequenceBreak, !lines.isEmpty,
+      !LineNumbering.mayBegin(line.facts.sequence)
+        || !hasStartupLine && lines.count < LineNumbering.firstLineCount
     {
       return giveUp() + [line]
     }

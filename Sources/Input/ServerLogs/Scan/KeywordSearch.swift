@@ -180,7 +180,7 @@ extension Template {
   /// The longest text that every matching line contains, however its logger escapes it; nil if that is too short to search for.
   var keyword: ArraySlice<UInt8>? {
     var longest = 0..<0
-    for part in parts where !part.isHole {
+    for part in parts where !part.isPlaceholder {
       var start = Int(part.start)
       for i in Int(part.start)..<Int(part.end) {
         if !literals[i].isNeverEscaped { start = i + 1 }

@@ -17,7 +17,7 @@ final class LineFilter: Sendable {
       }
     }
     let words: [ArraySlice<UInt8>]
-    if !shapes.contains(where: \.tellsLife), serverKeys.allSatisfy(Self.isSearchable),
+    if !shapes.contains(where: \.hasProcessID), serverKeys.allSatisfy(Self.isSearchable),
       let ruleWords = Self.words(of: patterns, rules, keys)
     {
       (words, rejectsOtherShapesOnly) = (ruleWords + serverWords, false)

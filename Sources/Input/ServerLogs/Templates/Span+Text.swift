@@ -39,7 +39,7 @@ extension Span<UInt8> {
   }
 
   /// The end of a list element: digits for numeric types, otherwise anything except separators and brackets.
-  func endOfElement(_ element: HoleType.Element, from start: Int) -> Int {
+  func endOfElement(_ element: PlaceholderType.Element, from start: Int) -> Int {
     switch element {
     case .int, .decimalAsHex: return endOfDigits(from: start)
     case .hex: return endOfHexadecimal(from: start)

@@ -1,10 +1,10 @@
 extension Template {
   /// Rejects a template in which a placeholder consumes the text after it, or which matches none of its own samples.
   func checkThatItCanMatch() throws(MappingFault) {
-    for i in parts.indices.dropLast() where parts[i].isHole {
-      let type = holes[Int(parts[i].hole)].type
-      if parts[i + 1].isHole {
-        guard type.endsItself else {
+    for i in parts.indices.dropLast() where parts[i].isPlaceholder {
+      let type = placeholders[Int(parts[i].placeholder)].type
+      if parts[i + 1].isPlaceholder {
+        guard type.isSelfDelimiting else {
           throw MappingFault(found: "two adjacent placeholders", expected: "literal text between them")
         }
       } else {
@@ -20,7 +20,7 @@ extension Template {
 
   /// Texts that the template matches, with different values in the placeholders.
   var samples: [[UInt8]] {
-    let count = holes.map { $0.type.samples.count }.max() ?? 1
+    let count = placeholders.map { $0.type.samples.count }.max() ?? 1
     return (0..<count).map(sample).filter { sample in
       var captures: [Capture] = []
       return matches(sample.span, &captures)
@@ -29,8 +29,8 @@ extension Template {
 
   private func sample(_ number: Int) -> [UInt8] {
     parts.flatMap { part -> [UInt8] in
-      guard part.isHole else { return Array(literal(part)) }
-      let samples = holes[Int(part.hole)].type.samples
+      guard part.isPlaceholder else { return Array(literal(part)) }
+      let samples = placeholders[Int(part.placeholder)].type.samples
       return Array(samples[number % samples.count].utf8)
     }
   }
@@ -43,7 +43,7 @@ extension Template {
     }
   }
 
-  private func check(_ type: HoleType, isFollowedBy literal: ArraySlice<UInt8>) throws(MappingFault) {
+  private func check(_ type: PlaceholderType, isFollowedBy literal: ArraySlice<UInt8>) throws(MappingFault) {
     guard let first = literal.first, type.takes(first) else { return }
     throw MappingFault(
       found: "\(type.title) before \"\(String(decoding: literal, as: UTF8.self))\"",
@@ -51,7 +51,7 @@ extension Template {
   }
 }
 
-extension HoleType {
+extension PlaceholderType {
   /// Whether the placeholder always consumes this byte, so that the next literal cannot begin with it.
   fileprivate func takes(_ byte: UInt8) -> Bool {
     let isDigit = byte &- UInt8(ascii: "0") <= 9

@@ -28,7 +28,7 @@ extension Template {
   @inline(__always)
   func end(of number: Int, in text: Span<UInt8>, at position: Int, _ captures: inout [Capture]) -> Int? {
     let part = parts[number]
-    guard part.isHole else {
+    guard part.isPlaceholder else {
       return hasLiteral(part, text, at: position) ? position + Int(part.end - part.start) : nil
     }
     guard var capture = capture(part, in: text, at: position, before: number + 1) else { return nil }
@@ -61,7 +61,7 @@ extension Template {
       return end > start || part.taking == .wordOrNothing ? Capture(start: start, end: end) : nil
     case .text:
       let end =
-        if case .members = holes[Int(part.hole)].target {
+        if case .members = placeholders[Int(part.placeholder)].target {
           endOfList(in: text, at: start, before: next)
         } else {
           endOfText(in: text, at: start, before: next)
@@ -70,12 +70,14 @@ extension Template {
     case .rest: return Capture(start: start, end: text.count)
     case .date:
       return Self.date(in: text, at: start, endsText: next == parts.count).map { Capture($0, at: start) }
-    case .other: return capture(holes[Int(part.hole)].type, in: text, at: start, before: next)
+    case .other: return capture(placeholders[Int(part.placeholder)].type, in: text, at: start, before: next)
     }
   }
 
   /// Matches a placeholder whose `Taking` is `.other`; `next` is the index of the part after it.
-  private func capture(_ type: HoleType, in text: Span<UInt8>, at start: Int, before next: Int) -> Capture? {
+  private func capture(_ type: PlaceholderType, in text: Span<UInt8>, at start: Int, before next: Int)
+    -> Capture?
+  {
     if type.isList { return list(type.element, in: text, at: start, before: next) }
     switch type.element {
     case .quoted: return quoted(in: text, at: start)
@@ -190,7 +192,7 @@ extension Template {
   }
 
   /// A list of words also ends where the literal after it matches, because it would otherwise consume that literal.
-  private func list(_ element: HoleType.Element, in text: Span<UInt8>, at start: Int, before part: Int)
+  private func list(_ element: PlaceholderType.Element, in text: Span<UInt8>, at start: Int, before part: Int)
     -> Capture?
   {
     var capture = Capture(start: start, end: start)

@@ -13,7 +13,7 @@ struct Template: Hashable, Sendable {
     /// A value that must equal the variable, as set by the server's earlier lines.
     case equal(variable: Int)
     /// In a line's shape: the process ID of the server, or of one of its groups.
-    case life(isOfGroup: Bool)
+    case processID(isPerGroup: Bool)
     /// In a line's shape: the line's sequence number within its process, starting at 1.
     case sequence
     /// In a line's prefix: the program or the host that the line is from.
@@ -30,79 +30,86 @@ struct Template: Hashable, Sendable {
     case pairs
   }
 
-  struct Hole: Hashable, Sendable {
+  struct Placeholder: Hashable, Sendable {
     let target: Target
-    let type: HoleType
+    let type: PlaceholderType
   }
 
-  /// A range of `literals`, or a placeholder if `hole` is not negative.
+  /// A range of `literals`, or a placeholder if `placeholder` is not negative.
   struct Part: Hashable, Sendable, BitwiseCopyable {
     let start: Int32
     let end: Int32
-    let hole: Int32
+    let placeholder: Int32
     let taking: Taking
     /// Where the placeholder's value must end if the placeholder is at the end of the template.
     var syntax = ValueSyntax.any
 
-    var isHole: Bool { hole >= 0 }
+    var isPlaceholder: Bool { placeholder >= 0 }
   }
 
-  /// What text a placeholder consumes: a summary of `HoleType` that is copied without reference counting.
+  /// What text a placeholder consumes: a summary of `PlaceholderType` that is copied without reference counting.
   enum Taking: UInt8, Sendable, BitwiseCopyable {
     case digits, hexadecimal, word, wordOrNothing, text, rest, date
-    /// The matcher must consult the full `HoleType`.
+    /// The matcher must consult the full `PlaceholderType`.
     case other
   }
 
   private(set) var literals: [UInt8] = []
   private(set) var parts: [Part] = []
-  private(set) var holes: [Hole] = []
+  private(set) var placeholders: [Placeholder] = []
 
   /// Whether any text may come before the first fixed words.
-  var beginsWithHole: Bool { parts.first?.isHole ?? false }
+  var beginsWithPlaceholder: Bool { parts.first?.isPlaceholder ?? false }
 
   /// Whether a placeholder must equal a variable.
   var isConditional: Bool {
-    holes.contains { if case .equal = $0.target { true } else { false } }
+    placeholders.contains { if case .equal = $0.target { true } else { false } }
   }
 
   /// Whether the template ends in a literal or a quoted string, so that its last value cannot have been truncated.
   var endsInFixedText: Bool {
     guard let last = parts.last else { return true }
-    return !last.isHole
-      || (holes[Int(last.hole)].type.element == .quoted && !holes[Int(last.hole)].type.isList)
+    return !last.isPlaceholder
+      || (placeholders[Int(last.placeholder)].type.element == .quoted
+        && !placeholders[Int(last.placeholder)].type.isList)
   }
 
   /// Whether every value that is used is followed by fixed text, so that only ignored text can be missing at the end.
   var delimitsAllValues: Bool {
-    endsInFixedText || parts.count > 1 && holes.last?.target == .ignored && !parts[parts.count - 2].isHole
+    endsInFixedText
+      || parts.count > 1 && placeholders.last?.target == .ignored && !parts[parts.count - 2].isPlaceholder
   }
 
   mutating func append(literal: [UInt8]) {
     guard !literal.isEmpty else { return }
     parts.append(
       Part(
-        start: Int32(literals.count), end: Int32(literals.count + literal.count), hole: -1, taking: .other))
+        start: Int32(literals.count), end: Int32(literals.count + literal.count), placeholder: -1,
+        taking: .other))
     literals += literal
   }
 
-  mutating func append(_ hole: Hole) {
+  mutating func append(_ placeholder: Placeholder) {
     parts.append(
-      Part(start: 0, end: 0, hole: Int32(holes.count), taking: Taking(hole.type), syntax: ValueSyntax(hole)))
-    holes.append(hole)
+      Part(
+        start: 0, end: 0, placeholder: Int32(placeholders.count), taking: Taking(placeholder.type),
+        syntax: ValueSyntax(placeholder)))
+    placeholders.append(placeholder)
   }
 
   /// Resolves the placeholders' fields for a rule's events; see `MappingField.meant(for:)`.
   mutating func settleFields(for events: [EventName]) {
-    for i in holes.indices {
-      switch holes[i].target {
+    for i in placeholders.indices {
+      switch placeholders[i].target {
       case .field(let field):
-        holes[i] = Hole(target: .field(field.meant(for: events)), type: holes[i].type)
+        placeholders[i] = Placeholder(target: .field(field.meant(for: events)), type: placeholders[i].type)
       case .alias(let field):
-        holes[i] = Hole(target: .alias(of: field.meant(for: events)), type: holes[i].type)
+        placeholders[i] = Placeholder(
+          target: .alias(of: field.meant(for: events)), type: placeholders[i].type)
       case .title(let field):
-        holes[i] = Hole(target: .title(of: field.meant(for: events)), type: holes[i].type)
-      case .ignored, .variable, .equal, .life, .sequence, .source, .members, .cluster, .message, .line,
+        placeholders[i] = Placeholder(
+          target: .title(of: field.meant(for: events)), type: placeholders[i].type)
+      case .ignored, .variable, .equal, .processID, .sequence, .source, .members, .cluster, .message, .line,
         .pairs:
         break
       }
@@ -114,7 +121,7 @@ struct Template: Hashable, Sendable {
 }
 
 extension Template.Taking {
-  fileprivate init(_ type: HoleType) {
+  fileprivate init(_ type: PlaceholderType) {
     guard !type.isList else {
       self = .other
       return

@@ -3,7 +3,7 @@
 /// It holds the mapping's tables and collects its variables.
 struct TemplateParser {
   /// The default type of server placeholders.
-  var serverType = HoleType(element: .word)
+  var serverType = PlaceholderType(element: .word)
   /// The words of the mapping's tables: `tables: {roles: {StateLeader: leader}}`.
   var tables: [String: [(word: String, means: String)]] = [:]
   /// The templates for the elements of a member list.
@@ -49,7 +49,7 @@ struct TemplateParser {
       }
       template.append(literal: literal)
       literal = []
-      template.append(try hole(String(decoding: rest[..<end], as: UTF8.self), place))
+      template.append(try placeholder(String(decoding: rest[..<end], as: UTF8.self), place))
       rest = rest[(end + 1)...]
     }
     template.append(literal: literal + rest)
@@ -77,49 +77,56 @@ struct TemplateParser {
     variables.firstIndex(of: name).map { variableKinds[$0] }
   }
 
-  private mutating func hole(_ text: String, _ place: Place) throws(MappingFault) -> Template.Hole {
+  private mutating func placeholder(_ text: String, _ place: Place) throws(MappingFault)
+    -> Template.Placeholder
+  {
     let pieces = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
     let name = pieces[0]
     let typeName = pieces.count > 1 ? pieces[1] : nil
-    if name == "_" { return Template.Hole(target: .ignored, type: try ignoredType(typeName)) }
+    if name == "_" { return Template.Placeholder(target: .ignored, type: try ignoredType(typeName)) }
     if place == .prefix, name == "message" {
-      return Template.Hole(target: typeName == "line" ? .line : .message, type: HoleType(element: .text))
+      return Template.Placeholder(
+        target: typeName == "line" ? .line : .message, type: PlaceholderType(element: .text))
     }
     if place == .prefix, name == "pairs" {
-      return Template.Hole(target: .pairs, type: HoleType(element: .rest))
+      return Template.Placeholder(target: .pairs, type: PlaceholderType(element: .rest))
     }
     if place != .rule, name == "life" || name == "group.life" {
-      return Template.Hole(
-        target: .life(isOfGroup: name != "life"), type: try type(typeName ?? "word", for: .name, of: name))
+      return Template.Placeholder(
+        target: .processID(isPerGroup: name != "life"),
+        type: try type(typeName ?? "word", for: .name, of: name))
     }
     if place != .rule, name == "sequence" {
-      return Template.Hole(target: .sequence, type: HoleType(element: .int))
+      return Template.Placeholder(target: .sequence, type: PlaceholderType(element: .int))
     }
     if place == .prefix, name == "source" {
-      return Template.Hole(target: .source, type: try type(typeName ?? "text", for: .name, of: name))
+      return Template.Placeholder(target: .source, type: try type(typeName ?? "text", for: .name, of: name))
     }
     if name == "members" {
       guard !members.isEmpty else {
         throw MappingFault(found: "{members}", expected: "a members: key that defines the format of a member")
       }
-      return Template.Hole(target: .members(members), type: HoleType(element: .text))
+      return Template.Placeholder(target: .members(members), type: PlaceholderType(element: .text))
     }
     if name == "cluster" {
-      return Template.Hole(target: .cluster, type: try type(typeName ?? "word", for: .name, of: name))
+      return Template.Placeholder(target: .cluster, type: try type(typeName ?? "word", for: .name, of: name))
     }
-    if name.hasPrefix("$") { return try variableHole(String(name.dropFirst()), typeName, fills: true) }
-    if name.hasPrefix("=") { return try variableHole(String(name.dropFirst()), typeName, fills: false) }
+    if name.hasPrefix("$") { return try variablePlaceholder(String(name.dropFirst()), typeName, fills: true) }
+    if name.hasPrefix("=") {
+      return try variablePlaceholder(String(name.dropFirst()), typeName, fills: false)
+    }
     if name.hasSuffix(".alias") || name.hasSuffix(".title") {
-      return try otherNameHole(String(name.dropLast(6)), typeName, place, isTitle: name.hasSuffix(".title"))
+      return try otherNamePlaceholder(
+        String(name.dropLast(6)), typeName, place, isTitle: name.hasSuffix(".title"))
     }
     let field = try self.field(name)
     if place == .member {
       guard field.kind == .servers || field == .event(.peer) else {
         throw MappingFault(found: "{\(name)}", expected: "voters, outgoingVoters, learners, peer or _")
       }
-      return Template.Hole(target: .field(field), type: try type(typeName, for: .server, of: name))
+      return Template.Placeholder(target: .field(field), type: try type(typeName, for: .server, of: name))
     }
-    return Template.Hole(target: .field(field), type: try type(typeName, for: field.kind, of: name))
+    return Template.Placeholder(target: .field(field), type: try type(typeName, for: field.kind, of: name))
   }
 
   private func field(_ name: String) throws(MappingFault) -> MappingField {
@@ -131,14 +138,14 @@ struct TemplateParser {
     return field
   }
 
-  private func ignoredType(_ name: String?) throws(MappingFault) -> HoleType {
-    guard let name else { return HoleType(element: .text) }
+  private func ignoredType(_ name: String?) throws(MappingFault) -> PlaceholderType {
+    guard let name else { return PlaceholderType(element: .text) }
     return try type(name, for: nil, of: "_")
   }
 
-  private mutating func variableHole(
+  private mutating func variablePlaceholder(
     _ name: String, _ typeName: String?, fills: Bool
-  ) throws(MappingFault) -> Template.Hole {
+  ) throws(MappingFault) -> Template.Placeholder {
     let type = try type(typeName ?? "int", for: nil, of: "$\(name)")
     let kind: FieldKind = type.element == .int ? .number : .server
     guard type.gives(kind), !type.mayBeNobody else {
@@ -146,15 +153,15 @@ struct TemplateParser {
     }
     let number = try variable(name, kind: kind)
     if fills { filledVariables.insert(number) }
-    return Template.Hole(target: fills ? .variable(number) : .equal(variable: number), type: type)
+    return Template.Placeholder(target: fills ? .variable(number) : .equal(variable: number), type: type)
   }
 
-  private func otherNameHole(
+  private func otherNamePlaceholder(
     _ name: String, _ typeName: String?, _ place: Place, isTitle: Bool
-  ) throws(MappingFault) -> Template.Hole {
+  ) throws(MappingFault) -> Template.Placeholder {
     let field = try self.field(name)
     if field == .event(.group), !isTitle {
-      return Template.Hole(target: .alias(of: field), type: try type(typeName, for: .group, of: name))
+      return Template.Placeholder(target: .alias(of: field), type: try type(typeName, for: .group, of: name))
     }
     let isMember = place == .member && field.kind == .servers
     guard isMember || field.kind == .server || field.kind == .serverOrNobody else {
@@ -162,13 +169,13 @@ struct TemplateParser {
         found: "an alias or display name for \(name)", expected: "a field that identifies a server")
     }
     let type = try type(typeName, for: isTitle ? .name : .server, of: name)
-    return Template.Hole(target: isTitle ? .title(of: field) : .alias(of: field), type: type)
+    return Template.Placeholder(target: isTitle ? .title(of: field) : .alias(of: field), type: type)
   }
 
   /// The type called `name`, or the kind's default type if `name` is nil.
   private func type(
     _ name: String?, for kind: FieldKind?, of field: String
-  ) throws(MappingFault) -> HoleType {
+  ) throws(MappingFault) -> PlaceholderType {
     let type =
       try name.map { (name) throws(MappingFault) in try self.type(named: name, for: kind) }
       ?? standardType(for: kind)
@@ -186,7 +193,7 @@ struct TemplateParser {
     return type
   }
 
-  private func type(named name: String, for kind: FieldKind?) throws(MappingFault) -> HoleType {
+  private func type(named name: String, for kind: FieldKind?) throws(MappingFault) -> PlaceholderType {
     if name.hasPrefix("["), name.hasSuffix("]") {
       var type = try type(named: String(name.dropFirst().dropLast()), for: nil)
       type.isList = true
@@ -197,14 +204,14 @@ struct TemplateParser {
       type.mayBeNobody = true
       return type
     }
-    if let element = HoleType.named.first(where: { $0.name == name })?.element {
-      return HoleType(element: element)
+    if let element = PlaceholderType.named.first(where: { $0.name == name })?.element {
+      return PlaceholderType(element: element)
     }
     guard let words = tables[name] else {
-      let types = HoleType.named.map(\.name).joined(separator: ", ")
+      let types = PlaceholderType.named.map(\.name).joined(separator: ", ")
       throw MappingFault(found: "the type \"\(name)\"", expected: "one of \(types), a table, [type] or type?")
     }
-    return HoleType(element: .table(try table(words, for: kind)))
+    return PlaceholderType(element: .table(try table(words, for: kind)))
   }
 
   private func table(
@@ -229,18 +236,18 @@ struct TemplateParser {
     return ValueTable(kind: kind, words: entries)
   }
 
-  private func standardType(for kind: FieldKind?) -> HoleType {
-    guard let kind else { return HoleType(element: .text) }
+  private func standardType(for kind: FieldKind?) -> PlaceholderType {
+    guard let kind else { return PlaceholderType(element: .text) }
     switch kind {
-    case .number: return HoleType(element: .int)
+    case .number: return PlaceholderType(element: .int)
     case .server, .serverOrNobody: return serverType
-    case .servers: return HoleType(element: serverType.element, isList: true)
-    case .group, .name, .digest: return HoleType(element: .word)
-    case .detail: return HoleType(element: .text)
-    case .time: return HoleType(element: .date)
-    case .duration: return HoleType(element: .duration)
+    case .servers: return PlaceholderType(element: serverType.element, isList: true)
+    case .group, .name, .digest: return PlaceholderType(element: .word)
+    case .detail: return PlaceholderType(element: .text)
+    case .time: return PlaceholderType(element: .date)
+    case .duration: return PlaceholderType(element: .duration)
     case .boolean, .role, .messageType, .action, .outcome, .trouble:
-      return HoleType(element: .table(ValueTable(kind: kind, words: kind.words ?? [])))
+      return PlaceholderType(element: .table(ValueTable(kind: kind, words: kind.words ?? [])))
     }
   }
 

@@ -15,8 +15,8 @@ struct TemplateTrial {
     // The previous template failed within the shared parts, so this one would fail there too.
     guard shared <= ends.count else { return false }
     while ends.count > shared { ends.removeLast() }
-    let holeCount = template.holeCount(inFirst: shared)
-    while captures.count > holeCount { captures.removeLast() }
+    let placeholderCount = template.placeholderCount(inFirst: shared)
+    while captures.count > placeholderCount { captures.removeLast() }
     var position = ends.last ?? 0
     for i in shared..<template.parts.count {
       guard let end = template.end(of: i, in: text, at: position, &captures) else { return false }
@@ -34,24 +34,26 @@ extension Template {
     while count < min(parts.count, other.parts.count), isEqual(count, other) { count += 1 }
     // A placeholder's end depends on the following literal, which differs here.
     guard count > 0, count < max(parts.count, other.parts.count) else { return count }
-    if parts[count - 1].isHole { return count - 1 }
+    if parts[count - 1].isPlaceholder { return count - 1 }
     // If that literal ends one template, the placeholder before it extends to the literal's last occurrence.
     let ends = count == min(parts.count, other.parts.count)
-    return ends && count > 1 && parts[count - 2].isHole ? count - 2 : count
+    return ends && count > 1 && parts[count - 2].isPlaceholder ? count - 2 : count
   }
 
   private func isEqual(_ number: Int, _ other: Template) -> Bool {
     let a = parts[number]
     let b = other.parts[number]
-    guard a.isHole == b.isHole else { return false }
+    guard a.isPlaceholder == b.isPlaceholder else { return false }
     // Only at the end of a template does the syntax of a value matter.
     if a.syntax != b.syntax, number >= min(parts.count, other.parts.count) - 2 { return false }
-    if a.isHole { return holes[Int(a.hole)].type == other.holes[Int(b.hole)].type }
+    if a.isPlaceholder {
+      return placeholders[Int(a.placeholder)].type == other.placeholders[Int(b.placeholder)].type
+    }
     return literal(a) == other.literal(b)
   }
 
-  fileprivate func holeCount(inFirst count: Int) -> Int {
-    for i in (0..<count).reversed() where parts[i].isHole { return Int(parts[i].hole) + 1 }
+  fileprivate func placeholderCount(inFirst count: Int) -> Int {
+    for i in (0..<count).reversed() where parts[i].isPlaceholder { return Int(parts[i].placeholder) + 1 }
     return 0
   }
 }

@@ -12,22 +12,22 @@ enum ValueSyntax: UInt8, Sendable, BitwiseCopyable {
   /// A name that may contain spaces, which ends at a tab or at a bracket that it did not open.
   case phrase
 
-  init(_ hole: Template.Hole) {
+  init(_ placeholder: Template.Placeholder) {
     let isName: Bool
-    switch hole.target {
+    switch placeholder.target {
     case .ignored, .source, .message, .line, .pairs, .sequence, .members, .field(.event(.detail)):
       self = .any
       return
-    case .alias, .title, .variable, .equal, .life, .cluster: isName = true
+    case .alias, .title, .variable, .equal, .processID, .cluster: isName = true
     case .field(let field): isName = [.server, .serverOrNobody, .group].contains(field.kind)
     }
     self =
-      if hole.type.isList {
+      if placeholder.type.isList {
         .any
-      } else if hole.type.element == .word {
+      } else if placeholder.type.element == .word {
         isName ? .name : .word
       } else {
-        hole.type.element == .text && isName ? .phrase : .any
+        placeholder.type.element == .text && isName ? .phrase : .any
       }
   }
 

@@ -20,11 +20,11 @@ struct LineStep {
     case stop, end
 
     /// Whether only a candidate or a leader takes the step, so that a restarted server cannot take it in its recovered term.
-    var isOfElection: Bool { [.candidate, .voteRequest, .voteResponse, .leader].contains(self) }
+    var isPartOfElection: Bool { [.candidate, .voteRequest, .voteResponse, .leader].contains(self) }
     /// Whether the step leads to the next term.
-    var isOfCampaign: Bool { (.campaign ... .preVote).contains(self) }
+    var isCampaignStep: Bool { (.campaign ... .preVote).contains(self) }
     /// Whether the step is an event of a running Raft server.
-    var isOfRaft: Bool { (.candidate ... .higherTerm).contains(self) && self != .remark }
+    var isRaftEvent: Bool { (.candidate ... .higherTerm).contains(self) && self != .remark }
   }
 
   /// The line's index in its instant.
@@ -41,7 +41,7 @@ struct LineStep {
   let ownerFollows: Bool
   /// The number that the process gave the line.
   let sequence: UInt64?
-  let process: ProcessLife?
+  let process: LoggedProcessID?
   /// The index of the last entry that the server has applied.
   private(set) var applied: UInt64?
   /// The variables that the line sets, and those that its events take from earlier lines.
@@ -54,7 +54,7 @@ struct LineStep {
     group =
       rule.group.map { symbols.group($0) } ?? facts.value(of: .event(.group)).map { GroupID(UInt32($0)) }
     (ownerFollows, sequence) = (rule.ownerFollows, facts.sequence)
-    process = facts.life?.isOfGroup == false ? facts.life : nil
+    process = facts.processID?.isPerGroup == false ? facts.processID : nil
     writes = facts.variables.map(\.number) + rule.keeps.map(\.variable)
     let owner = LineOwner(server: ServerID(0), group: GroupID(0))
     var own = CarriedValues(variableCount: mapping.variables.count)
@@ -74,7 +74,7 @@ struct LineStep {
       }
       let kind = Self.kind(of: event.name, draft)
       kinds.append(kind)
-      let shown = draft.observation.currentTerm.or(kind.isOfElection ? draft.message.term : .unknown)
+      let shown = draft.observation.currentTerm.or(kind.isPartOfElection ? draft.message.term : .unknown)
       term = shown.value?.rawValue ?? term
       let state = draft.observation
       applied = (event.name == .applied ? draft.index : state.lastApplied).value?.rawValue ?? applied
@@ -85,8 +85,8 @@ struct LineStep {
     numbers += facts.variables.map(\.value)
     kind =
       kinds.first { $0 == .start } ?? kinds.first { $0 >= .stop }
-      ?? kinds.first { $0.isOfElection && $0 != .voteResponse || $0 == .follower }
-      ?? kinds.first { $0.isOfRaft && $0 != .state } ?? kinds.first ?? .remark
+      ?? kinds.first { $0.isPartOfElection && $0 != .voteResponse || $0 == .follower }
+      ?? kinds.first { $0.isRaftEvent && $0 != .state } ?? kinds.first ?? .remark
     if kind != .start, rule.ownerFollows || rule.beginsProcess || rule.beginsCluster { kind = .opening }
   }
 

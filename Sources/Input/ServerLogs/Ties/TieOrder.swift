@@ -49,7 +49,7 @@ final class TieOrder: InstantOrder {
   func arrange(_ lines: [TiedLine], of source: LineSource?) -> [Int]? {
     let steps = lines.indices.compactMap { step(of: lines[$0].text, line: $0) }
     // A program may write some timestamps without their fraction; such a line ties with all lines of its second.
-    let isCoarse = steps.contains { $0.kind.isOfRaft && lines[$0.line].isInWholeSeconds }
+    let isCoarse = steps.contains { $0.kind.isRaftEvent && lines[$0.line].isInWholeSeconds }
     func time(_ line: Int) -> Int64 { isCoarse ? lines[line].time / .second : lines[line].time }
     let ties = Dictionary(grouping: steps) { time($0.line) }.sorted { $0.key < $1.key }.map(\.value)
     if !isShuffled { isShuffled = timesAreShuffled(lines, steps) }
@@ -86,7 +86,7 @@ final class TieOrder: InstantOrder {
     var latest: [GroupID?: TiedLine] = [:]
     return ownTimes.isUnsorted
       || steps.contains { step in
-        guard step.kind == .start || step.kind.isOfRaft && step.kind != .other else { return false }
+        guard step.kind == .start || step.kind.isRaftEvent && step.kind != .other else { return false }
         return latest.updateValue(lines[step.line], forKey: step.group).map(lines[step.line].isEarlier)
           ?? false
       }
@@ -116,9 +116,9 @@ final class TieOrder: InstantOrder {
           (try? facts.add(ofPattern: pattern, shape, bytes, matcher, names)) != nil
         else { return nil }
         let found = LineStep(line: line, facts, rule: rule, mapping, names.symbols)
-        if found.kind != .state || step?.kind.isOfRaft != true { step = found }
+        if found.kind != .state || step?.kind.isRaftEvent != true { step = found }
       }
-      guard mapping.patterns[pattern].isConditional, let next = matcher.pattern(behind: pattern, shape, bytes)
+      guard mapping.patterns[pattern].isConditional, let next = matcher.pattern(after: pattern, shape, bytes)
       else { return step }
       pattern = next
     }

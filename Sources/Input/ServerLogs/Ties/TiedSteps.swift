@@ -8,7 +8,7 @@ struct TiedSteps {
     /// The latest configuration of the running process in each group.
     private(set) var members: [GroupID?: MemberLists] = [:]
     private(set) var sequence: UInt64 = 0
-    private(set) var process: ProcessLife?
+    private(set) var process: LoggedProcessID?
 
     mutating func advance(past step: LineStep) {
       defer { (sequence, process) = (step.sequence ?? sequence, step.process ?? process) }
@@ -22,7 +22,7 @@ struct TiedSteps {
       case .configuration: members[step.group] = step.members
       default: break
       }
-      if step.kind == .start || step.kind.isOfRaft && !step.mayPrecedeStart { isRunning = true }
+      if step.kind == .start || step.kind.isRaftEvent && !step.mayPrecedeStart { isRunning = true }
     }
   }
 
@@ -86,7 +86,7 @@ struct TiedSteps {
       var rules: Set<Int> = []
       return !maySpanRestart
         && steps[..<start].contains {
-          $0.kind.isOfRaft
+          $0.kind.isRaftEvent
             && !($0.mayPrecedeStart && rules.insert($0.rule).inserted
               && $0.term ?? steps[start].term == steps[start].term ?? $0.term)
         }
@@ -156,10 +156,10 @@ struct TiedSteps {
     let start = steps.first { $0.kind == .start }
     let endsPrevious = beginsProcess && maySpanRestart
     let highest = steps.compactMap(\.term).max() ?? 0
-    let campaigned = Set(steps.filter { $0.kind.isOfElection }.map { $0.term })
+    let campaigned = Set(steps.filter { $0.kind.isPartOfElection }.map { $0.term })
     let election = campaigned.compactMap { $0 }.max()
     let campaign =
-      steps.filter { $0.kind.isOfCampaign }.compactMap(\.term).max() ?? election.map { max($0, 1) - 1 }
+      steps.filter { $0.kind.isCampaignStep }.compactMap(\.term).max() ?? election.map { max($0, 1) - 1 }
     let won = max(election ?? highest, campaign.map { $0 == .max ? $0 : $0 + 1 } ?? 0)
     // A follower's line without a term ends the role that the server had, or else the one that it takes here.
     let followsFirst = start != nil || !past.isRunning || past.ledGroups.contains(steps[0].group)
@@ -181,7 +181,7 @@ struct TiedSteps {
         if step.term != nil, !campaigned.contains(step.term) { place.kind = .candidate }
       // A start clears the variables, and a line that sets none may name the server that starts.
       case .remark where step.writes.isEmpty && start?.ownerFollows == false: place.phase = .opening
-      default: place.term = step.term ?? (step.kind.isOfCampaign ? campaign ?? highest : won)
+      default: place.term = step.term ?? (step.kind.isCampaignStep ? campaign ?? highest : won)
       }
       if let applied = step.applied, step.kind == .state || step.kind == .other || step.kind == .diagnostic {
         // A line about the state follows the application of the entry that it shows.
@@ -189,7 +189,7 @@ struct TiedSteps {
       }
       if hasSeveralProcesses, step.process == past.process { place.phase = .previousProcess }
       if place.phase == .running, let term = step.term, let recovered = start?.term,
-        term < recovered || term == recovered && step.kind.isOfElection
+        term < recovered || term == recovered && step.kind.isPartOfElection
       {
         place.phase = .previousProcess
       }

@@ -23,7 +23,7 @@ struct MessageSplitter {
       } else if text[position].isWordByte {
         end = text.endOfJoinedWords(from: position)
         if let command, position < command.lowerBound { end = min(end, command.lowerBound) }
-        if text.standsApart(position..<end) || splitter.literal.endsWithGroupLabel {
+        if text.isBracketedName(position..<end) || splitter.literal.endsWithGroupLabel {
           splitter.add(.word(String(decoding: text[position..<end], as: UTF8.self)))
         } else {
           splitter.add(text[position..<end])
@@ -134,7 +134,7 @@ extension [UInt8] {
   }
 
   /// Whether a word without digits is a bracketed name or state near the start of the line: `(f)`, `[alpha]`.
-  fileprivate func standsApart(_ word: Range<Int>) -> Bool {
+  fileprivate func isBracketedName(_ word: Range<Int>) -> Bool {
     guard word.lowerBound < 48, word.upperBound < count, !self[word].contains(where: \.isDigit) else {
       return false
     }

@@ -19,7 +19,7 @@ extension RaftStatement {
       while before > 0,
         tokens[before].isOne(of: ["node", "server", "candidate", "peer", "id"]) || tokens[before] == .stop
       { before -= 1 }
-      if namesVote(tokens[...before], before: tokens[(before + 1)..<i]) { return .tellsVote(for: piece) }
+      if namesVote(tokens[...before], before: tokens[(before + 1)..<i]) { return .reportsVote(for: piece) }
       if tokens[before].isOne(of: ["for", "to"]), isPast { return .votes(for: piece) }
       if tokens[before].isOne(of: ["from", "by"]),
         gives || tokens.has(["received", "got", "receive", "receives"])

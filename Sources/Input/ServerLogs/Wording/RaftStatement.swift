@@ -10,11 +10,11 @@ enum RaftStatement: Hashable {
   case seesLeader(Int)
   case votes(for: Int)
   /// A state dump that includes the vote: `votedFor=2`, `Voted For: 2`.
-  case tellsVote(for: Int)
+  case reportsVote(for: Int)
   case isGivenVote(from: Int)
   case commits, applies
   /// A status line with the server's state.
-  case tellsState
+  case reportsState
 
   /// The grammatical subject of a statement.
   enum Subject: Hashable {
@@ -82,7 +82,7 @@ enum RaftStatement: Hashable {
     } else if let statement = Self.progress(tokens) {
       self = statement
     } else if tokens.prefix(4).has(["status", "state", "stats"]) {
-      self = .tellsState
+      self = .reportsState
     } else {
       return nil
     }
@@ -95,7 +95,7 @@ enum RaftStatement: Hashable {
     case .takesRole(.leader, _):
       !phrase.has(["is", "elected", "following", "recognize", "learned"])
     case .takesRole: true
-    case .seesLeader, .votes, .tellsVote, .isGivenVote, .commits, .applies, .tellsState: false
+    case .seesLeader, .votes, .reportsVote, .isGivenVote, .commits, .applies, .reportsState: false
     }
   }
 
@@ -121,7 +121,7 @@ enum RaftStatement: Hashable {
       return .takesRole(.follower, .printer)
     }
     for place in tokens.indices.reversed() {
-      guard let role = role(of: tokens[place]), !namesValue(tokens, behind: place) else { continue }
+      guard let role = role(of: tokens[place]), !namesValue(tokens, after: place) else { continue }
       var verb = place - 1
       while verb >= 0, tokens[verb].isOne(of: fillers) || tokens[verb] == .arrow { verb -= 1 }
       if tokens[place].word == "leadership", place + 1 < tokens.count,
@@ -168,7 +168,7 @@ enum RaftStatement: Hashable {
   }
 
   /// Whether a value after the role names the leader, as in `elected leader n2`; `became leader id=2` does not count.
-  private static func namesValue(_ tokens: [Phrase.Token], behind place: Int) -> Bool {
+  private static func namesValue(_ tokens: [Phrase.Token], after place: Int) -> Bool {
     var next = place + 1
     if place > 0, tokens[place - 1].isOne(of: Vocabulary.becomes) { return false }
     while next < tokens.count, tokens[next].isOne(of: ["is", "id", "node", "server", "now"]) { next += 1 }

@@ -39,12 +39,12 @@ struct ShapeValues {
   var term: Int? { only(.ownTerm) ?? only(.term) }
 
   /// Whether a term is explicitly labelled as the logging server's.
-  var tellsOwnTerm: Bool { only(.ownTerm) != nil }
+  var showsOwnTerm: Bool { only(.ownTerm) != nil }
 
   /// The position of the Raft group's name; the first item of a member list does not count.
-  var group: Int? { meanings.first { $0.meaning == .group && !isOfList($0.place) }?.place }
+  var group: Int? { meanings.first { $0.meaning == .group && !isPartOfList($0.place) }?.place }
 
-  private func isOfList(_ place: Int) -> Bool {
+  private func isPartOfList(_ place: Int) -> Bool {
     if piece(place).value?.contains(":") == true { return true }
     guard place + 2 < shape.pieces.count, case .text(let text) = shape.pieces[place + 1] else { return false }
     return text == "," || text == ", "
@@ -175,7 +175,7 @@ struct ShapeValues {
   func unnamedNumber(except known: Set<Int>) -> Int? {
     meanings.first { place, meaning in
       meaning == .unknown && !known.contains(place) && place <= 4 && place < shape.pieces.count
-        && piece(place).isNumber && isBehindMark(place) && !isConstant(place)
+        && piece(place).isNumber && isAfterMark(place) && !isConstant(place)
     }?.place
   }
 
@@ -183,7 +183,7 @@ struct ShapeValues {
   private func isConstant(_ place: Int) -> Bool { shape.count > 2 && some(place).count == 1 }
 
   /// Whether at most three bytes of text precede a value, too few for a label.
-  private func isBehindMark(_ place: Int) -> Bool {
+  private func isAfterMark(_ place: Int) -> Bool {
     guard place > 0, case .text(let text) = shape.pieces[place - 1] else { return true }
     return text.utf8.count <= 3
   }

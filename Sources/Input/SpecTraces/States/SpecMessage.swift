@@ -57,7 +57,7 @@ struct SpecMessage {
     draft.prevLogIndex = index(.prevLogIndex)
     draft.prevLogTerm = term(.prevLogTerm)
     draft.leaderCommit = index(.leaderCommit)
-    draft.entries = entries(behind: draft.prevLogIndex)
+    draft.entries = entries(after: draft.prevLogIndex)
     draft.lastIncludedIndex = index(.lastIncludedIndex)
     draft.lastIncludedTerm = term(.lastIncludedTerm)
     takeAnswer(&draft)
@@ -103,7 +103,7 @@ struct SpecMessage {
   }
 
   /// The entries of a request; without an index of their own they follow the previous one.
-  private func entries(behind previous: Observed<LogIndex>) -> EntryBatch {
+  private func entries(after previous: Observed<LogIndex>) -> EntryBatch {
     guard let value = fields[.entries], let elements = value.elements ?? value.pairs?.map({ $0.value }) else {
       return EntryBatch()
     }

@@ -160,7 +160,7 @@ struct SpecReading {
     }
     let first = Int64(clamping: log.offset.rawValue) &+ (hasSentinel ? 0 : 1)
     for pair in pairs {
-      try append(pair, behind: first, isFunction: value.isFunction, to: &log, name)
+      try append(pair, after: first, isFunction: value.isFunction, to: &log, name)
     }
     return log
   }
@@ -169,7 +169,7 @@ struct SpecReading {
   ///
   /// An entry's own index field takes precedence over its key. A log may begin after a gap, but not have one.
   private func append(
-    _ pair: SpecValue.Pair, behind first: Int64, isFunction: Bool, to log: inout SpecLog, _ name: String
+    _ pair: SpecValue.Pair, after first: Int64, isFunction: Bool, to log: inout SpecLog, _ name: String
   ) throws(StateError) {
     guard let position = pair.key.integer else {
       throw misfit(.log, of: name, pair.key, "an index before the entry")
@@ -231,7 +231,7 @@ struct SpecReading {
       let position = (vocabulary.entryFields[.term] ?? []) + (vocabulary.entryFields[.index] ?? [])
       let rest = pairs.filter { pair in
         guard let word = pair.key.name.map({ SpecWord($0) }) else { return true }
-        return !position.contains(word) && !SpecVocabulary.isOfProgress(word)
+        return !position.contains(word) && !SpecVocabulary.recordsProgress(word)
       }
       guard !rest.isEmpty else { return .unknown }
       return .known(digest(.function(rest), shownAs: rest.count == 1 ? rest[0].value : nil))

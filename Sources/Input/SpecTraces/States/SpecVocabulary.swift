@@ -51,7 +51,7 @@ struct SpecVocabulary {
   /// Whether the action's name describes a Raft step.
   ///
   /// If TLC cannot split the next-state relation, it gives every step that relation's name, which is arbitrary.
-  func isTelling(_ action: String?) -> Bool { Self.hasPart(of: Self.stepWords, action) }
+  func describesRaftStep(_ action: String?) -> Bool { Self.hasPart(of: Self.stepWords, action) }
 
   /// Words that occur in the names of Raft steps.
   private static let stepWords = [
@@ -62,7 +62,7 @@ struct SpecVocabulary {
   ].map { SpecWord($0) }
 
   /// Whether a field of an entry records its progress, and so changes while the entry stays the same.
-  static func isOfProgress(_ field: SpecWord) -> Bool { progressWords.contains { field.contains($0) } }
+  static func recordsProgress(_ field: SpecWord) -> Bool { progressWords.contains { field.contains($0) } }
 
   private static let progressWords = [
     "commit", "applied", "acked", "acknowledged", "replicated", "durable", "persisted", "synced", "flushed",

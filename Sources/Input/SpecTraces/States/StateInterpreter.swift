@@ -16,7 +16,7 @@ public struct StateInterpreter {
   private var group: GroupID = TraceSymbols.defaultGroup
   private var behaviorCount = 0
   /// Whether events are emitted for sent and received messages.
-  private var tellsMessages = true
+  private var emitsMessages = true
 
   /// What is kept of a behavior (TLA+'s term for one run): mainly its first and its latest state.
   private struct Behavior {
@@ -73,11 +73,11 @@ public struct StateInterpreter {
       vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift)
     if forgetOldVotes(&last, &next.servers, step) { step.after = next.servers }
     if step.hidesReception { noteHiddenReception() }
-    if tellsMessages, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
-    step.tellsMessages = tellsMessages
+    if emitsMessages, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
+    step.emitsMessages = emitsMessages
     step.volatileStates = progressChanges(&last, next.servers, next.network)
-    step.tell(to: &events)
-    tellCommitHistory(&last, next.servers, state, &events)
+    step.emit(to: &events)
+    emitCommitHistory(&last, next.servers, state, &events)
     noteConfigurations(last.servers, next.servers)
     last.servers = next.servers
     last.network = next.network
@@ -105,14 +105,14 @@ public struct StateInterpreter {
     return last.progress?.changes(from: earlierServers, to: servers, reading) ?? [:]
   }
 
-  private func tellCommitHistory(
+  private func emitCommitHistory(
     _ last: inout Behavior, _ servers: SpecServers, _ state: SpecState,
     _ events: inout [TraceEvent]
   ) {
     let reading = last.reading
     for (name, server, entry) in last.commitHistory?.newCommits(in: state, servers, reading) ?? [] {
       StateStory(of: symbols.server(name), as: server, group, state.position)
-        .tell(.committed(CommitAdvance(index: entry.index, entryTerm: .known(entry.term))), &events)
+        .emit(.committed(CommitAdvance(index: entry.index, entryTerm: .known(entry.term))), &events)
     }
   }
 
@@ -195,7 +195,7 @@ public struct StateInterpreter {
       dialect.isComplete = false
     }
     if has(["pendingMessages", "pendingMsgs", "outbox"]) {
-      tellsMessages = false
+      emitsMessages = false
       dialect.showsMessages = false
     }
   }
@@ -237,12 +237,12 @@ public struct StateInterpreter {
   /// an acknowledgement.
   private mutating func note(_ network: SpecNetwork, in reading: SpecReading) {
     if network.hidesRepetitions {
-      tellsMessages = false
+      emitsMessages = false
       dialect.showsMessages = false
     }
     if !network.isUnderstood {
       dialect.showsMessages = false
-      if tellsMessages { dialect.isComplete = false }
+      if emitsMessages { dialect.isComplete = false }
     }
     if network.asksItself { dialect.divergences[.asksItself] = true }
     if network.showsLastIndexAsMatch { dialect.divergences[.acknowledgesLastIndex] = true }
@@ -258,8 +258,8 @@ public struct StateInterpreter {
 
   /// Records that messages are handled without being removed from the network, so that some receipts are invisible.
   private mutating func noteHiddenReception() {
-    guard tellsMessages else { return }
-    tellsMessages = false
+    guard emitsMessages else { return }
+    emitsMessages = false
     dialect.showsMessages = false
     dialect.isComplete = false
   }

@@ -15,43 +15,43 @@ struct StateStory {
   }
 
   /// Emits one event, with `view` as its observation.
-  func tell(_ kind: EventKind, _ events: inout [TraceEvent], _ moment: Observation.Moment = .after) {
+  func emit(_ kind: EventKind, _ events: inout [TraceEvent], _ moment: Observation.Moment = .after) {
     var observation = view.observation
     observation.moment = moment
     events.append(
       TraceEvent(group: group, server: id, position: position, kind: kind, observation: observation))
   }
 
-  func start(_ events: inout [TraceEvent]) { tell(.start, &events) }
+  func start(_ events: inout [TraceEvent]) { emit(.start, &events) }
 
   /// Emits a crash and a start with the persisted state.
   mutating func restart(as after: SpecServer, _ events: inout [TraceEvent]) {
-    tell(.crash, &events)
+    emit(.crash, &events)
     view = after
-    tell(.start, &events)
+    emit(.start, &events)
   }
 
   /// Emits the changes that a step makes.
-  mutating func tellChanges(to after: SpecServer, received: [Message], _ events: inout [TraceEvent]) {
-    tellTerm(after, received, &events)
-    tellVote(after, received, &events)
-    tellRole(after, &events)
+  mutating func emitChanges(to after: SpecServer, received: [Message], _ events: inout [TraceEvent]) {
+    emitTerm(after, received, &events)
+    emitVote(after, received, &events)
+    emitRole(after, &events)
     let isReplaced = replacesCommitted(after)
-    tellLog(after, &events)
-    tellConfiguration(after, &events)
-    tellCommit(after, isReplaced: isReplaced, &events)
-    tellApplied(after, &events)
-    tellRest(after, &events)
+    emitLog(after, &events)
+    emitConfiguration(after, &events)
+    emitCommit(after, isReplaced: isReplaced, &events)
+    emitApplied(after, &events)
+    emitRemainingChanges(after, &events)
   }
 
   /// Emits a new term, from an election or from a message.
-  private mutating func tellTerm(
+  private mutating func emitTerm(
     _ after: SpecServer, _ received: [Message], _ events: inout [TraceEvent]
   ) {
     guard after.currentTerm != view.currentTerm else { return }
     let campaigns = after.hasCampaigned && !received.contains { $0.term == after.currentTerm }
     if campaigns, after.currentTerm.value ?? .zero > view.currentTerm.value ?? .zero {
-      tell(.campaignStarted, &events, .before)
+      emit(.campaignStarted, &events, .before)
     }
     view.currentTerm = after.currentTerm
     view.leader = after.leader
@@ -63,56 +63,56 @@ struct StateStory {
     if campaigns, votes == id { view.votedFor = after.votedFor }
     if role != view.role || campaigns, let role = role.value {
       view.role = .known(role)
-      tell(.roleChanged(role), &events)
+      emit(.roleChanged(role), &events)
     } else {
-      tell(.observed, &events)
+      emit(.observed, &events)
     }
-    if campaigns, votes == id { tellOwnVote(&events) }
+    if campaigns, votes == id { emitOwnVote(&events) }
   }
 
-  private func tellOwnVote(_ events: inout [TraceEvent]) {
-    tell(
+  private func emitOwnVote(_ events: inout [TraceEvent]) {
+    emit(
       .voteDecided(
         VoteDecision(
           candidate: id, term: view.currentTerm, isGranted: true,
           lastLogIndex: view.observation.lastLogIndex, lastLogTerm: view.observation.lastLogTerm)), &events)
   }
 
-  private mutating func tellVote(
+  private mutating func emitVote(
     _ after: SpecServer, _ received: [Message], _ events: inout [TraceEvent]
   ) {
     guard after.votedFor != view.votedFor else { return }
     view.votedFor = after.votedFor
-    guard case .known(let candidate?) = after.votedFor else { return tell(.observed, &events) }
-    if candidate == id { return tellOwnVote(&events) }
+    guard case .known(let candidate?) = after.votedFor else { return emit(.observed, &events) }
+    if candidate == id { return emitOwnVote(&events) }
     var decision = VoteDecision(candidate: candidate, term: after.currentTerm, isGranted: true)
     for message in received where message.source == candidate && message.term == after.currentTerm {
       guard case .requestVoteRequest(let request) = message.body else { continue }
       decision.lastLogIndex = request.lastLogIndex
       decision.lastLogTerm = request.lastLogTerm
     }
-    tell(.voteDecided(decision), &events)
+    emit(.voteDecided(decision), &events)
   }
 
-  private mutating func tellRole(_ after: SpecServer, _ events: inout [TraceEvent]) {
+  private mutating func emitRole(_ after: SpecServer, _ events: inout [TraceEvent]) {
     guard after.role != view.role else { return }
     view.role = after.role
-    if let role = after.role.value { tell(.roleChanged(role), &events) }
+    if let role = after.role.value { emit(.roleChanged(role), &events) }
   }
 
   /// Truncates the log at the first entry that differs, and appends the new entries.
-  private mutating func tellLog(_ after: SpecServer, _ events: inout [TraceEvent]) {
+  private mutating func emitLog(_ after: SpecServer, _ events: inout [TraceEvent]) {
     guard var log = view.log, let target = after.log, log != target else {
       view.log = after.log
       return
     }
-    if target.offset != log.offset { tellSnapshot(after, &log, target, &events) }
+    if target.offset != log.offset { emitSnapshot(after, &log, target, &events) }
     var index = max(log.firstIndex, target.firstIndex)
     while index <= min(log.lastIndex, target.lastIndex), log[index] == target[index] { index = index.next }
     if index <= log.lastIndex {
       log.truncate(from: index)
       view.log = log
-      tell(.logTruncated(from: index), &events)
+      emit(.logTruncated(from: index), &events)
     }
     view.log = target
     var entries: [LogEntry] = []
@@ -120,11 +120,11 @@ struct StateStory {
       entries.append(entry)
       index = index.next
     }
-    if !entries.isEmpty { tell(.entriesAppended(EntryBatch(entries)), &events) }
+    if !entries.isEmpty { emit(.entriesAppended(EntryBatch(entries)), &events) }
   }
 
   /// Emits a snapshot, taken or installed, when the log's first index moves.
-  private mutating func tellSnapshot(
+  private mutating func emitSnapshot(
     _ after: SpecServer, _ log: inout SpecLog, _ target: SpecLog, _ events: inout [TraceEvent]
   ) {
     let snapshot = Snapshot(lastIncludedIndex: target.offset, lastIncludedTerm: target.offsetTerm)
@@ -145,14 +145,14 @@ struct StateStory {
       view.commitIndex = after.commitIndex
       view.lastApplied = after.lastApplied
     }
-    tell(isOwn ? .snapshotTaken(snapshot) : .snapshotInstalled(snapshot), &events)
+    emit(isOwn ? .snapshotTaken(snapshot) : .snapshotInstalled(snapshot), &events)
   }
 
-  private mutating func tellConfiguration(_ after: SpecServer, _ events: inout [TraceEvent]) {
+  private mutating func emitConfiguration(_ after: SpecServer, _ events: inout [TraceEvent]) {
     guard after.configuration != view.configuration else { return }
     view.configuration = after.configuration
     guard let configuration = after.configuration.value else { return }
-    tell(.configurationInUse(ConfigurationChange(configuration: configuration)), &events)
+    emit(.configurationInUse(ConfigurationChange(configuration: configuration)), &events)
   }
 
   /// Whether the entry at the commit index was replaced, so that the state now shows a different entry as committed.
@@ -163,17 +163,17 @@ struct StateStory {
     return view.log?[index] != entry
   }
 
-  private mutating func tellCommit(
+  private mutating func emitCommit(
     _ after: SpecServer, isReplaced: Bool, _ events: inout [TraceEvent]
   ) {
     guard after.commitIndex != view.commitIndex || isReplaced else { return }
     view.commitIndex = after.commitIndex
     guard let index = after.commitIndex.value else { return }
     let term = after.log?.term(at: index) ?? .unknown
-    tell(.committed(CommitAdvance(index: index, entryTerm: term)), &events)
+    emit(.committed(CommitAdvance(index: index, entryTerm: term)), &events)
   }
 
-  private mutating func tellApplied(_ after: SpecServer, _ events: inout [TraceEvent]) {
+  private mutating func emitApplied(_ after: SpecServer, _ events: inout [TraceEvent]) {
     guard let last = after.lastApplied.value, let log = after.log, var index = view.lastApplied.value,
       index < last
     else { return }
@@ -182,15 +182,15 @@ struct StateStory {
       index = index.next
       guard let entry = log[index] else { continue }
       view.lastApplied = .known(index)
-      tell(.applied(entry), &events)
+      emit(.applied(entry), &events)
     }
     view.lastApplied = after.lastApplied
   }
 
   /// Emits any change that no other event has shown.
-  private mutating func tellRest(_ after: SpecServer, _ events: inout [TraceEvent]) {
+  private mutating func emitRemainingChanges(_ after: SpecServer, _ events: inout [TraceEvent]) {
     let shown = view.observation
     view = after
-    if view.observation != shown { tell(.observed, &events) }
+    if view.observation != shown { emit(.observed, &events) }
   }
 }

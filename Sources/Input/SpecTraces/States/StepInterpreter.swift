@@ -14,7 +14,7 @@ struct StepInterpreter {
   /// What must be added to an index of the specification to get Raft's numbering.
   let indexShift: Int64
   /// Whether events are emitted for messages.
-  var tellsMessages = true
+  var emitsMessages = true
   /// By server, the volatile state that its last event of the step shows.
   var volatileStates: [String: VolatileState] = [:]
 
@@ -26,17 +26,17 @@ struct StepInterpreter {
     var repeated: [Message] = []
   }
 
-  func tell(to events: inout [TraceEvent]) {
+  func emit(to events: inout [TraceEvent]) {
     let traffic = traffic
-    for message in traffic.lost where tellsMessages {
-      tell(.messageDropped(message), at: message.source, &events)
+    for message in traffic.lost where emitsMessages {
+      emit(.messageDropped(message), at: message.source, &events)
     }
-    for message in traffic.repeated where tellsMessages {
-      tell(.messageDuplicated(message), at: message.destination.value ?? message.source, &events)
+    for message in traffic.repeated where emitsMessages {
+      emit(.messageDuplicated(message), at: message.destination.value ?? message.source, &events)
     }
-    for (name, server) in order { tell(name, server, traffic, &events) }
+    for (name, server) in order { emit(name, server, traffic, &events) }
     for (name, server) in before where after[name] == nil {
-      StateStory(of: symbols.server(name), as: server, group, state.position).tell(.stop, &events)
+      StateStory(of: symbols.server(name), as: server, group, state.position).emit(.stop, &events)
     }
   }
 
@@ -49,7 +49,7 @@ struct StepInterpreter {
       + after.indices.filter { becomesLeader[$0] }.map { after[$0] }
   }
 
-  private func tell(_ name: String, _ server: SpecServer, _ traffic: Traffic, _ events: inout [TraceEvent]) {
+  private func emit(_ name: String, _ server: SpecServer, _ traffic: Traffic, _ events: inout [TraceEvent]) {
     let id = symbols.server(name)
     guard let earlier = before[name] else {
       return StateStory(of: id, as: server, group, state.position).start(&events)
@@ -59,17 +59,17 @@ struct StepInterpreter {
     let received = traffic.received.filter { $0.destination == .known(id) }
     let sent = traffic.sent.filter { $0.source == id }
     if restarts(name, from: earlier, to: server, received, sent) {
-      for message in received where tellsMessages { story.tell(.messageDropped(message), &events, .before) }
+      for message in received where emitsMessages { story.emit(.messageDropped(message), &events, .before) }
       story.restart(as: server, &events)
     } else {
       let causes =
         received.isEmpty ? [messageInFlight(explaining: earlier, server, id)].compactMap { $0 } : received
-      for message in causes where tellsMessages { story.tell(.messageReceived(message), &events, .before) }
-      story.tellChanges(to: server, received: received, &events)
+      for message in causes where emitsMessages { story.emit(.messageReceived(message), &events, .before) }
+      story.emitChanges(to: server, received: received, &events)
     }
-    for message in sent where tellsMessages { story.tell(.messageSent(message), &events) }
+    for message in sent where emitsMessages { story.emit(.messageSent(message), &events) }
     guard let volatileState = volatileStates[name] else { return }
-    if events.count == first { story.tell(.observed, &events) }
+    if events.count == first { story.emit(.observed, &events) }
     events[events.count - 1].volatileState = volatileState
   }
 
@@ -102,9 +102,9 @@ struct StepInterpreter {
     }
   }
 
-  private func tell(_ kind: EventKind, at server: ServerID, _ events: inout [TraceEvent]) {
+  private func emit(_ kind: EventKind, at server: ServerID, _ events: inout [TraceEvent]) {
     guard let earlier = before[symbols[server]] else { return }
-    StateStory(of: server, as: earlier, group, state.position).tell(kind, &events, .before)
+    StateStory(of: server, as: earlier, group, state.position).emit(kind, &events, .before)
   }
 
   /// Whether the step restarts the server: its action's name says so, or nothing else explains the lost state.
@@ -119,7 +119,8 @@ struct StepInterpreter {
     {
       return true
     }
-    guard !vocabulary.isTelling(action), let first = initial[name], received.isEmpty, sent.isEmpty else {
+    guard !vocabulary.describesRaftStep(action), let first = initial[name], received.isEmpty, sent.isEmpty
+    else {
       return false
     }
     // A leader never truncates its log, but a restart may lose entries that were not durable.
@@ -130,11 +131,11 @@ struct StepInterpreter {
       return true
     }
     guard server.forgets(what: earlier, asIn: first) else { return false }
-    return server.commitIndex != earlier.commitIndex || !isToldToFollow(name, earlier)
+    return server.commitIndex != earlier.commitIndex || !hasAppendInFlight(name, earlier)
   }
 
   /// Whether an AppendEntries request of the server's term is in flight to it, which may explain a step-down.
-  private func isToldToFollow(_ name: String, _ earlier: SpecServer) -> Bool {
+  private func hasAppendInFlight(_ name: String, _ earlier: SpecServer) -> Bool {
     networkBefore.messages(to: symbols.server(name), in: earlier.currentTerm).contains {
       $0.body.type == .appendEntriesRequest
     }
@@ -196,7 +197,7 @@ struct StepInterpreter {
   private func isRepetition(_ key: [UInt8], _ removals: [[UInt8]]) -> Bool {
     if vocabulary.duplicates(action) { return true }
     guard let packet = networkBefore.packets[key] else { return false }
-    if removals.isEmpty, noServerChanges, !vocabulary.isTelling(action) { return true }
+    if removals.isEmpty, noServerChanges, !vocabulary.describesRaftStep(action) { return true }
     // If only the destination changed, it handled the message and put back an extra copy.
     return packet.message.map { message in
       isUnchanged(message.source) && message.destination.value.map { !isUnchanged($0) } ?? false
@@ -215,14 +216,16 @@ struct StepInterpreter {
     guard let destination = message.destination.value else { return true }
     guard isUnchanged(destination), !sent.contains(where: { $0.source == destination }) else { return false }
     if vocabulary.loses(action) { return true }
-    if vocabulary.isTelling(action) { return false }
+    if vocabulary.describesRaftStep(action) { return false }
     return !message.body.isResponse || leavesTrace(message, before[symbols[destination]])
   }
 
   /// Whether a response would have changed its destination: a higher term, a new vote or a higher match index.
   private func leavesTrace(_ message: Message, _ server: SpecServer?) -> Bool {
     guard let server else { return false }
-    if let told = message.term.value, let own = server.currentTerm.value, told > own { return true }
+    if let messageTerm = message.term.value, let own = server.currentTerm.value, messageTerm > own {
+      return true
+    }
     guard server.currentTerm == message.term else { return false }
     switch message.body {
     case .requestVoteResponse(let answer):

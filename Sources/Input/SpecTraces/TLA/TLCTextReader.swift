@@ -126,7 +126,7 @@ public struct TLCTextReader: TraceReader {
     }
     lastNumber = header.number
     do {
-      variables.merge(try changedVariables(behind: line)) { $1 }
+      variables.merge(try changedVariables(after: line)) { $1 }
       let state = SpecState(
         variables: variables, action: header.action,
         position: SourcePosition(file: file, line: UInt32(clamping: line)))
@@ -139,7 +139,7 @@ public struct TLCTextReader: TraceReader {
     }
   }
 
-  private func changedVariables(behind line: Int) throws(ReadingError) -> [String: SpecValue] {
+  private func changedVariables(after line: Int) throws(ReadingError) -> [String: SpecValue] {
     do {
       return try TLAState.variables(text.span)
     } catch {

@@ -105,14 +105,14 @@ extension CCFInterpreter {
       return
     }
     if shown < known {
-      truncate(behind: shown, &step)
+      truncate(after: shown, &step)
     } else {
       grow(to: shown, from: known, &step)
     }
   }
 
-  private mutating func truncate(behind last: LogIndex, _ step: inout CCFStep) {
-    let hasOtherConfiguration = views[step.number].truncate(behind: last)
+  private mutating func truncate(after last: LogIndex, _ step: inout CCFStep) {
+    let hasOtherConfiguration = views[step.number].truncate(after: last)
     var after = passing(step)
     after.lastLogIndex = .known(last)
     after.commitIndex = step.state.commit

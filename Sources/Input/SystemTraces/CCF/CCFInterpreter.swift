@@ -28,7 +28,7 @@ struct CCFInterpreter {
       line: line, function: function, server: server, number: Int(server.rawValue), position: position)
     while views.count <= step.number { views.append(CCFServerView()) }
     if !views[step.number].isKnown { begin(&step) }
-    try tell(&step)
+    try emitEvents(&step)
     views[step.number].role = Observed(line.state.leadership?.role).or(views[step.number].role)
     views[step.number].appended = step.appended
     events.append(contentsOf: step.events)
@@ -64,7 +64,7 @@ struct CCFInterpreter {
     views[step.number].last = .known(.zero)
   }
 
-  private mutating func tell(_ step: inout CCFStep) throws(MissingField) {
+  private mutating func emitEvents(_ step: inout CCFStep) throws(MissingField) {
     switch step.function {
     case .bootstrap: try bootstrap(&step)
     case .replicate: try replicate(&step)

@@ -21,7 +21,7 @@ struct CCFServerView {
   }
 
   /// Drops the entries after an index and their configurations; returns whether the configurations in force changed.
-  mutating func truncate(behind index: LogIndex) -> Bool {
+  mutating func truncate(after index: LogIndex) -> Bool {
     last = .known(index)
     terms.truncate(from: index.next)
     let count = configurations.count

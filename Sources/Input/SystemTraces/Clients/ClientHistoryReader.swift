@@ -142,14 +142,14 @@ public struct ClientHistoryReader: TraceReader {
       unfinished = EDNText()
       throw error
     } catch let fault as EDNScanner.Fault {
-      try keep(behind: scanner.recordStart, fault)
+      try keep(after: scanner.recordStart, fault)
     } catch {
       preconditionFailure("the scanner throws its own errors")
     }
   }
 
   /// Keeps an unclosed map until more lines arrive, and discards the completed records before it.
-  private mutating func keep(behind start: Int, _ fault: EDNScanner.Fault) throws(ReadingError) {
+  private mutating func keep(after start: Int, _ fault: EDNScanner.Fault) throws(ReadingError) {
     guard fault.isAtEnd, unfinished.lineCount < Self.recordLineMaximum else {
       let text = unfinished
       unfinished = EDNText()

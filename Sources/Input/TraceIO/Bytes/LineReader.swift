@@ -96,7 +96,7 @@ public final class LineReader {
   public func next() throws(ReadingError) -> Line? {
     var searched = 0
     while true {
-      if let newline = newline(behind: searched) { return try line(upTo: newline) }
+      if let newline = newline(after: searched) { return try line(upTo: newline) }
       searched = unread.count
       if searched > lineLengthMaximum + 1 { throw skipLine() }
       if !fill() { return try lastLine() }
@@ -192,7 +192,7 @@ public final class LineReader {
   /// All lines are held in memory. Throws `inputTooLong` past a maximum, and any error of the source.
   public func turnRound(lengthMaximum: Int) throws(ReadingError) {
     precondition(number == 0, "the lines are reversed before they are read")
-    if let refusal = insertOrder(.reverse(lengthMaximum: lengthMaximum), isOfOneServer: { _ in false }) {
+    if let refusal = insertOrder(.reverse(lengthMaximum: lengthMaximum), isFromOneServer: { _ in false }) {
       throw refusal
     }
   }
@@ -216,7 +216,7 @@ public final class LineReader {
   }
 
   /// The buffer offset of the next newline, skipping the first `searched` unread bytes.
-  private func newline(behind searched: Int) -> Int? {
+  private func newline(after searched: Int) -> Int? {
     let start = unread.lowerBound + searched
     return buffer.withUnsafeBytes { bytes in
       Platform.firstOffset(of: 0x0a, in: UnsafeRawBufferPointer(rebasing: bytes[start..<unread.upperBound]))
@@ -264,7 +264,7 @@ public final class LineReader {
     var length = 0
     var last: UInt8 = 0
     while true {
-      if let newline = newline(behind: 0) {
+      if let newline = newline(after: 0) {
         if newline > unread.lowerBound { last = buffer[newline - 1] }
         length += newline - unread.lowerBound - (last == 0x0d ? 1 : 0)
         unread = newline + 1..<unread.upperBound
@@ -294,7 +294,7 @@ public final class LineReader {
         append(entry)
         return true
       }
-      makeRoom()
+      freeCapacity()
       let end = unread.upperBound
       let room = end..<min(buffer.count, end + Self.readLengthMaximum)
       let count = try buffer.withUnsafeMutableBufferPointer { (buffer) throws(ReadingError) in
@@ -337,7 +337,7 @@ public final class LineReader {
   }
 
   /// Moves the unread bytes to the front, and doubles the buffer if they fill more than half of it.
-  private func makeRoom() {
+  private func freeCapacity() {
     let count = unread.count
     // Until the buffer reaches `readLength`, consumed bytes count too, so that it grows as the file is read.
     let used = buffer.count < readLength ? unread.upperBound : count

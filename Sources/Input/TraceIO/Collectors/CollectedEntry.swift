@@ -38,7 +38,7 @@ struct CollectedEntry {
   var origin = LineOrigin()
   /// The number of the entry's Loki stream; each stream is sorted separately.
   var stream: Int32 = 0
-  var isOfStandardError = false
+  var isFromStandardError = false
   /// False if the input ended inside the text.
   var isTerminated = true
   /// Whether the next entry of the same source and output continues the text.

@@ -109,8 +109,8 @@ struct ExportField {
       start = dot + 1
       guard let field = table.value(bytes, start..<range.upperBound) else { continue }
       // `error.message` is not the line, and `event.source` is not its sender.
-      let isOfRecord = bytes.matches("_source.", at: range.lowerBound)
-      return (field.isText || field.role == .sender) && !isOfRecord ? nil : field
+      let isPartOfRecord = bytes.matches("_source.", at: range.lowerBound)
+      return (field.isText || field.role == .sender) && !isPartOfRecord ? nil : field
     }
     // A key such as `pod.name` has the role of the part before `.name`.
     guard start > range.lowerBound, range.upperBound - start == 4, bytes.matches("name", at: start) else {
@@ -192,7 +192,7 @@ struct EntryFields {
   func entry(_ text: [UInt8], number: Int) -> CollectedEntry {
     let isPartial = self[.partial].map { Self.partialValues.contains($0) } ?? false
     return CollectedEntry(
-      text: text, number: number, origin: origin, isOfStandardError: self[.stream] == Self.standardError,
+      text: text, number: number, origin: origin, isFromStandardError: self[.stream] == Self.standardError,
       isPartial: isPartial)
   }
 

@@ -81,8 +81,8 @@ struct JSONEntry {
     if hasLoggerKeys { return .none }
     if fields[.rawText] != nil, fields[.message] == nil { return .certain }
     guard let message = fields[.message] else { return .none }
-    let isOfContainer = fields[.place] != nil && fields[.container] != nil
-    return isOfContainer || Self.isWholeLine(message.span) ? .likely : .weak
+    let isFromContainer = fields[.place] != nil && fields[.container] != nil
+    return isFromContainer || Self.isWholeLine(message.span) ? .likely : .weak
   }
 
   /// The offset of the program's text in the scanned bytes.
@@ -92,7 +92,7 @@ struct JSONEntry {
   var endsWithNewline: Bool { ownText?.last == 0x0a }
 
   /// Whether the record has the keys of Docker's `json-file` driver.
-  var isOfDocker: Bool { fields[.rawText] != nil && fields[.stream] != nil }
+  var isFromDocker: Bool { fields[.rawText] != nil && fields[.stream] != nil }
 
   /// The program's line; an object that the collector has parsed is put on one line again.
   func entry(in bytes: Span<UInt8>, number: Int) -> CollectedEntry {

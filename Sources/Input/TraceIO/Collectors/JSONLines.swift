@@ -23,9 +23,9 @@ struct JSONLines {
     }
     guard !certain.isEmpty || isLikely else { return nil }
     threshold = certain.isEmpty ? .weak : .certain
-    marksEndsOfLines = certain.contains { $0.isOfDocker && $0.endsWithNewline }
-    let isOfJournal = certain.contains { $0.fields[.collectedText] != nil && $0.fields[.process] != nil }
-    isSearchResult = !marksEndsOfLines && !isOfJournal
+    marksEndsOfLines = certain.contains { $0.isFromDocker && $0.endsWithNewline }
+    let isFromJournal = certain.contains { $0.fields[.collectedText] != nil && $0.fields[.process] != nil }
+    isSearchResult = !marksEndsOfLines && !isFromJournal
   }
 
   func unwrap(_ entry: inout CollectedEntry) {
@@ -34,7 +34,7 @@ struct JSONLines {
     let outer = entry.origin
     entry = record.entry(in: line.span, number: entry.number)
     entry.origin.complete(with: outer)
-    if marksEndsOfLines, record.isOfDocker, !record.endsWithNewline { entry.isPartial = true }
+    if marksEndsOfLines, record.isFromDocker, !record.endsWithNewline { entry.isPartial = true }
     if record.lacksMessage { entry.fault = CollectedEntry.Fault(.omittedJournalMessage) }
   }
 

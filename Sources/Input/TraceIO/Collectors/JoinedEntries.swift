@@ -22,7 +22,8 @@ final class JoinedEntries: EntryReader {
   func next() throws(ReadingError) -> CollectedEntry? {
     while let piece = nextPiece() {
       let index = pending.firstIndex {
-        $0.entry.isOfStandardError == piece.isOfStandardError && $0.entry.origin.source == piece.origin.source
+        $0.entry.isFromStandardError == piece.isFromStandardError
+          && $0.entry.origin.source == piece.origin.source
       }
       guard piece.fault == nil, index != nil || piece.isPartial else { return piece }
       unwrapping.hasJoinedLines = true

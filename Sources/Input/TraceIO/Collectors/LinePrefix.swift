@@ -20,7 +20,7 @@ package enum LinePrefix: CaseIterable {
     /// The offset of the program's own line.
     package let end: Int
     package var origin = LineOrigin()
-    var isOfStandardError = false
+    var isFromStandardError = false
     var isPartial = false
 
     fileprivate init(end: Int, time: Int64? = nil, source: LineSource? = nil) {
@@ -80,7 +80,7 @@ package enum LinePrefix: CaseIterable {
       line.count == time.end + 9 || line.byte(time.end + 9).is(" ")
     else { return nil }
     var match = Match(end: min(time.end + 10, line.count), time: time.nanoseconds)
-    (match.isOfStandardError, match.isPartial) = (isError, tag.is("P"))
+    (match.isFromStandardError, match.isPartial) = (isError, tag.is("P"))
     return match
   }
 
@@ -200,7 +200,7 @@ struct PrefixRemover {
     let outer = entry.origin
     entry.text.removeFirst(match.end)
     entry.origin = match.origin
-    (entry.isOfStandardError, entry.isPartial) = (match.isOfStandardError, match.isPartial)
+    (entry.isFromStandardError, entry.isPartial) = (match.isFromStandardError, match.isPartial)
     entry.origin.complete(with: outer)
   }
 

@@ -39,8 +39,8 @@ extension LineReader {
   ///
   /// - Parameters:
   ///   - known: the sources that write it.
-  ///   - isOfTrace: whether a line of another source shows that it does so too.
-  package func keepSources(_ known: Set<LineSource?>, isOfTrace: @escaping ([UInt8]) -> Bool) {
+  ///   - belongsToTrace: whether a line of another source shows that it does so too.
+  package func keepSources(_ known: Set<LineSource?>, belongsToTrace: @escaping ([UInt8]) -> Bool) {
     var kept = known
     let unwrapping = unwrapping
     var places = Set(kept.compactMap { $0?.place })
@@ -48,7 +48,7 @@ extension LineReader {
     insertStage { lines in
       LineEntries(lines) { entry in
         guard !kept.contains(entry.origin.source) else { return }
-        guard isOfTrace(entry.text + [0x0a]) else {
+        guard belongsToTrace(entry.text + [0x0a]) else {
           let (text, number) = (entry.text, entry.number)
           unwrapping.unread.consider(text.span, .unknownFormat, line: unwrapping.line(of: number))
           return entry.text = []

@@ -127,7 +127,7 @@ package struct WrapperDetector {
     case .fileName:
       // A source file and a line, as in `raft.go:741:`, are part of the program's own line.
       guard let name = match.origin.source?.name, !line.byte(match.end).isWhiteSpace else { return false }
-      return RotatedName.isOfLog(String(decoding: name, as: UTF8.self))
+      return RotatedName.hasLogExtension(String(decoding: name, as: UTF8.self))
     case .timestamp:
       // Docker and kubectl write nine decimals and `Z`, which makes 30 bytes and a space.
       let hasNanoseconds = match.end == 31 && line.matches("Z ", at: 29)

@@ -4,12 +4,12 @@ extension JSONScanner {
     guard skipWhiteSpace(bytes) == UInt8(ascii: "\"") else {
       throw JSONError(.string, at: position, in: bytes)
     }
-    return try stringBehindQuote(bytes)
+    return try stringAfterQuote(bytes)
   }
 
   /// Consumes a string; the position is that of its opening quotation mark.
   @inline(__always)
-  mutating func stringBehindQuote(_ bytes: Span<UInt8>) throws(JSONError) -> JSONString {
+  mutating func stringAfterQuote(_ bytes: Span<UInt8>) throws(JSONError) -> JSONString {
     let start = position + 1
     let end = Self.endOfPlainBytes(bytes, from: start)
     guard end < bytes.count, bytes[end] == UInt8(ascii: "\"") else {

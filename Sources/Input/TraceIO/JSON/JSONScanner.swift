@@ -72,7 +72,7 @@ public struct JSONScanner: Sendable {
       byte = skipWhiteSpace(bytes)
       guard byte == UInt8(ascii: "\"") else { throw JSONError(.key, at: position, in: bytes) }
     }
-    let key = try stringBehindQuote(bytes)
+    let key = try stringAfterQuote(bytes)
     guard skipWhiteSpace(bytes) == UInt8(ascii: ":") else { throw JSONError(.colon, at: position, in: bytes) }
     position += 1
     return key

@@ -26,7 +26,7 @@ public struct JSONWriter: Sendable {
   /// Whether the current object or array already has a value.
   private var needsComma = false
   /// Whether a key was just written.
-  private var isBehindKey = false
+  private var isAfterKey = false
 
   public init(options: Options = Options()) {
     self.options = options
@@ -121,7 +121,7 @@ public struct JSONWriter: Sendable {
   }
 
   private mutating func end(_ bracket: UInt8) {
-    precondition(depth > 0 && !isBehindKey, "an object or array ends that has not begun, or behind a key")
+    precondition(depth > 0 && !isAfterKey, "an object or array ends that has not begun, or behind a key")
     depth -= 1
     if needsComma, options.isIndented { appendLineBreak() }
     bytes.append(bracket)
@@ -137,14 +137,14 @@ public struct JSONWriter: Sendable {
   private mutating func finishKey() {
     bytes.append(UInt8(ascii: ":"))
     if options.isIndented { bytes.append(UInt8(ascii: " ")) }
-    isBehindKey = true
+    isAfterKey = true
   }
 
   /// Writes the separator before the next key or value.
   @inline(__always)
   private mutating func prepareForValue() {
-    if isBehindKey {
-      isBehindKey = false
+    if isAfterKey {
+      isAfterKey = false
       return
     }
     if needsComma {

@@ -65,7 +65,7 @@ package struct FileSequence {
       if let owner = owners[mark] { unite(owner, file) } else { owners[mark] = file }
     }
     for (i, file) in files.enumerated() {
-      if file.name.keepsStem || file.isOfKnownSystem {
+      if file.name.keepsStem || file.isFromKnownSystem {
         claim(.name(file.name.log, format: file.format), for: i)
       }
       if let server = file.server { claim(.server(server, folder: file.folder, format: file.format), for: i) }
@@ -74,7 +74,7 @@ package struct FileSequence {
         claim(.source(source, format: file.format), for: i)
       }
     }
-    for (i, file) in files.enumerated() where files.count <= searchedFileMaximum && file.isOfKnownSystem {
+    for (i, file) in files.enumerated() where files.count <= searchedFileMaximum && file.isFromKnownSystem {
       let others = files.indices.filter { root($0) != root(i) && files[$0].format == file.format }
       let file = file.examined(asFarAs: others.map { files[$0] })
       let wanted = Set(others.flatMap { files[$0].firstLines.map(\.fingerprint) })
@@ -126,8 +126,8 @@ package struct FileSequence {
       let isLast = numbered.count > 1 && numbered.allSatisfy { $0.name.place >= first }
       return second == .current && isLast ? .rotation(isUsual: false) : .copy
     }
-    let isOfSameServers =
+    let haveSameServers =
       !older.sources.isDisjoint(with: newer.sources) || older.server != nil && older.server == newer.server
-    return older.folder == newer.folder && isOfSameServers ? .download : .copy
+    return older.folder == newer.folder && haveSameServers ? .download : .copy
   }
 }

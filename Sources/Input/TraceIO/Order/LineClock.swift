@@ -46,7 +46,7 @@ package struct LineClock {
   }
 
   /// Whether the times are part of the lines' text.
-  var isOfProgram: Bool { kind != nil }
+  var isFromProgram: Bool { kind != nil }
 
   /// False for times of day, in which a pause of more than twelve hours looks like a step back.
   var hasDates: Bool { kind?.hasDate ?? true }

@@ -5,10 +5,10 @@ extension LineReader {
 
   /// Makes the lines come oldest first, as far as their timestamps determine that; has an effect only once, before the first is read.
   ///
-  /// - Parameter isOfOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
+  /// - Parameter isFromOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
   /// - Returns: the clock and the fingerprints of the lines; nil if they are growing or were examined before.
   @discardableResult
-  package func restoreOrder(isOfOneServer: (LineReader) -> Bool) -> ExaminedLines? {
+  package func restoreOrder(isFromOneServer: (LineReader) -> Bool) -> ExaminedLines? {
     guard !isGrowing, !unwrapping.wasExamined else { return nil }
     unwrapping.wasExamined = true
     let clock = LineClock(for: preview())
@@ -24,7 +24,7 @@ extension LineReader {
     let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)
     if !examination.plan.keepsInput || isLonger && timed.logCount == 1 && samples.showPieces {
       let isNewestFirst = !OrderPlan(timed, author: .program(joinsPieces: false)).keepsInput
-      insertOrder(.restore(clock, isRequired: isNewestFirst), isOfOneServer: isOfOneServer)
+      insertOrder(.restore(clock, isRequired: isNewestFirst), isFromOneServer: isFromOneServer)
       let joins = unwrapping.hasJoinedPieces
       unwrapping.orderStages.append {
         $0.insertOrder(.restore(clock, isRequired: isNewestFirst)) { _ in joins }
@@ -55,11 +55,11 @@ extension LineReader {
 
   /// Inserts an order stage, and returns the error if it refuses the input.
   @discardableResult
-  func insertOrder(_ task: OrderedEntries.Task, isOfOneServer: (LineReader) -> Bool) -> ReadingError? {
+  func insertOrder(_ task: OrderedEntries.Task, isFromOneServer: (LineReader) -> Bool) -> ReadingError? {
     var refusal: ReadingError?
     insertStage { lines in
       let ordered = OrderedEntries(LineEntries(lines), task: task, name: name, unwrapping: unwrapping)
-      refusal = ordered.prepare(isOfOneServer: isOfOneServer)
+      refusal = ordered.prepare(isFromOneServer: isFromOneServer)
       return ordered
     }
     return refusal

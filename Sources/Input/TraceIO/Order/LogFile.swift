@@ -15,7 +15,7 @@ package struct LogFile {
   /// The name of the format; files of different formats never belong to one log.
   let format: String
   /// Whether a known system wrote it; the logs of separate test runs of other programs are often named like rotated files.
-  let isOfKnownSystem: Bool
+  let isFromKnownSystem: Bool
   let name: RotatedName
   /// The only logging server that the first lines name; nil if a collector names their sources.
   private(set) var server: String?
@@ -30,11 +30,11 @@ package struct LogFile {
 
   /// - Parameter lines: the file, after `restoreOrder` has returned `examined`.
   package init(
-    _ lines: LineReader, number: Int, examined: ExaminedLines, format: String, isOfKnownSystem: Bool,
+    _ lines: LineReader, number: Int, examined: ExaminedLines, format: String, isFromKnownSystem: Bool,
     isAboutRaft: (Span<UInt8>) -> Bool, server: () -> String?
   ) {
     (self.lines, self.number, self.examined) = (lines, number, examined)
-    (self.format, self.isOfKnownSystem, name) = (format, isOfKnownSystem, RotatedName(lines.name))
+    (self.format, self.isFromKnownSystem, name) = (format, isFromKnownSystem, RotatedName(lines.name))
     var (first, raft, sources): ([Sample], [Sample], Set<LineSource>) = ([], [], [])
     lines.preview().forEachLine { text, origin in
       guard let stamp = examined.clock.stamp(of: text, origin) else { return true }
@@ -48,7 +48,7 @@ package struct LogFile {
     }
     if raft.isEmpty { sources = Set(first.compactMap(\.log).filter { !$0.name.isEmpty }) }
     (firstLines, raftLines, self.sources) = (first, raft, sources)
-    if sources.isEmpty, isOfKnownSystem, !first.isEmpty { self.server = server() }
+    if sources.isEmpty, isFromKnownSystem, !first.isEmpty { self.server = server() }
     isBlank = first.isEmpty && lines.prefix(LineReader.probeLength).count < LineReader.probeLength
   }
 

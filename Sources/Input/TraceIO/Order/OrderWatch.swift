@@ -14,7 +14,7 @@ package struct OrderWatch {
     package var lastLogIndex: UInt64?
     package var isStart = false
     /// Whether the line shows a Raft event and not only a diagnostic.
-    package var isOfRaft = false
+    package var isRaftEvent = false
     /// For a change of role or a vote, a hash that is equal if the line is repeated.
     package var step: UInt64?
 
@@ -57,7 +57,7 @@ package struct OrderWatch {
         hasAdvanced = self.time != .min
         self.time = time
       }
-      if progress.isOfRaft { latestTime = time }
+      if progress.isRaftEvent { latestTime = time }
       if let term = progress.term, self.term > 0, term > self.term { hasAdvanced = true }
       if let term = progress.term { (self.term, termTime, termLine) = (term, time, line) }
       if let term = progress.entryTerm, term > self.term {
@@ -78,7 +78,7 @@ package struct OrderWatch {
   /// Whether lines of one instant may be in any order, as in an export that is newest first.
   private var instantsAreUnordered = false
   /// Whether a known system wrote the log, whose terms never fall while it runs.
-  private let isOfKnownSystem: Bool
+  private let isFromKnownSystem: Bool
   /// The lines that begin a piece or a file whose position rests only on timestamps, in ascending order.
   private var seams: [UInt32] = []
   /// Whether lines may be missing before the current file, and that doubt is not recorded yet.
@@ -89,8 +89,8 @@ package struct OrderWatch {
   private var parts: [LineOwner: Part] = [:]
   private var partCount = 1
 
-  package init(of file: FileID, isOfKnownSystem: Bool) {
-    (self.file, self.isOfKnownSystem) = (file, isOfKnownSystem)
+  package init(of file: FileID, isFromKnownSystem: Bool) {
+    (self.file, self.isFromKnownSystem) = (file, isFromKnownSystem)
   }
 
   /// Records how the lines of the next file were ordered; their numbers begin after `offset`.
@@ -129,7 +129,7 @@ package struct OrderWatch {
     if partCount < Self.partMaximum, contradicts(part, progress, at: time, line: line) {
       (part, cause) = (Part(file: symbols.part(of: file)), .progressGoesBack)
       partCount += 1
-    } else if progress.isOfRaft, time.stepBack(from: part.latestTime) > .second {
+    } else if progress.isRaftEvent, time.stepBack(from: part.latestTime) > .second {
       cause = .timeGoesBack
     } else if followsGap {
       (cause, followsGap) = (.filesNotAdjacent, false)
@@ -153,7 +153,7 @@ package struct OrderWatch {
     // The first lines of a process may have slightly earlier times than the last lines of the one before it.
     if step >= (progress.isStart ? .second : 1) { return true }
     // With equal timestamps, a lower term counts only if there is another reason to distrust the order.
-    let isUnordered = instantsAreUnordered || !part.hasAdvanced || isOfKnownSystem && !progress.isStart
+    let isUnordered = instantsAreUnordered || !part.hasAdvanced || isFromKnownSystem && !progress.isStart
     return step == 0 && termFalls && part.termTime == time && isUnordered
   }
 
@@ -162,7 +162,7 @@ package struct OrderWatch {
     let previous = hasSeveralFiles ? max(part.stepTime, part.latestTime) : part.stepTime
     let (isEarlier, isTied) = (time.stepBack(from: previous) > 0, time == part.stepTime)
     if !isTied { part.steps.removeAll(keepingCapacity: true) }
-    let isRepeated = isOfKnownSystem && part.steps.contains(step)
+    let isRepeated = isFromKnownSystem && part.steps.contains(step)
     if part.steps.count < Self.stepMaximum { part.steps.append(step) }
     part.stepTime = time
     return !isEarlier && !isRepeated && !(isTied && instantsAreUnordered)

@@ -57,9 +57,9 @@ final class OrderedEntries: EntryReader {
 
   /// Reads ahead and decides on the order; returns why the input is refused, which `next()` throws too.
   ///
-  /// - Parameter isOfOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
+  /// - Parameter isFromOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
   @discardableResult
-  func prepare(isOfOneServer: (LineReader) -> Bool) -> ReadingError? {
+  func prepare(isFromOneServer: (LineReader) -> Bool) -> ReadingError? {
     queue = []
     switch task {
     case .reverse(let lengthMaximum):
@@ -78,7 +78,7 @@ final class OrderedEntries: EntryReader {
       // A log that is newest first cannot be read otherwise, so only its text counts against the limit.
       hold { (isRequired ? textLength : heldLength) <= Self.heldLengthMaximum }
       if hasEnded {
-        restore(TimedLines(held, clock: clock), isOfOneServer)
+        restore(TimedLines(held, clock: clock), isFromOneServer)
       } else if isRequired {
         return refuse(.orderNotRestorable)
       } else {
@@ -88,9 +88,9 @@ final class OrderedEntries: EntryReader {
     return nil
   }
 
-  private func restore(_ timed: TimedLines, _ isOfOneServer: (LineReader) -> Bool) {
+  private func restore(_ timed: TimedLines, _ isFromOneServer: (LineReader) -> Bool) {
     var plan = OrderPlan(timed, author: .program(joinsPieces: true), entries: held)
-    if !plan.joinedLogs.isEmpty, !isOfOneServer(LineReader(entries: held)) {
+    if !plan.joinedLogs.isEmpty, !isFromOneServer(LineReader(entries: held)) {
       plan = OrderPlan(timed, author: .program(joinsPieces: false))
     }
     for (log, name) in timed.rotatedLogs where plan.joinedLogs.contains(log) {
@@ -106,8 +106,8 @@ final class OrderedEntries: EntryReader {
 
   private var heldLength: Int { textLength + held.count * Self.overhead }
 
-  private func hold(while hasRoom: () -> Bool) {
-    while !hasEnded, hasRoom() {
+  private func hold(while hasCapacity: () -> Bool) {
+    while !hasEnded, hasCapacity() {
       do {
         guard var entry = try entries.next() else { return hasEnded = true }
         // Neighbours share the storage of their source's name.

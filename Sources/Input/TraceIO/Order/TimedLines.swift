@@ -97,7 +97,7 @@ package struct TimeSteps {
 extension LineClock {
   /// A hash that is equal for two copies of a line, whichever collector wrapped them.
   func fingerprint(of text: Span<UInt8>, _ origin: LineOrigin) -> UInt64 {
-    let time = isOfProgram ? 0 : UInt64(bitPattern: origin.time ?? 0)
+    let time = isFromProgram ? 0 : UInt64(bitPattern: origin.time ?? 0)
     return text.withUnsafeBytes { bytes in
       var (hash, offset) = (time ^ UInt64(bytes.count), 0)
       while offset + 8 <= bytes.count {

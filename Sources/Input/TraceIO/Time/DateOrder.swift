@@ -6,7 +6,7 @@ enum DateOrder: CaseIterable {
 /// For each order of a date's fields, the days from the preferred reading to that one; nil if the order gives no date.
 ///
 /// A spelling that fixes the order, such as ISO 8601, has 0 for all of them.
-struct DateReadings: Equatable {
+struct DateInterpretations: Equatable {
   var yearFirst: Int32? = 0
   var monthFirst: Int32? = 0
   var dayFirst: Int32? = 0

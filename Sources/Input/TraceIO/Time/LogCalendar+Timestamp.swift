@@ -2,7 +2,7 @@
 extension LogCalendar {
   /// The time of a timestamp, with day and month in the input's order and continuous over New Year.
   package mutating func nanoseconds(of time: Timestamp) -> Int64 {
-    if let order = time.readings.onlyOrder { isDayFirst = order == .dayFirst }
+    if let order = time.interpretations.onlyOrder { isDayFirst = order == .dayFirst }
     let nanoseconds =
       isDayFirst.flatMap { time.nanoseconds(in: $0 ? .dayFirst : .monthFirst) } ?? time.nanoseconds
     return time.hasYear ? nanoseconds : placing(nanoseconds)
@@ -30,18 +30,18 @@ extension LogCalendar {
       let end = prefix.span.offset(of: "\n", from: start) ?? prefix.count
       defer { start = end + 1 }
       guard let time = Timestamp.first(in: prefix.span.extracting(start..<end), limit: Self.searchLength),
-        time.readings != DateReadings()
+        time.interpretations != DateInterpretations()
       else {
         plainLines += 1
         continue
       }
-      if let order = time.readings.onlyOrder {
+      if let order = time.interpretations.onlyOrder {
         isDayFirst = order == .dayFirst
         return
       }
       let earlier = first ?? time
       first = earlier
-      guard time.readings.yearFirst == nil, earlier.readings.yearFirst == nil else { continue }
+      guard time.interpretations.yearFirst == nil, earlier.interpretations.yearFirst == nil else { continue }
       func span(_ order: DateOrder) -> Int64 {
         abs((time.nanoseconds(in: order) ?? 0) - (earlier.nanoseconds(in: order) ?? 0))
       }

@@ -46,13 +46,13 @@ package struct Timestamp: Equatable, Sendable {
   package var hasSeconds = true
   /// Whether the offset from UTC is certain.
   package var hasZone = true
-  var readings = DateReadings()
+  var interpretations = DateInterpretations()
 
   /// Whether day, month and year could be in another order, as in `03/02/2031`.
-  package var isAmbiguous: Bool { readings.differ }
+  package var isAmbiguous: Bool { interpretations.differ }
 
   /// Whether `LogCalendar` may change the date, or learn from it.
-  package var dependsOnCalendar: Bool { !hasYear || readings != DateReadings() }
+  package var dependsOnCalendar: Bool { !hasYear || interpretations != DateInterpretations() }
 
   /// Reads the timestamp that begins at an offset of a text; nil if there is none.
   package static func read(_ text: Span<UInt8>, at start: Int = 0) -> Timestamp? {
@@ -95,7 +95,7 @@ package struct Timestamp: Equatable, Sendable {
     guard hasDate == other.hasDate, hasYear == other.hasYear, hasZone == other.hasZone else { return nil }
     guard hasSeconds == other.hasSeconds else { return nil }
     guard hasDate else { return Self.shorterWay(other.nanoseconds - nanoseconds, around: Self.day) }
-    if readings == DateReadings(), other.readings == DateReadings() {
+    if interpretations == DateInterpretations(), other.interpretations == DateInterpretations() {
       return distance(from: nanoseconds, to: other.nanoseconds)
     }
     var shortest: Int64?
@@ -111,7 +111,7 @@ package struct Timestamp: Equatable, Sendable {
 
   /// The time if the date's fields are in an order; nil if they cannot be.
   func nanoseconds(in order: DateOrder) -> Int64? {
-    readings[order].map { nanoseconds + Int64($0) * Self.day }
+    interpretations[order].map { nanoseconds + Int64($0) * Self.day }
   }
 
   static let day: Int64 = 86_400_000_000_000

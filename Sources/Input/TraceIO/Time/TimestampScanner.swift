@@ -4,7 +4,7 @@ struct TimestampScanner {
     var year: Int?
     var month: Int
     var day: Int
-    var readings = DateReadings()
+    var interpretations = DateInterpretations()
 
     var isValid: Bool { 1...12 ~= month && 1...31 ~= day }
     var daysSince1970: Int { CivilDate.daysSince1970(year: year ?? 2000, month: month, day: day) }
@@ -118,7 +118,7 @@ struct TimestampScanner {
     return Timestamp(
       nanoseconds: Int64(seconds * 1_000_000_000 + clock.fraction), end: position, spelling: spelling,
       hasYear: day.year != nil, hasSeconds: clock.second != nil, hasZone: zone?.isCertain ?? false,
-      readings: day.readings)
+      interpretations: day.interpretations)
   }
 
   /// Seconds, milliseconds, microseconds or nanoseconds since 1970, distinguished by their number of digits.
@@ -236,7 +236,7 @@ struct TimestampScanner {
     guard var day = valid(yearFirst) ?? valid(monthFirst) ?? valid(dayFirst) else { return nil }
     let origin = day.daysSince1970
     func days(to other: Day?) -> Int32? { valid(other).map { Int32($0.daysSince1970 - origin) } }
-    day.readings = DateReadings(
+    day.interpretations = DateInterpretations(
       yearFirst: days(to: yearFirst), monthFirst: days(to: monthFirst), dayFirst: days(to: dayFirst))
     return day
   }

@@ -31,7 +31,7 @@ package struct Reduction<Problem: ReductionProblem> {
     current = start
     shortestCount = start.count
     self.progress = progress
-    guard goesOn() else { return }
+    guard shouldContinue() else { return }
     callCount = 1
     guard let executed = self.problem.attempt(start) else { return nil }
     replace(with: executed)
@@ -41,13 +41,13 @@ package struct Reduction<Problem: ReductionProblem> {
   ///
   /// - Returns: the executed elements; nil if they do not reproduce the failure or the reduction is stopped.
   package mutating func attempt(_ candidate: [Element]) -> [Element]? {
-    guard goesOn() else { return nil }
+    guard shouldContinue() else { return nil }
     callCount += 1
     return problem.attempt(candidate)
   }
 
   /// Reports progress and returns whether to continue; passes that run their own search call it too.
-  package mutating func goesOn() -> Bool {
+  package mutating func shouldContinue() -> Bool {
     if isStopped { return false }
     isStopped = !progress(MinimizationProgress(pass: pass, size: shortestCount, oracleCalls: callCount))
     return !isStopped

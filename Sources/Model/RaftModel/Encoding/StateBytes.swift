@@ -120,7 +120,7 @@ public struct StateReader {
 
   /// Calls `body` to read some bytes, and returns those bytes.
   @inline(__always)
-  mutating func reading(_ body: (inout StateReader) -> Void) -> UnsafeBufferPointer<UInt8> {
+  mutating func decoding(_ body: (inout StateReader) -> Void) -> UnsafeBufferPointer<UInt8> {
     let start = position
     body(&self)
     return UnsafeBufferPointer(rebasing: bytes[start..<position])

@@ -22,18 +22,18 @@ public enum LeaderCompleteness: Invariant {
       return before.history.lastCommitted > .zero ? .held : .notConcerned
     }
     var index = before[i].commitIndex
-    var isJudged = false
+    var isChecked = false
     while index < after[i].commitIndex {
       index = index.next
       guard let (entry, term) = after.history.committedEntry(at: index) else { continue }
       for k in after.allServers where after[k].role == .leader && after[k].currentTerm > term {
-        isJudged = true
+        isChecked = true
         if index > after[k].log.lastIndex || !after[k].log.holds(entry, at: index) {
           return violation(k, index, after)
         }
       }
     }
-    return isJudged ? .held : .notConcerned
+    return isChecked ? .held : .notConcerned
   }
 
   /// The first index that was committed in a lower term than the new leader's, and that it lacks.

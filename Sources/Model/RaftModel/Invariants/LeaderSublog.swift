@@ -15,7 +15,7 @@ public enum LeaderSublog: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server, context.aspects.contains(.log) else { return .notConcerned }
-    var isJudged = false
+    var isChecked = false
     var index = max(after[i].log.snapshot.position.index, before[i].log.snapshot.position.index)
     while index < after[i].log.lastIndex {
       index = index.next
@@ -23,7 +23,7 @@ public enum LeaderSublog: Invariant {
         let leader = after.history.leader(of: entry.term), leader != i,
         after[leader].currentTerm == entry.term
       else { continue }
-      isJudged = true
+      isChecked = true
       if index > after[leader].log.lastIndex || !after[leader].log.holds(entry, at: index) {
         return .violated(
           """
@@ -32,6 +32,6 @@ public enum LeaderSublog: Invariant {
           """)
       }
     }
-    return isJudged ? .held : .notConcerned
+    return isChecked ? .held : .notConcerned
   }
 }

@@ -24,13 +24,13 @@ public enum MatchSound: Invariant {
       return .held
     }
     guard context.aspects.contains(.log) else { return .notConcerned }
-    var isJudged = false
+    var isChecked = false
     for k in after.allServers
     where k != i && after[k].role == .leader && after[k].currentTerm == after[i].currentTerm {
-      isJudged = true
+      isChecked = true
       if let reason = refute(leader: k, i, after) { return .violated(reason) }
     }
-    return isJudged ? .held : .notConcerned
+    return isChecked ? .held : .notConcerned
   }
 
   private static func refute(leader i: ServerID, _ j: ServerID, _ state: ClusterState) -> String? {

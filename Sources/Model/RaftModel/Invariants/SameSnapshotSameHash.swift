@@ -16,9 +16,9 @@ public enum SameSnapshotSameHash: Invariant {
   ) -> Judgement {
     guard let i = action.server, after[i].log.snapshot.position.index > .zero else { return .notConcerned }
     let snapshot = after[i].log.snapshot
-    var isJudged = false
+    var isChecked = false
     for j in after.allServers where j != i && after[j].log.snapshot.position == snapshot.position {
-      isJudged = true
+      isChecked = true
       if after[j].log.snapshot != snapshot {
         return .violated(
           "the snapshots of \(i.modelName) and \(j.modelName) up to index \(snapshot.position.index) differ")
@@ -28,12 +28,12 @@ public enum SameSnapshotSameHash: Invariant {
     where after.network[k].kind == .installSnapshotRequest
       && after.network[k].snapshot.position == snapshot.position
     {
-      isJudged = true
+      isChecked = true
       if after.network[k].snapshot != snapshot {
         return .violated(
           "the snapshot of \(i.modelName) and one in flight up to index \(snapshot.position.index) differ")
       }
     }
-    return isJudged ? .held : .notConcerned
+    return isChecked ? .held : .notConcerned
   }
 }

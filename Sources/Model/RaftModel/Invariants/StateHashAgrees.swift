@@ -13,15 +13,15 @@ public enum StateHashAgrees: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server, after[i].lastApplied > .zero else { return .notConcerned }
-    var isJudged = false
+    var isChecked = false
     for j in after.allServers where j != i && after[j].lastApplied == after[i].lastApplied {
-      isJudged = true
+      isChecked = true
       if after[j].machine != after[i].machine {
         return .violated(
           "\(i.modelName) and \(j.modelName) have applied up to index \(after[i].lastApplied), but their state machines differ"
         )
       }
     }
-    return isJudged ? .held : .notConcerned
+    return isChecked ? .held : .notConcerned
   }
 }

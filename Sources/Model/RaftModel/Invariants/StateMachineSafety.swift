@@ -13,11 +13,11 @@ public enum StateMachineSafety: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server else { return .notConcerned }
-    var isJudged = false
+    var isChecked = false
     if context.aspects.contains(.snapshot) {
       let position = after[i].log.snapshot.position
       if let known = before.history.committedEntry(at: position.index) {
-        isJudged = true
+        isChecked = true
         if known.entry.term != position.term { return violation(i, position.index, known.term) }
       }
     }
@@ -28,10 +28,10 @@ public enum StateMachineSafety: Invariant {
       guard let entry = after[i].log[index], let known = before.history.committedEntry(at: index) else {
         continue
       }
-      isJudged = true
+      isChecked = true
       if known.entry != entry { return violation(i, index, known.term) }
     }
-    return isJudged ? .held : .notConcerned
+    return isChecked ? .held : .notConcerned
   }
 
   private static func violation(_ i: ServerID, _ index: LogIndex, _ term: Term) -> Judgement {

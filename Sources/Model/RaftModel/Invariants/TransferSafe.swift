@@ -22,7 +22,7 @@ public enum TransferSafe: Invariant {
         before[i].transferTarget == nil || before[i].log == after[i].log,
         otherwise: "\(i.modelName) accepts a command during a leadership transfer")
     }
-    if case .transferLeadership = action { return judgeTransfer(i, before, after, context) }
+    if case .transferLeadership = action { return checkTransfer(i, before, after, context) }
     if let target = after[i].transferTarget, target != before[i].transferTarget {
       return .violated("\(i.modelName) transfers leadership to \(target.modelName) without being asked to")
     }
@@ -36,7 +36,7 @@ public enum TransferSafe: Invariant {
     )
   }
 
-  private static func judgeTransfer(
+  private static func checkTransfer(
     _ i: ServerID, _ before: ClusterState, _ after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let target = after[i].transferTarget else {

@@ -6,7 +6,7 @@ public import TraceCore
 public struct ClusterState: @unchecked Sendable {
   /// The number of servers, including non-members.
   public let serverCount: Int
-  private var room: Room
+  private var storage: Storage
 
   private struct Contents: BitwiseCopyable {
     var history = HistoryVariables()
@@ -19,7 +19,7 @@ public struct ClusterState: @unchecked Sendable {
   }
 
   /// Owns the contents, which are too large to be passed by value.
-  private final class Room {
+  private final class Storage {
     let contents: UnsafeMutablePointer<Contents>
 
     init(_ contents: Contents) {
@@ -28,9 +28,9 @@ public struct ClusterState: @unchecked Sendable {
     }
 
     @inline(never)
-    init(copying room: Room) {
+    init(copying storage: Storage) {
       contents = .allocate(capacity: 1)
-      contents.initialize(from: room.contents, count: 1)
+      contents.initialize(from: storage.contents, count: 1)
     }
 
     deinit { contents.deallocate() }
@@ -42,33 +42,33 @@ public struct ClusterState: @unchecked Sendable {
   public init(serverCount: Int, membership: Membership) {
     precondition((1...ServerSet.capacity).contains(serverCount), "1 to \(ServerSet.capacity) servers")
     self.serverCount = serverCount
-    room = Room(Contents(servers: InlineArray(repeating: ServerState(membership: .none))))
+    storage = Storage(Contents(servers: InlineArray(repeating: ServerState(membership: .none))))
     for server in membership.members { self[server] = ServerState(membership: membership) }
   }
 
   public subscript(server: ServerID) -> ServerState {
-    _read { yield room.contents.pointee.servers[Int(server.rawValue)] }
+    _read { yield storage.contents.pointee.servers[Int(server.rawValue)] }
     _modify {
       becomeUnique()
-      room.contents.pointee.serverEncodings[Int(server.rawValue)].clear()
-      yield &room.contents.pointee.servers[Int(server.rawValue)]
+      storage.contents.pointee.serverEncodings[Int(server.rawValue)].clear()
+      yield &storage.contents.pointee.servers[Int(server.rawValue)]
     }
   }
 
   public var network: Network {
-    _read { yield room.contents.pointee.network }
+    _read { yield storage.contents.pointee.network }
     _modify {
       becomeUnique()
-      yield &room.contents.pointee.network
+      yield &storage.contents.pointee.network
     }
   }
 
   public var history: HistoryVariables {
-    _read { yield room.contents.pointee.history }
+    _read { yield storage.contents.pointee.history }
     _modify {
       becomeUnique()
-      room.contents.pointee.historyEncoding.clear()
-      yield &room.contents.pointee.history
+      storage.contents.pointee.historyEncoding.clear()
+      yield &storage.contents.pointee.history
     }
   }
 
@@ -76,18 +76,18 @@ public struct ClusterState: @unchecked Sendable {
 
   @inline(__always)
   private mutating func becomeUnique() {
-    if _slowPath(!isKnownUniquelyReferenced(&room)) { room = Room(copying: room) }
+    if _slowPath(!isKnownUniquelyReferenced(&storage)) { storage = Storage(copying: storage) }
   }
 
   /// Becomes equal to another state with as many servers, without allocating or copying the parts that are equal already.
   @inline(__always)
   mutating func assign(_ other: ClusterState) {
     precondition(serverCount == other.serverCount, "states of different clusters")
-    guard isKnownUniquelyReferenced(&room) else {
-      room = Room(copying: other.room)
+    guard isKnownUniquelyReferenced(&storage) else {
+      storage = Storage(copying: other.storage)
       return
     }
-    let (source, target) = (other.room.contents, room.contents)
+    let (source, target) = (other.storage.contents, storage.contents)
     var hadSameServers = true
     for i in 0..<serverCount
     where !target.pointee.serverEncodings[i].matches(source.pointee.serverEncodings[i]) {
@@ -110,13 +110,13 @@ public struct ClusterState: @unchecked Sendable {
     history: (inout HistoryVariables, inout StateReader, UnsafeBufferPointer<ServerState>) -> Void
   ) {
     becomeUnique()
-    let (contents, servers) = (room.contents, UnsafeBufferPointer(start: servers, count: serverCount))
+    let (contents, servers) = (storage.contents, UnsafeBufferPointer(start: servers, count: serverCount))
     for i in 0..<serverCount {
-      let encoding = bytes.reading { server(&contents.pointee.servers[i], &$0) }
+      let encoding = bytes.decoding { server(&contents.pointee.servers[i], &$0) }
       contents.pointee.serverEncodings[i].store(encoding)
     }
     network(&contents.pointee.network, &bytes)
-    let encoding = bytes.reading { history(&contents.pointee.history, &$0, servers) }
+    let encoding = bytes.decoding { history(&contents.pointee.history, &$0, servers) }
     contents.pointee.historyEncoding.store(encoding)
   }
 
@@ -124,7 +124,7 @@ public struct ClusterState: @unchecked Sendable {
   @inline(__always)
   mutating func recordHistory(of i: ServerID, since before: ClusterState) {
     becomeUnique()
-    let contents = room.contents
+    let contents = storage.contents
     // Rules often store the value that a field already has, which leaves the cached encoding correct.
     if cachedEncoding(of: i).isEmpty, !before.cachedEncoding(of: i).isEmpty, hasSameBytes(i, as: before) {
       contents.pointee.serverEncodings[Int(i.rawValue)] = before.cachedEncoding(of: i)
@@ -139,12 +139,12 @@ public struct ClusterState: @unchecked Sendable {
 
   @inline(__always)
   func cachedEncoding(of server: ServerID) -> CachedEncoding {
-    room.contents.pointee.serverEncodings[Int(server.rawValue)]
+    storage.contents.pointee.serverEncodings[Int(server.rawValue)]
   }
 
   /// It is valid only if the encodings of all servers are cached.
   @inline(__always)
-  var cachedEncodingOfHistory: CachedEncoding { room.contents.pointee.historyEncoding }
+  var cachedEncodingOfHistory: CachedEncoding { storage.contents.pointee.historyEncoding }
 
   /// Whether a server is certainly the same as in another state.
   ///
@@ -169,7 +169,7 @@ public struct ClusterState: @unchecked Sendable {
 
   @inline(__always)
   private func address<Field>(at offset: Int) -> UnsafePointer<Field> {
-    UnsafeRawPointer(room.contents).advanced(by: offset).assumingMemoryBound(to: Field.self)
+    UnsafeRawPointer(storage.contents).advanced(by: offset).assumingMemoryBound(to: Field.self)
   }
 
   @inline(__always)

@@ -7,14 +7,14 @@ extension TutorialModel: TransitionSystem {
 
   public func decode(_ bytes: inout StateReader) -> TutorialState { TutorialState(&bytes) }
 
-  public var properties: [PropertySummary] { judged.map(\.summary) }
+  public var properties: [PropertySummary] { checkedProperties.map(\.summary) }
 
   public func judge(
     _ chosen: [Int], before: TutorialState, _ step: TutorialStep, after: TutorialState,
     _ body: (Int, Judgement) -> Void
   ) {
     for place in chosen.indices {
-      let judgement = judged[chosen[place]].judge(before, step, after)
+      let judgement = checkedProperties[chosen[place]].judge(before, step, after)
       if judgement != .notConcerned { body(place, judgement) }
     }
   }

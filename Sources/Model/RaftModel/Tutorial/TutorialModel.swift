@@ -8,7 +8,7 @@ public struct TutorialModel: Sendable {
   /// Whether states record the committed entries, which some properties need; the tutorial's states do not.
   public let keepsHistory: Bool
   /// The properties that steps are judged by.
-  let judged: [TutorialProperty]
+  let checkedProperties: [TutorialProperty]
   let program: TutorialProgram
 
   /// - Precondition: `bounds.fit` is true.
@@ -18,7 +18,7 @@ public struct TutorialModel: Sendable {
     self.specification = specification
     self.bounds = bounds ?? TutorialBounds(of: specification)
     self.keepsHistory = keepsHistory
-    judged = TutorialProperty.all(of: specification, keepsHistory: keepsHistory)
+    checkedProperties = TutorialProperty.all(of: specification, keepsHistory: keepsHistory)
     program = TutorialProgram(specification)
     precondition(self.bounds.fit, "the bounds fit into a state")
   }

@@ -5,7 +5,7 @@ import TraceFormat
 ///
 /// A period never begins after the server's next row or before its previous one, however much the clocks differ.
 struct ConditionCursor {
-  typealias Change = ConditionReading.Change
+  typealias Change = ConditionPlacement.Change
 
   let server: ServerID
   private var upcoming: ArraySlice<ServerCondition.Period>
@@ -55,8 +55,8 @@ struct ConditionCursor {
   private var condition: ServerCondition? {
     guard let period else {
       // Before it joins, a server may lead and stop a cluster of its own.
-      let isOfOtherCluster = !upcoming.isEmpty && (role == .role(.leader) || role == .down)
-      return isOfOtherCluster ? ServerCondition(.unknown) : ownCondition
+      let isFromOtherCluster = !upcoming.isEmpty && (role == .role(.leader) || role == .down)
+      return isFromOtherCluster ? ServerCondition(.unknown) : ownCondition
     }
     let state = period.state
     let agrees =

@@ -12,7 +12,7 @@ struct ConditionRows {
   /// The places in display order.
   let order: [Int]
   /// The changes at each element of `order`, and after the last one; a fault has a note.
-  private(set) var changes: [[(change: ConditionReading.Change, note: String?)]]
+  private(set) var changes: [[(change: ConditionPlacement.Change, note: String?)]]
 
   init(_ selection: EventSelection) {
     let events = (selection.events + selection.background).sorted { $0.ordinal < $1.ordinal }
@@ -22,7 +22,7 @@ struct ConditionRows {
     (self.events, self.order) = (events, order)
     drawn = Set(events.indices.filter { ordinals.contains(events[$0].ordinal) })
     // In one file without timestamps, such as a model's trace, a lack of events does not suggest a crash.
-    let mayEnd = !events.areOfOneFile || selection.events.contains { $0.event.time.isKnown }
+    let mayEnd = !events.areFromOneFile || selection.events.contains { $0.event.time.isKnown }
     changes = selection.conditions.changes(along: order.map { events[$0] }) {
       mayEnd ? events[order[$0]].sequel : .more
     }.map { $0.map { ($0, nil) } }

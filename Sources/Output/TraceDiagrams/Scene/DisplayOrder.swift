@@ -27,7 +27,7 @@ package struct DisplayOrder {
 
   /// Whether the events are the lines of one file, and not several servers' logs one after the other.
   static func areInterleaved(_ events: [SelectedEvent]) -> Bool {
-    events.areOfOneFile && !Merge.areConcatenatedLogs(events)
+    events.areFromOneFile && !Merge.areConcatenatedLogs(events)
   }
 
   /// The tie-breaker for events whose order is not proven.
@@ -72,7 +72,7 @@ private struct Merge {
     self.byTime = byTime
     self.events = events
     self.links = links
-    let isOneFile = events.areOfOneFile && !(byTime && Self.areConcatenatedLogs(events))
+    let isOneFile = events.areFromOneFile && !(byTime && Self.areConcatenatedLogs(events))
     self.isOneFile = isOneFile
     let times = StrayTimes.repaired(
       events.map(\.event.time.value?.nanoseconds), of: events.map(\.event.server))

@@ -12,7 +12,7 @@ struct EventPool {
   private static let endSize = 1_500
 
   private let marks: StoryMarks
-  private let reading: StateReading
+  private let tracker: StateTracker
   private let terms: Set<Term>
   private let indices: [LogIndex]
   private var ends: EndsBuffer<SelectedEvent>
@@ -30,8 +30,8 @@ struct EventPool {
   private var latest: [SelectedEvent?] = []
 
   /// - Parameter capacity: the number of events up to which all that the filter admits are kept.
-  init(marks: StoryMarks, reading: StateReading, capacity: Int) {
-    self.reading = reading
+  init(marks: StoryMarks, tracker: StateTracker, capacity: Int) {
+    self.tracker = tracker
     self.marks = marks
     terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     indices = marks.logIndices
@@ -47,7 +47,7 @@ struct EventPool {
   func advance(_ event: TraceEvent, ordinal: Int, dialect: SourceDialect) -> SelectedEvent {
     let server = Int(event.server.rawValue)
     return SelectedEvent(
-      event, ordinal: ordinal, following: server < latest.count ? latest[server] : nil, reading: reading,
+      event, ordinal: ordinal, following: server < latest.count ? latest[server] : nil, tracker: tracker,
       dialect: dialect)
   }
 

@@ -59,7 +59,7 @@ struct EventRanking {
   ///
   /// - Parameter eventCount: the number of events in the trace.
   func storyPlaces(upTo maximum: Int, eventCount: Int) -> [Int] {
-    let isShort = events.areOfOneFile && eventCount <= Self.shortTraceMaximum
+    let isShort = events.areFromOneFile && eventCount <= Self.shortTraceMaximum
     for limit in isShort ? [Relevance.noise] : [.routine, .noise] {
       let places = places(upTo: maximum, above: limit)
       if places.count >= Self.storyMinimum { return places }

@@ -14,11 +14,11 @@ public struct EventSelection: Sendable {
   var isExhaustive = false
   /// The omitted events that show each server's state just before an event of `events`.
   var preceding: [SelectedEvent] = []
-  var conditions = ConditionReading()
+  var conditions = ConditionPlacement()
   /// The time up to which faults after the last drawn event are shown, in nanoseconds.
   var end = Int64.max
   /// Whether the trace has server logs.
-  var isOfLogs = false
+  var isFromLogs = false
   /// The numbers that a model checker gave to its states, by their lines.
   var stateNumbers: [SourcePosition: Int] = [:]
   /// Whether the trace is known to lack no event.

@@ -74,7 +74,7 @@ public struct EventSelector {
     let server = Int(event.server.rawValue)
     while latest.count <= server { latest.append(nil) }
     let selected = SelectedEvent(
-      event, ordinal: ordinal, following: latest[server], reading: StateReading(symbols: symbols),
+      event, ordinal: ordinal, following: latest[server], tracker: StateTracker(symbols: symbols),
       dialect: SourceDialect())
     latest[server] = selected
     return selected

@@ -58,9 +58,11 @@ struct RelevanceRating {
     guard !selected.isBookkeeping else { return .noise }
     guard step <= span.upperBound else { return .routine }
     let isDuring = span.contains(step)
-    let isOfElection = Self.election(of: selected).map(elections.contains) ?? false
-    if selected.becomes(.leader) { return isOfElection ? .landmark : isDuring ? .surrounding : .routine }
-    if selected.becomes(.candidate) { return isOfElection ? .turn : isViolation ? .routine : .surrounding }
+    let isPartOfElection = Self.election(of: selected).map(elections.contains) ?? false
+    if selected.becomes(.leader) { return isPartOfElection ? .landmark : isDuring ? .surrounding : .routine }
+    if selected.becomes(.candidate) {
+      return isPartOfElection ? .turn : isViolation ? .routine : .surrounding
+    }
     if selected.event.kind.countedAs == .lifecycle || selected.isRemoval {
       let endsLeadership = selected.before.role == .known(.leader)
       return !isViolation ? (endsLeadership ? .landmark : .turn) : isDuring ? .surrounding : .routine
@@ -68,7 +70,7 @@ struct RelevanceRating {
     if selected.stepsDown, isDuring {
       return isViolation ? .surrounding : .turn
     }
-    if isOfElection && selected.event.kind.grantsVote || triggers.contains(selected.ordinal) {
+    if isPartOfElection && selected.event.kind.grantsVote || triggers.contains(selected.ordinal) {
       return .support
     }
     if indices.contains(where: { selected.event.kind.changesEntry(at: $0) }) {

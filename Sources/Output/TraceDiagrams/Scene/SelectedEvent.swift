@@ -76,13 +76,13 @@ extension SelectedEvent {
 
   /// Advances a server's state past an event; `previous` is the server's previous event.
   init(
-    _ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?, reading: StateReading,
+    _ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?, tracker: StateTracker,
     dialect: SourceDialect
   ) {
     let before = previous?.after ?? ShownState()
-    let after = reading.state(after: event, from: before, dialect: dialect)
+    let after = tracker.state(after: event, from: before, dialect: dialect)
     self.init(event: event, ordinal: ordinal, before: before, after: after)
-    isFirst = reading.isFirstStart(event) || previous.map { $0.isFirst && $0.mayPrecedeFirstStart } ?? true
+    isFirst = tracker.isFirstStart(event) || previous.map { $0.isFirst && $0.mayPrecedeFirstStart } ?? true
     if let previous {
       isContinuation = Self.continues(previous.event, with: event)
       followsDeposingMessage =
@@ -117,7 +117,7 @@ extension SelectedEvent {
 }
 
 extension [SelectedEvent] {
-  var areOfOneFile: Bool { allSatisfy { $0.event.position.file == first?.event.position.file } }
+  var areFromOneFile: Bool { allSatisfy { $0.event.position.file == first?.event.position.file } }
 }
 
 extension TraceEvent {

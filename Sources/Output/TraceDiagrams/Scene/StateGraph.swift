@@ -136,7 +136,7 @@ public struct StateGraph: Sendable {
         rows: zip(path.steps[cut].servers, before).map { StateRow($0, before: nodes.isEmpty ? nil : $1) },
         steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
       node.title = "State \(path.steps[cut].position.flatMap(path.number) ?? nodes.count + 1)"
-      if selection.isOfLogs,
+      if selection.isFromLogs,
         let time = (merged.last { $0.step.importance > .campaign } ?? merged.last)?.time
       {
         let isSpread = (merged.last?.time ?? time).nanoseconds &- time.nanoseconds > 1_000_000_000
@@ -159,7 +159,7 @@ public struct StateGraph: Sendable {
     furtherViolations = selection.context.furtherViolations
     let rows = nodes.flatMap { $0.rows.map(\.server) }
     citedIndices = selection.marks?.violatedIndices ?? []
-    let showsAll = !selection.isOfLogs || !citedIndices.isEmpty
+    let showsAll = !selection.isFromLogs || !citedIndices.isEmpty
     columns = showsAll ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)
     omission = selection.omission
     marks = selection.marks

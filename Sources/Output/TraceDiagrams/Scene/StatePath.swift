@@ -60,7 +60,7 @@ struct StatePath {
   var clock: ClockWords { ClockWords(labels.sentences.symbols) }
 
   /// Whether only changes of leader or health get a state, as befits server logs.
-  var showsOnlyChanges: Bool { selection.isOfLogs && !selection.isExhaustive }
+  var showsOnlyChanges: Bool { selection.isFromLogs && !selection.isExhaustive }
 
   /// Whether the trace is a behavior of a model checker, whose states have numbers.
   var hasNumberedStates: Bool { steps.contains { $0.position.flatMap(number) != nil } }
@@ -77,7 +77,7 @@ struct StatePath {
     var taken: [SelectedEvent?] = []
     let changes = selection.conditions.changes(along: events.map(\.selected)) { row in
       let sequel = events[row].selected.sequel
-      return selection.isComplete ? .more : sequel == .restart && !selection.isOfLogs ? .nothing : sequel
+      return selection.isComplete ? .more : sequel == .restart && !selection.isFromLogs ? .nothing : sequel
     }
     let lastDrawn = events.lastIndex(where: \.isDrawn) ?? 0
     var conditions = [ServerCondition?](repeating: nil, count: servers.count)
@@ -143,7 +143,7 @@ struct StatePath {
   }
 
   private func step(
-    _ change: ConditionReading.Change, after earlier: ServerCondition?, row: Int,
+    _ change: ConditionPlacement.Change, after earlier: ServerCondition?, row: Int,
     _ servers: [StateSketch.Server]
   ) -> Step? {
     let phrase: String

@@ -21,8 +21,8 @@ package struct StorySelector {
   private let marks: StoryMarks
   private let context: WitnessContext
   private let isComplete: Bool
-  private let isOfLogs: Bool
-  private let conditions: ConditionReading
+  private let isFromLogs: Bool
+  private let conditions: ConditionPlacement
   private var group: GroupID?
   private var pool: EventPool
   private var tally = EventTally()
@@ -41,11 +41,11 @@ package struct StorySelector {
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.completeEvents == result.report.events
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
-    isOfLogs = result.hasServerLogs
-    conditions = ConditionReading(result, group: group)
+    isFromLogs = result.hasServerLogs
+    conditions = ConditionPlacement(result, group: group)
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
-    pool = EventPool(marks: marks, reading: StateReading(result), capacity: capacity)
+    pool = EventPool(marks: marks, tracker: StateTracker(result), capacity: capacity)
   }
 
   /// The number of events in memory.
@@ -107,7 +107,7 @@ package struct StorySelector {
     selection.isComplete = isComplete
     selection.isExhaustive = extent == .all
     selection.background = ranking.background(besides: kept)
-    (selection.conditions, selection.isOfLogs) = (conditions, isOfLogs)
+    (selection.conditions, selection.isFromLogs) = (conditions, isFromLogs)
     selection.end = filter.to != nil || filter.key != nil ? .min : filter.period?.until?.nanoseconds ?? .max
     guard picture == .stateGraph else { return selection }
     selection.preceding = ranking.latest(before: kept)

@@ -241,7 +241,7 @@ struct SpaceTimeSceneBuilder {
     }
   }
 
-  private mutating func apply(_ change: ConditionReading.Change, note: String?, isAtNote: Bool = false) {
+  private mutating func apply(_ change: ConditionPlacement.Change, note: String?, isAtNote: Bool = false) {
     guard let lane = participants.lane(of: change.server) else { return }
     if let note {
       let time = WallTime(nanoseconds: change.time)

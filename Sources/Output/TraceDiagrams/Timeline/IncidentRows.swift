@@ -50,7 +50,7 @@ struct IncidentRows {
   /// Names a row after the ends of a broken link, or else "incident", so that it does not look like a lane.
   private func name(of incident: Incident) -> String {
     let others = incident.reporters.filter { !incident.culprits.contains($0) }
-    guard incident.cause?.effect.isOfLink == true, !incident.culprits.isEmpty, !others.isEmpty else {
+    guard incident.cause?.effect.isAboutLink == true, !incident.culprits.isEmpty, !others.isEmpty else {
       return "incident"
     }
     let ends = [incident.culprits, others].map { $0.map { words.name($0) }.uniqued }

@@ -30,9 +30,9 @@ struct OutageBars {
     }
     guard previous.end?.isReelectionOfOnlyVoter != true else { return }
     // An upper bound that covers 95% of the time since the previous election says nothing, so it is dropped.
-    let reign = clock.at(previous.start, of: previous.leader).map { end &- $0 } ?? 0
+    let tenure = clock.at(previous.start, of: previous.leader).map { end &- $0 } ?? 0
     let upper = outage.atMost.flatMap {
-      $0 < reign &- reign / 20 || $0 &- certain < Self.looseness ? $0 : nil
+      $0 < tenure &- tenure / 20 || $0 &- certain < Self.looseness ? $0 : nil
     }
     let length = Self.length(atLeast: certain > 0 ? certain : nil, atMost: upper)
     let effect =

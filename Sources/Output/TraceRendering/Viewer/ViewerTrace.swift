@@ -24,7 +24,7 @@ package struct ViewerTrace {
         group: group, records: records[group] ?? [], total: recording.groupCounts[group] ?? 0,
         clusters: recording.result.diagnosis.statistics?.groups.filter { $0.group == group } ?? [],
         period: recording.result.diagnosis.statistics?.period,
-        conditions: ConditionReading(recording.result, group: group),
+        conditions: ConditionPlacement(recording.result, group: group),
         words: StatisticsSentences(forDiagrams: symbols))
     }
     let (findings, chosen) = (recording.findings, recording.storyOrdinals)

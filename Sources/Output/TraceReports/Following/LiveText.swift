@@ -8,7 +8,7 @@ package struct LiveText {
   private let options: TextOptions
   private let sentences: Sentences
 
-  private var room: ScreenRoom { options.isDetailed ? .unlimited : ScreenRoom() }
+  private var limits: ScreenLimits { options.isDetailed ? .unlimited : ScreenLimits() }
 
   package init(_ result: CheckResult, options: TextOptions) {
     (report, context, self.options) = (result.report, ReportContext(result), options)
@@ -46,8 +46,10 @@ package struct LiveText {
         ], hanging: 4)
       write(refutation.proof, blaming: refutation.position, rows, to: &page)
     case .warning(let warning):
-      WarningList(words: StatisticsSentences(context), rows: rows, room: room, namesGroups: report.groups > 1)
-        .write([warning], to: &page)
+      WarningList(
+        words: StatisticsSentences(context), rows: rows, limits: limits, namesGroups: report.groups > 1
+      )
+      .write([warning], to: &page)
     case .leader(let index, let cluster):
       let (words, leadership) = (StatisticsSentences(context), cluster.history.leaderships[index])
       let time = leadership.start.time.map { " at \(rows.clock.time($0))" } ?? ""
@@ -62,7 +64,7 @@ package struct LiveText {
     case .incident(let incident, let cluster):
       let words = StatisticsSentences(context)
       page.flow([TextSpan("incident:", .undecided), TextSpan(incident.headline(words))], hanging: 4)
-      IncidentSections(group: cluster, words: words, rows: rows, room: room).write(incident, to: &page)
+      IncidentSections(group: cluster, words: words, rows: rows, limits: limits).write(incident, to: &page)
     case .recovery(let incident, let cluster):
       let words = StatisticsSentences(context)
       page.flow([TextSpan("recovered:", .held), TextSpan(incident.headline(words))], hanging: 4)
@@ -70,7 +72,7 @@ package struct LiveText {
     case .deviation(let deviation):
       let words = DeviationSentences(
         deviation: deviation, sentences: sentences, namesGroups: report.groups > 1)
-      DeviationList(deviations: [words], rows: rows, room: room).write(atMost: 1, to: &page)
+      DeviationList(deviations: [words], rows: rows, limits: limits).write(atMost: 1, to: &page)
     case .withdrawal(let violation):
       writeHeading(TextSpan("WITHDRAWN", .remark), violation, to: &page)
       page.paragraph(Announcement.withdrawalSentence, indent: 2)

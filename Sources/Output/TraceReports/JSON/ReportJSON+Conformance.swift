@@ -18,7 +18,7 @@ extension ReportJSON {
 
   private func write(_ partial: PartialReplayResult, to writer: inout JSONWriter) {
     writer.member("events", partial.events)
-    writer.member("scope", sentences.scope(of: partial, ofLogs: context.isOfLogs))
+    writer.member("scope", sentences.scope(of: partial, ofLogs: context.isFromLogs))
     writer.member("alwaysLogged", partial.loggedSteps.all.map(\.rawValue))
     writer.member("unexplainedCount", partial.unexplainedCount)
     writer.objects("unexplained", partial.unexplained) { write($1, to: &$0) }
@@ -52,6 +52,6 @@ extension ReportJSON {
     writer.member("requirement", rule.formula)
     writer.member("reference", rule.reference)
     writer.member("expected", sentences.expectation(nearMiss))
-    writer.member("found", sentences.finding(nearMiss, isOfFormula: true))
+    writer.member("found", sentences.finding(nearMiss, isForFormula: true))
   }
 }

@@ -29,12 +29,12 @@ extension ReportJSON {
   }
 
   /// Writes the restarts in a lower term.
-  func writeSetbacks(to writer: inout JSONWriter) {
+  func writeTermRegressions(to writer: inout JSONWriter) {
     guard !report.setbacks.isEmpty else { return }
-    writer.objects("setbacks", report.setbacks) { writer, setback in
-      writer.place(of: setback.position, context.symbols)
-      writer.member("server", names[setback.server])
-      writer.member("says", sentences.sentence(setback))
+    writer.objects("setbacks", report.setbacks) { writer, regression in
+      writer.place(of: regression.position, context.symbols)
+      writer.member("server", names[regression.server])
+      writer.member("says", sentences.sentence(regression))
     }
   }
 

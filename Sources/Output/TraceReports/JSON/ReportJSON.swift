@@ -54,7 +54,7 @@ public struct ReportJSON {
     writer.member("layers", report.layers.map(\.rawValue))
     writeRivals(to: &writer)
     writePossibleLosses(to: &writer)
-    writeSetbacks(to: &writer)
+    writeTermRegressions(to: &writer)
     writeSecondVotes(to: &writer)
     if case let remarks = ReadingRemark.all(report, context, sentences), !remarks.isEmpty {
       writer.objects("readingRemarks", remarks) { $1.write(to: &$0, context.symbols) }

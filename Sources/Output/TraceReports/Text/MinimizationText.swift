@@ -152,7 +152,7 @@ public struct MinimizationText {
     var context = summary.context
     context.diagnosis = nil
     let screen = FirstScreen(
-      ReportText(summary.targetReport, context: context, options: options), room: ScreenRoom())
+      ReportText(summary.targetReport, context: context, options: options), limits: ScreenLimits())
     if let story = screen.diagnosis.story.map({ StorySections(screen: screen, story: $0) }) {
       page.append(story.heading)
       page.blank()

@@ -98,7 +98,7 @@ public struct ReportJUnit {
   private var reading: TestCase {
     let bad = context.inputs.filter { !$0.wasReadToEnd || $0.tally.badLines > 0 }
     var testCase = TestCase(name: "Reading", assertions: context.inputs.count)
-    testCase.output = FirstScreen(ReportText(report, context: context), room: .unlimited).qualifications
+    testCase.output = FirstScreen(ReportText(report, context: context), limits: .unlimited).qualifications
     if !bad.isEmpty {
       testCase.outcome = (
         "error", "\(Numerals.count(bad.count, "file")) could not be read completely",

@@ -14,7 +14,7 @@ extension ReportText {
       onInput(["minimize", "-o", "small.ndjson"]) + onInput(["render", "-o", "trace.svg"]) + explainViolation
     case .conforms: stats + onInput(["render", "-o", "trace.svg"]) + explain(.notObservable)
     case .inconclusive where report.events == 0:
-      [ShellCommand(["raft-trace", "formats"])] + (context.isOfLogs ? onInput(["formats", "--draft"]) : [])
+      [ShellCommand(["raft-trace", "formats"])] + (context.isFromLogs ? onInput(["formats", "--draft"]) : [])
     case .inconclusive:
       stats + onInput(["convert", "-o", "trace.ndjson"]) + explain(.notObservable) + [
         ShellCommand(["raft-trace", "formats"])
@@ -23,12 +23,14 @@ extension ReportText {
   }
 
   /// Suggests `stats` for server logs, whose history is of interest even without a violation.
-  private var stats: [ShellCommand] { context.isOfLogs && !context.inputs.isEmpty ? onInput(["stats"]) : [] }
+  private var stats: [ShellCommand] {
+    context.isFromLogs && !context.inputs.isEmpty ? onInput(["stats"]) : []
+  }
 
   /// A command on the same input; none if the input includes standard input, which cannot be read again.
   private func onInput(_ words: [String]) -> [ShellCommand] {
     let files = context.inputs.map(\.file)
-    return files.contains(where: InputPath.isOfStandardInput)
+    return files.contains(where: InputPath.isFromStandardInput)
       ? [] : [ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)]
   }
 

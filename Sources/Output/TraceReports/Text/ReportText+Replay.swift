@@ -34,7 +34,7 @@ extension ReportText {
     let scope =
       conformance.checkedMessages > 0
       ? "elections, replication and commits, as far as the messages show them"
-      : sentences.scope(of: partial, ofLogs: context.isOfLogs)
+      : sentences.scope(of: partial, ofLogs: context.isFromLogs)
     page.paragraph("Scope\(part): \(scope).", indent: 2, hanging: 4)
     guard !partial.loggedSteps.isEmpty else { return }
     let steps = partial.loggedSteps.all.map(\.rawValue).joined(separator: ", ")

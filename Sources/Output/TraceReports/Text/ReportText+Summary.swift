@@ -40,7 +40,7 @@ extension ReportText {
     for remark in ReadingRemark.all(report, context, sentences) {
       page.flow([TextSpan(remark.summary, .undecided), TextSpan(remark.advice)], indent: 2, hanging: 4)
     }
-    writeSetbacks(to: &page)
+    writeTermRegressions(to: &page)
     if rest > 0, tally.badLines > 0 {
       page.paragraph("\(Numerals.count(tally.badLines, "bad line")) in total", .undecided, indent: 2)
     }
@@ -48,13 +48,13 @@ extension ReportText {
   }
 
   /// Writes the servers that restarted in an earlier term, and each distinct consequence once.
-  private func writeSetbacks(to page: inout TextPage) {
+  private func writeTermRegressions(to page: inout TextPage) {
     for mayBeNewCluster in [false, true] {
       let setbacks = report.setbacks.filter { $0.mayBeNewCluster == mayBeNewCluster }
       guard let first = setbacks.first else { continue }
-      for setback in setbacks {
-        let place = TextSpan("\(sentences.location(setback.position)):", .undecided)
-        page.flow([place, TextSpan(sentences.shortSentence(setback))], indent: 2, hanging: 4)
+      for regression in setbacks {
+        let place = TextSpan("\(sentences.location(regression.position)):", .undecided)
+        page.flow([place, TextSpan(sentences.shortSentence(regression))], indent: 2, hanging: 4)
       }
       page.paragraph(sentences.consequence(first), indent: 4, hanging: 4)
     }

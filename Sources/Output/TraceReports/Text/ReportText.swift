@@ -33,7 +33,7 @@ public struct ReportText {
   private var wholePage: TextPage {
     var page = TextPage(width: options.width)
     writeVerdict(to: &page)
-    for section in FirstScreen(self, room: .unlimited).diagnosisSections {
+    for section in FirstScreen(self, limits: .unlimited).diagnosisSections {
       page.append(section)
       page.blank()
     }
@@ -55,7 +55,7 @@ public struct ReportText {
       writeViolations(to: &page)
     case .conforms: writeConformity(to: &page)
     case .inconclusive where report.isGuess:
-      FirstScreen(self, room: .unlimited).writeVerdict(to: &page)
+      FirstScreen(self, limits: .unlimited).writeVerdict(to: &page)
       page.blank()
     case .inconclusive: writeIndecision(to: &page)
     }

@@ -12,8 +12,8 @@ struct SearchStage<Move> {
     var sentence: String
   }
 
-  /// Searches for a violation of the named properties while `goesOn`, which is told the progress, returns true.
-  let run: (_ properties: Set<String>, _ goesOn: (String) -> Bool) -> Outcome
+  /// Searches for a violation of the named properties while `shouldContinue`, which is told the progress, returns true.
+  let run: (_ properties: Set<String>, _ shouldContinue: (String) -> Bool) -> Outcome
 
   /// Leaves a processor for the requests of the page.
   private static var workerCount: Int { max(1, Platform.processorCount - 1) }
@@ -21,7 +21,7 @@ struct SearchStage<Move> {
   /// Visits the states within the system's bounds, nearest first.
   init<System: TransitionSystem>(breadthFirst system: System, bounds: [String]) where System.Action == Move {
     let within = bounds.joined(separator: ", ")
-    run = { properties, goesOn in
+    run = { properties, shouldContinue in
       var explorer = Explorer(RestrictedSystem(system) { properties.contains($0.name) })
       explorer.workerCount = Self.workerCount
       // One chunk per worker, so that progress and cancellation are checked often.
@@ -29,7 +29,8 @@ struct SearchStage<Move> {
       // Bounds the memory of a search.
       explorer.distinctMaximum = 4_000_000
       let result = explorer.runIfRepeatable {
-        goesOn("Breadth-first search: \(Numerals.count($0.distinctCount, "state")), depth \($0.depth)")
+        shouldContinue(
+          "Breadth-first search: \(Numerals.count($0.distinctCount, "state")), depth \($0.depth)")
       }
       guard let result else { return Outcome(sentence: "The breadth-first search was inconclusive.") }
       if let path = result.broken.compactMap(\.counterexample).min(by: { $0.steps.count < $1.steps.count }) {
@@ -46,14 +47,14 @@ struct SearchStage<Move> {
 
   /// Takes random walks, which reach deep states but prove nothing.
   init(randomWalks model: RaftModel) where Move == Action {
-    run = { properties, goesOn in
+    run = { properties, shouldContinue in
       var hunt = Hunt(model)
       hunt.model.invariants = model.invariants.filter { properties.contains($0.name) }
       hunt.walkMaximum = .max
       hunt.workerCount = Self.workerCount
       // The search for a shorter run cannot be interrupted.
       hunt.shorteningStateMaximum = 0
-      let result = hunt.run { goesOn("Random search: \(Numerals.count($0, "walk"))") }
+      let result = hunt.run { shouldContinue("Random search: \(Numerals.count($0, "walk"))") }
       guard let find = result.find else {
         return Outcome(sentence: "\(Numerals.count(result.walkCount, "random walk")) found nothing.")
       }

@@ -32,7 +32,7 @@ struct CompleteEvidenceSearch {
   private let sendings: [Int?]
   private let classes: [EvidenceClass]
   /// Whether the sources are whole logs, whose servers are replayed independently and from any line on.
-  private let isOfLogs: Bool
+  private let isFromLogs: Bool
   /// Whether the replay of a complete trace shows the violation.
   private let isReplayed: Bool
   /// The first line after a removed prefix; messages that were in flight then arrive without a sending.
@@ -44,8 +44,8 @@ struct CompleteEvidenceSearch {
   init(_ oracle: EvidenceOracle, symbols: TraceSymbols, target: ViolationTarget) {
     self.oracle = oracle
     self.target = target
-    isOfLogs = !oracle.trace.dialects.contains(where: \.isComplete)
-    isReplayed = target.layer == .conformance && !isOfLogs
+    isFromLogs = !oracle.trace.dialects.contains(where: \.isComplete)
+    isReplayed = target.layer == .conformance && !isFromLogs
     trace = oracle.trace
     let needs = EvidenceNeeds(trace, symbols: symbols)
     (slots, slotCount) = (needs.slots, needs.slotCount)
@@ -72,7 +72,7 @@ struct CompleteEvidenceSearch {
 
   /// Adds the first line that gives each server of the logs its display name.
   private func withNames(_ kept: [Int]) -> [Int] {
-    guard isOfLogs else { return kept }
+    guard isFromLogs else { return kept }
     var mentioned: Set<ServerID> = []
     for place in kept {
       let event = trace.lines[place].event
@@ -189,7 +189,7 @@ struct CompleteEvidenceSearch {
 
   /// Whether all lines of a kind may be removed together without making the claim of completeness false.
   private func mayGo(_ one: EvidenceClass) -> Bool {
-    if isOfLogs { return false }
+    if isFromLogs { return false }
     return isReplayed ? one.isNoStep : one.isOptional && !(keepsMessages && one.isMessage)
   }
 

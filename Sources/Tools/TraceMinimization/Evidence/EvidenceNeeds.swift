@@ -29,7 +29,7 @@ struct EvidenceNeeds {
     servers = trace.lines.map(\.event.server)
     isStart = trace.lines.map(\.event.isStart)
     causes = MessageSendings(trace).sendings
-    if trace.isOfMessages { Self.addRequests(of: trace, to: &causes) }
+    if trace.isMessageRecording { Self.addRequests(of: trace, to: &causes) }
     for (fault, request) in FaultCauses(trace).requests { causes[fault] = request }
     for survivor in symbols.lifetimes.survivors {
       let restart = trace.lines.firstIndex {
@@ -113,8 +113,8 @@ struct EvidenceNeeds {
     own.reduce(Int.max) { least, place in
       let between = min(naming, place)...max(naming, place)
       let isOther = slots[naming] != slots[place]
-      let lives = starts[slots[place]].count { between.contains($0) && $0 != between.lowerBound }
-      return min(least, between.count + (isOther ? 1 << 40 : lives << 32))
+      let restarts = starts[slots[place]].count { between.contains($0) && $0 != between.lowerBound }
+      return min(least, between.count + (isOther ? 1 << 40 : restarts << 32))
     }
   }
 

@@ -62,7 +62,7 @@ struct EvidenceOracle {
     known = Set(ViolationTarget.all(of: whole))
     knownDeviations = Set(whole.deviations.map(\.rule))
     anchors = isAnchored ? Self.anchors(of: target, in: whole) : nil
-    faults = trace.isOfMessages ? Set(Fault.all(in: whole)) : nil
+    faults = trace.isMessageRecording ? Set(Fault.all(in: whole)) : nil
     smallest = trace.lines.count
   }
 

@@ -109,7 +109,7 @@ public struct EvidenceReduction {
   private func search(
     _ oracle: EvidenceOracle, _ report: CheckReport
   ) -> (places: [Int], oracle: EvidenceOracle, isOneMinimal: Bool) {
-    if oracle.trace.claims.contains(.isComplete), !oracle.trace.isOfMessages {
+    if oracle.trace.claims.contains(.isComplete), !oracle.trace.isMessageRecording {
       var search = CompleteEvidenceSearch(oracle, symbols: symbols, target: target)
       return search.run(report)
     }

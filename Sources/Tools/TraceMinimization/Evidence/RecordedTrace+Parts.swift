@@ -57,7 +57,7 @@ extension RecordedTrace {
   /// Whether the trace is a recording of every message, without the state at each step.
   ///
   /// Such a trace without some exchanges is the recording of a run in which they did not take place.
-  var isOfMessages: Bool {
+  var isMessageRecording: Bool {
     dialects.allSatisfy { $0.showsMessages && $0.coverage == .whole && !$0.isComplete }
   }
 

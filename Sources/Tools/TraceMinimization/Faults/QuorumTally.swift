@@ -71,10 +71,10 @@ struct QuorumTally {
       supporters.insert(response.packet.source)
     }
     for response in responses where !supporters.contains(response.packet.source) {
-      let isOfThisTerm = response.termAtArrival == step.before.currentTerm
+      let isFromThisTerm = response.termAtArrival == step.before.currentTerm
       if isPositive(response.packet) {
-        possibleCauses.insert(isOfThisTerm ? .lateResponse : .supportInEarlierTerm)
-      } else if isOfThisTerm {
+        possibleCauses.insert(isFromThisTerm ? .lateResponse : .supportInEarlierTerm)
+      } else if isFromThisTerm {
         possibleCauses.insert(.refusal)
       }
     }

@@ -72,7 +72,7 @@ struct HistoryMinimization {
     var found: (calls: [Line], isMinimal: Bool)?
     _ = histories.forEachPartition(symbols) { partition in
       guard partition.group == violation.group, partition.key == key,
-        case .violated(var proof) = LinearizabilityProperty.judge(partition.register)
+        case .violated(var proof) = LinearizabilityProperty.evaluate(partition.register)
       else { return }
       // Progress counts lines, and an operation has two: its call and its return.
       proof.reduce { size, _ in allows(2 * size) }

@@ -75,14 +75,14 @@ struct ScheduleReduction<Problem: ReductionProblem> where Problem.Element == Sch
         finish: {
           repeat { OneByOne.reduce(&$0) } while StepSimplification.reduce(&$0)
         },
-        isBetter: { ReadingCost($0) < ReadingCost($1) })
+        isBetter: { ReadabilityCost($0) < ReadabilityCost($1) })
     case .single: OneByOne.reduce(&reduction)
     case .simplification: StepSimplification.reduce(&reduction)
     case .kinds: StepRemoval.removeKinds(&reduction)
     case .servers: StepRemoval.removeServers(&reduction)
     case .search: shorterSearch?.reduce(&reduction)
     case .pairs: OneByOne.removePair(&reduction)
-    case .order: ReadingOrder().improve(&reduction)
+    case .order: ReadableOrder().improve(&reduction)
     }
   }
 }

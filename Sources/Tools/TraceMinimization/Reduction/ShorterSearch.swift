@@ -23,7 +23,7 @@ struct ShorterSearch {
   /// A run with fewer steps than these actions; nil if none is found or the actions cannot be executed.
   ///
   /// - Parameter goesOn: called periodically; false stops the search.
-  func shorterRun(than actions: [Action], goesOn: () -> Bool) -> [Action]? {
+  func shorterRun(than actions: [Action], shouldContinue: () -> Bool) -> [Action]? {
     guard actions.count > 1, let behavior = behavior(of: actions) else { return nil }
     var bounds = Bounds(around: behavior)
     bounds.losesMessages = actions.contains { if case .lose = $0 { true } else { false } }
@@ -33,7 +33,7 @@ struct ShorterSearch {
       explorer.depthMaximum = actions.count - 1
       explorer.distinctMaximum = distinctMaximum
       explorer.batchSize = 512
-      let exploration = explorer.run { _ in goesOn() }
+      let exploration = explorer.run { _ in shouldContinue() }
       if let shorter = exploration.broken.first?.counterexample { return shorter.steps.map(\.action) }
     }
     return nil
@@ -53,7 +53,7 @@ struct ShorterSearch {
   func reduce<Problem>(_ reduction: inout Reduction<Problem>) where Problem.Element == ScheduledStep {
     let steps = reduction.current
     guard steps.allSatisfy({ $0.deviation == nil }) else { return }
-    let shorter = shorterRun(than: steps.map(\.action)) { reduction.goesOn() }
+    let shorter = shorterRun(than: steps.map(\.action)) { reduction.shouldContinue() }
     guard let shorter, let executed = reduction.attempt(shorter.map { ScheduledStep($0) }),
       executed.count < steps.count
     else { return }

@@ -61,7 +61,7 @@ struct RerunMinimization {
     schedule.steps = steps
     let identification = RuleIdentification(
       schedule: schedule, mutations: mutations, laterSteps: Array(laterSteps))
-    var found = identification.hypotheses(atMost: Self.hypothesisMaximum) { goesOn(steps.count) }
+    var found = identification.hypotheses(atMost: Self.hypothesisMaximum) { shouldContinue(steps.count) }
     for place in found.indices { found[place].rules.observedFaults = faults }
     for thinning in isCondensed ? [.none] : ScheduleThinning.allCases {
       for hypothesis in found + found.compactMap(\.withCaution) where !isStopped {
@@ -92,7 +92,7 @@ struct RerunMinimization {
 
   private mutating func minimality(of steps: [ScheduledStep], _ problem: RerunProblem) -> Minimality {
     Minimality(of: steps, problem) {
-      guard !isStopped, goesOn(steps.count, pass: "verification") else { return false }
+      guard !isStopped, shouldContinue(steps.count, pass: "verification") else { return false }
       oracleCalls += 1
       return true
     }
@@ -138,7 +138,7 @@ struct RerunMinimization {
     return shorter
   }
 
-  private mutating func goesOn(_ size: Int, pass: StaticString = "rules") -> Bool {
+  private mutating func shouldContinue(_ size: Int, pass: StaticString = "rules") -> Bool {
     if !progress(MinimizationProgress(pass: pass, size: size, oracleCalls: oracleCalls)) {
       isStopped = true
     }
@@ -146,7 +146,7 @@ struct RerunMinimization {
   }
 
   private mutating func attempt(_ problem: RerunProblem, _ steps: [ScheduledStep]) -> [ScheduledStep]? {
-    guard !isStopped, goesOn(steps.count) else { return nil }
+    guard !isStopped, shouldContinue(steps.count) else { return nil }
     oracleCalls += 1
     return problem.attempt(steps)
   }
@@ -184,9 +184,9 @@ struct RerunMinimization {
     var reduction = ScheduleReduction(problem, start: steps) { now in
       var now = now
       now.oracleCalls += earlier
-      let goesOn = progress(now)
-      if !goesOn { hasStopped = true }
-      return goesOn
+      let shouldContinue = progress(now)
+      if !shouldContinue { hasStopped = true }
+      return shouldContinue
     }
     if hypothesis.deviationCount == 0, case .property(let name, _) = target {
       reduction.shorterSearch = ShorterSearch(

@@ -46,18 +46,20 @@ struct RuleIdentification {
   /// - Parameters:
   ///   - maximum: the most that are returned.
   ///   - goesOn: called periodically; false stops the search.
-  func hypotheses(atMost maximum: Int, while goesOn: () -> Bool = { true }) -> [Hypothesis] {
-    guard let raft = hypothesis(nil, Raft(options: schedule.options), limit: .max, while: goesOn) else {
+  func hypotheses(atMost maximum: Int, while shouldContinue: () -> Bool = { true }) -> [Hypothesis] {
+    guard let raft = hypothesis(nil, Raft(options: schedule.options), limit: .max, while: shouldContinue)
+    else {
       return []
     }
     var found = [raft]
-    let laterRaft = laterDeviations(from: raft, while: goesOn)
+    let laterRaft = laterDeviations(from: raft, while: shouldContinue)
     for type in mutations {
       var mutation: any Mutation = type.init()
       mutation.options = schedule.options
       let limit = limit(found, maximum)
-      if let hypothesis = hypothesis(type.name, mutation, limit: limit, improving: raft, while: goesOn),
-        laterDeviations(from: hypothesis, while: goesOn).isSubset(of: laterRaft)
+      if let hypothesis = hypothesis(
+        type.name, mutation, limit: limit, improving: raft, while: shouldContinue),
+        laterDeviations(from: hypothesis, while: shouldContinue).isSubset(of: laterRaft)
       {
         insert(hypothesis, into: &found)
       }
@@ -67,11 +69,11 @@ struct RuleIdentification {
   }
 
   /// The places of the later steps that the rules of a hypothesis do not explain.
-  private func laterDeviations(from hypothesis: Hypothesis, while goesOn: () -> Bool) -> Set<Int> {
+  private func laterDeviations(from hypothesis: Hypothesis, while shouldContinue: () -> Bool) -> Set<Int> {
     guard !laterSteps.isEmpty else { return [] }
     var survey = DeviationSurvey(hypothesis.rules.model)
     for (number, step) in (schedule.steps + laterSteps).enumerated() {
-      if number % Self.stride == 0, !goesOn() { break }
+      if number % Self.stride == 0, !shouldContinue() { break }
       survey.consider(step, at: number)
     }
     return Set(survey.deviations.keys.filter { $0 >= schedule.steps.count })
@@ -90,19 +92,19 @@ struct RuleIdentification {
     return min(ofRaft, worst - 1)
   }
 
-  /// The number of steps between two calls of `goesOn`.
+  /// The number of steps between two calls of `shouldContinue`.
   private static let stride = 256
 
   /// - Returns: nil if the rules leave more than `limit` steps unexplained, if they fail on a step that `raft` explains, or
   ///   if the search was ended.
   private func hypothesis(
     _ mutation: String?, _ rules: any RaftRules, limit: Int, improving raft: Hypothesis? = nil,
-    while goesOn: () -> Bool
+    while shouldContinue: () -> Bool
   ) -> Hypothesis? {
     let model = RaftModel(rules: rules, bounds: Bounds(), initialState: schedule.initialState)
     var survey = DeviationSurvey(model)
     for (number, step) in schedule.steps.enumerated() {
-      if number % Self.stride == 0, !goesOn() { return nil }
+      if number % Self.stride == 0, !shouldContinue() { return nil }
       survey.consider(step, at: number)
       if survey.deviationCount > limit { return nil }
       if let raft, raft.deviations[number] == nil, survey.deviations[number] != nil { return nil }

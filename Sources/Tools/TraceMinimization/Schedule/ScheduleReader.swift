@@ -19,9 +19,9 @@ public struct ScheduleReader {
     let numbers = ServerNumbers(survey.servers, symbols: symbols)
     try check(survey, numbers)
     let beginning = try ScheduleBeginning(trace, numbers)
-    var reading = ScheduleReading(trace, survey, numbers, beginning)
-    for place in order { reading.read(place) }
-    return reading.finish()
+    var builder = ScheduleBuilder(trace, survey, numbers, beginning)
+    for place in order { builder.read(place) }
+    return builder.finish()
   }
 
   private func check(_ survey: TraceSurvey, _ numbers: ServerNumbers) throws(UnreadableSchedule) {

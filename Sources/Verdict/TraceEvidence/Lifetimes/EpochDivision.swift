@@ -56,7 +56,7 @@ struct EpochDivision {
 
   /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.
   static func isContested(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
-    guard symbols.hasServerLogs, epochs.contains(where: { $0.spans[0].dialect.isOfDeployedSystem }) else {
+    guard symbols.hasServerLogs, epochs.contains(where: { $0.spans[0].dialect.isFromDeployedSystem }) else {
       return false
     }
     var leaders: [Term: ServerID] = [:]
@@ -152,7 +152,7 @@ struct EpochDivision {
     }
     let isLower = span.firstTerm.map { $0 < state.highestTerm } ?? false
     if span.beginning == .silent { return isLower ? .lowerTerm : nil }
-    guard symbols.hasServerLogs, span.dialect.isOfDeployedSystem else { return nil }
+    guard symbols.hasServerLogs, span.dialect.isFromDeployedSystem else { return nil }
     if span.beginning == .unseen { return isLower && !isSameFile ? .lowerTerm : nil }
     let hasLostTerm = span.firstTerm.map { $0 < state.durableTerm } ?? false
     return hasLostTerm || span.recoveredIndex.map({ $0 < state.commit }) == true ? .rollback : nil
@@ -161,5 +161,5 @@ struct EpochDivision {
 
 extension SourceDialect {
   /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.
-  var isOfDeployedSystem: Bool { mixesClusters || reusesIdentities }
+  var isFromDeployedSystem: Bool { mixesClusters || reusesIdentities }
 }

@@ -71,7 +71,7 @@ struct GroupDecision {
   /// Places the spans of one cluster, whose first lifetime has this group.
   private mutating func place(_ numbers: [Int], in group: GroupID) -> Ends {
     let epochs = EpochDivision(numbers, of: spans, symbols).epochs
-    guard epochs.contains(where: { $0.reset != nil }) || LifetimeProof.mayBeFoundedTwice(epochs, symbols)
+    guard epochs.contains(where: { $0.reset != nil }) || LifetimeProof.mayBeBootstrappedTwice(epochs, symbols)
     else {
       place(epochs.map { ($0, 0) }, in: group)
       return Ends(first: (group, epochs), last: (group, epochs))

@@ -47,7 +47,8 @@ struct LifetimeDivision {
         undecided.append(unexplained)
       }
     }
-    undecided += proof.foundedApart.map { root in classes.peers(of: root).filter { epochs[$0].mayBeginEmpty }
+    undecided += proof.bootstrappedSeparately.map { root in
+      classes.peers(of: root).filter { epochs[$0].mayBeginEmpty }
     }
     for epoch in epochs.indices {
       let lifetime = lifetime(of: epoch)
@@ -86,7 +87,8 @@ struct LifetimeDivision {
     let earlier = resets.compactMap { epochs[$0].previous }.flatMap(classes.peers(of:))
     guard earlier.contains(where: { !epochs[$0].elections.isEmpty }) else { return nil }
     // Servers also lose recent state if they all fail without having synced it.
-    return !kinds.contains(.rollback) && possibleSurvivors(of: resets)?.isEmpty == true && isFounded(resets)
+    return !kinds.contains(.rollback) && possibleSurvivors(of: resets)?.isEmpty == true
+      && isBootstrapped(resets)
       ? .wipe : nil
   }
 
@@ -119,7 +121,7 @@ struct LifetimeDivision {
   /// Whether the class holds a first election, and does not continue the terms of a cluster that was wiped server by server.
   ///
   /// A server with an empty log gets no vote from a server that has kept its log (Raft §5.4.1).
-  private func isFounded(_ resets: [Int]) -> Bool {
+  private func isBootstrapped(_ resets: [Int]) -> Bool {
     let spans = classes.peers(of: resets[0]).flatMap { epochs[$0].spans }
     if spans.allSatisfy(\.elections.isEmpty) {
       return spans.allSatisfy(\.contacts.isEmpty) && resets.count == 1

@@ -12,10 +12,10 @@ struct LifetimeProof {
   private(set) var standalone: Set<Int> = []
 
   /// The classes whose logs begin with empty state and contradict the others, with no line that connects the two sides.
-  private(set) var foundedApart: [Int] = []
+  private(set) var bootstrappedSeparately: [Int] = []
 
   /// Whether logs without a reset may still be of two lifetimes: one begins with empty state, and a term has two leaders.
-  static func mayBeFoundedTwice(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
+  static func mayBeBootstrappedTwice(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
     epochs.contains(where: \.mayBeginEmpty) && EpochDivision.isContested(epochs, symbols)
   }
 
@@ -112,7 +112,7 @@ struct LifetimeProof {
     let roots = classes.roots.filter { !standalone.contains($0) }.sorted {
       (beginning($0), $0) < (beginning($1), $1)
     }
-    let isInDoubt = survivors.isEmpty && Self.mayBeFoundedTwice(epochs, classes.symbols)
+    let isInDoubt = survivors.isEmpty && Self.mayBeBootstrappedTwice(epochs, classes.symbols)
     for root in roots.dropFirst() {
       let fresh = [root, roots[0]].first { side in
         let other = side == root ? roots[0] : root
@@ -126,7 +126,7 @@ struct LifetimeProof {
       if isInDoubt, let fresh, classes.conflict(roots[0], root),
         !classes.shareDisputedElection(roots[0], root)
       {
-        foundedApart.append(fresh)
+        bootstrappedSeparately.append(fresh)
       } else {
         classes.unite(roots[0], root)
       }

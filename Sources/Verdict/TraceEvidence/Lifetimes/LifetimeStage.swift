@@ -73,9 +73,9 @@ package struct LifetimeStage<Batch: EventSource> {
     spans.removeAll(keepingCapacity: true)
     if surveys(batch.dialect) {
       for i in start..<events.count {
-        let isOfServer = !symbols.areClients(events[i].server)
+        let isFromServer = !symbols.areClients(events[i].server)
         spans.append(
-          isOfServer ? Int32(survey.consider(events[i], dialect: batch.dialect, input: batch.source)) : -1)
+          isFromServer ? Int32(survey.consider(events[i], dialect: batch.dialect, input: batch.source)) : -1)
       }
     }
     if isEmpty, !survey.needsDecision {

@@ -37,7 +37,7 @@ struct SeparateClusters {
     var rest: [Int] = []
     for part in parts {
       let isSeparate =
-        part.loggedGroup != nil || mayMix && (namesPeers(part) || isFoundedAlone(part, besides: parts))
+        part.loggedGroup != nil || mayMix && (namesPeers(part) || isBootstrappedAlone(part, besides: parts))
         || symbols.hasServerLogs && showsConfiguration(part) && (namesPeers(part) || !hasPeers)
       if isSeparate { clusters.append(part) } else { rest += part.spans }
     }
@@ -114,7 +114,7 @@ struct SeparateClusters {
   }
 
   /// Whether a server wins a first election by itself, in the log of a server that had peers under another identity.
-  private func isFoundedAlone(_ part: Cluster, besides all: [Cluster]) -> Bool {
+  private func isBootstrappedAlone(_ part: Cluster, besides all: [Cluster]) -> Bool {
     let first = spans[part.spans[0]]
     guard first.firstWin != nil, first.firstCandidacy ?? .max <= Term(2),
       !symbols.isNamedByFile(first.key.server)

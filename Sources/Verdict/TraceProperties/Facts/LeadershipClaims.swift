@@ -41,7 +41,7 @@ struct LeadershipClaims {
     } else if event.beginsCampaign {
       terms[slot] = nil
     }
-    if !hasMet[slot], event.tellsOfOthers(context.symbols) {
+    if !hasMet[slot], event.namesOtherServer(context.symbols) {
       hasMet[slot] = true
       for (election, claim) in lonely[slot] { note(claim, election) }
       lonely[slot] = []
@@ -88,9 +88,9 @@ struct LeadershipClaims {
   }
 
   /// The terms that several servers seem to have led, except those that a violation already reports.
-  func rivals(untoldBy violations: [Violation], _ symbols: TraceSymbols) -> [PossibleRivals] {
-    let told = Set(violations.compactMap(\.contestedElection).map { Election(group: $0, term: $1) })
-    let contested = claims.filter { $1.count > 1 && !told.contains($0) }
+  func rivals(unreportedBy violations: [Violation], _ symbols: TraceSymbols) -> [PossibleRivals] {
+    let reported = Set(violations.compactMap(\.contestedElection).map { Election(group: $0, term: $1) })
+    let contested = claims.filter { $1.count > 1 && !reported.contains($0) }
     let rivals = contested.compactMap { election, claims -> PossibleRivals? in
       var seen: Set<ServerID> = []
       let leaders = claims.sorted { NaturalOrder.isBefore(symbols[$0.leader], symbols[$1.leader]) }
@@ -131,14 +131,14 @@ extension TraceEvent {
   }
 
   /// Whether the event names another server of the group.
-  fileprivate func tellsOfOthers(_ symbols: TraceSymbols) -> Bool {
-    var isTold = false
-    forEachOther { if $0 != server { isTold = true } }
+  fileprivate func namesOtherServer(_ symbols: TraceSymbols) -> Bool {
+    var namesOther = false
+    forEachOther { if $0 != server { namesOther = true } }
     forEachConfiguration { id in
       let configuration = symbols[id]
-      if configuration.voters.count + configuration.learners.count > 1 { isTold = true }
+      if configuration.voters.count + configuration.learners.count > 1 { namesOther = true }
     }
-    return isTold
+    return namesOther
   }
 }
 

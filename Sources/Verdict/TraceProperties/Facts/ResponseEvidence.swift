@@ -16,7 +16,7 @@ struct ResponseEvidence {
   }
 
   /// Whether a server may have acknowledged all entries up to an index.
-  func maySayYes(_ server: ServerID, through index: LogIndex = LogIndex(.max)) -> Bool {
+  func mayAcknowledge(_ server: ServerID, through index: LogIndex = LogIndex(.max)) -> Bool {
     indices[server] ?? .zero >= index
   }
 }

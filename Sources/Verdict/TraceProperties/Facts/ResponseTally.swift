@@ -37,8 +37,8 @@ struct ResponseTally {
   }
 
   /// Whether a server may have acknowledged all entries up to an index in the last term shown.
-  func maySayYes(_ server: ServerID, through index: LogIndex = LogIndex(.max)) -> Bool {
-    if unstamped.maySayYes(server, through: index) { return true }
+  func mayAcknowledge(_ server: ServerID, through index: LogIndex = LogIndex(.max)) -> Bool {
+    if unstamped.mayAcknowledge(server, through: index) { return true }
     guard let term, let known = stamped[server] else { return false }
     return known.term > term || known.term == term && known.index >= index
   }

@@ -31,13 +31,13 @@ struct Suspicions {
     report.verdict = Verdict(report.properties, report.conformance)
     report.troubles = diagnostics
     if report.layers.contains(.facts) {
-      report.rivals = claims.rivals(untoldBy: report.violations, symbols)
+      report.rivals = claims.rivals(unreportedBy: report.violations, symbols)
       if report.verdict != .violates {
         report.possibleLosses = missingEntries.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }
           .filter(\.seemAcknowledged)
       }
     }
-    report.setbacks = regressions.untold(by: report.violations, lifetimes).sorted { a, b in
+    report.setbacks = regressions.unreported(by: report.violations, lifetimes).sorted { a, b in
       let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
       return first == second ? a.position < b.position : first < second
     }

@@ -4,7 +4,9 @@ import TraceCore
 struct TermRegressions {
   private var shown = SlotArray<(term: Term, scope: GroupID?)?>(nil)
   /// A start that no term has followed yet, the term before it and its scope, and whether it shows any recovered state.
-  private var starts = SlotArray<(position: SourcePosition, from: Term, scope: GroupID?, isTold: Bool)?>(nil)
+  private var starts = SlotArray<
+    (position: SourcePosition, from: Term, scope: GroupID?, isTermLogged: Bool)?
+  >(nil)
   private var found: [TermRegression] = []
 
   /// The most regressions that are reported.
@@ -16,7 +18,8 @@ struct TermRegressions {
     let slot = context.slot
     if event.isStart {
       // A member that is re-created under its old name was stopped first, and starts with an empty log.
-      let isOld = event.observation.lastLogIndex.value.map { $0 > .zero || !context.life.hasEnded } ?? false
+      let isOld =
+        event.observation.lastLogIndex.value.map { $0 > .zero || !context.incarnationState.hasEnded } ?? false
       if !event.isUnseen, isOld || !context.mayBeNewServer(event), let from = shown[slot] {
         starts[slot] = (event.position, from.term, from.scope, !event.observation.isEmpty)
       }
@@ -33,17 +36,17 @@ struct TermRegressions {
       TermRegression(
         server: event.server, position: start.position, from: start.from, to: term,
         mayBeNewCluster: !context.symbols.hasServerLogs && event.scope != start.scope,
-        suggestsLostDisk: start.isTold && isFar && !context.dialect.isComplete))
+        suggestsLostDisk: start.isTermLogged && isFar && !context.dialect.isComplete))
   }
 
   /// The regressions that no violation already reports.
-  func untold(by violations: [Violation], _ lifetimes: ClusterLifetimes) -> [TermRegression] {
-    let told = Set(violations.flatMap { $0.witnesses.map(\.position) })
+  func unreported(by violations: [Violation], _ lifetimes: ClusterLifetimes) -> [TermRegression] {
+    let reported = Set(violations.flatMap { $0.witnesses.map(\.position) })
     let undecided = Set(lifetimes.undecided.flatMap(\.restarts).map(\.position))
-    return found.filter { !told.contains($0.position) }.map { setback in
-      var setback = setback
-      if undecided.contains(setback.position) { setback.mayBeNewCluster = true }
-      return setback
+    return found.filter { !reported.contains($0.position) }.map { regression in
+      var regression = regression
+      if undecided.contains(regression.position) { regression.mayBeNewCluster = true }
+      return regression
     }
   }
 }

@@ -81,7 +81,7 @@ struct VoteLedger {
   /// Records proof that the current vote is on disk: a completed write, or another server's reply to the candidate.
   mutating func noteDurability(_ event: TraceEvent, _ context: EventContext) {
     guard current[context.slot]?.isDurable == false, let vote = current[context.slot],
-      vote.incarnation == context.life.incarnation
+      vote.incarnation == context.incarnationState.incarnation
     else { return }
     if case .persisted(let write) = event.kind, write.coversTermAndVote {
       current[context.slot]?.isDurable = true

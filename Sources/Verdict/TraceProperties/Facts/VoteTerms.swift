@@ -44,7 +44,7 @@ struct VoteTerms {
       open[slot] = nil
       return nil
     }
-    guard event.beginsAnew else { return nil }
+    guard event.beginsNewStep else { return nil }
     open[slot] = nil
     return earlier
   }
@@ -52,7 +52,7 @@ struct VoteTerms {
 
 extension TraceEvent {
   /// Whether the server has finished its previous step: it handles a message or its election timer fires.
-  fileprivate var beginsAnew: Bool {
+  fileprivate var beginsNewStep: Bool {
     switch kind {
     case .voteDecided, .messageReceived, .campaignStarted: true
     default: false

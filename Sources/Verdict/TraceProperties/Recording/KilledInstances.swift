@@ -74,7 +74,7 @@ struct KilledInstances {
       term: term, role: event.shownRole, commit: event.shownCommit, last: event.observation.lastLogIndex.value
     )
     guard shown != servers[slot].current else { return }
-    if !event.isStart, let old = servers[slot].old, isOfOldProcess(shown, event, old, servers[slot]) {
+    if !event.isStart, let old = servers[slot].old, isFromOldProcess(shown, event, old, servers[slot]) {
       note(event, slot)
       servers[slot].old = nil
     }
@@ -131,7 +131,7 @@ struct KilledInstances {
     }
   }
 
-  private func isOfOldProcess(_ shown: State, _ event: TraceEvent, _ old: State, _ server: Server) -> Bool {
+  private func isFromOldProcess(_ shown: State, _ event: TraceEvent, _ old: State, _ server: Server) -> Bool {
     // A new process cannot campaign or lead in the term that it recovered.
     if shown.term == old.term, server.startTerm == old.term, server.current?.role != shown.role {
       if shown.role == .leader, old.role == .leader, !event.isElection { return true }

@@ -32,13 +32,13 @@ struct SeparateRuns {
     // If the start does not show the term, the first message must be of one of the first elections.
     guard
       let isBlank = event.observation.currentTerm.value.map({ $0 <= Term(event.isStart ? 0 : 1) })
-        ?? event.message.flatMap(Self.isOfFirstElection)
+        ?? event.message.flatMap(Self.isFromFirstElection)
     else { return }
     beginnings[slot]?.isBlank = isBlank
     isDecided[slot] = true
   }
 
-  private static func isOfFirstElection(_ message: Message) -> Bool? {
+  private static func isFromFirstElection(_ message: Message) -> Bool? {
     if case .requestVoteRequest(let request) = message.body, request.lastLogIndex == .known(.zero) {
       return true
     }

@@ -71,7 +71,7 @@ extension CheckReport {
             && symbols.canonical($0.server) == symbols.canonical(step.server)
         }
         let later = lines.count { order.rank($0.position) >= order.rank(step.position) }
-        return later > 0 && (later < lines.count || later > 1 && step.standsForLaterOnes)
+        return later > 0 && (later < lines.count || later > 1 && step.representsLaterOnes)
       }?.position
     }
     // In an export, or a log that is known to be out of order, two lines of one instant may have been written in either order.

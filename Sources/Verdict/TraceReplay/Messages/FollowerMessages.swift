@@ -11,7 +11,7 @@ extension MessageReplay {
       let (term, delivery) = groups[line.group].deliveredTerms[line.event.server],
       delivery.input == line.input, term > promises.entered?.term ?? .zero
     {
-      promises.entered = Promises.Entered(term: term, witness: delivery.witness, isOfEarlierProcess: true)
+      promises.entered = Promises.Entered(term: term, witness: delivery.witness, isFromEarlierProcess: true)
     }
     return promises
   }
@@ -153,7 +153,7 @@ extension MessageReplay {
     guard let request = requests.last, let entered = request.promises.entered else { return }
     tested(.staleRequestIsRejected, line)
     guard requests.allSatisfy({ $0.term < $0.promises.entered?.term ?? .zero }) else { return }
-    let restart = entered.isOfEarlierProcess ? servers[line.slot].restart : nil
+    let restart = entered.isFromEarlierProcess ? servers[line.slot].restart : nil
     let miss = NearMiss(
       of: .staleRequestIsRejected, expected: .term(entered.term), found: .term(request.term))
     record(
@@ -328,7 +328,7 @@ extension MessageReplay {
       if last < held.index { reportLoss(of: held, endingAt: last, term, line) }
     }
     guard let restart = servers[s].restart else { return }
-    if let entered = promises(line).entered, entered.isOfEarlierProcess, term < entered.term {
+    if let entered = promises(line).entered, entered.isFromEarlierProcess, term < entered.term {
       let miss = NearMiss(of: .restartKeepsTerm, expected: .term(entered.term), found: .term(term))
       record(finding(line, .inTerm(term), miss, term: term, because: [entered.witness, restart]), line)
       servers[s].promises.entered = nil

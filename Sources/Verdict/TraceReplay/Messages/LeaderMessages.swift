@@ -195,7 +195,7 @@ extension MessageReplay {
     // The new acknowledgement may also complete the quorum of a lower index.
     for lower in servers[s].campaigns[k].acknowledgements.map(\.index)
     where lower <= index && lower > groups[line.group].commitLimits[term] ?? .zero {
-      guard votersWithoutQuorum(lower, k, line) == nil, !isOfEarlierTerm(lower, k, line) else { continue }
+      guard votersWithoutQuorum(lower, k, line) == nil, !isFromEarlierTerm(lower, k, line) else { continue }
       groups[line.group].commitLimits[term] = lower
       servers[s].ownCommit = max(servers[s].ownCommit, lower)
     }
@@ -230,7 +230,7 @@ extension MessageReplay {
   }
 
   /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it (§5.4.2).
-  private func isOfEarlierTerm(_ index: LogIndex, _ k: Int, _ line: Line) -> Bool {
+  private func isFromEarlierTerm(_ index: LogIndex, _ k: Int, _ line: Line) -> Bool {
     guard let last = servers[line.slot].campaigns[k].lastOlder, index <= last.index,
       let configuration = groups[line.group].configuration
     else { return false }
@@ -265,7 +265,7 @@ extension MessageReplay {
           of: .commitNeedsCurrentTerm, expected: .term(term),
           found: campaign.lastOlder.flatMap { $0.index == commit ? .term($0.term) : nil })
       }
-    guard voters != nil || isOfEarlierTerm(commit, k, line) else { return }
+    guard voters != nil || isFromEarlierTerm(commit, k, line) else { return }
     let acknowledgements = campaign.acknowledgements.map { $0.acknowledgement(to: line.event.server) }
     var finding = finding(line, shown, miss, term: term, because: [campaign.request] + acknowledgements)
     (finding.index, finding.voterCount, finding.needsFixedMembership) = (commit, voters?.count ?? 0, true)

@@ -221,7 +221,7 @@ package struct MessageReplay {
     let s = line.slot
     let restart = line.event.startWitness
     servers[s].restart = restart
-    servers[s].promises.entered?.isOfEarlierProcess = true
+    servers[s].promises.entered?.isFromEarlierProcess = true
     if line.dialect.durability != .atOnce { servers[s].promises.entered = nil }
     servers[s].promises.acknowledged?.restart = restart
     servers[s].held?.restart = restart

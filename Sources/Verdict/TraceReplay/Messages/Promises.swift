@@ -8,7 +8,7 @@ struct Promises {
   struct Entered {
     var term: Term
     var witness: Witness
-    var isOfEarlierProcess = false
+    var isFromEarlierProcess = false
   }
 
   /// A claim that the server's log matches the log of a term's leader up to an index.

@@ -74,8 +74,8 @@ extension PartialServer {
           statement, NearMiss(of: .voteIsAsked, expected: .server(nil), found: .server(shown)),
           lacking: MissingStep(.vote, term: current, candidate: shown), because: [known.witness], &check)
       }
-      let isOfThisTerm = own != nil || event.decisionTerm == current
-      checkKept(ballot, statement, unless: MissingStep(isOfThisTerm ? .restart : .termChange), &check)
+      let isFromThisTerm = own != nil || event.decisionTerm == current
+      checkKept(ballot, statement, unless: MissingStep(isFromThisTerm ? .restart : .termChange), &check)
       if known.value.candidate == shown, shown != nil { return }
     }
     vote = fact(ballot, statement, event)

@@ -27,7 +27,7 @@ extension Replay {
     let isOwn = commitsOwnEntry(shown, line)
     guard shown > floor, isOwn || servers[s].commitIndex != nil || floor > .zero else { return }
     // Without commit events, the advance may have happened in the previous term or role.
-    if !line.kinds.tellsCommits, line.termBefore != servers[s].term || line.roleBefore != servers[s].role {
+    if !line.kinds.showsCommits, line.termBefore != servers[s].term || line.roleBefore != servers[s].role {
       return
     }
     // An earlier snapshot explains the advance, or a faulty heartbeat for which the leader was blamed.
@@ -56,7 +56,7 @@ extension Replay {
 
   /// The server's commit index at a line's event; nil if it may have risen since it was last shown.
   func commitIndex(at line: ReplayLine) -> LogIndex? {
-    let isCurrent = line.kinds.tellsCommits || line.event.observation.moment == .before
+    let isCurrent = line.kinds.showsCommits || line.event.observation.moment == .before
     return line.event.observation.commitIndex.value ?? (isCurrent ? servers[line.slot].commitIndex : nil)
   }
 
@@ -91,11 +91,11 @@ extension Replay {
   /// The set of voters in which no majority can have acknowledged an index; nil if a quorum may have.
   private mutating func votersWithoutQuorum(for index: LogIndex, _ line: ReplayLine) -> [ServerID]? {
     let s = line.slot
-    let isFollowed = line.dialect.isOrdered && line.kinds.tellsLogs
+    let isFollowed = line.dialect.isOrdered && line.kinds.showsLogs
     guard line.dialect.showsMessages ? servers[s].leadership.isWhole : isFollowed else { return nil }
     let shown = line.event.observation.configuration.value
     let known = [line.configurationBefore ?? servers[s].configuration, shown].compactMap { $0 }
-    guard !known.isEmpty, line.kinds.tellsCommits || Set(known).count == 1 else { return nil }
+    guard !known.isEmpty, line.kinds.showsCommits || Set(known).count == 1 else { return nil }
     findings.tested()
     var failing: [ServerID]?
     for configuration in known {
@@ -138,13 +138,13 @@ extension Replay {
     let s = line.slot
     defer {
       servers[s].lastApplied = entry.index
-      servers[s].lastTold = entry.index
+      servers[s].lastAppliedShown = entry.index
     }
-    let isRepeated = servers[s].lastTold.map { entry.index <= $0 } ?? false
-    guard let applied = servers[s].lastApplied ?? servers[s].lastTold else { return }
+    let isRepeated = servers[s].lastAppliedShown.map { entry.index <= $0 } ?? false
+    guard let applied = servers[s].lastApplied ?? servers[s].lastAppliedShown else { return }
     findings.tested()
     // An installed snapshot skips entries.
-    let isSkipping = servers[s].lastApplied.map { entry.index > $0.next && line.kinds.tellsLogs } ?? false
+    let isSkipping = servers[s].lastApplied.map { entry.index > $0.next && line.kinds.showsLogs } ?? false
     guard isSkipping || isRepeated || entry.index < applied else { return }
     findings.refute(
       line, .applied(entry),
@@ -159,7 +159,9 @@ extension Replay {
     servers[s].lastApplied = line.event.observation.lastApplied.value
     if let before, let applied = servers[s].lastApplied { checkApplied(from: before, to: applied, line) }
     guard let applied = servers[s].lastApplied else { return }
-    if !servers[s].hasShownApplied, servers[s].lastTold == nil { servers[s].restore(through: applied) }
+    if !servers[s].hasShownApplied, servers[s].lastAppliedShown == nil {
+      servers[s].restore(through: applied)
+    }
     servers[s].hasShownApplied = true
     guard let commit = servers[s].commitIndex else { return }
     findings.tested()
@@ -172,7 +174,7 @@ extension Replay {
 
   /// Checks that lastApplied never decreases, and rises only with an `applied` event if the trace has those.
   private mutating func checkApplied(from before: LogIndex, to applied: LogIndex, _ line: ReplayLine) {
-    var mayRise = !(line.kinds.tellsApplied && line.kinds.tellsLogs)
+    var mayRise = !(line.kinds.showsApplied && line.kinds.showsLogs)
     if case .snapshotInstalled = line.event.kind { mayRise = true }
     guard applied < before || applied > before && !mayRise else { return }
     findings.refute(

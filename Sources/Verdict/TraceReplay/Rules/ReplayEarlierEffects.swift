@@ -9,7 +9,7 @@ extension Replay {
     let s = line.slot
     switch line.event.kind {
     case .committed(let commit):
-      guard !line.kinds.tellsLogs, let last = servers[s].log.last, commit.index > last else { return }
+      guard !line.kinds.showsLogs, let last = servers[s].log.last, commit.index > last else { return }
       loseEnd(line)
     case .logTruncated where !line.dialect.divergences.rollsBack: allowForStepDown(line)
     case .entriesAppended(let batch):
@@ -22,8 +22,8 @@ extension Replay {
   /// LeaderAppendOnly reports the change if the server's next line shows that the term has not ended.
   private mutating func allowForStepDown(_ line: ReplayLine) {
     let s = line.slot
-    guard servers[s].role == .leader, !line.kinds.tellsRoles,
-      !line.dialect.showsMessages || servers[s].isToldVaguely
+    guard servers[s].role == .leader, !line.kinds.showsRoles,
+      !line.dialect.showsMessages || servers[s].hasUnknownEffect
     else { return }
     leaveLeadership(s)
     servers[s].loseTerm()

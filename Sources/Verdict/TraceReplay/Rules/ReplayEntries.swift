@@ -22,7 +22,7 @@ extension Replay {
         because: [causeWitness(s), servers[s].lines.log, servers[s].lines.role])
     }
     for entry in batch.entries {
-      servers[s].log.append(1, of: entry.term.value, behind: entry.index.previous)
+      servers[s].log.append(1, of: entry.term.value, after: entry.index.previous)
       servers[s].payloads.note(entry)
     }
     if servers[s].pending?.mayEnd(at: end) == true { servers[s].pending?.advance(to: end) }
@@ -32,11 +32,11 @@ extension Replay {
   private mutating func appendUnlisted(_ batch: EntryBatch, _ line: ReplayLine) {
     let s = line.slot
     guard let count = batch.count.value, let last = servers[s].log.last else { return loseEnd(of: s) }
-    servers[s].log.append(UInt64(clamping: count), of: servers[s].term, behind: last)
+    servers[s].log.append(UInt64(clamping: count), of: servers[s].term, after: last)
   }
 
   private mutating func loseEnd(of s: Int) {
-    servers[s].log.forget(behind: servers[s].log.last ?? servers[s].commitFloor)
+    servers[s].log.forget(after: servers[s].log.last ?? servers[s].commitFloor)
   }
 
   /// The requirements that an append fails; nil if it is legal or too little is known.
@@ -63,7 +63,7 @@ extension Replay {
         [NearMiss(of: .entryOfCurrentTerm, expected: .term(term), found: .term($0.term.value ?? .zero))]
       }
     }
-    guard !servers[s].isToldVaguely else { return nil }
+    guard !servers[s].hasUnknownEffect else { return nil }
     guard line.dialect.showsMessages else { return missesOfSeen(batch, line) }
     guard let pending = servers[s].pending else {
       return [
@@ -126,7 +126,7 @@ extension Replay {
 
   /// Whether the trace would show a leader of the server's term: the term and role of every peer are known.
   func isLeaderSeen(by s: Int, _ line: ReplayLine) -> Bool {
-    line.kinds.tellsRoles
+    line.kinds.showsRoles
       && peerSlots(of: s).lazy.map(peer(at:)).allSatisfy { $0.term != nil && $0.role != nil }
   }
 
@@ -158,7 +158,7 @@ extension Replay {
         NearMiss(of: .committedNotTruncated, expected: .index(servers[s].commitFloor), found: .index(index))
       ]
     }
-    guard servers[s].role != nil, servers[s].term != nil, !servers[s].isToldVaguely else { return nil }
+    guard servers[s].role != nil, servers[s].term != nil, !servers[s].hasUnknownEffect else { return nil }
     if line.dialect.showsMessages {
       if servers[s].pending?.mayTruncate(from: index) == true { return nil }
       if line.has(.handlesInSteps), servers[s].pending?.mayTruncateTail(from: index) == true { return nil }

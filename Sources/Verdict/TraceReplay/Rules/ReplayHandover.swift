@@ -6,7 +6,7 @@ import TraceCore
 ///
 /// A transfer may be aborted without a message, so a leader is checked only if it shows `transferTarget`.
 extension Replay {
-  mutating func checkHandover(to target: ServerID?, _ line: ReplayLine) {
+  mutating func checkTransferTarget(to target: ServerID?, _ line: ReplayLine) {
     if let target { checkCommands(during: target, line) } else { checkMembership(line) }
   }
 

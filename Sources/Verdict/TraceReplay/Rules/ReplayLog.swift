@@ -8,15 +8,15 @@ extension Replay {
   mutating func settleLog(_ line: ReplayLine) {
     let s = line.slot
     guard let shown = line.event.observation.lastHeldIndex else {
-      return line.tellsEndOfLog ? () : loseEnd(line)
+      return line.showsEndOfLog ? () : loseEnd(line)
     }
     let term = line.event.observation.lastLogTerm.value
     defer {
       servers[s].lines.logEnd = (line.event.position, line.event.server, line.event.observation.logEnd)
     }
     // A follower's uncommitted entries may change unseen if the trace has neither messages nor log events.
-    let isFollowed = line.dialect.showsMessages || line.kinds.tellsLogs || servers[s].role == .leader
-    if servers[s].isToldVaguely || !isFollowed { servers[s].log.forget(behind: servers[s].commitFloor) }
+    let isFollowed = line.dialect.showsMessages || line.kinds.showsLogs || servers[s].role == .leader
+    if servers[s].hasUnknownEffect || !isFollowed { servers[s].log.forget(after: servers[s].commitFloor) }
     guard let last = servers[s].log.last else {
       servers[s].log.learnEnd(shown, term: term)
       return
@@ -81,18 +81,18 @@ extension Replay {
   /// Handles a line without the end of the log, by forgetting what a request or an append may have changed.
   mutating func loseEnd(_ line: ReplayLine) {
     let s = line.slot
-    if servers[s].isToldVaguely { return servers[s].log.forget(behind: servers[s].commitFloor) }
+    if servers[s].hasUnknownEffect { return servers[s].log.forget(after: servers[s].commitFloor) }
     if let pending = servers[s].pending {
       if pending.isAcceptable != false,
         pending.conflict != .none || pending.reach > servers[s].log.last ?? .zero
       {
-        servers[s].log.forget(behind: pending.floor)
+        servers[s].log.forget(after: pending.floor)
       }
     } else if servers[s].role == .leader || servers[s].role == nil || !line.dialect.showsMessages
       || servers[s].pendingSnapshot != nil
     {
       let isGrowing = servers[s].role == .leader
-      servers[s].log.forget(behind: isGrowing ? servers[s].log.last ?? .zero : servers[s].commitFloor)
+      servers[s].log.forget(after: isGrowing ? servers[s].log.last ?? .zero : servers[s].commitFloor)
     }
   }
 
@@ -105,7 +105,7 @@ extension Replay {
     if let term, let own = servers[s].term, term != own {
       return refuteLog(line, [NearMiss(of: .entryOfCurrentTerm, expected: .term(own), found: .term(term))])
     }
-    servers[s].log.append(shown.rawValue - last.rawValue, of: servers[s].term, behind: last)
+    servers[s].log.append(shown.rawValue - last.rawValue, of: servers[s].term, after: last)
   }
 
   private mutating func settleFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?, _ line: ReplayLine)
@@ -131,7 +131,7 @@ extension Replay {
     }
     if mayRollBack(to: shown, line) { return servers[s].log.truncate(to: shown) }
     if let misses = missesOfChange(shown, last, term, line) { return refuteLog(line, misses) }
-    servers[s].log.forget(behind: min(servers[s].commitFloor, shown))
+    servers[s].log.forget(after: min(servers[s].commitFloor, shown))
     servers[s].log.learnEnd(shown, term: term)
   }
 
@@ -147,7 +147,7 @@ extension Replay {
     _ shown: LogIndex, _ last: LogIndex, _ term: Term?, _ line: ReplayLine
   ) -> [NearMiss]? {
     let s = line.slot
-    guard servers[s].role != nil, servers[s].term != nil, !servers[s].isToldVaguely else { return nil }
+    guard servers[s].role != nil, servers[s].term != nil, !servers[s].hasUnknownEffect else { return nil }
     guard line.dialect.showsMessages else { return missesOfSeenChange(shown, last, term, line) }
     if let pending = servers[s].pending {
       if shown < last, pending.refutesEntries(from: shown.next, in: servers[s].log),
@@ -181,7 +181,7 @@ extension Replay {
     _ shown: LogIndex, _ last: LogIndex, _ term: Term?, _ line: ReplayLine
   ) -> [NearMiss]? {
     let s = line.slot
-    guard line.dialect.isOrdered, line.kinds.tellsLogs, let own = servers[s].term else { return nil }
+    guard line.dialect.isOrdered, line.kinds.showsLogs, let own = servers[s].term else { return nil }
     guard let leader = leaders.leader(of: own, servers[s].group, servers) else {
       guard isLeaderSeen(by: s, line) else { return nil }
       return [

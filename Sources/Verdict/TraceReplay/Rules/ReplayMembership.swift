@@ -7,7 +7,7 @@ extension Replay {
   /// A leader adds an entry with a configuration.
   mutating func propose(_ change: ConfigurationChange, _ line: ReplayLine) {
     let s = line.slot
-    guard isJudged(line) else { return }
+    guard isChecked(line) else { return }
     defer { servers[s].configuration = change.configuration }
     guard let index = change.index.value, let term = servers[s].term else { return configurations.lose() }
     let position = LogPosition(term: term, index: index)
@@ -26,7 +26,7 @@ extension Replay {
   /// Derives the configuration from the log if no line shows it; it becomes unknown if the log's entries are uncertain.
   mutating func followConfiguration(_ line: ReplayLine) {
     let s = line.slot
-    guard isJudged(line), !line.kinds.tellsConfigurations, !line.event.observation.configuration.isKnown
+    guard isChecked(line), !line.kinds.showsConfigurations, !line.event.observation.configuration.isKnown
     else {
       return
     }
@@ -40,7 +40,7 @@ extension Replay {
   }
 
   /// Whether the source changes its membership as the paper does.
-  private func isJudged(_ line: ReplayLine) -> Bool {
+  private func isChecked(_ line: ReplayLine) -> Bool {
     line.dialect.configurationUse == .onAppend && !line.has(.quorumsInEveryConfiguration)
   }
 
@@ -80,7 +80,7 @@ extension Replay {
     let s = line.slot
     guard let shown = line.event.observation.configuration.value else { return }
     defer { servers[s].configuration = shown }
-    guard isJudged(line), line.dialect.isOrdered,
+    guard isChecked(line), line.dialect.isOrdered,
       let latest = configurations.latest(in: servers[s].log, servers[s].group)
     else { return }
     servers[s].configurationEntry = latest.position

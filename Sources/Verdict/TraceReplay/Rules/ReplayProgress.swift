@@ -96,5 +96,5 @@ extension Replay {
 
 extension ReplayLine {
   /// Whether the configuration in use is certain at this event.
-  var showsConfiguration: Bool { event.observation.configuration.isKnown || kinds.tellsConfigurations }
+  var showsConfiguration: Bool { event.observation.configuration.isKnown || kinds.showsConfigurations }
 }

@@ -10,11 +10,11 @@ extension Replay {
     noteAnswer(message, line)
     servers[s].cause = ReceivedMessage(message: message, position: line.event.position)
     if message.body.bindsReceiver {
-      servers[s].toldTerm = max(servers[s].toldTerm, message.term.value ?? Term(.max))
+      servers[s].highestReceivedTerm = max(servers[s].highestReceivedTerm, message.term.value ?? Term(.max))
     }
     servers[s].pending = nil
     servers[s].pendingSnapshot = nil
-    servers[s].isToldVaguely = false
+    servers[s].hasUnknownEffect = false
     guard let own = servers[s].term else { return receiveUnplaced(message, s) }
     guard let term = message.term.value else { return receiveVaguely(message, line) }
     // A granted pre-vote carries the term of the campaign to come.
@@ -166,8 +166,8 @@ extension Replay {
 
   /// Follows a request that does not show what it does to the log.
   private mutating func followVaguely(_ s: Int) {
-    servers[s].isToldVaguely = true
-    servers[s].log.forget(behind: servers[s].commitFloor)
+    servers[s].hasUnknownEffect = true
+    servers[s].log.forget(after: servers[s].commitFloor)
   }
 }
 

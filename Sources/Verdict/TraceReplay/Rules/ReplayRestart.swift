@@ -41,7 +41,7 @@ extension Replay {
     if end == .zero { return .empty }
     var log = before.log
     if line.dialect.durability == .atOnce, let end, end == log.last { return log }
-    log.forget(behind: before.commitFloor)
+    log.forget(after: before.commitFloor)
     if let end { log.learnEnd(end, term: shown.lastLogTerm.value) }
     return log
   }
@@ -57,18 +57,18 @@ extension Replay {
     // A message that has no line may have raised the term, obtained the vote, or brought entries.
     let isFollowed = servers[s].isUpToDate && line.showsEveryCause
     if let recovered = shown.currentTerm.value,
-      recovered < term || isFollowed && line.kinds.tellsRoles && recovered > term,
+      recovered < term || isFollowed && line.kinds.showsRoles && recovered > term,
       !servers[s].mayHaveRisen(to: recovered)
     {
       let miss = NearMiss(of: .restartKeepsTerm, expected: .term(term), found: .term(recovered))
       misses.append(miss.harmless(if: recovered > term))
     } else if shown.currentTerm == .known(term), case .known(let vote) = servers[s].vote,
       case .known(let recovered) = shown.votedFor, vote != recovered,
-      vote != nil || isFollowed && line.kinds.tellsVotes && !servers[s].mayHaveVoted(for: recovered)
+      vote != nil || isFollowed && line.kinds.showsVotes && !servers[s].mayHaveVoted(for: recovered)
     {
       misses.append(NearMiss(of: .restartKeepsVote, expected: .server(vote), found: .server(recovered)))
     }
-    if line.kinds.tellsLogs, let last = servers[s].log.last, let recovered = shown.lastHeldIndex,
+    if line.kinds.showsLogs, let last = servers[s].log.last, let recovered = shown.lastHeldIndex,
       recovered < last || line.showsEveryCause && recovered > last,
       !servers[s].mayHaveStored(through: recovered)
     {

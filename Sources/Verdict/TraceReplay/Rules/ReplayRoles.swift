@@ -8,7 +8,7 @@ extension Replay {
   mutating func settleRole(_ line: ReplayLine) {
     let s = line.slot
     guard let shown = line.shownRole else {
-      return line.isContinued || line.kinds.tellsRoles ? () : blurRole(s)
+      return line.isContinued || line.kinds.showsRoles ? () : blurRole(s)
     }
     guard shown == servers[s].role else { return change(to: shown, line) }
     guard shown == .candidate else { return }
@@ -90,7 +90,7 @@ extension Replay {
 
   private mutating func becomePreCandidate(from role: Role?, _ line: ReplayLine) {
     let s = line.slot
-    if role == .leader, line.kinds.tellsRoles {
+    if role == .leader, line.kinds.showsRoles {
       findings.refute(
         line, .roleIs(.preCandidate, Observed(servers[s].term)),
         [NearMiss(of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))],
@@ -109,7 +109,7 @@ extension Replay {
         line, .becameLeader(term),
         [NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role))],
         because: [servers[s].lines.role])
-    } else if role == .candidate || line.event.isRoleChange || line.termBefore != nil && line.kinds.tellsRoles
+    } else if role == .candidate || line.event.isRoleChange || line.termBefore != nil && line.kinds.showsRoles
     {
       checkVotes(term, line)
     }
@@ -138,7 +138,7 @@ extension Replay {
       let election = servers[line.slot].election
       return election.isWhole ? { server in election.votes.contains { $0.server == server } } : nil
     }
-    guard line.dialect.isOrdered, line.kinds.tellsVotes else { return nil }
+    guard line.dialect.isOrdered, line.kinds.showsVotes else { return nil }
     return { server in
       guard let peer = peer(server, of: line.slot), let known = peer.term else { return true }
       if known != term { return known > term }
@@ -164,7 +164,7 @@ extension Replay {
   mutating func blurLeadership(_ s: Int) {
     guard servers[s].role == .leader else { return }
     var log = servers[s].log
-    log.forget(behind: log.last ?? servers[s].commitFloor)
+    log.forget(after: log.last ?? servers[s].commitFloor)
     leaders.end(slot: s, log: log)
   }
 

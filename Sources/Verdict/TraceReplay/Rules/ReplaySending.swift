@@ -111,8 +111,10 @@ extension Replay {
     let s = line.slot
     let misses = missesOfLeader(message, own, line)
     if !misses.isEmpty { return misses }
-    if let commit = servers[s].commitIndex, let told = request.leaderCommit.value, told > commit {
-      return [NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(told))]
+    if let commit = servers[s].commitIndex, let leaderCommit = request.leaderCommit.value,
+      leaderCommit > commit
+    {
+      return [NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(leaderCommit))]
     }
     guard let previous = request.prevLogIndex.value else { return [] }
     if servers[s].log.contains(request.prevLogTerm.value, at: previous) == false {
@@ -177,7 +179,7 @@ extension Replay {
     if let last = servers[s].log.last, index > last {
       return [NearMiss(of: .acknowledgesOnlyVerified, expected: .index(last), found: .index(index))]
     }
-    guard line.dialect.showsMessages, !servers[s].isToldVaguely, !line.has(.acknowledgesLastIndex) else {
+    guard line.dialect.showsMessages, !servers[s].hasUnknownEffect, !line.has(.acknowledgesLastIndex) else {
       return []
     }
     if let pending = servers[s].pending, pending.reach == index, pending.isAcceptable != false {
@@ -202,7 +204,7 @@ extension Replay {
 
   /// An acknowledgement claims that the request's entries are in the log.
   private mutating func missesOfAccepted(_ pending: PendingAppend, _ s: Int) -> [NearMiss] {
-    if let index = pending.accepted.firstDifference(from: servers[s].log, behind: pending.previous) {
+    if let index = pending.accepted.firstDifference(from: servers[s].log, after: pending.previous) {
       let (sent, stored) = (pending.accepted.entry(at: index), servers[s].log.entry(at: index))
       return [NearMiss(of: .logAfterAccept, expected: sent, found: stored)]
     }

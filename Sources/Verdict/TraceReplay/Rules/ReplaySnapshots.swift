@@ -23,7 +23,7 @@ extension Replay {
     var index: LogIndex?
     if case .snapshotInstalled(let snapshot) = line.event.kind {
       index = snapshot.lastIncludedIndex
-    } else if !line.kinds.tellsLogs {
+    } else if !line.kinds.showsLogs {
       index = shown.snapshotIndex.value ?? shown.commitIndex.value
     }
     guard let k = servers[s].receivedSnapshots.firstIndex(where: { $0.lastIncludedIndex == index }) else {
@@ -34,8 +34,8 @@ extension Replay {
     servers[s].pendingSnapshot = snapshot
     servers[s].lateSnapshotIndex = max(servers[s].lateSnapshotIndex, snapshot.lastIncludedIndex)
     // If no event marks the installation, it may have preceded the last request.
-    if !line.kinds.tellsLogs {
-      servers[s].isToldVaguely = true
+    if !line.kinds.showsLogs {
+      servers[s].hasUnknownEffect = true
       servers[s].following.isWhole = false
     }
   }
@@ -51,7 +51,7 @@ extension Replay {
         [NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))],
         because: [servers[s].lines.commit])
     }
-    if line.kinds.tellsLogs, let term = snapshot.lastIncludedTerm.value,
+    if line.kinds.showsLogs, let term = snapshot.lastIncludedTerm.value,
       servers[s].log.contains(term, at: index) == false
     {
       let own = servers[s].log.term(at: index).map { ReplayValue.term($0) }

@@ -19,7 +19,7 @@ extension Replay {
       servers[s].loseTerm()
       return
     }
-    if line.event.observation.moment == .after { servers[s].toldTerm = shown }
+    if line.event.observation.moment == .after { servers[s].highestReceivedTerm = shown }
     guard let term = servers[s].term else { return find(shown, line) }
     findings.tested()
     if let adopted = servers[s].adopted {
@@ -40,7 +40,7 @@ extension Replay {
 
   /// Whether the term is unchanged although the line does not show it, because every cause of a new term has its own line.
   private func keepsTerm(_ line: ReplayLine) -> Bool {
-    guard let term = servers[line.slot].term, line.showsEveryCause, line.kinds.tellsCampaigns,
+    guard let term = servers[line.slot].term, line.showsEveryCause, line.kinds.showsCampaigns,
       !line.has(.preVoteRaisesTerm)
     else { return false }
     switch line.event.kind {
@@ -50,7 +50,7 @@ extension Replay {
     case .messageSent(let message): if message.isAhead(of: term) { return false }
     default: break
     }
-    return servers[line.slot].toldTerm <= term && !servers[line.slot].mayFollowUnseenCause
+    return servers[line.slot].highestReceivedTerm <= term && !servers[line.slot].mayFollowUnseenCause
   }
 
   /// Handles a term that is shown after being unknown.
@@ -97,8 +97,8 @@ extension Replay {
     if let role = line.shownRole, keepsRole(shown, line) { return refuteKept(role, in: shown, line) }
     if campaigns(line) { return campaign(from: term, to: shown, line) }
     leaveLeadership(s)
-    let isTold = servers[s].cause.map { tells($0.message, shown, line) } ?? false
-    if !isTold, !servers[s].mayFollowUnseenCause, line.showsEveryCause, line.kinds.tellsRoles,
+    let isExplained = servers[s].cause.map { canRaiseTerm($0.message, shown, line) } ?? false
+    if !isExplained, !servers[s].mayFollowUnseenCause, line.showsEveryCause, line.kinds.showsRoles,
       line.shownRole == .follower || line.shownRole == .learner
     {
       let cause = servers[s].cause?.message
@@ -111,7 +111,7 @@ extension Replay {
         line, .inTerm(shown), [miss.harmless()], because: [servers[s].lines.role, causeWitness(s)])
     }
     servers[s].enter(shown, vote: line.shownRole == nil ? .unknown : .known(nil), role: line.shownRole)
-    if !line.dialect.showsMessages || line.shownRole == nil || servers[s].isToldVaguely {
+    if !line.dialect.showsMessages || line.shownRole == nil || servers[s].hasUnknownEffect {
       servers[s].following.isWhole = false
     }
   }
@@ -136,12 +136,12 @@ extension Replay {
   }
 
   /// Whether a message can raise its receiver's term to this value; one without a term can cause any.
-  private func tells(_ message: Message, _ term: Term, _ line: ReplayLine) -> Bool {
-    guard let told = message.term.value else { return true }
+  private func canRaiseTerm(_ message: Message, _ term: Term, _ line: ReplayLine) -> Bool {
+    guard let messageTerm = message.term.value else { return true }
     if case .preVoteRequest = message.body, line.has(.preVoteRaisesTerm) {
-      return told == term || told == term.next
+      return messageTerm == term || messageTerm == term.next
     }
-    return told == term && message.body.bindsReceiver
+    return messageTerm == term && message.body.bindsReceiver
   }
 
   /// Whether a line in a new term shows that its server campaigned in it.
@@ -165,17 +165,17 @@ extension Replay {
     let s = line.slot
     findings.tested()
     var misses: [NearMiss] = []
-    let told = servers[s].cause?.message.term.value
-    let isToldVaguely = servers[s].cause != nil && told == nil
+    let messageTerm = servers[s].cause?.message.term.value
+    let hasUnknownEffect = servers[s].cause != nil && messageTerm == nil
     // The campaign may also follow the term of the last message, which can be any term if it is not shown.
-    if shown != term.next, told.map({ $0.next != shown }) ?? !isToldVaguely,
-      line.showsEveryCause, line.kinds.tellsRoles
+    if shown != term.next, messageTerm.map({ $0.next != shown }) ?? !hasUnknownEffect,
+      line.showsEveryCause, line.kinds.showsRoles
     {
       misses.append(
         NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
           .harmless(if: line.shownRole != .leader))
     }
-    if servers[s].role == .leader, line.shownRole == .candidate, line.kinds.tellsRoles {
+    if servers[s].role == .leader, line.shownRole == .candidate, line.kinds.showsRoles {
       misses.append(
         NearMiss(of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader)))
     }

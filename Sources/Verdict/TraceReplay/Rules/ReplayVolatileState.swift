@@ -16,7 +16,7 @@ extension Replay {
       followReads(line)
       guard let state = line.event.volatileState else { return }
       for progress in state.progress where progress.follower != line.event.server { check(progress, line) }
-      if case .known(let target) = state.transferTarget { checkHandover(to: target, line) }
+      if case .known(let target) = state.transferTarget { checkTransferTarget(to: target, line) }
     case .candidate:
       if let voters = line.event.volatileState?.votesGranted.value { checkCounted(voters, line) }
     case .follower, .preCandidate, .learner, nil: break

@@ -73,7 +73,7 @@ extension Replay {
   ) -> NearMiss? {
     let s = line.slot
     if candidate == line.event.server {
-      guard line.kinds.tellsRoles, let role = servers[s].role, role == .follower || role == .learner,
+      guard line.kinds.showsRoles, let role = servers[s].role, role == .follower || role == .learner,
         !line.has(.asksItself)
       else {
         return nil
@@ -116,7 +116,7 @@ extension Replay {
     guard let peer = peer(candidate, of: s), let term = peer.term,
       let own = servers[s].term
     else { return nil }
-    if term < own, line.kinds.tellsRoles {
+    if term < own, line.kinds.showsRoles {
       return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(nil))
     }
     guard term == own, peer.role == .candidate else { return nil }

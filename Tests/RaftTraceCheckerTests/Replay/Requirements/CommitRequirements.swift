@@ -8,10 +8,10 @@ extension RequirementPair {
   private static let leadersCommits = [
     RequirementPair(.commitDoesNotFall) {
       $0.start("n1") { ($0.term, $0.last, $0.commit) = (1, (1, 1), 1) }
-      $0.tell("n1", .observed) { $0.commit = 0 }
+      $0.emit("n1", .observed) { $0.commit = 0 }
     } conforming: {
       $0.start("n1") { ($0.term, $0.last, $0.commit) = (1, (1, 1), 1) }
-      $0.tell("n1", .observed)
+      $0.emit("n1", .observed)
     },
     RequirementPair(.commitWithinLog) {
       $0.leadAlone("n1")
@@ -48,16 +48,16 @@ extension RequirementPair {
       $0.commit("n1", 1)
     } conforming: {
       $0.start("n1") { ($0.term, $0.last) = (1, (1, 1)) }
-      $0.get("n1", from: "n2", term: 1, .entries(behind: 1, 1, commit: 1))
+      $0.get("n1", from: "n2", term: 1, .entries(after: 1, 1, commit: 1))
       $0.commit("n1", 1)
     },
     RequirementPair(.followerCommitBound) {
       $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
-      $0.get("n1", from: "n2", term: 2, .entries(behind: 0, 0, [$0.entry(1, 1)], commit: 2))
+      $0.get("n1", from: "n2", term: 2, .entries(after: 0, 0, [$0.entry(1, 1)], commit: 2))
       $0.commit("n1", 2)
     } conforming: {
       $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
-      $0.get("n1", from: "n2", term: 2, .entries(behind: 0, 0, [$0.entry(1, 1)], commit: 2))
+      $0.get("n1", from: "n2", term: 2, .entries(after: 0, 0, [$0.entry(1, 1)], commit: 2))
       $0.commit("n1", 1)
     },
   ]

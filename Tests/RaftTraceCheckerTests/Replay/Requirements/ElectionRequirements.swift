@@ -68,10 +68,10 @@ extension RequirementPair {
     },
     RequirementPair(.voteIsKept) {
       $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
-      $0.tell("n1", .observed) { $0.vote = nil }
+      $0.emit("n1", .observed) { $0.vote = nil }
     } conforming: {
       $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
-      $0.tell("n1", .observed)
+      $0.emit("n1", .observed)
     },
     RequirementPair(.voteLogUpToDate) {
       $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
@@ -111,7 +111,7 @@ extension RequirementPair {
       $0.start("n1")
       $0.campaign("n1")
       $0.get("n1", from: "n2", term: 1, .entries())
-      $0.tell("n1", .campaignStarted)
+      $0.emit("n1", .campaignStarted)
     } conforming: {
       $0.start("n1")
       $0.campaign("n1")

@@ -21,7 +21,7 @@ extension RequirementPair {
     RequirementPair(.leaderKeepsLog) {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
-      $0.tell("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
+      $0.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     } conforming: {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
@@ -53,17 +53,17 @@ extension RequirementPair {
     RequirementPair(.leaderCommitIsOwn) {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
-      $0.send("n1", to: "n2", term: 1, .entries(behind: 1, 1, commit: 1))
+      $0.send("n1", to: "n2", term: 1, .entries(after: 1, 1, commit: 1))
     } conforming: {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
       $0.commit("n1", 1)
-      $0.send("n1", to: "n2", term: 1, .entries(behind: 1, 1, commit: 1))
+      $0.send("n1", to: "n2", term: 1, .entries(after: 1, 1, commit: 1))
     },
   ]
 }
 
 extension MessageBody {
   /// Entries from the first on.
-  static func entries(_ entries: [LogEntry]) -> MessageBody { .entries(behind: 0, 0, entries) }
+  static func entries(_ entries: [LogEntry]) -> MessageBody { .entries(after: 0, 0, entries) }
 }

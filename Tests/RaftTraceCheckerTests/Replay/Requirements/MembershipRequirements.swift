@@ -34,11 +34,11 @@ extension RequirementPair {
     RequirementPair(.configurationIsLatest) {
       $0.leadAloneWithCommit("n1")
       $0.addSecond("n1")
-      $0.tell("n1", .observed) { $0.voters = ["n1"] }
+      $0.emit("n1", .observed) { $0.voters = ["n1"] }
     } conforming: {
       $0.leadAloneWithCommit("n1")
       $0.addSecond("n1")
-      $0.tell("n1", .observed)
+      $0.emit("n1", .observed)
     },
     RequirementPair(.transferTargetIsCaughtUp) {
       $0.leadOfThree("n1")
@@ -78,6 +78,6 @@ extension ServerStory {
     append(server, [entry(2, 1)])
     let change = ConfigurationChange(
       configuration: configuration([server, "n2"]), index: .known(LogIndex(2)))
-    tell(server, .configurationInUse(change)) { $0.voters = [server, "n2"] }
+    emit(server, .configurationInUse(change)) { $0.voters = [server, "n2"] }
   }
 }

@@ -25,7 +25,7 @@ struct ServerStory {
   private var states: [String: State] = [:]
 
   /// Adds an event that changes the server to what `change` leaves.
-  mutating func tell(
+  mutating func emit(
     _ server: String, _ kind: EventKind, _ moment: Observation.Moment = .after,
     _ change: (inout State) -> Void = { _ in }
   ) {
@@ -62,23 +62,23 @@ struct ServerStory {
 
 extension ServerStory {
   mutating func start(_ server: String, _ change: (inout State) -> Void = { _ in }) {
-    tell(server, .start, .after, change)
+    emit(server, .start, .after, change)
   }
 
   /// Begins a campaign in the next term, or in a given one.
   mutating func campaign(_ server: String, term: UInt64? = nil) {
-    tell(server, .roleChanged(.candidate)) {
+    emit(server, .roleChanged(.candidate)) {
       $0.term = term ?? $0.term + 1
       $0.vote = server
       $0.role = .candidate
     }
   }
 
-  mutating func lead(_ server: String) { tell(server, .roleChanged(.leader)) { $0.role = .leader } }
+  mutating func lead(_ server: String) { emit(server, .roleChanged(.leader)) { $0.role = .leader } }
 
   /// Becomes follower, in a later term without a vote.
   mutating func follow(_ server: String, term: UInt64? = nil) {
-    tell(server, .roleChanged(.follower)) {
+    emit(server, .roleChanged(.follower)) {
       $0.role = .follower
       guard let term else { return }
       $0.term = term
@@ -105,18 +105,18 @@ extension ServerStory {
   }
 
   mutating func vote(_ voter: String, for candidate: String, term: UInt64) {
-    tell(
+    emit(
       voter,
       .voteDecided(VoteDecision(candidate: trace.id(candidate), term: .known(Term(term)), isGranted: true))
     ) { $0.vote = candidate }
   }
 
   mutating func get(_ server: String, from source: String, term: UInt64, _ body: MessageBody) {
-    tell(server, .messageReceived(message(source, server, term, body)), .before)
+    emit(server, .messageReceived(message(source, server, term, body)), .before)
   }
 
   mutating func send(_ server: String, to destination: String, term: UInt64, _ body: MessageBody) {
-    tell(server, .messageSent(message(server, destination, term, body)))
+    emit(server, .messageSent(message(server, destination, term, body)))
   }
 
   private func message(_ source: String, _ destination: String, _ term: UInt64, _ body: MessageBody)
@@ -128,24 +128,24 @@ extension ServerStory {
   }
 
   mutating func append(_ server: String, _ entries: [LogEntry]) {
-    tell(server, .entriesAppended(EntryBatch(entries))) {
+    emit(server, .entriesAppended(EntryBatch(entries))) {
       guard let last = entries.last else { return }
       $0.last = (last.index.rawValue, last.term.value?.rawValue ?? 0)
     }
   }
 
   mutating func commit(_ server: String, _ index: UInt64) {
-    tell(server, .committed(CommitAdvance(index: LogIndex(index)))) { $0.commit = index }
+    emit(server, .committed(CommitAdvance(index: LogIndex(index)))) { $0.commit = index }
   }
 
   mutating func apply(_ server: String, _ index: UInt64) {
     let applied = entry(index, 1)
-    tell(server, .applied(applied)) { $0.applied = index }
+    emit(server, .applied(applied)) { $0.applied = index }
   }
 
   mutating func propose(_ server: String, voters: [String], at index: UInt64) {
     let change = ConfigurationChange(configuration: configuration(voters), index: .known(LogIndex(index)))
-    tell(server, .configurationProposed(change))
+    emit(server, .configurationProposed(change))
   }
 }
 
@@ -158,7 +158,7 @@ extension MessageBody {
   }
 
   static func entries(
-    behind index: UInt64 = 0, _ term: UInt64 = 0, _ entries: [LogEntry] = [], commit: UInt64 = 0
+    after index: UInt64 = 0, _ term: UInt64 = 0, _ entries: [LogEntry] = [], commit: UInt64 = 0
   ) -> MessageBody {
     .appendEntriesRequest(
       AppendEntriesRequest(

@@ -6,21 +6,21 @@ extension RequirementPair {
   static let snapshots = [
     RequirementPair(.snapshotIsCommitted) {
       $0.start("n1") { ($0.term, $0.last, $0.commit, $0.applied) = (1, (2, 1), 1, 1) }
-      $0.tell("n1", .snapshotTaken($0.snapshot(2, 1))) { $0.snapshot = 2 }
+      $0.emit("n1", .snapshotTaken($0.snapshot(2, 1))) { $0.snapshot = 2 }
     } conforming: {
       $0.start("n1") { ($0.term, $0.last, $0.commit, $0.applied) = (1, (2, 1), 1, 1) }
-      $0.tell("n1", .snapshotTaken($0.snapshot(1, 1))) { $0.snapshot = 1 }
+      $0.emit("n1", .snapshotTaken($0.snapshot(1, 1))) { $0.snapshot = 1 }
     },
     RequirementPair(.snapshotIsOwn) {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
       $0.commit("n1", 1)
-      $0.tell("n1", .snapshotTaken($0.snapshot(1, 2))) { $0.snapshot = 1 }
+      $0.emit("n1", .snapshotTaken($0.snapshot(1, 2))) { $0.snapshot = 1 }
     } conforming: {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
       $0.commit("n1", 1)
-      $0.tell("n1", .snapshotTaken($0.snapshot(1, 1))) { $0.snapshot = 1 }
+      $0.emit("n1", .snapshotTaken($0.snapshot(1, 1))) { $0.snapshot = 1 }
     },
     RequirementPair(.installIsExplained) {
       $0.start("n1") { $0.term = 1 }
@@ -51,7 +51,7 @@ extension ServerStory {
   }
 
   fileprivate mutating func install(_ server: String, _ snapshot: Snapshot, last: UInt64) {
-    tell(server, .snapshotInstalled(snapshot)) {
+    emit(server, .snapshotInstalled(snapshot)) {
       $0.snapshot = snapshot.lastIncludedIndex.rawValue
       ($0.last, $0.commit, $0.applied) = ((last, 1), $0.snapshot, $0.snapshot)
     }

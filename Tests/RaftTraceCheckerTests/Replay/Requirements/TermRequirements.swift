@@ -6,10 +6,10 @@ extension RequirementPair {
   static let terms = [
     RequirementPair(.termDoesNotFall) {
       $0.start("n1") { $0.term = 2 }
-      $0.tell("n1", .observed) { $0.term = 1 }
+      $0.emit("n1", .observed) { $0.term = 1 }
     } conforming: {
       $0.start("n1") { $0.term = 2 }
-      $0.tell("n1", .observed)
+      $0.emit("n1", .observed)
     },
     RequirementPair(.termIsExplained) {
       $0.start("n1")
@@ -22,7 +22,7 @@ extension RequirementPair {
     RequirementPair(.higherTermIsAdopted) {
       $0.start("n1")
       $0.get("n1", from: "n2", term: 1, .entries())
-      $0.tell("n1", .campaignStarted)
+      $0.emit("n1", .campaignStarted)
     } conforming: {
       $0.start("n1")
       $0.get("n1", from: "n2", term: 1, .entries())

@@ -19,7 +19,8 @@ extension WarningKind {
       // The elections of one server that cannot reach the others are reported as NoQuorum.
       let storms = evidence.all(ElectionStorm.self).filter { storm in
         storm.onlyCandidate.map { candidate in
-          !evidence.isOfStartup(storm) && !evidence.all(Isolation.self).contains { $0.server == candidate }
+          !evidence.isDuringStartup(storm)
+            && !evidence.all(Isolation.self).contains { $0.server == candidate }
         } ?? true
       }
       return storms.isEmpty

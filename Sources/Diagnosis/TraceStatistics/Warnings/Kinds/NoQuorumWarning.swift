@@ -20,11 +20,11 @@ extension WarningKind {
     outcome: { warning, words in warning.servers.isEmpty ? warning.title(words) : nil },
     rule: { evidence in
       let reported = [any Fact](joining: evidence.all(Isolation.self), evidence.reports(.quorumMissing))
-        .filter { !evidence.isOfStartup($0) && !evidence.isOfShutdown($0) }
+        .filter { !evidence.isDuringStartup($0) && !evidence.isDuringShutdown($0) }
       // A cluster that is shut down or restarted as a whole passes through a short time without a quorum.
       let shortages = evidence.all(ClusterHistory.VoterShortage.self).filter {
         $0.isNotable && ($0.atLeast >= 5_000_000_000 || $0.isOngoing && !$0.isPlanned)
-          && !evidence.isOfShutdown($0)
+          && !evidence.isDuringShutdown($0)
       }
       return [any Fact](joining: reported, shortages)
     })

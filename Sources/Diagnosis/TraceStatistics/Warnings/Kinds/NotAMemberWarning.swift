@@ -19,12 +19,12 @@ extension WarningKind {
     outcome: { warning, words in
       // A server reports that it cannot be elected when its election timer fires.
       (warning.facts[0] as? ReportedProblem).flatMap {
-        $0.isOfNonvoter ? "\(words.name($0.server)) found no leader" : nil
+        $0.isFromNonvoter ? "\(words.name($0.server)) found no leader" : nil
       }
     },
     rule: { evidence in
       evidence.reports(.notVoter).filter {
-        $0.isOfNonvoter ? evidence.endsWithoutLeader : $0.reports ?? 0 > 1
+        $0.isFromNonvoter ? evidence.endsWithoutLeader : $0.reports ?? 0 > 1
       }
     })
 }

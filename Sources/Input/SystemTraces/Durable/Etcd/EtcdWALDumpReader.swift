@@ -45,7 +45,7 @@ public struct EtcdWALDumpReader: TraceReader {
         continue
       }
       let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
-      guard interpreter.tell(record, position, &events) else {
+      guard interpreter.interpret(record, position, &events) else {
         tally.badLines += 1
         throw ReadingError(
           file: lines.name, line: line.number,

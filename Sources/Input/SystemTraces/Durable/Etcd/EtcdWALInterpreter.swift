@@ -12,7 +12,7 @@ struct EtcdWALInterpreter {
   }
 
   /// Returns false if no metadata record has identified the server yet.
-  mutating func tell(
+  mutating func interpret(
     _ record: EtcdWALRecord, _ position: SourcePosition, _ events: inout [TraceEvent]
   ) -> Bool {
     if case .metadata(let node, let cluster) = record {

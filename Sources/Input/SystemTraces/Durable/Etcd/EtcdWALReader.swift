@@ -114,7 +114,7 @@ public struct EtcdWALReader: TraceReader {
       throw malformed(
         record: number, "undecodable data at byte \(start + 1)", expected: "protobuf-encoded record contents")
     case .record(let record):
-      guard interpreter.tell(record, SourcePosition(file: file, line: UInt32(clamping: number)), &events)
+      guard interpreter.interpret(record, SourcePosition(file: file, line: UInt32(clamping: number)), &events)
       else {
         throw malformed(
           record: number, "no metadata at byte \(frames.offset + 1)",

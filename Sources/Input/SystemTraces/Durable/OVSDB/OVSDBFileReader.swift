@@ -79,7 +79,7 @@ public struct OVSDBFileReader: TraceReader {
       throw error.reading(file: lines.name, line: line.number)
     }
     let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
-    guard log == nil else { return tell(record, position, &events) }
+    guard log == nil else { return interpret(record, position, &events) }
     guard let server = record.server else {
       throw fault(line, "no server_id", "this field in the first record")
     }
@@ -93,7 +93,7 @@ public struct OVSDBFileReader: TraceReader {
     }
   }
 
-  private mutating func tell(
+  private mutating func interpret(
     _ record: OVSDBRecord, _ position: SourcePosition, _ events: inout [TraceEvent]
   ) {
     guard var log else { return }

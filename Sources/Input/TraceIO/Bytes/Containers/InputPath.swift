@@ -14,7 +14,7 @@ package enum InputPath {
   package static func name(of path: String) -> String { path == "-" ? ByteSource.standardInputName : path }
 
   /// Whether a name in a report is that of standard input, or of a member of the archive on it.
-  package static func isOfStandardInput(_ name: String) -> Bool {
+  package static func isFromStandardInput(_ name: String) -> Bool {
     name == ByteSource.standardInputName || name.hasPrefix(ByteSource.standardInputName + "/")
   }
 

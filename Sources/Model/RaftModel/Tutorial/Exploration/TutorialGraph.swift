@@ -22,7 +22,7 @@ extension TutorialExploration {
   ///
   /// It has only the enabled nodes from which a yield point or a crash can be reached.
   public var graph: TutorialGraph {
-    let leadsOn = nodesThatLeadOn
+    let reachesYieldPoint = nodesThatReachYieldPoint
     var graph = TutorialGraph()
     var numbers: [Int?] = Array(repeating: nil, count: nodes.count)
     var depths = [0]
@@ -33,7 +33,7 @@ extension TutorialExploration {
       let node = nodes[found[number]]
       graph.states.append(node.state)
       graph.counts.uniqueStates += node.kind == .yield ? 1 : 0
-      let links = node.links.filter { nodes[$0].isEnabled && leadsOn[$0] }
+      let links = node.links.filter { nodes[$0].isEnabled && reachesYieldPoint[$0] }
       for link in links where numbers[link] == nil {
         numbers[link] = found.count
         depths.append(depths[number] + 1)
@@ -51,18 +51,18 @@ extension TutorialExploration {
   public var counts: Counts { graph.counts }
 
   /// For each node, whether it is a yield point or a crash, or has a path to one.
-  private var nodesThatLeadOn: [Bool] {
-    var leadsOn = nodes.map { $0.kind != .other }
+  private var nodesThatReachYieldPoint: [Bool] {
+    var reachesYieldPoint = nodes.map { $0.kind != .other }
     var isChanged = true
     while isChanged {
       isChanged = false
-      for index in nodes.indices.reversed() where !leadsOn[index] {
-        if nodes[index].links.contains(where: { leadsOn[$0] }) {
-          leadsOn[index] = true
+      for index in nodes.indices.reversed() where !reachesYieldPoint[index] {
+        if nodes[index].links.contains(where: { reachesYieldPoint[$0] }) {
+          reachesYieldPoint[index] = true
           isChanged = true
         }
       }
     }
-    return leadsOn
+    return reachesYieldPoint
   }
 }

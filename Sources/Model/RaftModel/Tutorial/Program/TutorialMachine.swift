@@ -57,7 +57,7 @@ struct TutorialMachine {
       visit(frame)
       let wasEnd = program.isEnd(frame.place)
       switch execute() {
-      case .goesOn: continue
+      case .continues: continue
       case .ends: return .interrupted
       case .choosesIteration: return .choosesIteration
       case .isNotEnabled: return .isNotEnabled
@@ -82,7 +82,7 @@ struct TutorialMachine {
 
   /// The effect of one statement on the step: `mayEnd` is a yield point, and `ends` is the action's end.
   private enum Progress {
-    case goesOn
+    case continues
     case mayEnd
     case ends
     case choosesIteration
@@ -122,12 +122,12 @@ struct TutorialMachine {
 
   private mutating func enter(_ place: UInt8) -> Progress {
     frame.place = place
-    return .goesOn
+    return .continues
   }
 
   private mutating func leave(_ exit: TutorialProgram.Exit) -> Progress {
     frame.place = exit.place
-    return exit.flow != .atomic && hasAssigned ? .mayEnd : .goesOn
+    return exit.flow != .atomic && hasAssigned ? .mayEnd : .continues
   }
 
   private mutating func leaveBlocks() {
@@ -146,7 +146,7 @@ struct TutorialMachine {
     let item = UInt8(frame.range.trailingZeroBitCount)
     frame.range &= frame.range - 1
     frame.item = item + 1
-    return .goesOn
+    return .continues
   }
 
   /// The iterations of a loop as a bit set.
@@ -164,7 +164,7 @@ struct TutorialMachine {
     state.threads[slot].callee = TutorialThread.Frame(
       place: program.first(of: function), server: thread.caller.item - 1)
     noteCall(of: function)
-    return .goesOn
+    return .continues
   }
 
   private mutating func answer(_ value: Bool) -> Progress {

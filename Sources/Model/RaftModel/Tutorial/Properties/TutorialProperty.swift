@@ -55,16 +55,16 @@ public enum TutorialProperty: String, CaseIterable, Sendable {
   /// What the property says of a step.
   public func judge(_ before: TutorialState, _ step: TutorialStep, _ after: TutorialState) -> Judgement {
     switch self {
-    case .electionSafety: after.judgeElectionSafety(since: before)
-    case .leaderAppendOnly: after.judgeLeaderAppendOnly(since: before)
-    case .logMatching: after.judgeLogMatching(since: before)
-    case .leaderCompleteness: after.judgeLeaderCompleteness(since: before)
-    case .stateMachineSafety: after.judgeStateMachineSafety(since: before)
-    case .committedNeverOverwritten: after.judgeCommittedNeverOverwritten(since: before)
+    case .electionSafety: after.checkElectionSafety(since: before)
+    case .leaderAppendOnly: after.checkLeaderAppendOnly(since: before)
+    case .logMatching: after.checkLogMatching(since: before)
+    case .leaderCompleteness: after.checkLeaderCompleteness(since: before)
+    case .stateMachineSafety: after.checkStateMachineSafety(since: before)
+    case .committedNeverOverwritten: after.checkCommittedNeverOverwritten(since: before)
     case .commitMonotonic:
       // A crash legally resets the commit index.
-      if case .crash = step { .notConcerned } else { after.judgeCommitMonotonic(since: before) }
-    case .logWellFormed: after.judgeLogWellFormed(since: before)
+      if case .crash = step { .notConcerned } else { after.checkCommitMonotonic(since: before) }
+    case .logWellFormed: after.checkLogWellFormed(since: before)
     }
   }
 }

@@ -2,7 +2,7 @@
 ///
 /// Raft Figure 2 (volatile state).
 extension TutorialState {
-  func judgeCommitMonotonic(since before: TutorialState) -> Judgement {
+  func checkCommitMonotonic(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
       let (old, new) = (before.servers[index].commitIndex, servers[index].commitIndex)

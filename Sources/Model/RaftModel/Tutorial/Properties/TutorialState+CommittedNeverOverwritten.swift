@@ -2,7 +2,7 @@
 ///
 /// Raft §5.4.3. At and below its commit index a server has the entry that was committed, and no other.
 extension TutorialState {
-  func judgeCommittedNeverOverwritten(since before: TutorialState) -> Judgement {
+  func checkCommittedNeverOverwritten(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
       let (old, new) = (before.servers[index], servers[index])

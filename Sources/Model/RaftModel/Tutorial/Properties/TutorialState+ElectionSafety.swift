@@ -2,7 +2,7 @@
 ///
 /// Raft §5.2, Figure 3 · the tutorial's `AtMostOneLeaderPerTerm`, which sees two leaders that lead at the same time.
 extension TutorialState {
-  func judgeElectionSafety(since before: TutorialState) -> Judgement {
+  func checkElectionSafety(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for a in 0..<Self.serverCount where servers[a].mode == .leader && before.servers[a].mode != .leader {
       judgement = .held

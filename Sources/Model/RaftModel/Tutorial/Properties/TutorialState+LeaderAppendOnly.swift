@@ -2,7 +2,7 @@
 ///
 /// Raft §5.3, Figure 3. It is checked for servers that lead the same term before and after the step.
 extension TutorialState {
-  func judgeLeaderAppendOnly(since before: TutorialState) -> Judgement {
+  func checkLeaderAppendOnly(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
       let (old, new) = (before.servers[index], servers[index])

@@ -2,7 +2,7 @@
 ///
 /// Raft §5.4, Figure 3. A commit belongs to the committing server's term at that time; see `TutorialHistory`.
 extension TutorialState {
-  func judgeLeaderCompleteness(since before: TutorialState) -> Judgement {
+  func checkLeaderCompleteness(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for server in 0..<Self.serverCount where servers[server].mode == .leader {
       let (old, leader) = (before.servers[server], servers[server])

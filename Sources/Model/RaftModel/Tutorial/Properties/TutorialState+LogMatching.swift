@@ -3,7 +3,7 @@
 /// Raft §5.3, Figure 3. The tutorial's `LogMatchingProperty` stops at the first index whose terms differ, and
 /// so misses violations at later indices.
 extension TutorialState {
-  func judgeLogMatching(since before: TutorialState) -> Judgement {
+  func checkLogMatching(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for a in 0..<Self.serverCount where servers[a].log != before.servers[a].log {
       judgement = .held

@@ -2,7 +2,7 @@
 ///
 /// Raft §5.3: a leader's entries have its term, and terms only grow.
 extension TutorialState {
-  func judgeLogWellFormed(since before: TutorialState) -> Judgement {
+  func checkLogWellFormed(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for server in 0..<Self.serverCount where servers[server].log != before.servers[server].log {
       let log = servers[server].log

@@ -2,7 +2,7 @@
 ///
 /// Raft §5.4.3, Figure 3. The tutorial never applies entries, so committed entries are compared instead.
 extension TutorialState {
-  func judgeStateMachineSafety(since before: TutorialState) -> Judgement {
+  func checkStateMachineSafety(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
       let (old, new) = (before.servers[index], servers[index])

@@ -57,7 +57,7 @@ package struct ViewerRecording {
   let findings: [ViewerFinding]
   let limit: Int
   let filter: EventFilter
-  private let reading: StateReading
+  private let tracker: StateTracker
   private var story: StorySelector?
   private var ordinal = 0
   /// The lines to keep windows around, each with its rank; 0 is the most important.
@@ -84,7 +84,7 @@ package struct ViewerRecording {
   ) {
     self.result = result
     self.filter = filter
-    reading = StateReading(result)
+    tracker = StateTracker(result)
     self.limit = max(limit, 1)
     let findings = ViewerFinding.all(in: result)
     self.findings = findings
@@ -121,7 +121,7 @@ package struct ViewerRecording {
     var after = before
     after.eventCount += 1
     after.latest = event
-    after.view = reading.state(after: event, from: before.view, dialect: dialect)
+    after.view = tracker.state(after: event, from: before.view, dialect: dialect)
     after.log.follow(event)
     states[lane] = after
     guard isWanted(event, term: event.latestTerm(leaving: after.view)) else {
@@ -143,7 +143,7 @@ package struct ViewerRecording {
         isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages,
         isOrdered: dialect.isOrdered,
         isContinuation: before.latest.map { SelectedEvent.continues($0, with: event) } ?? false,
-        isFirstStart: reading.isFirstStart(event)))
+        isFirstStart: tracker.isFirstStart(event)))
     if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
     groupCounts[event.group, default: 0] += 1
     keptCount += 1

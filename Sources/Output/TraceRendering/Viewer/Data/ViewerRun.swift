@@ -41,7 +41,7 @@ struct ViewerRun {
   private(set) var times: [Int64?] = []
   private(set) var clock = ViewerClock(first: nil)
   let overview: ViewerOverview
-  let conditions: ConditionReading
+  let conditions: ConditionPlacement
   private var stepsOfLines: [SourcePosition: [Int]] = [:]
 
   /// - Parameters:
@@ -49,7 +49,7 @@ struct ViewerRun {
   ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
-    conditions: ConditionReading, words: StatisticsSentences
+    conditions: ConditionPlacement, words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
     (self.group, self.conditions) = (group, conditions)

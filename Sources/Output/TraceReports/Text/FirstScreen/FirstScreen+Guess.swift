@@ -25,7 +25,7 @@ extension FirstScreen {
 
   /// How many tests passed and failed; empty unless a guessed log or MIT's Raft lab reports any.
   var testResults: String {
-    let tests = context.inputs.map(\.tally.tests).filter { $0.isOfLab || report.isGuess }
+    let tests = context.inputs.map(\.tally.tests).filter { $0.isLabOutput || report.isGuess }
     let (passed, failed) = (tests.reduce(0) { $0 + $1.passedCount }, tests.reduce(0) { $0 + $1.failedCount })
     guard passed + failed > 0 else { return "" }
     return

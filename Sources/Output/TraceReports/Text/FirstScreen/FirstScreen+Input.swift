@@ -12,7 +12,7 @@ extension FirstScreen {
     let remarks =
       unreadFiles + (context.hasOnlyErrors(report) ? [] : skippedLines) + readingRemarks
       + shortenedHistories + untestedFormats + partialRecordings
-    let shown = remarks.prefix(remarks.count > room.remarks ? room.remarks - 1 : room.remarks)
+    let shown = remarks.prefix(remarks.count > limits.remarks ? limits.remarks - 1 : limits.remarks)
     for remark in shown { page.paragraph(remark, .undecided, indent: 2, hanging: 4, maximum: 2) }
     guard shown.count < remarks.count else { return }
     let rest = Numerals.count(remarks.count - shown.count, shown.isEmpty ? "part" : "more part")
@@ -104,7 +104,7 @@ extension FirstScreen {
         .location("\(shortName(input)):\(stated.line)"), TextSpan("says “\(stated.text)”"),
         TextSpan(response(to: stated)),
       ],
-      indent: 2, hanging: 4, maximum: max(room.textLines, 2))
+      indent: 2, hanging: 4, maximum: max(limits.textLines, 2))
   }
 
   private func response(to stated: StatedVerdict) -> String {
@@ -136,14 +136,14 @@ extension FirstScreen {
     }
     guard !report.isGuess else { return page.flow([TextSpan(reading), TextSpan(testResults)]) }
     let names = sentences.identities(of: report.servers)
-    if room.showsIdentities, !names.isEmpty {
+    if limits.showsIdentities, !names.isEmpty {
       page.flow([TextSpan("Servers:", .heading)] + names, hanging: 2, maximum: 2)
     }
     page.flow(
       [TextSpan(reading), TextSpan(incident == nil ? replay : ""), TextSpan(properties)],
-      maximum: max(room.textLines, 3))
+      maximum: max(limits.textLines, 3))
     // An operator cannot change what a released program logs.
-    guard report.verdict == .inconclusive, report.reservation == nil, !context.isOfLogs,
+    guard report.verdict == .inconclusive, report.reservation == nil, !context.isFromLogs,
       let wish = LoggingWish.all(in: report.properties).first
     else {
       return
@@ -181,7 +181,7 @@ extension FirstScreen {
     if let partial = conformance.partial, conformance.isPartial {
       // The shorter wording leaves more of the screen to the proof of the violation.
       if report.verdict == .violates { return "Replayed \(sentences.subject(of: partial))." }
-      return "Replayed \(sentences.scope(of: partial, ofLogs: context.isOfLogs))."
+      return "Replayed \(sentences.scope(of: partial, ofLogs: context.isFromLogs))."
     }
     if conformance.partial != nil {
       let complete = Numerals.grouped(conformance.completeEvents)
@@ -211,7 +211,7 @@ extension FirstScreen {
     let command = whole.commandAfterGuess ?? nextCommand
     page.next { width in
       let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
-      let fits = wrapped.count == 1 || room.wrapsCommand && wrapped.count == 2
+      let fits = wrapped.count == 1 || limits.wrapsCommand && wrapped.count == 2
       return fits ? wrapped : command.lines(width: width, fileMaximum: 0)
     }
   }
@@ -223,10 +223,10 @@ extension FirstScreen {
     let files = context.inputs.map(\.file)
     func run(_ words: [String]) -> ShellCommand? {
       // Standard input cannot be read again.
-      guard !files.isEmpty, !files.contains(where: InputPath.isOfStandardInput) else { return nil }
+      guard !files.isEmpty, !files.contains(where: InputPath.isFromStandardInput) else { return nil }
       return ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)
     }
-    let areLogs = context.isOfLogs
+    let areLogs = context.isFromLogs
     if case .separateRuns? = report.reservation, let each = run(["check", "--each"]) { return each }
     guard report.verdict != .violates else {
       let isSmall = areLogs || report.events <= Self.drawableEvents

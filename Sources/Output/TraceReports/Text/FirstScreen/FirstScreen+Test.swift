@@ -3,12 +3,14 @@ import TraceFormat
 
 /// What the first screen says about the recording of a test.
 extension FirstScreen {
-  var isOfTest: Bool { groups.contains(where: \.isOfTest) }
+  var isFromTest: Bool { groups.contains(where: \.isFromTest) }
 
   /// The faults that the tester had not undone when the trace ends.
   func writeTesterFaults(to page: inout TextPage) {
     let notes = context.symbols.testNotes
-    guard !diagnosis.warnings.isEmpty, let servers = groups.first(where: \.isOfTest)?.servers else { return }
+    guard !diagnosis.warnings.isEmpty, let servers = groups.first(where: \.isFromTest)?.servers else {
+      return
+    }
     var cutOff = servers.filter { !notes.reachesMajority($0, of: servers) }
     // A tester may cut all links as it cleans up.
     if cutOff.count == servers.count { cutOff = [] }

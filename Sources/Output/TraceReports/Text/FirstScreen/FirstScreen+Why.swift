@@ -32,17 +32,21 @@ extension FirstScreen {
       all += (cluster.state(words)?.sentences ?? []).map {
         builder.derive($0.text, from: $0.claims, in: cluster)
       }
-      all += (incident.asList + otherIncidents.prefix(room.incidents)).map { builder.derive($0, in: cluster) }
+      all += (incident.asList + otherIncidents.prefix(limits.incidents)).map {
+        builder.derive($0, in: cluster)
+      }
     }
-    all += warningList.chosen(shownWarnings).map { builder.derive($0, facts: room.findings, in: groups) }
-    for group in shownGroups where group.ledger != nil && (incident == nil || room.showsLeadersBesideIncident)
-    {
-      let table = LeaderTable(group: group, words: words, rows: rows, room: room)
+    all += warningList.chosen(shownWarnings).map { builder.derive($0, facts: limits.findings, in: groups) }
+    for group in shownGroups
+    where group.ledger != nil && (incident == nil || limits.showsLeadersBesideIncident) {
+      let table = LeaderTable(group: group, words: words, rows: rows, limits: limits)
       all += table.chosen.map { builder.derive(leadership: $0, in: group) }
       guard incident == nil else { continue }
       let changes = [any Fact](
-        joining: group.facts(.membership, ClusterHistory.MembershipChange.self).suffix(room.notes).map { $0 },
-        group.facts(.restarts, ServerRestart.self).suffix(room.notes).map { $0 })
+        joining: group.facts(.membership, ClusterHistory.MembershipChange.self).suffix(limits.notes).map {
+          $0
+        },
+        group.facts(.restarts, ServerRestart.self).suffix(limits.notes).map { $0 })
       all.append(builder.list("Membership changes and restarts", changes, basis: "observed"))
     }
     return all

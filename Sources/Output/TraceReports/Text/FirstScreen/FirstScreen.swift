@@ -8,7 +8,7 @@ package struct FirstScreen {
   let diagnosis: Diagnosis
   let words: StatisticsSentences
   let rows: EventRows
-  private(set) var room: ScreenRoom
+  private(set) var limits: ScreenLimits
   /// The incident that takes the headline.
   let incident: Incident?
   /// The group whose state and incidents are shown.
@@ -24,13 +24,13 @@ package struct FirstScreen {
   var context: ReportContext { whole.context }
   var sentences: Sentences { whole.sentences }
 
-  package init(_ whole: ReportText, room: ScreenRoom) {
+  package init(_ whole: ReportText, limits: ScreenLimits) {
     self.whole = whole
-    self.room = room
+    self.limits = limits
     diagnosis = whole.context.diagnosis(of: whole.report)
     (incident, cluster) = (diagnosis.leadingIncident, diagnosis.cluster)
     let open = incident == nil ? diagnosis.warnings : diagnosis.unexplainedWarnings
-    shownWarnings = incident == nil || room.warnings == .max ? diagnosis.warnings.withoutIncidents : open
+    shownWarnings = incident == nil || limits.warnings == .max ? diagnosis.warnings.withoutIncidents : open
     isSuspected = open.contains { $0.kind.category == .suspectedViolation }
     words = StatisticsSentences(whole.context)
     rows = EventRows(whole.context.symbols)
@@ -38,9 +38,9 @@ package struct FirstScreen {
 
   /// The most detailed page that fits the height.
   static func page(_ whole: ReportText) -> TextPage {
-    var screen = FirstScreen(whole, room: ScreenRoom())
-    var page = ScreenRoom.page(height: whole.options.heightMaximum, width: whole.options.width) { room in
-      screen.room = room
+    var screen = FirstScreen(whole, limits: ScreenLimits())
+    var page = ScreenLimits.page(height: whole.options.heightMaximum, width: whole.options.width) { limits in
+      screen.limits = limits
       return screen.sections
     }
     if whole.options.showsDerivations { page.append(screen.derivations) }
@@ -94,13 +94,13 @@ package struct FirstScreen {
     let loss = cluster?.incidents.first {
       $0.cause?.warnings.contains(WarningKind.stateLost.name) == true || $0.cause == Cause.duplicateIdentity
     }
-    guard let loss = loss?.widened(by: cluster?.incidents ?? []), !loss.plan.steps.isEmpty, room.notes > 0
+    guard let loss = loss?.widened(by: cluster?.incidents ?? []), !loss.plan.steps.isEmpty, limits.notes > 0
     else { return }
     let lacksCause = diagnosis.story.map { if case .lostState = $0.cause { false } else { true } } ?? false
     if lacksCause || loss.isGuess {
       page.paragraph((loss.isGuess ? "\(loss.label): " : "") + loss.sentence(words), hanging: 2, maximum: 2)
     }
-    IncidentSections.writeAdvice(for: loss, words, room, to: &page)
+    IncidentSections.writeAdvice(for: loss, words, limits, to: &page)
   }
 
   /// The state when the logs end; for a split cluster, the leader and the servers of each side.
@@ -108,7 +108,7 @@ package struct FirstScreen {
     guard let cluster, let lifetime = context.symbols.lifetimes.beginning(of: cluster.group),
       let split = lifetime.split, split.isOngoing,
       let earlier = groups.first(where: { $0.group == lifetime.predecessor })
-    else { return isOfTest ? writeTesterFaults(to: &page) : situation?.writeState(to: &page) ?? () }
+    else { return isFromTest ? writeTesterFaults(to: &page) : situation?.writeState(to: &page) ?? () }
     func side(_ group: StatisticsReport.Group, _ servers: [ServerID]) -> String {
       let last = group.history.leaderships.last.flatMap { servers.contains($0.leader) ? $0 : nil }
       let leader = last.map {
@@ -122,14 +122,14 @@ package struct FirstScreen {
   }
 
   private var situation: IncidentSections? {
-    cluster.map { IncidentSections(group: $0, words: words, rows: rows, room: room) }
+    cluster.map { IncidentSections(group: $0, words: words, rows: rows, limits: limits) }
   }
 
   /// Without a violation: the state at the end, the leading incident or the warnings, the other incidents, and the leaders.
   private var health: [TextPage] {
-    if isOfTest {
+    if isFromTest {
       let showsLeaders =
-        room.showsLeadersBesideIncident || diagnosis.warnings.allSatisfy { $0.missingStep == nil }
+        limits.showsLeadersBesideIncident || diagnosis.warnings.allSatisfy { $0.missingStep == nil }
       return [warnings, section(writeTesterFaults)] + (showsLeaders ? leaders : [])
     }
     guard let situation, let cluster, diagnosis.warnings.first?.kind != .testFailed else {
@@ -140,7 +140,7 @@ package struct FirstScreen {
       situation.write(incident, to: &page)
       situation.writeNeeds(to: &page)
     }
-    let showsLeaders = incident == nil || room.showsLeadersBesideIncident
+    let showsLeaders = incident == nil || limits.showsLeadersBesideIncident
     let list = section { page in
       let isUnexplained = cluster.incidents.first.map { $0.impact == .noLeader && $0.isVague } == true
       let title = isUnexplained ? "Also seen" : incident == nil ? "Incidents" : "Other incidents"
@@ -177,7 +177,7 @@ package struct FirstScreen {
   ///
   /// The table of leaders shows routine failovers, and short planned restarts are omitted.
   var otherIncidents: [Incident] {
-    let showsLeaders = incident == nil || room.showsLeadersBesideIncident
+    let showsLeaders = incident == nil || limits.showsLeadersBesideIncident
     return (cluster?.incidents ?? []).filter { other in
       other != incident
         && (other.cause != nil || other.isOngoing && other.impact != .noLeader
@@ -264,11 +264,11 @@ package struct FirstScreen {
   var groups: [StatisticsReport.Group] { diagnosis.statistics?.groups ?? [] }
 
   var warningList: WarningList {
-    WarningList(words: words, rows: rows, room: room, namesGroups: max(report.groups, groups.count) > 1)
+    WarningList(words: words, rows: rows, limits: limits, namesGroups: max(report.groups, groups.count) > 1)
   }
 
   private var deviationList: DeviationList {
-    DeviationList(deviations: DeviationSentences.all(in: report, sentences), rows: rows, room: room)
+    DeviationList(deviations: DeviationSentences.all(in: report, sentences), rows: rows, limits: limits)
   }
 
   /// Deviations are harmless, so they get the room that other warnings leave.
@@ -276,7 +276,7 @@ package struct FirstScreen {
     section { page in
       warningList.write(
         shownWarnings, withRemedy: incident == nil && cluster != nil && !isUndecided, to: &page)
-      deviationList.write(atMost: max(room.warnings - shownWarnings.count, 0), to: &page)
+      deviationList.write(atMost: max(limits.warnings - shownWarnings.count, 0), to: &page)
     }
   }
 
@@ -284,10 +284,10 @@ package struct FirstScreen {
   var shownGroups: [StatisticsReport.Group] {
     // Kinds sort by severity: these groups have a failed test, or suspect leaders, votes or entries.
     let suspects = groups.filter { group in
-      room.groups != .max
+      limits.groups != .max
         && diagnosis.warnings.contains { $0.group == group.group && $0.kind <= .suspectedDivergence }
     }
-    return (suspects.isEmpty ? groups : suspects).mostEventful(room.groups)
+    return (suspects.isEmpty ? groups : suspects).mostEventful(limits.groups)
   }
 
   /// The leaders of the groups that matter most, and a count of the others.
@@ -295,12 +295,12 @@ package struct FirstScreen {
     let shown = shownGroups
     let warned = warningList.shownFacts(of: shownWarnings)
     let tables = shown.flatMap { group -> [TextPage] in
-      let table = LeaderTable(group: group, words: words, rows: rows, room: room)
+      let table = LeaderTable(group: group, words: words, rows: rows, limits: limits)
       var leaders = section { table.writeLeaders(besides: warned, to: &$0) }
       // A failed test is explained by its warnings, which need the room.
-      let showsNotes = room.notes == .max || diagnosis.warnings.first?.kind != .testFailed
+      let showsNotes = limits.notes == .max || diagnosis.warnings.first?.kind != .testFailed
       let notes = section {
-        if showsNotes { table.writeNotes(withChanges: incident == nil || room.notes == .max, to: &$0) }
+        if showsNotes { table.writeNotes(withChanges: incident == nil || limits.notes == .max, to: &$0) }
       }
       guard groups.count > 1 else { return [leaders, notes] }
       leaders.append(notes)

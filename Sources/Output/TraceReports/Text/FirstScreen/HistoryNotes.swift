@@ -11,17 +11,17 @@ struct HistoryNotes {
   let group: StatisticsReport.Group
   let words: StatisticsSentences
   let rows: EventRows
-  let room: ScreenRoom
+  let limits: ScreenLimits
 
   private var history: ClusterHistory { group.history }
-  private var isDetailed: Bool { room.notes == .max }
+  private var isDetailed: Bool { limits.notes == .max }
 
   func write(withChanges: Bool, to page: inout TextPage) {
-    guard room.notes > 0 else { return }
+    guard limits.notes > 0 else { return }
     let notes =
       outage.asList + (withChanges ? membership + restarts : []) + ending.asList
       + skew.asList
-    for note in notes.prefix(room.notes) { page.flow(note, hanging: 2, maximum: room.textLines) }
+    for note in notes.prefix(limits.notes) { page.flow(note, hanging: 2, maximum: limits.textLines) }
   }
 
   private var outage: [TextSpan]? {
@@ -93,7 +93,7 @@ struct HistoryNotes {
   private var ending: [TextSpan]? {
     let lastOutage = group.answer(.noLeader)?.facts.last { $0 is ClusterHistory.Outage }
     // A tester ends all servers when it cleans up.
-    guard !group.isOfTest, let outage = lastOutage as? ClusterHistory.Outage, outage.next == nil,
+    guard !group.isFromTest, let outage = lastOutage as? ClusterHistory.Outage, outage.next == nil,
       let line = outage.mainLine,
       let last = history.leaderships.last, last.rivals.isEmpty, let end = last.end
     else { return nil }

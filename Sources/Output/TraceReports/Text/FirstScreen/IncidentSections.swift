@@ -6,7 +6,7 @@ struct IncidentSections {
   let group: StatisticsReport.Group
   let words: StatisticsSentences
   let rows: EventRows
-  let room: ScreenRoom
+  let limits: ScreenLimits
 
   /// The fewest columns for a quotation beside its location.
   private static let quotationWidth = 46
@@ -15,7 +15,7 @@ struct IncidentSections {
 
   func writeState(to page: inout TextPage) {
     guard let state = group.state(words)?.text else { return }
-    page.paragraph(state, maximum: room.textLines > 3 ? .max : 3)
+    page.paragraph(state, maximum: limits.textLines > 3 ? .max : 3)
   }
 
   /// The cause, the lines that show it and its effects, and the advice.
@@ -30,20 +30,20 @@ struct IncidentSections {
         TextSpan(incident.sentence(words)),
       ]
         + tags,
-      hanging: 2, maximum: max(room.textLines, 3))
-    write(Array(incident.evidence.prefix(room.evidence)), to: &page)
-    Self.writeAdvice(for: incident, words, room, to: &page)
+      hanging: 2, maximum: max(limits.textLines, 3))
+    write(Array(incident.evidence.prefix(limits.evidence)), to: &page)
+    Self.writeAdvice(for: incident, words, limits, to: &page)
   }
 
   /// A step is never cut short, because it could lose its condition.
   static func writeAdvice(
-    for incident: Incident, _ words: StatisticsSentences, _ room: ScreenRoom, to page: inout TextPage
+    for incident: Incident, _ words: StatisticsSentences, _ limits: ScreenLimits, to page: inout TextPage
   ) {
     let advice = incident.advice(words)
-    for (label, text) in advice.prefix(room.advice) {
+    for (label, text) in advice.prefix(limits.advice) {
       page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2)
     }
-    if room.advice == 1, incident.plan.steps.count > 1 {
+    if limits.advice == 1, incident.plan.steps.count > 1 {
       page.flow([TextSpan("To fix it:", .heading), TextSpan("--details has the steps.")])
     }
   }
@@ -57,9 +57,9 @@ struct IncidentSections {
       page.flow(
         [TextSpan(label, .heading), TextSpan(words.sentence(survivor))]
           + survivor.lines.prefix(1).map(rows.place),
-        hanging: 2, maximum: max(room.textLines, 3))
+        hanging: 2, maximum: max(limits.textLines, 3))
     }
-    guard !situation.missingLogs.isEmpty, room.notes > 0 else { return }
+    guard !situation.missingLogs.isEmpty, limits.notes > 0 else { return }
     let logs = situation.missingLogs.count == 1 ? "log" : "logs"
     let since =
       situation.incidents.first?.start?.time.map { " from about \(rows.clock.time($0).prefix(8))" } ?? ""
@@ -71,7 +71,7 @@ struct IncidentSections {
   /// Writes one row per incident, in time order, and counts those that do not fit.
   func writeList(_ incidents: [Incident], title: String, to page: inout TextPage) {
     guard !incidents.isEmpty else { return }
-    let shown = incidents.prefix(room.incidents)
+    let shown = incidents.prefix(limits.incidents)
     let rest = incidents.count - shown.count
     guard !shown.isEmpty else {
       let causes = incidents.compactMap(\.cause?.name).uniqued.joined(separator: ", ")
@@ -95,7 +95,7 @@ struct IncidentSections {
     let facts = situation.excerptFacts.filter { fact in
       !shown.contains { $0.mainLine == fact.mainLine && !($0 is Problem) }
     }
-    write(Array(facts.prefix(max(room.errors - 1, 0))), to: &page)
+    write(Array(facts.prefix(max(limits.errors - 1, 0))), to: &page)
   }
 
   /// Every incident in full.
@@ -112,19 +112,19 @@ struct IncidentSections {
   ///
   /// - Parameter shown: the lines that the screen has explained already.
   func writeDigest(besides shown: [SourcePosition], to page: inout TextPage) {
-    let explained = room.errors == .max ? situation.problems : []
+    let explained = limits.errors == .max ? situation.problems : []
     let all = (situation.otherErrors + explained).filter { !$0.lines.contains(where: shown.contains) }
-    guard !all.isEmpty, room.errors > 0 else { return }
+    guard !all.isEmpty, limits.errors > 0 else { return }
     let last = all.max { Self.precedes($0.lines.last, $1.lines.last) }
-    let chosen = Array((all.prefix(1) + last.asList + all).uniqued.prefix(room.errors))
+    let chosen = Array((all.prefix(1) + last.asList + all).uniqued.prefix(limits.errors))
     let rest = all.count - chosen.count
     let title =
-      room.errors == .max
+      limits.errors == .max
       ? "Warnings and errors" : shown.isEmpty ? "Errors without a known cause" : "Other errors"
     page.paragraph(
       rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
     write(chosen, to: &page)
-    guard room.errors == .max, situation.droppedCount > 0 else { return }
+    guard limits.errors == .max, situation.droppedCount > 0 else { return }
     page.paragraph("and \(Numerals.count(situation.droppedCount, "line")) in rarer wordings", indent: 2)
   }
 
@@ -134,7 +134,7 @@ struct IncidentSections {
     var date: String?
     rows.write(
       ordered.map { EventRows.Row(position: $0.mainLine, text: [TextSpan(words.sentence($0))]) },
-      maximum: room.quotationLines, sentenceWidth: isLong ? page.width : Self.quotationWidth, date: &date,
+      maximum: limits.quotationLines, sentenceWidth: isLong ? page.width : Self.quotationWidth, date: &date,
       to: &page)
   }
 

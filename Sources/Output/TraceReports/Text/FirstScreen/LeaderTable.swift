@@ -8,7 +8,7 @@ struct LeaderTable {
   let group: StatisticsReport.Group
   let words: StatisticsSentences
   let rows: EventRows
-  let room: ScreenRoom
+  let limits: ScreenLimits
 
   private var history: ClusterHistory { group.history }
 
@@ -25,10 +25,10 @@ struct LeaderTable {
   func writeLeaders(besides shownFacts: [any Fact], to page: inout TextPage) {
     var date: String?
     let unplaced = unplaced.filter { !shownFacts.contains(sameAs: $0) }
-    let shownUnplaced = unplaced.suffix(group.shownLeaderships.isEmpty ? room.leaders : room.leaders / 3)
+    let shownUnplaced = unplaced.suffix(group.shownLeaderships.isEmpty ? limits.leaders : limits.leaders / 3)
     rows.write(
       shownUnplaced.map { EventRows.Row(position: $0.mainLine, text: [TextSpan(words.sentence($0))]) },
-      maximum: room.findingLines, date: &date, to: &page)
+      maximum: limits.findingLines, date: &date, to: &page)
     let shown = chosen
     if !shown.isEmpty { writeTable(shown, to: &page) }
     let hidden = group.shownLeaderships.count - shown.count + unplaced.count - shownUnplaced.count
@@ -39,18 +39,18 @@ struct LeaderTable {
 
   /// - Parameter withChanges: false if the caller lists the restarts and membership changes itself.
   func writeNotes(withChanges: Bool, to page: inout TextPage) {
-    HistoryNotes(group: group, words: words, rows: rows, room: room).write(
+    HistoryNotes(group: group, words: words, rows: rows, limits: limits).write(
       withChanges: withChanges, to: &page)
   }
 
   /// The indices of the leaderships that fit: unplanned changes before planned ones, and recent ones first.
   var chosen: [Int] {
     let all = group.shownLeaderships
-    guard all.count > room.leaders else { return all }
+    guard all.count > limits.leaders else { return all }
     func isUnplanned(_ index: Int) -> Bool { history.change(before: index)?.reason.isPlanned == false }
-    let unplanned = Array(all.reversed().lazy.filter(isUnplanned).prefix(room.leaders))
-    guard unplanned.count < room.leaders else { return unplanned.sorted() }
-    let planned = all.reversed().lazy.filter { !isUnplanned($0) }.prefix(room.leaders - unplanned.count)
+    let unplanned = Array(all.reversed().lazy.filter(isUnplanned).prefix(limits.leaders))
+    guard unplanned.count < limits.leaders else { return unplanned.sorted() }
+    let planned = all.reversed().lazy.filter { !isUnplanned($0) }.prefix(limits.leaders - unplanned.count)
     return (unplanned + planned).sorted()
   }
 

@@ -6,10 +6,10 @@ struct StorySections {
   let screen: FirstScreen
   let story: ViolationStory
 
-  private var room: ScreenRoom { screen.room }
+  private var limits: ScreenLimits { screen.limits }
   private var sentences: Sentences { screen.sentences }
 
-  private var isOfStep: Bool { if case .refutation = story.subject { true } else { false } }
+  private var isAboutStep: Bool { if case .refutation = story.subject { true } else { false } }
 
   /// What is violated, and the rule.
   var heading: TextPage {
@@ -28,13 +28,13 @@ struct StorySections {
           [
             TextSpan("VIOLATES", .violated), TextSpan(violation.property.rawValue, .heading),
             TextSpan("– " + sentences.sentence(violation.clash)), TextSpan(group),
-          ], hanging: 4, maximum: max(room.textLines, 2))
+          ], hanging: 4, maximum: max(limits.textLines, 2))
         let count = violationCount(violation.property)
         page.flow(
           [
             TextSpan("Rule: \(rule.sentence)"), TextSpan("(\(rule.reference)).", isUnbroken: true),
             TextSpan(count > 1 ? "It is violated \(Numerals.times(count))." : ""),
-          ], indent: 2, maximum: room.textLines)
+          ], indent: 2, maximum: limits.textLines)
       }
     }
   }
@@ -51,25 +51,25 @@ struct StorySections {
       }
       page.flow(
         [TextSpan(cause.label, .heading), TextSpan(cause.text)], hanging: 2,
-        maximum: isOfStep ? .max : room.textLines)
+        maximum: isAboutStep ? .max : limits.textLines)
       guard case .refutation(let refutation) = story.subject else { return }
       if let trigger = sentences.trigger(of: refutation) {
         page.flow([TextSpan("Trigger:", .heading), TextSpan(trigger)], hanging: 2)
       }
-      for nearMiss in refutation.nearMisses.prefix(room.nearMisses) {
+      for nearMiss in refutation.nearMisses.prefix(limits.nearMisses) {
         let requirement = nearMiss.rule
         let contrast = sentences.contrast(nearMiss)
         page.flow(
           [
             TextSpan("Rule: \(requirement.sentence)"),
             TextSpan("(\(requirement.reference))" + (contrast.isEmpty ? "." : ":"), isUnbroken: true),
-          ], indent: 2, hanging: 4, maximum: max(room.textLines, 2))
+          ], indent: 2, hanging: 4, maximum: max(limits.textLines, 2))
         page.flow(
           [TextSpan(contrast.isEmpty ? "" : contrast + "."), TextSpan("[\(requirement.name)]", .remark)],
-          indent: 4, maximum: max(room.textLines, 3))
+          indent: 4, maximum: max(limits.textLines, 3))
       }
       guard refutation.missingStep != nil else { return }
-      page.paragraph(sentences.absence(in: refutation), indent: 2, maximum: max(room.textLines, 2))
+      page.paragraph(sentences.absence(in: refutation), indent: 2, maximum: max(limits.textLines, 2))
     }
   }
 
@@ -84,7 +84,7 @@ struct StorySections {
             ? nil : TextSpan(mark(step), step.part == .cause ? .violated : .remark))
       }
       var date: String?
-      screen.rows.write(rows, maximum: room.stepLines, date: &date, to: &page)
+      screen.rows.write(rows, maximum: limits.stepLines, date: &date, to: &page)
       let hidden = story.steps.count { $0.part != .context } - shown.count { $0.part != .context }
       if hidden > 0 {
         page.paragraph("and \(Numerals.count(hidden, "more line")) (--details)", indent: 2)
@@ -103,19 +103,19 @@ struct StorySections {
 
   /// The steps that fit, by priority: the last cause, both ends of the proof, other causes, proof, context.
   private var chosenSteps: [ViolationStory.Step] {
-    let all = story.steps.filter { room.showsContext || $0.part != .context }
+    let all = story.steps.filter { limits.showsContext || $0.part != .context }
     let proof = all.indices.filter { all[$0].part == .proof }
     let ranked =
       all.indices.filter { all[$0].part == .cause }.suffix(1) + proof.suffix(1) + proof.prefix(1)
       + all.indices.filter { all[$0].part == .cause } + proof.reversed() + all.indices
-    return Array(ranked).uniqued.prefix(room.steps).sorted().map { all[$0] }
+    return Array(ranked).uniqued.prefix(limits.steps).sorted().map { all[$0] }
   }
 
   /// The other violated properties: first those with the same cause.
   var otherViolations: TextPage {
     screen.section { page in
       // Two lists would suggest two causes, which the trace does not show.
-      if !isOfStep, !story.others.isEmpty {
+      if !isAboutStep, !story.others.isEmpty {
         return write(
           story.consequences + story.others, "Also violated:", rows: story.consequences.isEmpty, to: &page)
       }
@@ -127,8 +127,8 @@ struct StorySections {
         }
       }
       write(
-        story.consequences, isOfStep ? "Violated here or later:" : "Also violated, by the same cause:",
-        rows: isOfStep && !spansServers, to: &page)
+        story.consequences, isAboutStep ? "Violated here or later:" : "Also violated, by the same cause:",
+        rows: isAboutStep && !spansServers, to: &page)
       write(story.others, "Also violated:", rows: true, to: &page)
     }
   }
@@ -137,7 +137,7 @@ struct StorySections {
     _ violations: [Violation], _ label: String, rows wantsRows: Bool, to page: inout TextPage
   ) {
     guard !violations.isEmpty else { return }
-    guard wantsRows, violations.count <= room.violations else {
+    guard wantsRows, violations.count <= limits.violations else {
       let names = violations.map(\.property.rawValue).joined(separator: ", ")
       return page.flow([TextSpan(label, .heading), TextSpan(names)], hanging: 2, maximum: 2)
     }

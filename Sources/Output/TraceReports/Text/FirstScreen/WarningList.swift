@@ -5,12 +5,12 @@ import TraceFormat
 struct WarningList {
   let words: StatisticsSentences
   let rows: EventRows
-  let room: ScreenRoom
+  let limits: ScreenLimits
   let namesGroups: Bool
 
   /// The findings that `write` shows.
   func shownFacts(of warnings: [ClusterWarning]) -> [any Fact] {
-    chosen(warnings).flatMap { $0.facts.prefix(room.findings) }
+    chosen(warnings).flatMap { $0.facts.prefix(limits.findings) }
   }
 
   /// - Parameter withRemedy: whether the first warning is followed by what to do.
@@ -18,7 +18,7 @@ struct WarningList {
     let shown = chosen(warnings)
     var date: String?
     for (i, warning) in shown.enumerated() {
-      let others = room.groups == .max ? 0 : warnings.count { $0.kind == warning.kind } - 1
+      let others = limits.groups == .max ? 0 : warnings.count { $0.kind == warning.kind } - 1
       let isNamed =
         namesGroups && !words.sentences.symbols.isUnnamed(warning.group) && warning.kind != .testFailed
       let more = others > 0 ? " and \(Numerals.grouped(others)) more" : ""
@@ -32,23 +32,24 @@ struct WarningList {
         [
           TextSpan("warning:", .undecided), TextSpan(words.title(warning)), TextSpan(group),
           TextSpan("[\(warning.kind.name)]", .remark),
-        ], hanging: 4, maximum: max(room.textLines, 2))
-      let findings = warning.facts.prefix(max(room.findings, warning.essentialFactCount)).map { finding in
+        ], hanging: 4, maximum: max(limits.textLines, 2))
+      let findings = warning.facts.prefix(max(limits.findings, warning.essentialFactCount)).map { finding in
         EventRows.Row(
           position: finding.mainLine, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
       rows.write(
-        findings, maximum: warning.missingStep?.rank == 0 ? .max : room.findingLines, date: &date, to: &page)
+        findings, maximum: warning.missingStep?.rank == 0 ? .max : limits.findingLines, date: &date, to: &page
+      )
       if let step = warning.missingStep {
-        guard step.rank == 0 || i < room.explainedWarnings else { continue }
+        guard step.rank == 0 || i < limits.explainedWarnings else { continue }
         page.paragraph("Rule: \(step.rule).", indent: 2)
         page.flow([TextSpan("To fix it:", .heading), TextSpan(step.hint)], indent: 2)
         continue
       }
-      if i < room.explainedWarnings, warning.kind != .testFailed, !(warning.facts[0] is Contradiction) {
+      if i < limits.explainedWarnings, warning.kind != .testFailed, !(warning.facts[0] is Contradiction) {
         page.paragraph(warning.kind.causes, indent: 2)
       }
-      if i == 0, withRemedy, room.notes > 0, warning.kind.category != .failedTest {
+      if i == 0, withRemedy, limits.notes > 0, warning.kind.category != .failedTest {
         page.flow([TextSpan("To fix it:", .heading), TextSpan(warning.kind.remedy)], indent: 2, maximum: 3)
       }
     }
@@ -65,20 +66,20 @@ struct WarningList {
 
   /// The warnings that fit: the first of each kind and each failed test, or all of them with `--details`.
   func chosen(_ warnings: [ClusterWarning]) -> [ClusterWarning] {
-    guard room.groups != .max else { return warnings }
+    guard limits.groups != .max else { return warnings }
     var seen: Set<WarningKind> = []
     let current = warnings.filter {
       $0.kind.category == .guaranteesSuspended || !words.sentences.symbols.lifetimes.isReplaced($0.group)
     }
     // The first missing step is in the headline.
     return current.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.enumerated()
-      .filter { $0.offset < room.warnings || $0.element.missingStep?.rank == 0 }.map(\.element)
+      .filter { $0.offset < limits.warnings || $0.element.missingStep?.rank == 0 }.map(\.element)
   }
 
   /// References to a finding's other lines, with `--details` or if the finding needs all of its lines.
   private func furtherLines(_ fact: any Fact) -> [TextSpan] {
     let lines = fact.lines.filter { $0 != fact.mainLine }
-    let isNeeded = room.findings == .max || fact.needsAllLines
+    let isNeeded = limits.findings == .max || fact.needsAllLines
     return isNeeded && !lines.isEmpty ? [TextSpan("See also")] + lines.map(rows.place) : []
   }
 }

@@ -37,7 +37,7 @@ public struct StatisticsText {
         continue
       }
       let height = options.heightMaximum - 1 - footer.height - noticeHeight
-      page.append(ScreenRoom.page(height: height, width: options.width) { sections(of: group, $0) })
+      page.append(ScreenLimits.page(height: height, width: options.width) { sections(of: group, $0) })
       page.blank()
     }
     for cluster in report.clusters.prefix(options.isDetailed ? .max : Self.groupMaximum) {
@@ -56,8 +56,8 @@ public struct StatisticsText {
 
   /// The incidents and the errors of a cluster, which take as many lines as there are of them.
   private func errorSections(of group: StatisticsReport.Group) -> [TextPage] {
-    let situation = IncidentSections(group: group, words: words, rows: rows, room: .unlimited)
-    let brief = IncidentSections(group: group, words: words, rows: rows, room: ScreenRoom())
+    let situation = IncidentSections(group: group, words: words, rows: rows, limits: .unlimited)
+    let brief = IncidentSections(group: group, words: words, rows: rows, limits: ScreenLimits())
     let rates = section {
       RateTable(group.situation?.rates ?? [], words: words, clock: rows.clock).write(
         isDetailed: options.isDetailed, to: &$0)
@@ -76,9 +76,9 @@ public struct StatisticsText {
     ]
   }
 
-  private func sections(of group: StatisticsReport.Group, _ room: ScreenRoom) -> [TextPage] {
-    let warnings = WarningList(words: words, rows: rows, room: room, namesGroups: false)
-    let table = LeaderTable(group: group, words: words, rows: rows, room: room)
+  private func sections(of group: StatisticsReport.Group, _ limits: ScreenLimits) -> [TextPage] {
+    let warnings = WarningList(words: words, rows: rows, limits: limits, namesGroups: false)
+    let table = LeaderTable(group: group, words: words, rows: rows, limits: limits)
     let warned = warnings.shownFacts(of: group.warnings)
     let heading = section { page in
       guard report.groups.count > 1 || group.group != TraceSymbols.defaultGroup else { return }
@@ -91,11 +91,11 @@ public struct StatisticsText {
     }
     let answers = section { page in
       guard !options.isDetailed else { return writeAll(group.answers, to: &page) }
-      writeNotable(of: group, besides: warned, room, to: &page)
+      writeNotable(of: group, besides: warned, limits, to: &page)
     }
     let state = section { page in
       guard group.situation != nil else { return }
-      IncidentSections(group: group, words: words, rows: rows, room: room).writeState(to: &page)
+      IncidentSections(group: group, words: words, rows: rows, limits: limits).writeState(to: &page)
     }
     let own = group.warnings.withoutIncidents
     var sections = [state, section { warnings.write(own, to: &$0) }, leaders, answers].filter {
@@ -108,7 +108,8 @@ public struct StatisticsText {
 
   /// Writes the unusual findings that no warning has shown, and names the answers that only the details have.
   private func writeNotable(
-    of group: StatisticsReport.Group, besides shown: [any Fact], _ room: ScreenRoom, to page: inout TextPage
+    of group: StatisticsReport.Group, besides shown: [any Fact], _ limits: ScreenLimits,
+    to page: inout TextPage
   ) {
     let notable = group.answers.filter {
       $0.confidence != .notObservable && $0.isOnFirstScreen(besideLeaders: !group.shownLeaderships.isEmpty)
@@ -118,19 +119,20 @@ public struct StatisticsText {
     var rest = group.answers.filter { !$0.facts.isEmpty }.map(\.question)
     // The count of elections is dropped first.
     let ranked = notable.filter { $0.0 != .elections } + notable.filter { $0.0 == .elections }
-    let chosen = ranked.prefix(room.answers).map(\.0)
+    let chosen = ranked.prefix(limits.answers).map(\.0)
     for (question, findings) in notable where chosen.contains(question) {
-      for (i, finding) in findings.prefix(room.findings).enumerated() {
+      for (i, finding) in findings.prefix(limits.findings).enumerated() {
         let place = finding.mainLine.map { [rows.place($0)] } ?? []
         write(
-          i == 0 ? words.title(question) : "", [TextSpan(words.sentence(finding))] + place, room.findingLines,
+          i == 0 ? words.title(question) : "", [TextSpan(words.sentence(finding))] + place,
+          limits.findingLines,
           to: &page)
       }
-      if findings.count <= room.findings { rest.removeAll { $0 == question } }
+      if findings.count <= limits.findings { rest.removeAll { $0 == question } }
     }
     guard !rest.isEmpty else { return }
     let titles = rest.map { words.title($0).lowercased() }.joined(separator: ", ")
-    write("With --details", [TextSpan(titles)], min(room.textLines, 2), to: &page)
+    write("With --details", [TextSpan(titles)], min(limits.textLines, 2), to: &page)
   }
 
   private func writeAll(_ answers: [StatisticsAnswer], to page: inout TextPage) {

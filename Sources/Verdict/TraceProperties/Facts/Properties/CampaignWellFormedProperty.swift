@@ -31,11 +31,11 @@ struct CampaignWellFormedProperty: FactProperty {
     if event.observation.currentTerm == .known(.zero), let last = event.observation.lastLogIndex.value {
       bootstrapped[context.slot] = max(bootstrapped[context.slot], last)
     }
-    judgeRequest(event, context, &findings)
+    checkRequest(event, context, &findings)
     guard let term = event.observation.currentTerm.value, let role = event.shownRole else { return }
     let isNewCampaign =
       role == .candidate && (standing[context.slot].map { $0.role != .candidate || $0.term != term } ?? true)
-    if isNewCampaign { judge(term, event, context, &findings) }
+    if isNewCampaign { evaluate(term, event, context, &findings) }
     note(role, term, event, context)
   }
 
@@ -50,7 +50,9 @@ struct CampaignWellFormedProperty: FactProperty {
     standing[context.slot] = Standing(term: term, role: role, witness: event.witness(.inTerm(term)))
   }
 
-  private func judge(_ term: Term, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+  private func evaluate(
+    _ term: Term, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
     findings.tested()
     var now: Witness { witness(ofCampaignIn: term, event) }
     if let earlier = standing[context.slot], earlier.term == term, earlier.role != .preCandidate {
@@ -72,7 +74,7 @@ struct CampaignWellFormedProperty: FactProperty {
   }
 
   /// A request for votes shows the term and the last entry's term by itself.
-  private func judgeRequest(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+  private func checkRequest(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     guard case .messageSent(let message) = event.kind, case .requestVoteRequest(let request) = message.body,
       let term = message.term.value, let lastLogTerm = request.lastLogTerm.value
     else { return }

@@ -46,9 +46,10 @@ struct CommitCurrentTermProperty: FactProperty {
   ) {
     // Where no line is missing, a term that is not shown is that of the line before.
     let shown = event.observation.currentTerm.value
-    guard let term = shown ?? (context.dialect.isComplete ? context.life.term : nil),
+    guard let term = shown ?? (context.dialect.isComplete ? context.incarnationState.term : nil),
       event.shownRole == .leader
-        || event.shownRole == nil && context.life.role == .leader && context.life.term == term
+        || event.shownRole == nil && context.incarnationState.role == .leader
+          && context.incarnationState.term == term
     else { return }
     if leaderships[context.slot]?.term != term {
       leaderships[context.slot] = Leadership(term: term)
@@ -58,7 +59,7 @@ struct CommitCurrentTermProperty: FactProperty {
     }
     // What an event does may happen in a later term than the state before it.
     let commit = event.observation.moment == .after ? event.shownCommit : event.observation.commitIndex.value
-    if let commit { judge(commit, event, context, &findings) }
+    if let commit { evaluate(commit, event, context, &findings) }
   }
 
   private mutating func noteCampaign(_ event: TraceEvent, _ context: EventContext) {
@@ -72,7 +73,7 @@ struct CommitCurrentTermProperty: FactProperty {
       .candidateLog(candidate: event.server, log.term, log.end))
   }
 
-  private mutating func judge(
+  private mutating func evaluate(
     _ commit: LogIndex, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
     guard let leadership = leaderships[context.slot] else { return }

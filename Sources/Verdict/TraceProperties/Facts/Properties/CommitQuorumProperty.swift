@@ -43,7 +43,7 @@ struct CommitQuorumProperty: FactProperty {
     case .roleChanged(.leader): begin(event, context)
     case .roleChanged: leaderships[context.slot] = nil
     case .messageReceived(let message): note(message, event, context)
-    case .committed(let commit): judge(commit, event, context)
+    case .committed(let commit): evaluate(commit, event, context)
     default: break
     }
     boundCommit(event, context)
@@ -69,7 +69,9 @@ struct CommitQuorumProperty: FactProperty {
     // A source may report the same election again, with more fields.
     var leadership =
       leaderships[context.slot]
-      ?? Leadership(isShownFromElection: context.life.role == .candidate || context.life.incarnation > 0)
+      ?? Leadership(
+        isShownFromElection: context.incarnationState.role == .candidate
+          || context.incarnationState.incarnation > 0)
     if leadership.elected == nil { leadership.elected = elected }
     if leadership.commit == nil { leadership.commit = event.observation.commitIndex.value }
     leaderships[context.slot] = leadership
@@ -99,7 +101,7 @@ struct CommitQuorumProperty: FactProperty {
   ) -> Term? {
     if let term = event.termAfter { return term == leadership.elected?.term ?? term ? term : nil }
     guard !event.observation.currentTerm.isKnown, let term = leadership.elected?.term,
-      context.life.term == term, commit.entryTerm == .known(term)
+      context.incarnationState.term == term, commit.entryTerm == .known(term)
     else { return nil }
     acknowledgements[context.slot].enter(term)
     return term
@@ -114,7 +116,7 @@ struct CommitQuorumProperty: FactProperty {
     return commit.entryTerm == .known(term) || commitBounds[context.slot].map { commit.index > $0 } ?? false
   }
 
-  private mutating func judge(_ commit: CommitAdvance, _ event: TraceEvent, _ context: EventContext) {
+  private mutating func evaluate(_ commit: CommitAdvance, _ event: TraceEvent, _ context: EventContext) {
     guard let leadership = leaderships[context.slot], let term = term(of: commit, leadership, event, context)
     else { return }
     let index = commit.index
@@ -125,7 +127,7 @@ struct CommitQuorumProperty: FactProperty {
     let acknowledged = acknowledgements[context.slot]
     violations.tested(in: event.group, by: configuration)
     let holds = { (server: ServerID) in
-      server == event.server || acknowledged.maySayYes(server, through: index)
+      server == event.server || acknowledged.mayAcknowledge(server, through: index)
     }
     let line = event.witness(ofCommit: index)
     let lists = configuration.lists

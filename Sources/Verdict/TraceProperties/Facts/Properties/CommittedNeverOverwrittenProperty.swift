@@ -33,7 +33,7 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
       note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     }
     considerAsLeader(event, context, &findings)
-    if let known = committed[context.slot] { judge(event, known, &findings) }
+    if let known = committed[context.slot] { evaluate(event, known, &findings) }
     note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     noteEffect(event, context)
   }
@@ -63,21 +63,21 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
     }
   }
 
-  private func judge(_ event: TraceEvent, _ known: Committed, _ findings: inout Findings) {
+  private func evaluate(_ event: TraceEvent, _ known: Committed, _ findings: inout Findings) {
     if case .logTruncated(let index) = event.kind {
       findings.tested()
       if index <= known.index {
         violate(index, known, event.witness(.truncated(from: index)), event, &findings)
       }
     }
-    if case .entriesAppended(let batch) = event.kind { judge(batch, event, known, &findings) }
+    if case .entriesAppended(let batch) = event.kind { evaluate(batch, event, known, &findings) }
     guard let last = event.observation.lastHeldIndex else { return }
     findings.tested()
     if last < known.index { violate(last.next, known, event.logEndWitness, event, &findings) }
   }
 
   /// An entry at a committed index, with a higher term than any committed entry, has overwritten one.
-  private func judge(
+  private func evaluate(
     _ batch: EntryBatch, _ event: TraceEvent, _ known: Committed, _ findings: inout Findings
   ) {
     guard let latest = known.latestTerm else { return }

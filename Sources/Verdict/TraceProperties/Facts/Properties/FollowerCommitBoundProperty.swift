@@ -66,7 +66,7 @@ struct FollowerCommitBoundProperty: FactProperty {
     let isNewInTerm = isAdvance(event) || followers[context.slot].isCommitShownInTerm
     followers[context.slot].isCommitShownInTerm = true
     guard commit > followers[context.slot].commit else { return }
-    if isNewInTerm { judge(commit, event, context) }
+    if isNewInTerm { evaluate(commit, event, context) }
     followers[context.slot].commit = commit
   }
 
@@ -141,7 +141,7 @@ struct FollowerCommitBoundProperty: FactProperty {
     return event.shownRole == .follower || event.shownRole == .learner
   }
 
-  private mutating func judge(_ commit: LogIndex, _ event: TraceEvent, _ context: EventContext) {
+  private mutating func evaluate(_ commit: LogIndex, _ event: TraceEvent, _ context: EventContext) {
     let follower = followers[context.slot]
     guard isFollowersCommit(event, follower), follower.isTermShownFromBeginning, let term = follower.term,
       let reach = follower.verified.reach

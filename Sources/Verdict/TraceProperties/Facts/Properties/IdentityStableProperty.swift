@@ -29,7 +29,7 @@ struct IdentityStableProperty: FactProperty {
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     if event.isStart {
-      if !context.mayBeNewServer(event) { judge(event, context, &findings) }
+      if !context.mayBeNewServer(event) { evaluate(event, context, &findings) }
       shownTerm[context.slot] = nil
       shownCommit[context.slot] = nil
       durable[context.slot] = Durable()
@@ -37,7 +37,7 @@ struct IdentityStableProperty: FactProperty {
     note(event, context)
   }
 
-  private func judge(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+  private func evaluate(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     let recovered = event.observation
     let witness = event.witness(.started(Recovered(recovered)))
     if let (had, proof) = durable[context.slot].term, let now = recovered.currentTerm.value {

@@ -60,11 +60,11 @@ struct LeaderCompletenessProperty: FactProperty {
   }
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
-    for leader in elections.leaders { judge(leader, &findings) }
+    for leader in elections.leaders { evaluate(leader, &findings) }
   }
 
   /// Compares a leader's log with the commits that it must contain; each leader is reported at most once.
-  private func judge(_ leader: RecordedLeader, _ findings: inout Findings) {
+  private func evaluate(_ leader: RecordedLeader, _ findings: inout Findings) {
     let (group, term) = (leader.candidacy.group, leader.candidacy.term)
     let earlier = compare(
       leader, commits[group].byIndex.highest(below: term), commits[group].byEntryTerm.highest(below: term))

@@ -49,7 +49,7 @@ struct LeaderHasQuorumProperty: FactProperty {
     if let term = event.observation.currentTerm.value { note(term, event, context) }
     switch event.kind {
     case .messageReceived(let message): note(message, event, context)
-    case .roleChanged(.leader): judge(event, context)
+    case .roleChanged(.leader): evaluate(event, context)
     default: break
     }
   }
@@ -71,10 +71,11 @@ struct LeaderHasQuorumProperty: FactProperty {
       message.source, in: message.term, lineShowsTerm: event.observation.currentTerm.isKnown)
   }
 
-  private mutating func judge(_ event: TraceEvent, _ context: EventContext) {
+  private mutating func evaluate(_ event: TraceEvent, _ context: EventContext) {
     let candidate = candidates[context.slot]
     // A repeated report of the leadership may show a later configuration.
-    guard context.life.role != .leader, let term = event.termAfter, !candidate.mayHaveEarlierVotes(in: term),
+    guard context.incarnationState.role != .leader, let term = event.termAfter,
+      !candidate.mayHaveEarlierVotes(in: term),
       let configuration = context.configuration(of: event)
     else { return }
     violations.tested(in: event.group, by: configuration)
@@ -86,7 +87,7 @@ struct LeaderHasQuorumProperty: FactProperty {
         true
       }
     let hasVoted = { (server: ServerID) in
-      hasOwn && server == event.server || candidate.votes.maySayYes(server)
+      hasOwn && server == event.server || candidate.votes.mayAcknowledge(server)
     }
     guard let voters = Quorum.votersWithoutMajority(in: configuration.lists, by: hasVoted) else { return }
     let campaign = candidate.campaign.flatMap { $0.term == term ? $0.witness : nil }

@@ -43,7 +43,7 @@ package struct LinearizabilityProperty: FactProperty {
     let needs = histories.forEachPartition(symbols) { partition in
       let register = partition.register
       guard register.factCount > 0 else { return }
-      switch Self.judge(register) {
+      switch Self.evaluate(register) {
       case .linearizable: findings.tested(register.factCount)
       case .violated(let proof):
         findings.tested(register.factCount)
@@ -70,7 +70,7 @@ package struct LinearizabilityProperty: FactProperty {
   /// Searches the whole register.
   ///
   /// If the search is given up, a small part near where it got stuck may still be a proof.
-  package static func judge(_ register: Register) -> Judgement {
+  package static func evaluate(_ register: Register) -> Judgement {
     var budget = register.stepMaximum
     let verdict = register.verdict(budget: &budget)
     switch verdict {

@@ -21,15 +21,16 @@ struct LogWellFormedProperty: FactProperty {
       if lastLogTerm > term { violateAhead(lastLogTerm, term, event, &findings) }
     }
     if case .entriesAppended(let batch) = event.kind {
-      judge(
+      evaluate(
         batch, after: context.end(before: batch, of: event)?.term, atMost: event.termAfter, event, &findings)
-      judgeGap(batch, event, &findings)
+      checkGap(batch, event, &findings)
     } else if let message = event.message, case .appendEntriesRequest(let request) = message.body {
-      judge(request.entries, after: request.prevLogTerm.value, atMost: message.term.value, event, &findings)
+      evaluate(
+        request.entries, after: request.prevLogTerm.value, atMost: message.term.value, event, &findings)
     }
   }
 
-  private func judgeGap(_ batch: EntryBatch, _ event: TraceEvent, _ findings: inout Findings) {
+  private func checkGap(_ batch: EntryBatch, _ event: TraceEvent, _ findings: inout Findings) {
     guard event.observation.moment == .before, let last = event.observation.lastHeldIndex, batch.isWhole,
       let first = batch.entries.first
     else { return }
@@ -40,7 +41,7 @@ struct LogWellFormedProperty: FactProperty {
       witnesses: [event.witness(.appended(first))])
   }
 
-  private func judge(
+  private func evaluate(
     _ batch: EntryBatch, after prevTerm: Term?, atMost currentTerm: Term?, _ event: TraceEvent,
     _ findings: inout Findings
   ) {
@@ -84,6 +85,6 @@ extension EventContext {
       return event.observation.lastLog.value
     }
     guard dialect.isComplete, batch.isWhole else { return nil }
-    return life.log.term(at: index).map { LogPosition(term: $0, index: index) }
+    return incarnationState.log.term(at: index).map { LogPosition(term: $0, index: index) }
   }
 }

@@ -52,11 +52,11 @@ struct OneVotePerTermProperty: FactProperty {
     guard !ledger.holds(vote, incarnation: context.incarnation(of: event), slot: context.slot),
       let earlier = ledger.record(vote, by: event, context)
     else { return }
-    judge(vote, earlier, event, context)
+    evaluate(vote, earlier, event, context)
   }
 
   @inline(never)
-  private mutating func judge(
+  private mutating func evaluate(
     _ vote: OwnVote, _ earlier: VoteLedger.Vote, _ event: TraceEvent, _ context: EventContext
   ) {
     let violation = Violation(

@@ -88,7 +88,7 @@ struct PrevLogConformProperty: FactProperty {
       }
     case .messageSent(let message):
       if case .appendEntriesResponse(let response) = message.body, response.success == .known(true) {
-        judge(response, message, event, context, &findings)
+        evaluate(response, message, event, context, &findings)
       }
     default: break
     }
@@ -121,7 +121,7 @@ struct PrevLogConformProperty: FactProperty {
   ) -> Mismatch? {
     guard let previous = request.prevLog.value, previous.index > .zero else { return nil }
     var witness: Witness { event.witness(.askedToAppend(after: previous)) }
-    if let own = context.life.log.term(at: previous.index) {
+    if let own = context.incarnationState.log.term(at: previous.index) {
       return own == previous.term ? nil : Mismatch(previous: previous, own: own, witness: witness)
     }
     guard event.observation.moment == .before, let last = event.observation.lastHeldIndex,
@@ -130,7 +130,7 @@ struct PrevLogConformProperty: FactProperty {
     return Mismatch(previous: previous, own: nil, witness: witness)
   }
 
-  private func judge(
+  private func evaluate(
     _ response: AppendEntriesResponse, _ message: Message, _ event: TraceEvent, _ context: EventContext,
     _ findings: inout Findings
   ) {

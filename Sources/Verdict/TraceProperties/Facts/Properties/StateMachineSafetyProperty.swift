@@ -92,12 +92,12 @@ struct StateMachineSafetyProperty: FactProperty {
 
   /// Finds a committed entry at or after one of a higher term, in groups without another violation.
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
-    let told = Set(findings.violations.map(\.group))
+    let reported = Set(findings.violations.map(\.group))
     for (number, terms) in extents.sorted(by: { $0.key < $1.key }) {
       let group = GroupID(UInt32(number))
       let ordered = terms.sorted { $0.key < $1.key }.map(\.value)
       for (older, later) in zip(ordered.map(\.last), ordered.dropFirst().map(\.first))
-      where later.entry.index <= older.entry.index && !told.contains(group) {
+      where later.entry.index <= older.entry.index && !reported.contains(group) {
         findings.violate(
           Violation(
             property: Self.name, group: group,
@@ -110,9 +110,9 @@ struct StateMachineSafetyProperty: FactProperty {
   /// Remembers from which index on a leader's log holds entries of its own term.
   private mutating func noteOwnEntries(_ batch: EntryBatch, _ event: TraceEvent, _ context: EventContext) {
     // A complete trace need not repeat role and term on the line of the append.
-    let life = context.dialect.isComplete ? context.life : ServerIncarnation()
-    guard let term = event.observation.currentTerm.value ?? life.term,
-      event.shownRole ?? life.role == .leader || led[context.slot] == term,
+    let incarnationState = context.dialect.isComplete ? context.incarnationState : ServerIncarnation()
+    guard let term = event.observation.currentTerm.value ?? incarnationState.term,
+      event.shownRole ?? incarnationState.role == .leader || led[context.slot] == term,
       let first = batch.entries.first(where: { $0.term == .known(term) })
     else { return }
     if ownEntries[context.slot]?.term != term { ownEntries[context.slot] = (term, first.index) }

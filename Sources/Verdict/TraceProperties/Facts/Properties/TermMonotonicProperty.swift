@@ -38,7 +38,7 @@ struct TermMonotonicProperty: FactProperty {
 
   /// Whether a server may show this term only because it has not read its disk yet.
   private func isBeforeLoading(_ term: Term, _ context: EventContext) -> Bool {
-    term == .zero && context.life.term == nil
+    term == .zero && context.incarnationState.term == nil
   }
 
   @inline(never)

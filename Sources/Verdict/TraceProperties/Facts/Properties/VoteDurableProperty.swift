@@ -58,8 +58,8 @@ struct VoteDurableProperty: FactProperty {
       let term = event.observation.currentTerm.value,
       let earlier = ledger.vote(of: context.slot, in: term)
     else { return }
-    let isSameLife = earlier.incarnation == context.incarnation(of: event)
-    guard isSameLife ? !earlier.isImplied : earlier.isDurable else { return }
+    let isSameIncarnation = earlier.incarnation == context.incarnation(of: event)
+    guard isSameIncarnation ? !earlier.isImplied : earlier.isDurable else { return }
     findings.tested()
     if votedFor == nil { violate(earlier, now: nil, event, context, &findings) }
   }

@@ -46,12 +46,12 @@ struct VoteUpToDateProperty: FactProperty {
         let request = lastRequest[context.slot], .known(request.log.candidate) == message.destination,
         .known(request.log.term) == message.term
       {
-        judge(request, event, context, &findings)
+        evaluate(request, event, context, &findings)
       }
     case .voteDecided(let vote):
       guard vote.isGranted, let log = event.candidateLog, log.candidate != event.server else { return }
       let request = Request(log: log, voterLog: voterLog(at: event, context), position: event.position)
-      judge(request, event, context, &findings)
+      evaluate(request, event, context, &findings)
     default: break
     }
   }
@@ -61,10 +61,11 @@ struct VoteUpToDateProperty: FactProperty {
       return event.observation.logEnd
     }
     let commit = event.observation.commitIndex
-    return LogEnd(index: commit, term: Observed(commit.value.flatMap { context.life.log.term(at: $0) }))
+    return LogEnd(
+      index: commit, term: Observed(commit.value.flatMap { context.incarnationState.log.term(at: $0) }))
   }
 
-  private func judge(
+  private func evaluate(
     _ asked: Request, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
     let request = asked.log
@@ -74,7 +75,7 @@ struct VoteUpToDateProperty: FactProperty {
       voterLog.term = voterLog.term.or(event.observation.lastLogTerm)
     }
     if context.dialect.isComplete, !voterLog.term.isKnown, let last = voterLog.index.value {
-      voterLog.term = Observed(context.life.log.term(at: last))
+      voterLog.term = Observed(context.incarnationState.log.term(at: last))
     }
     // An entry of the vote's term, or a later current term, shows that an earlier vote is only being repeated.
     if let term = voterLog.term.value, term >= request.term { return }

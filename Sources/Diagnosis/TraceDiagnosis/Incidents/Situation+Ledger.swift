@@ -1,0 +1,83 @@
+import TraceCore
+
+extension Situation {
+  /// Queries the ledger of a cluster's main group, for the period that the user asked about.
+  init(
+    _ ledger: Ledger, _ seen: Observations, _ history: ClusterHistory, files: [FileErrors],
+    campaigns: [any Fact]
+  ) {
+    self.init()
+    // The faults of a test are deliberate.
+    guard seen.group.progress == nil else { return }
+    let (period, evidence) = (
+      seen.group.period, IncidentEvidence(ledger, seen, history, campaigns: campaigns)
+    )
+    let window = Interval(period.since?.nanoseconds ?? .min, period.until?.nanoseconds ?? .max)
+    incidents = IncidentQuery(ledger: ledger, seen: seen, history: history, evidence: evidence).incidents
+      .filter {
+        window.overlaps(
+          Interval($0.interval.begin, $0.isOngoing ? .max : $0.interval.end), slack: $0.clockShift)
+      }
+    let planner = Planner(ledger: ledger, seen: seen, files: files)
+    for i in incidents.indices { incidents[i].plan = planner.plan(for: incidents[i]) }
+    problems = seen.errors.problems.filter { period.overlaps($0.lines) }
+    otherErrors = seen.errors.otherErrors.filter { period.overlaps($0.lines) }
+    droppedCount = files.reduce(0) { $0 + $1.droppedCount }
+    readRates(files, seen.group)
+    readWhatIsNeeded(ledger, seen.evidence, history)
+  }
+
+  private mutating func readRates(_ files: [FileErrors], _ group: GroupRecord) {
+    let directory = PeerDirectory(group, [])
+    var sums: [Party: ErrorRates] = [:]
+    for file in files {
+      for (server, rates) in file.rates {
+        guard let sample = file.groups.first(where: { $0.server == server }) ?? file.groups.first else {
+          continue
+        }
+        let party = server.map { .server(group.symbols.canonical($0)) } ?? directory.reporter(of: sample)
+        sums[party, default: ErrorRates()].add(rates)
+      }
+    }
+    func name(_ party: Party) -> String {
+      if case .file(let file) = party {
+        group.symbols[file]
+      } else {
+        party.server.map(group.symbols.displayName) ?? ""
+      }
+    }
+    rates = sums.map { ($0.key, $0.value) }.sorted { NaturalOrder.isBefore(name($0.party), name($1.party)) }
+  }
+
+  /// Finds the server to recover from, and the logs that would show more about the worst incident.
+  private mutating func readWhatIsNeeded(
+    _ ledger: Ledger, _ evidence: GroupEvidence, _ history: ClusterHistory
+  ) {
+    let group = evidence.group
+    let survivors = SurvivorAnalysis(group: group, history: history)
+    let worst = incidents.first.flatMap { $0.isRoutine ? nil : $0 }
+    let isLost = ledger.current(.noQuorum).contains { claim in
+      !claim.isGuess && ledger.premises(of: claim).allSatisfy { $0.kind != .unreachable }
+    }
+    // A trace that shows every step comes from a test, whose cluster needs no recovery.
+    let isFromTest = group.servers.contains(where: \.isComplete)
+    if isLost && worst?.impact == .noLeader && !isFromTest || survivors.hasOnlyDataDirectories {
+      survivor = survivors.survivor
+    }
+    guard let worst, worst.impact != .none, !worst.isPlanned, worst.cause != Cause.loopbackAddress else {
+      return
+    }
+    let members = group.withoutLog.filter {
+      history.server($0)?.state != .removed && !group.symbols.lifetimes.formerServers.contains($0)
+        && !evidence.writers.contains($0) && !group.symbols.isDoubtful($0)
+    }
+    // An address may be that of a member, or of the server of a file that never names itself.
+    let addresses = (worst.culprits + worst.effects.flatMap(\.says.others)).uniqued.filter {
+      if case .address = $0 { true } else { false }
+    }
+    missingLogs = members.isEmpty && group.servers.count < 2 ? addresses : members.map(Party.server)
+    if group.servers.count > 1, group.servers.contains(where: { group.symbols.isNamedByFile($0.server) }) {
+      missingLogs = []
+    }
+  }
+}

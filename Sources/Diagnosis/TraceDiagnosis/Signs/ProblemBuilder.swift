@@ -1,0 +1,282 @@
+import TraceCore
+
+/// Folds groups of errors into problems that begin and end.
+///
+/// A problem ends when a later line shows recovery: the peer is connected again, the server has a leader, or the alarm was cleared.
+struct ProblemBuilder {
+  private struct Key: Hashable {
+    var cause: Cause
+    var reporter: Party
+    var culprit: Party?
+    var isWithinCluster: Bool
+  }
+
+  /// A line that may show recovery from a problem.
+  private typealias Sign = Coverage.Mark
+
+  private let evidence: GroupEvidence
+  private let directory: PeerDirectory
+  private let coverage: Coverage
+  private var end: Int64 { coverage.end }
+  /// Whether the logs have no error at all, as a trace of events has none.
+  let isEmpty: Bool
+  /// The lines that show a connection working, by the peer.
+  private var connections: [Party: [Sign]] = [:]
+  /// The lines at which a connection was lost, which show that the peer had accepted it.
+  private var closings: [Party: [Sign]] = [:]
+  /// The lines that show a server with a leader.
+  private var leaderSigns: [Party: [Sign]] = [:]
+  /// The first lines of processes that start Raft only later.
+  private var starts: [Party: [Sign]] = [:]
+  /// The times of fatal lines, from the buffered lines that their process wrote as it ended.
+  private var exitTimes: [SourcePosition: Int64] = [:]
+  /// The lines that end a latched cause, such as one that clears an alarm.
+  private var endings: [Cause: [Sign]] = [:]
+  private(set) var problems: [Problem] = []
+  private(set) var otherErrors: [Problem] = []
+
+  init(_ errors: [ErrorGroup], _ evidence: GroupEvidence, _ directory: PeerDirectory, _ coverage: Coverage) {
+    (self.evidence, self.directory, self.coverage, isEmpty) = (evidence, directory, coverage, errors.isEmpty)
+    if !errors.isEmpty {
+      readSigns(errors)
+      readFailedStarts(errors)
+    }
+    var bursts: [Key: [Problem]] = [:]
+    var keys: [Key] = []
+    for error in errors where error.match?.side != .ending && error.match?.cause.isProblem != false {
+      let parts = error.bursts.map { problem($0, of: error) }
+      guard let first = parts.first, let cause = first.cause else {
+        otherErrors += Self.merged(parts).asList
+        continue
+      }
+      let key = Key(
+        cause: cause, reporter: first.reporter, culprit: first.culprit, isWithinCluster: first.isWithinCluster
+      )
+      if bursts[key] == nil { keys.append(key) }
+      bursts[key, default: []] += parts
+    }
+    problems = keys.flatMap { fold(bursts[$0] ?? []) }.sorted { $0.interval.begin < $1.interval.begin }
+    // Merge the errors of one reporter and wording; `.address` only wraps the wording as part of the key.
+    otherErrors = Dictionary(grouping: otherErrors) { [$0.reporter, .address(Problem.form(of: $0.text))] }
+      .values
+      .compactMap(Self.merged).sorted {
+        ($0.level, $0.count, $1.lines[0]) > ($1.level, $1.count, $0.lines[0])
+      }
+  }
+
+  /// The lines of other servers that show a party running and answering, in order.
+  func contacts(with party: Party) -> [Coverage.Mark] {
+    (connections[Self.withoutPort(party)] ?? []).sorted { $0.time < $1.time }
+  }
+
+  /// The first line of a party's next process after a time, if that line comes before the start of Raft.
+  func start(of party: Party, after time: Int64) -> Coverage.Mark? {
+    starts[party]?.filter { $0.time > time }.min { $0.time < $1.time }
+  }
+
+  /// Whether a party's own log shows it with a leader before a time.
+  func hadLeader(_ party: Party, before time: Int64) -> Bool {
+    leaderSigns[party]?.contains { $0.time < time } == true
+  }
+
+  func hadLeader(_ party: Party, after time: Int64) -> Bool {
+    leaderSigns[party]?.contains { $0.time > time } == true
+  }
+
+  /// The last line that shows a party's process starting before it starts Raft.
+  func lastStart(of party: Party) -> Coverage.Mark? { starts[party]?.max { $0.time < $1.time } }
+
+  /// One problem for several, with the words of the earliest.
+  static func merged(_ problems: [Problem]) -> Problem? {
+    let ordered = problems.sorted { ($0.interval.begin, $0.lines[0]) < ($1.interval.begin, $1.lines[0]) }
+    return ordered.first.map { first in ordered.dropFirst().reduce(into: first) { $0.absorb($1) } }
+  }
+
+  private func time(of line: ErrorGroup.Line, _ reporter: Party) -> Int64 {
+    if let time = exitTimes[line.position] { return time }
+    // A line has no time only if it precedes the first timestamp of its log.
+    return line.time.map { $0 &+ (reporter.server.map(evidence.clock.shift) ?? 0) } ?? coverage.logs[
+      reporter]?.first
+      .time ?? end
+  }
+
+  private mutating func readSigns(_ errors: [ErrorGroup]) {
+    for error in errors {
+      if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
+        let reporter = directory.reporter(of: error)
+        closings[peer, default: []] += error.bursts.map {
+          Sign(time: time(of: $0.first, reporter), line: $0.first.position)
+        }
+      }
+      guard let match = error.match, match.side == .ending || !match.cause.isProblem else { continue }
+      let reporter = directory.reporter(of: error)
+      let signs = error.bursts.flatMap { [$0.first, $0.last] }.map {
+        Sign(time: time(of: $0, reporter), line: $0.position)
+      }
+      if match.side == .ending {
+        endings[match.cause, default: []] += signs
+      } else if match.cause.effect == .started {
+        starts[reporter, default: []] += signs
+      } else if match.cause.effect == .led {
+        leaderSigns[reporter, default: []] += signs
+      } else if match.cause.effect == .connected, let peer = directory.peer(of: error) {
+        connections[Self.withoutPort(peer), default: []] += signs
+      }
+    }
+    for record in evidence.group.servers {
+      func sign(_ stamp: Stamp) -> Sign {
+        Sign(time: evidence.clock.sighting(stamp, of: record.server).time ?? end, line: stamp.position)
+      }
+      let led = record.segments.filter { $0.isUp && $0.leader != nil }
+      leaderSigns[.server(record.server), default: []] += led.map { sign($0.begin) }
+      // A refused vote shows only that the server's timer has not expired since it heard from the leader.
+      let refusals = Set(
+        record.milestones.compactMap { if case .decided = $0.kind { $0.stamp.position } else { nil } })
+      for segment in led where segment.leader != record.server && !refusals.contains(segment.begin.position) {
+        if let leader = segment.leader {
+          connections[.server(leader), default: []].append(sign(segment.begin))
+        }
+      }
+      for (peer, contact) in record.contacts.answered {
+        connections[.server(peer), default: []].append(sign(contact.last))
+      }
+      // A leader learns of a higher term from a reply.
+      for spell in record.troubles where spell.trouble == .laterTerm {
+        if let peer = spell.peer { connections[.server(peer), default: []].append(sign(spell.last)) }
+      }
+    }
+  }
+
+  /// A process that buffers its log until it has started writes its first lines after the error that ends it.
+  private mutating func readFailedStarts(_ errors: [ErrorGroup]) {
+    for error in errors where error.level == .fatal && error.match?.endsProcess == true {
+      let reporter = directory.reporter(of: error)
+      for line in error.bursts.flatMap({ [$0.first.position, $0.last.position] }) {
+        let buffered = (starts[reporter] ?? []).filter {
+          $0.line.file == line.file && $0.line > line && $0.line.line - line.line <= Thresholds.bufferedLines
+        }
+        guard let first = buffered.map(\.time).min() else { continue }
+        exitTimes[line] = first
+        starts[reporter]?.removeAll { start in buffered.contains { $0.line == start.line } }
+      }
+    }
+  }
+
+  private static func withoutPort(_ party: Party) -> Party {
+    if case .address(let address) = party { .address(PeerDirectory.host(of: address)) } else { party }
+  }
+
+  private func problem(_ burst: ErrorGroup.Burst, of error: ErrorGroup) -> Problem {
+    let (reporter, peer) = (directory.reporter(of: error), directory.peer(of: error))
+    var problem = Problem(
+      cause: error.match?.cause ?? (error.level == .fatal ? Cause.fatalError : nil), reporter: reporter,
+      level: error.level,
+      text: error.text, count: burst.count, longest: burst.longest,
+      lines: [burst.first.position, burst.last.position].uniqued,
+      interval: Interval(time(of: burst.first, reporter), time(of: burst.last, reporter)))
+    problem.longestPause = burst.longestPause
+    if let longest = burst.longest {
+      problem.delays = [Interval(problem.interval.begin &- longest, problem.interval.end)]
+    }
+    problem.hasEarlierText =
+      burst.first.position != error.first.position && error.text.contains(where: \.isNumber)
+    // A link error is about the peer and any other about the reporter; a mirrored line reverses that.
+    let isAboutPeer = problem.effect.isAboutLink != (error.match?.side == .mirrored)
+    problem.culprit =
+      isAboutPeer
+      ? peer : problem.effect == .blocksWrites ? directory.firstServer(in: error) ?? reporter : reporter
+    guard problem.effect.isAboutLink else { return problem }
+    // Any client may reject a server's certificate.
+    problem.isWithinCluster =
+      directory.isWithinCluster(error, peer: peer)
+      && (isAboutPeer || peer?.server != nil || !evidence.hasAllLogs)
+    problem.address =
+      isAboutPeer && error.address?.contains { $0 == "." || $0 == ":" } == true ? error.address : nil
+    if problem.effect.isNetworkFailure, problem.isWithinCluster, error.text.lowercased().contains("raft"),
+      error.address.map(directory.isMisplacedLoopback) == true
+    {
+      problem.cause = .loopbackAddress
+    }
+    return problem
+  }
+
+  /// The lines that would end a problem, in order.
+  private func signs(for problem: Problem) -> [Sign] {
+    guard let cause = problem.cause else { return [] }
+    if cause.isLatched { return (endings[cause] ?? []).sorted { $0.time < $1.time } }
+    var signs: [Sign] = []
+    switch cause.effect {
+    case .cuts, .refused, .silent, .closed:
+      guard let culprit = problem.culprit else { return leaderSigns[problem.reporter] ?? [] }
+      signs = (connections[Self.withoutPort(culprit)] ?? []) + (leaderSigns[culprit] ?? [])
+    case .stops, .excludes, .empty, .symptom: signs = problem.culprit.flatMap { leaderSigns[$0] } ?? []
+    case .noLeader: signs = (leaderSigns[problem.reporter] ?? []) + (connections[problem.reporter] ?? [])
+    default: return []
+    }
+    // A restart ends a problem; if it is still there, the new process has one of its own.
+    let starts = problem.culprit?.server.flatMap { evidence.lifetimes[$0] }?.compactMap(\.start) ?? []
+    if cause.effect != .stops { signs += starts.map { Sign(time: $0.time ?? end, line: $0.stamp.position) } }
+    return signs.sorted { $0.time < $1.time }
+  }
+
+  /// Joins the bursts of one cause, reporter and culprit, unless recovery or a long pause separates them.
+  private func fold(_ bursts: [Problem]) -> [Problem] {
+    let ordered = bursts.sorted { ($0.interval.begin, $0.lines[0]) < ($1.interval.begin, $1.lines[0]) }
+    let signs = signs(for: ordered[0])
+    // Refusals before a lost connection and after it have different causes.
+    let losses = ordered[0].effect == .refused ? ordered[0].culprit.flatMap { closings[$0] } ?? [] : []
+    func recovery(of problem: Problem) -> Sign? {
+      let last = problem.lines[problem.lines.count - 1]
+      return signs[signs.partitioningIndex { $0.time >= problem.interval.end }...].first { sign in
+        sign.time > problem.interval.end || sign.line.file == last.file && sign.line > last
+      }
+    }
+    let pause =
+      ordered[0].effect.isNetworkFailure ? coverage.retry(of: ordered[0].reporter) : Thresholds.pause
+    var result: [Problem] = []
+    for var burst in ordered {
+      // The limit on memory joins old bursts, which may hide a recovery.
+      if burst.longestPause > ErrorGroup.pause, burst.cause?.isLatched != true {
+        let next = signs[signs.partitioningIndex { $0.time > burst.interval.begin }...].first
+        burst.isContinuous = burst.longestPause <= pause && next?.time ?? .max >= burst.interval.end
+      }
+      if let last = result.last, last.isContinuous == burst.isContinuous,
+        recovery(of: last).map({ $0.time > burst.interval.begin }) ?? true,
+        last.cause?.isLatched == true || last.interval.overlaps(burst.interval, slack: pause),
+        last.interval.length > Thresholds.failure
+          || !losses.contains(where: { $0.time > last.interval.end && $0.time <= burst.interval.begin })
+      {
+        result[result.count - 1].absorb(burst)
+      } else {
+        result.append(burst)
+      }
+    }
+    for i in result.indices {
+      if let sign = recovery(of: result[i]) {
+        (result[i].status, result[i].recovery) = (.ended, sign.line)
+        if result[i].cause?.isLatched == true { result[i].interval.end = sign.time }
+      } else if i > 0, isStale(result[i], after: recovery(of: result[i - 1])) {
+        (result[i].status, result[i].recovery) = (.ended, result[i - 1].recovery)
+      } else if result[i].cause?.isLatched == true
+        || i == result.count - 1 && isRepeatedToTheEnd(result[i])
+      {
+        result[i].status = .ongoing
+      }
+    }
+    return result
+  }
+
+  /// Whether the lines may report requests or probes that failed before the peer recovered.
+  private func isStale(_ problem: Problem, after recovery: Sign?) -> Bool {
+    guard let recovery, problem.effect.isAboutLink, problem.effect != .closed else { return false }
+    return problem.interval.end &- recovery.time <= Thresholds.staleReport
+      && problem.interval.length <= problem.longestPause &* 2 &+ Thresholds.jitter
+  }
+
+  /// Whether the logs end before the error would be due again.
+  private func isRepeatedToTheEnd(_ problem: Problem) -> Bool {
+    let usual = max(2 * min(problem.longestPause, Thresholds.pause), Thresholds.present)
+    return coverage.isNearEnd(
+      problem.interval.end, within: problem.count == 1 ? Thresholds.singleReport : usual)
+  }
+}

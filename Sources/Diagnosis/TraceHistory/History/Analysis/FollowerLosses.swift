@@ -1,0 +1,160 @@
+import TraceCore
+
+/// When followers lost their leaders, by their own lines.
+struct FollowerLosses {
+  /// A follower's loss of a leader that it did not follow again.
+  struct Loss {
+    var at: Sighting
+    /// The follower had heard from the leader within this many election timeouts, if its program guarantees that.
+    var timeouts: Int?
+    /// The last message from the leader, if the follower logs enough of them (`signMinimum`) to omit none.
+    var lastSign: Sighting?
+    /// Whether it only turned to another leader, which does not show that it missed this one.
+    var isChangeOfLeader = false
+  }
+
+  private enum Change {
+    case follows
+    indirect case loses(timeouts: Int?, lastSign: Stamp?, isChangeOfLeader: Bool = false)
+    /// It restarted or gave up a campaign, and may follow the leader without naming it.
+    case mayFollow
+  }
+
+  /// A change at one of a follower's lines.
+  private struct Entry {
+    let change: Change
+    let follower: ServerID
+    @Compact var stamp: Stamp
+  }
+
+  /// A candidate may give up this long before the winner logs its election, in nanoseconds.
+  private static let electionMaximum: Int64 = 1_000_000_000
+  /// The shortest election timeout in use, in nanoseconds (Raft §9.3).
+  private static let timeoutMinimum: Int64 = 150_000_000
+  private static let signMinimum = 10
+
+  private let clock: CommonClock
+  /// By leader, in the order of the common clock.
+  private var changes: [ServerID: [Entry]] = [:]
+  /// The election timeout is no longer than this, in nanoseconds.
+  let timeoutMaximum: Int64?
+
+  init(_ group: GroupRecord, _ clock: CommonClock) {
+    self.clock = clock
+    timeoutMaximum = group.electionTimeout ?? Self.shortestWait(in: group)
+    for record in group.servers {
+      var own: [(leader: ServerID?, change: Change, stamp: Stamp)] = []
+      for i in record.segments.indices {
+        let (leader, begin) = (record.segments[i].leader, record.segments[i].begin)
+        guard begin.time.isKnown else { continue }
+        let isNewProcess = record.startsIncarnation(i)
+        if i > 0, let lost = record.segments[i - 1].leader, lost != leader, record.segments[i].isUp,
+          !isNewProcess, !record.onlyDoubtsLeader(in: i)
+        {
+          let sign =
+            record.segments[i - 1].leaderSigns >= Self.signMinimum ? record.segments[i - 1].leaderSign : nil
+          own.append((lost, .loses(timeouts: nil, lastSign: sign, isChangeOfLeader: leader != nil), begin))
+        }
+        if let leader {
+          own.append((leader, .follows, begin))
+        } else if isNewProcess
+          || i > 0 && record.segments[i].role == .follower && record.segments[i - 1].isCampaigning
+        {
+          own.append((nil, .mayFollow, begin))
+        }
+      }
+      let reports = record.troubles.filter {
+        $0.trouble == .leaderLost && $0.peer != nil && $0.first.time.isKnown
+      }
+      if !reports.isEmpty {
+        // The `count` of such a report is the number of election timeouts for `Loss.timeouts`.
+        own += reports.map {
+          ($0.peer, .loses(timeouts: $0.count > 0 ? $0.count / $0.reports : nil, lastSign: nil), $0.first)
+        }
+        own.sort { $0.stamp.isBeforeInLog($1.stamp) }
+      }
+      // A change that names no leader applies to every leader that the server has named, not only to the last one.
+      var named: Set<ServerID> = []
+      for (leader, change, stamp) in own {
+        if let leader { named.insert(leader) }
+        for leader in leader.map({ [$0] }) ?? Array(named) where leader != record.server {
+          changes[leader, default: []].append(Entry(change: change, follower: record.server, stamp: stamp))
+        }
+      }
+    }
+    for leader in Array(changes.keys) {
+      changes[leader]?.sort { Self.time(of: $0, clock) < Self.time(of: $1, clock) }
+    }
+  }
+
+  private static func time(of entry: Entry, _ clock: CommonClock) -> Int64 {
+    clock.sighting(entry.stamp, of: entry.follower).time ?? 0
+  }
+
+  /// The shortest time for which an election timer is shown to have run: from the start of a new cluster, or between two rounds.
+  private static func shortestWait(in group: GroupRecord) -> Int64? {
+    group.servers.flatMap { record -> [Int64] in
+      let campaigns = group.campaigns(of: record.server)
+      let first = campaigns.first.flatMap { record.clusterBegin(before: .zero)?.duration(to: $0.begin).value }
+      return first.asList
+        + zip(campaigns, campaigns.dropFirst()).compactMap { one, next in
+          guard case .again = one.outcome, next.transferredBy == nil else { return nil }
+          return one.begin.duration(to: next.begin).value
+        }
+    }.filter { $0 >= timeoutMinimum }.min()
+  }
+
+  /// The followers that were without a leader at the end of a period, with the moments at which they lost it, in order.
+  func losses(of leader: ServerID, from begin: Int64?, until end: Int64?) -> [Loss] {
+    guard let all = changes[leader], let begin else { return [] }
+    var losses: [Loss] = []
+    for entry in all[all.partitioningIndex { Self.time(of: $0, clock) >= begin }...] {
+      let sighting = clock.sighting(entry.stamp, of: entry.follower)
+      guard let time = sighting.time, time <= end ?? .max else { break }
+      let known = losses.firstIndex { $0.at.server == sighting.server }
+      switch entry.change {
+      case .mayFollow where end.map({ $0 &- time <= Self.electionMaximum }) ?? false: break
+      case .follows, .mayFollow: if let known { losses.remove(at: known) }
+      case .loses(let timeouts, let sign, let isChange):
+        guard let known else {
+          losses.append(
+            Loss(
+              at: sighting, timeouts: timeouts,
+              lastSign: sign.map { clock.sighting($0, of: sighting.server) },
+              isChangeOfLeader: isChange))
+          continue
+        }
+        // The line that names the lost leader may come just after the change of role.
+        if time &- (losses[known].at.time ?? 0) < Self.timeoutMinimum {
+          losses[known].timeouts = losses[known].timeouts ?? timeouts
+          losses[known].isChangeOfLeader = losses[known].isChangeOfLeader && isChange
+        }
+      }
+    }
+    return losses
+  }
+
+  /// The moments at which the leader still reached the followers that lost it, by their election timers, the latest first.
+  ///
+  /// A follower that lost it much later than the first may have been paused, so its timer says nothing.
+  func lastHeard(before losses: [Loss]) -> [Sighting] {
+    guard let timeout = timeoutMaximum, let first = losses.first?.at.time else { return [] }
+    return losses.compactMap { loss -> Sighting? in
+      guard let count = loss.timeouts,
+        case let (wait, false) = timeout.multipliedReportingOverflow(by: Int64(count)),
+        (loss.at.time ?? 0) &- first <= wait &- timeout
+      else { return nil }
+      // A busy host fires its timers late.
+      return loss.at.earlier(by: wait &+ timeout / 10)
+    }.sorted { $0.time ?? 0 > $1.time ?? 0 }
+  }
+}
+
+extension ServerRecord {
+  /// Whether a segment drops the previous segment's leader only because it shows a term, which that leader may still lead.
+  fileprivate func onlyDoubtsLeader(in place: Int) -> Bool {
+    let segment = segments[place]
+    return segment.role == .follower && segment.leader == nil && segment.leaderDenied == nil
+      && segments[place - 1].role == .follower && !segments[place - 1].leaderTermIsShown
+  }
+}

@@ -1,0 +1,62 @@
+package import TraceCore
+
+/// Everything that the leaderships, the availability and the final state of a group are derived from.
+package struct GroupEvidence {
+  package let group: GroupRecord
+  package let clock: CommonClock
+  let peers: PeerReports
+  let followers: FollowerLosses
+  package let membership: MembershipAnalysis
+  let precursors: PrecursorSearch
+  /// The processes of each server that has a log, in order.
+  package let lifetimes: [ServerID: [Lifetime]]
+  let restarts: [any Fact]
+  /// The last line of each server that has a log.
+  package let lastLines: [ServerID: Sighting]
+  /// The servers that have lines in any group.
+  package let writers: Dictionary<ServerID, Stamp>.Keys
+  /// Whether every server that may have led has a log.
+  package let hasAllLogs: Bool
+
+  init(_ group: GroupRecord, _ hosts: HostEvidence) {
+    let clock = CommonClock(group)
+    let peers = PeerReports(group, hosts, clock)
+    let processes = group.servers.map {
+      ProcessAnalysis($0, lastLine: hosts.lastLines[$0.server], clock, peers)
+    }
+    (self.group, self.clock, self.peers) = (group, clock, peers)
+    writers = hosts.lastLines.keys
+    followers = FollowerLosses(group, clock)
+    membership = MembershipAnalysis(group, clock)
+    precursors = PrecursorSearch(group)
+    lifetimes = Dictionary(uniqueKeysWithValues: zip(group.servers.map(\.server), processes.map(\.lifetimes)))
+    restarts = processes.flatMap(\.restarts)
+    lastLines = Dictionary(
+      uniqueKeysWithValues: group.servers.compactMap { record in
+        hosts.lastLines[record.server].map { (record.server, clock.sighting($0, of: record.server)) }
+      })
+    // Without a known configuration, one or two servers are more often a part of a cluster than all of it.
+    hasAllLogs =
+      group.withoutLog.isEmpty && (group.latest != nil || hosts.hosts.union(group.participants).count > 2)
+  }
+
+  /// The last line of any server.
+  package var lastLine: Sighting? { group.servers.compactMap { lastLines[$0.server] }.latest }
+
+  /// The process of a server that wrote one of its lines.
+  func lifetime(of server: ServerID, at line: Stamp) -> Lifetime? {
+    guard let all = lifetimes[server] else { return nil }
+    let next = all.partitioningIndex {
+      ($0.start ?? ($0.manner == .fatalError ? $0.ended : nil)).map { line.isBeforeInLog($0.stamp) } ?? false
+    }
+    return all[max(next - 1, 0)]
+  }
+
+  /// The process of a server that had ended or stopped Raft by a time of the common clock, if no other had started since.
+  func endedLifetime(of server: ServerID, at time: Int64?) -> Lifetime? {
+    guard let all = lifetimes[server] else { return nil }
+    let next = time.map { time in all.partitioningIndex { $0.start?.time ?? .min > time } } ?? all.count
+    guard next > 0, let ended = all[next - 1].left?.time, ended <= time ?? .max else { return nil }
+    return all[next - 1]
+  }
+}

@@ -1,0 +1,104 @@
+import TraceCore
+
+/// Builds the history of a group from what was kept of its servers' lines.
+///
+/// The diagnosis adds the state at the end, and marks which parts are guesses.
+package struct HistoryAnalysis {
+  package let evidence: GroupEvidence
+  package var history = ClusterHistory()
+  package private(set) var outages: OutageAnalysis
+  /// For each leadership, the last moment at which followers are shown to follow it.
+  private(set) var lastFollowed: [Sighting?] = []
+
+  /// The last leadership, unless a line shows its end, a rival or a possible successor.
+  package private(set) var incumbent: ClusterHistory.Leadership?
+
+  private var group: GroupRecord { evidence.group }
+
+  package init(_ group: GroupRecord, _ hosts: HostEvidence) {
+    evidence = GroupEvidence(group, hosts)
+    history.unplacedLeaders = UnplacedLeaders(group).all
+    outages = OutageAnalysis(evidence, hasUnplacedLeaders: !history.unplacedLeaders.isEmpty)
+    history.restarts = evidence.restarts
+    history.initialMembers = evidence.membership.initialMembers
+    history.membershipChanges = evidence.membership.changes.map(\.change)
+    history.ongoingElections = OngoingElections(group: group).all
+    let last = readLeaderships()
+    if history.leaderships.isEmpty, history.unplacedLeaders.isEmpty {
+      history.unnamedLeaders = UnnamedLeaders(group: group).all
+    }
+    history.leaderlessReports = group.servers.compactMap(leaderlessReports)
+    history.finalOutage = outages.finalOutage(after: last)
+    history.servers = group.participants.map { server in
+      ClusterHistory.Server(
+        id: server, files: group.history(of: server)?.files ?? [],
+        processes: evidence.lifetimes[server]?.map(\.process) ?? [])
+    }
+    if let (led, analysis) = last.last, last.count == 1, analysis.reason == nil, !group.mayHaveSuccessor(led)
+    {
+      incumbent = history.leaderships.last
+    }
+  }
+
+  /// Adds all leaderships to the history, and returns those of the last term.
+  private mutating func readLeaderships() -> [(led: LeaderTerm, end: LeaderEndAnalysis)] {
+    var candidates: [Term: Set<ServerID>] = [:]
+    for campaign in group.campaigns + group.heardCampaigns where !campaign.isPreVote {
+      if let term = campaign.term { candidates[term, default: []].insert(campaign.server) }
+    }
+    let all = group.leaderTerms.isEmpty ? group.termlessLeaders : group.leaderTerms
+    var earlier: [(led: LeaderTerm, end: LeaderEndAnalysis)] = []
+    var rest = all[...]
+    history.leaderships.reserveCapacity(all.count)
+    while let rank = rest.first?.rank {
+      let rivals = Self.inOrderOfTime(Array(rest.prefix { $0.rank == rank }))
+      rest = rest.dropFirst(rivals.count)
+      let predecessor = history.leaderships.indices.last
+      let analyses = rivals.map {
+        (led: $0, end: LeaderEndAnalysis($0, next: rest.first, evidence, candidates: candidates))
+      }
+      for (i, (led, analysis)) in analyses.enumerated() {
+        var leadership = ClusterHistory.Leadership(
+          reference: led.reference, start: led.begin.position, end: analysis.end,
+          outageBefore: outages.outage(before: led, after: earlier.last),
+          predecessor: predecessor, rivals: rivals[..<i].reversed().map(\.leader))
+        leadership.isFirstOfCluster =
+          history.leaderships.isEmpty && history.unplacedLeaders.isEmpty
+          && group.history(of: led.witness)?.clusterBegin(before: led.term) != nil
+        history.leaderships.append(leadership)
+        lastFollowed.append(analysis.lastFollowed)
+      }
+      earlier = analyses
+    }
+    return earlier
+  }
+
+  /// Terms do not order two leaders of one term, so their timestamps do.
+  private static func inOrderOfTime(_ rivals: [LeaderTerm]) -> [LeaderTerm] {
+    guard rivals.count > 1, rivals.allSatisfy(\.begin.time.isKnown) else { return rivals }
+    return rivals.sorted { $0.begin.time.value?.nanoseconds ?? 0 < $1.begin.time.value?.nanoseconds ?? 0 }
+  }
+
+  /// The reports of a server that it has no leader, unless it shows one afterwards.
+  private func leaderlessReports(of record: ServerRecord) -> LeaderlessReports? {
+    let showsLeaders =
+      !history.leaderships.isEmpty || !history.unplacedLeaders.isEmpty || !history.unnamedLeaders.isEmpty
+    if showsLeaders {
+      guard let last = record.segments.last, last.isUp, last.leader == nil, !last.isCampaigning,
+        let denials = record.denials, denials.count > 1
+      else { return nil }
+      return LeaderlessReports(
+        server: record.server, count: denials.count,
+        duration: DurationBounds(lower: denials.first.bounds(to: denials.last).lower, clock: record.server),
+        lines: [denials.first.position, denials.last.position])
+    }
+    let spells = record.troubles.filter {
+      [.leaderUnknown, .readDropped, .proposalDropped].contains($0.trouble)
+    }
+    guard let first = spells.first?.first, let last = spells.last?.last else { return nil }
+    return LeaderlessReports(
+      server: record.server, count: spells.reduce(0) { $0 + $1.reports },
+      duration: DurationBounds(lower: first.bounds(to: last).lower, clock: record.server),
+      lines: [first.position, last.position].uniqued)
+  }
+}

@@ -1,0 +1,412 @@
+import TraceCore
+
+/// Finds why a leadership ended, and between which moments the leader stopped serving.
+///
+/// Raft §5.1, §5.2; dissertation §3.10, §4.2.3, §6.2. A reason precedes its effect: what the leader logs after its successor's
+/// election is only how it learned of the change.
+struct LeaderEndAnalysis {
+  /// A vote request may reach the old leader this long after the other votes have decided the election, in nanoseconds.
+  private static let deliveryMaximum: Int64 = 150_000_000
+  /// Peers may first try to reach a dead leader this long after they have replaced it, in nanoseconds.
+  private static let discoveryMaximum: Int64 = 1_000_000_000
+
+  private let evidence: GroupEvidence
+  private let led: LeaderTerm
+  private let next: LeaderTerm?
+  /// The servers that campaigned in each term.
+  private let candidates: [Term: Set<ServerID>]
+  private let begin: Sighting
+  private let election: Sighting?
+  /// The successor's campaign, and the pre-vote round that led to it or else the campaign again.
+  private let campaign: Campaign?
+  private let firstAttempt: Campaign?
+  private let losses: [FollowerLosses.Loss]
+  /// The leader's process, if it ended before the successor's election.
+  private var process: Lifetime?
+  /// The line that shows the leader's removal or demotion during its leadership.
+  private var removal: Sighting?
+  /// When too few followers were left for a quorum.
+  private var majorityLoss: Sighting?
+
+  /// Nil if the leadership has not ended.
+  private(set) var reason: EndReason?
+  /// Lines at which the leader still served, and lines by which it no longer did.
+  private(set) var serving: [Sighting] = []
+  private(set) var stopped: [Sighting] = []
+
+  private var group: GroupRecord { evidence.group }
+  private var clock: CommonClock { evidence.clock }
+
+  init(_ led: LeaderTerm, next: LeaderTerm?, _ evidence: GroupEvidence, candidates: [Term: Set<ServerID>]) {
+    (self.led, self.next, self.evidence, self.candidates) = (led, next, evidence, candidates)
+    begin = evidence.clock.sighting(led.begin, of: led.witness)
+    election = next.map { evidence.clock.sighting($0.begin, of: $0.witness) }
+    let place = next?.knownTerm.flatMap { term in
+      next.flatMap { evidence.group.campaign(of: $0.leader, in: term) }
+    }
+    campaign = place.map { evidence.group.campaigns[$0] }
+    firstAttempt = place.map(evidence.group.firstAttempt)
+    losses = evidence.followers.losses(of: led.leader, from: begin.time, until: election?.time)
+    process = findProcessEnd()
+    removal = findRemoval()
+    majorityLoss = findMajorityLoss()
+    reason = next.map(reason(replacedBy:)) ?? reasonOfLast
+    guard let reason else { return }
+    stopped = findStopped()
+    serving = findServing(reason)
+  }
+
+  /// Nil if the leadership has not ended.
+  var end: ClusterHistory.LeadershipEnd? {
+    guard let reason else { return nil }
+    var end = ClusterHistory.LeadershipEnd(
+      leadership: led.reference, successor: next?.reference, reason: reason)
+    end.moment = ClusterHistory.Moment(earliest: serving.latest, latest: (stopped + election.asList).earliest)
+    end.rivals = next == nil ? group.rivals(of: led) : []
+    end.unshownTerms = unshownTerms
+    end.isReportedByLeader = led.end != nil && !led.endsWithRestart
+    end.isShownByPeers = process?.isShownByPeers ?? false
+    var lines = [led.transfer?.at, led.end ?? stopped.earliest?.stamp]
+    switch reason {
+    case .higherTerm: end.disruptor = disruptor.flatMap { group.history(of: led.leader)?.disruptor($0) }
+    case .transfer: end.transferee = led.transfer?.to
+    case .steppedDown:
+      end.isInOwnTerm = led.endsInOwnTerm
+      end.isReelectionOfOnlyVoter =
+        next?.leader == led.leader && evidence.membership.voters(at: election?.time) == [led.leader]
+    case .silent, .stalled:
+      end.stall = reason == .stalled ? led.standstill?.length : nil
+      let first = firstAttempt == nil || next?.leader == led.leader ? firstCampaign : nil
+      end.firstCandidate = first?.server ?? (firstAttempt == nil ? losses.first?.at.server : nil)
+      if next != nil {
+        lines.insert(process?.ended?.stamp ?? (first ?? firstAttempt)?.begin ?? losses.first?.at.stamp, at: 0)
+      }
+    default: break
+    }
+    end.lines =
+      (lines + [firstAttempt?.begin]).compactMap { $0?.position }.filter { $0 != next?.begin.position }
+      .uniqued
+      + next.asList.map(\.begin.position)
+    end.precursor = evidence.precursors.precursor(
+      of: led, until: next, campaign: firstAttempt?.begin, for: reason)
+    return end
+  }
+
+  /// The terms between the two leaderships for which no line shows a candidate; nil for one or two.
+  private var unshownTerms: Int? {
+    guard let next, led.hasTerm, led.turn == next.turn, next.term > led.term,
+      case let between = next.term.rawValue - led.term.rawValue - 1, between > 2
+    else { return nil }
+    let shown =
+      between > candidates.count
+      ? candidates.keys.count { $0 > led.term && $0 < next.term }
+      : (1...between).count { candidates[Term(led.term.rawValue + $0)] != nil }
+    return Int(clamping: between) - shown > 2 ? Int(clamping: between) - shown : nil
+  }
+
+  /// The last moment at which followers are shown to follow the leader; nil if they did so to the end.
+  var lastFollowed: Sighting? {
+    let followed = losses.map { $0.lastSign ?? $0.at }.latest
+    guard reason != nil else { return followed }
+    return (stopped + (followed ?? election).asList).earliest
+  }
+
+  // MARK: - The reason
+
+  private var reasonOfLast: EndReason? {
+    if removal != nil || isRemovedByOwnLines, led.end != nil || removal != nil { return .removed }
+    if led.end != nil, let own = led.endReason { return led.isLeadershipTransfer ? .transfer : own }
+    if let process { return Self.reason(for: process) }
+    guard majorityLoss != nil else { return nil }
+    return losses.isEmpty ? .quorumLost : .silent
+  }
+
+  private func reason(replacedBy next: LeaderTerm) -> EndReason {
+    if let transfer = led.transfer, transfer.to.map({ $0 == next.leader }) ?? true { return .transfer }
+    if [campaign, firstAttempt].contains(where: { $0?.transferredBy == led.leader })
+      || led.isLeadershipTransfer
+    {
+      return .transfer
+    }
+    if removal != nil || isRemovedByOwnLines || isDropped(by: next.leader) { return .removed }
+    if let process { return Self.reason(for: process) }
+    let isLate = learnedLate
+    if let own = led.endReason, [.steppedDown, .quorumLost].contains(own), !isLate, led.standstill == nil {
+      return own
+    }
+    if led.standstill != nil { return .stalled }
+    // If the terms were reset, the new leader's campaign says nothing about the old leader.
+    let isChallenged =
+      led.isInSameEra(as: next)
+      && (firstAttempt != nil || firstCampaign != nil || losses.contains { !$0.isChangeOfLeader })
+    let silence = isChallenged || isUnaware ? EndReason.silent : .unknown
+    guard case .higherTerm(let by, let isFromCandidate, _) = led.ending, !isLate, !hadLostMajority else {
+      return silence
+    }
+    // A leader does not time out, so one that succeeds itself has met the higher term of another server.
+    if next.leader == led.leader { return .higherTerm }
+    // A vote request reached the leader while it served. Entries from a new leader only show that it was replaced.
+    return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
+  }
+
+  private static func reason(for process: Lifetime) -> EndReason {
+    switch process.manner {
+    case .shutdown?: .shutdown
+    case .fatalError?: .fatalError
+    case .killed?: .killed
+    default: .silent
+    }
+  }
+
+  private var ownEnd: Sighting? { led.end.map { clock.sighting($0, of: led.leader) } }
+
+  /// Whether the leader's own line about its end came well after its successor's election.
+  private var learnedLate: Bool {
+    guard let ownEnd, let election, led.leader != next?.leader, !led.endIsLate || !led.hasTerm else {
+      return false
+    }
+    return isAfterElection(ownEnd, election)
+  }
+
+  /// Whether a line of the leader came well after its successor's election.
+  ///
+  /// If that election seems to precede the leader's own, their clocks differ and show no order.
+  private func isAfterElection(_ line: Sighting, _ election: Sighting) -> Bool {
+    clock.isLater(line, than: election, by: Self.deliveryMaximum)
+      && !clock.isLater(begin, than: election, by: Self.discoveryMaximum)
+  }
+
+  /// Whether the leader was still in office after it had been replaced, and noticed that only later.
+  private var isUnaware: Bool {
+    if learnedLate, !led.endsWithRestart, led.endReason != .shutdown { return true }
+    guard !led.hasTerm, let election, let record = group.history(of: led.leader) else { return false }
+    return record.troubles.contains { spell in
+      let report = clock.sighting(spell.first, of: led.leader)
+      return spell.trouble == .quorumMissing && clock.isLater(report, than: begin)
+        && !clock.isLater(report, than: election, by: ServerRecord.pauseMaximum)
+    }
+  }
+
+  /// Whether the leader had lost its majority of followers well before it saw a higher term.
+  private var hadLostMajority: Bool {
+    guard let majorityLoss, let ownEnd, !led.endIsLate else { return false }
+    return clock.isLater(ownEnd, than: majorityLoss, by: Self.deliveryMaximum)
+  }
+
+  /// The campaign of another server for the next term.
+  private var firstCampaign: Campaign? {
+    guard let next, led.hasTerm, led.turn == next.turn, led.term.rawValue < .max else { return nil }
+    return group.elections(in: led.term.next).first { $0.server != led.leader && $0.transferredBy == nil }
+  }
+
+  /// The server whose message brought the higher term, or else the only one that campaigned for it.
+  private var disruptor: ServerID? {
+    guard case .higherTerm(let by, _, let term) = led.ending else { return nil }
+    let others = term.flatMap { candidates[$0] }?.subtracting([led.leader]) ?? []
+    return by ?? (others.count == 1 ? others.first : nil)
+  }
+
+  // MARK: - The evidence
+
+  private func findProcessEnd() -> Lifetime? {
+    let limit = election?.time.map { $0 &+ Self.discoveryMaximum }
+    guard led.witness == led.leader else {
+      guard group.history(of: led.leader) == nil, begin.time != nil,
+        let end = evidence.peers.end(of: led.leader, after: begin, until: limit)
+      else { return nil }
+      return Lifetime(manner: .unknown, serving: end.earliest, ended: end.latest, isShownByPeers: true)
+    }
+    switch led.ending {
+    case .steppedDown, .higherTerm, .overtaken:
+      // A server steps down as part of its shutdown.
+      guard let lifetime = evidence.lifetime(of: led.leader, at: led.begin), lifetime.manner == .shutdown,
+        let request = lifetime.serving?.stamp, let end = led.end, request.isBeforeInLog(end),
+        !outlivesElection(lifetime)
+      else { return nil }
+      return lifetime
+    case .notShown, .stopped, .died, .panicked:
+      if let stop = evidence.lifetime(of: led.leader, at: led.begin)?.raftStopped, stop.stamp == led.end {
+        let member = Lifetime(manner: .shutdown, serving: stop, ended: stop)
+        return outlivesElection(member) ? nil : member
+      }
+      guard let lifetime = evidence.lifetime(of: led.leader, at: led.last ?? led.begin),
+        lifetime.manner != nil,
+        !outlivesElection(lifetime), led.end != nil || lifetime.ended?.time ?? .min <= limit ?? .max
+      else { return nil }
+      return lifetime
+    }
+  }
+
+  private func outlivesElection(_ lifetime: Lifetime) -> Bool {
+    guard let next, let election, next.leader != led.leader, led.isInSameEra(as: next),
+      let alive = lifetime.serving
+    else { return false }
+    return isAfterElection(alive, election)
+  }
+
+  private func findRemoval() -> Sighting? {
+    evidence.membership.changes.first { change, sighting in
+      guard change.server == led.leader, change.kind == .removed || change.kind == .demoted,
+        clock.isLater(sighting, than: begin)
+      else { return false }
+      // A leader that was removed after it had failed did not end for that reason.
+      return ([election, process?.ended, ownEnd].compactMap { $0 }).allSatisfy {
+        !clock.isLater(sighting, than: $0, by: Self.deliveryMaximum)
+      }
+    }?.at
+  }
+
+  /// Whether the leader's last configuration omits it, or it reports that it has no vote.
+  ///
+  /// Configurations from before its election are ignored, because only a voter can lead. All are ignored if the server is
+  /// identified only by its file name.
+  private var isRemovedByOwnLines: Bool {
+    guard let record = group.history(of: led.leader) else { return false }
+    if let id = lastConfiguration(of: record), !group.symbols.isNamedByFile(led.leader) {
+      let voters = group.symbols[id].voters.map(group.symbols.canonical)
+      if !voters.isEmpty { return !voters.contains(led.leader) }
+    }
+    return record.votelessReports.contains { spell in
+      spell.peer == nil && spell.first.position.file == led.begin.position.file
+        && spell.first.position > led.begin.position
+        && (led.end.map { spell.first.position <= $0.position } ?? true)
+        && !(election.map {
+          clock.isLater(clock.sighting(spell.first, of: led.leader), than: $0, by: Self.deliveryMaximum)
+        } ?? false)
+    }
+  }
+
+  private func lastConfiguration(of record: ServerRecord) -> ConfigurationID? {
+    for milestone in record.memberships.reversed() {
+      guard case .configuration(let id, _) = milestone.kind else { continue }
+      let (shown, begin) = (milestone.stamp.position, led.begin.position)
+      if let end = led.end?.position, shown.file == end.file,
+        shown > end || shown == end && led.endsWithRestart
+      {
+        continue
+      }
+      return shown.file == begin.file && shown < begin ? nil : id
+    }
+    return nil
+  }
+
+  /// Whether the successor reports before its campaign that its leader no longer has a vote.
+  private func isDropped(by successor: ServerID) -> Bool {
+    guard let record = group.history(of: successor),
+      case let reports = record.votelessReports.filter({ $0.peer == led.leader }),
+      !reports.isEmpty, let end = firstAttempt?.begin.position,
+      let begin = record.segments.first(where: { $0.leader == led.leader && $0.term == led.term })?.begin
+        .position
+    else { return false }
+    return begin.file == end.file
+      && reports.contains {
+        $0.first.position.file == end.file && $0.first.position > begin && $0.first.position < end
+      }
+  }
+
+  /// When the leader ended its leadership or was replaced, by the common clock.
+  private var endOfOffice: Int64? { [ownEnd?.time, election?.time].compactMap { $0 }.min() }
+
+  /// The followers that had a vote when the leadership ended, and how many of them the leader could spare.
+  private var electorate: (followers: [ServerID], spare: Int)? {
+    guard begin.time != nil, let voters = evidence.membership.voters(at: endOfOffice),
+      voters.count > 2, voters.contains(led.leader)
+    else { return nil }
+    return (voters.filter { $0 != led.leader }, voters.count - Quorum.majority(of: voters.count))
+  }
+
+  private func findMajorityLoss() -> Sighting? {
+    guard let (followers, spare) = electorate else { return nil }
+    let gone = followers.compactMap { follower -> Sighting? in
+      let lost = losses.first { $0.at.server == follower }?.at
+      return (lost.asList + (evidence.endedLifetime(of: follower, at: endOfOffice)?.left).asList).earliest
+    }
+    guard gone.count > spare else { return nil }
+    // The quorum is lost with the first follower beyond those that the leader can spare.
+    let loss = gone.sorted { $0.time ?? 0 < $1.time ?? 0 }[spare]
+    return clock.isLater(loss, than: begin) ? loss : nil
+  }
+
+  private func findStopped() -> [Sighting] {
+    var stopped = [
+      process?.ended, majorityLoss, led.standstill.map { clock.sighting($0.begin, of: led.leader) },
+    ].compactMap { $0 }
+    if !led.endsWithRestart { stopped += ownEnd.asList }
+    // A leader that is removed serves until the change is committed, and need not log that it steps down.
+    if led.end == nil, process == nil, let removal { stopped.append(removal) }
+    return stopped
+  }
+
+  private func findServing(_ reason: EndReason) -> [Sighting] {
+    func own(_ stamp: Stamp?) -> Sighting? { stamp.map { clock.sighting($0, of: led.leader) } }
+    var serving = [lastHeardByQuorum(reason)]
+    switch reason {
+    case .transfer:
+      serving.append(own([led.transfer?.at, led.lastSign].compactMap { $0 }.min { $0.isBefore($1) }))
+      // The request to stop may have a more precise timestamp than the transfer that it caused.
+      if let request = process?.serving, let transfer = led.transfer, transfer.at.delayMaximum > 0,
+        request.stamp.isBeforeInLog(transfer.at)
+      {
+        serving.append(request)
+      }
+    case .removed: serving += [removal?.earlier(by: Self.deliveryMaximum) ?? own(led.lastSign)]
+    case .shutdown: serving.append(process?.serving ?? own(led.lastSign))
+    case .killed, .fatalError: serving += [own(led.lastSign), process?.serving]
+    case .quorumLost: serving += [own(led.last), lastQuorum]
+    case .stalled:
+      let allowance = led.standstill?.isLateHeartbeat == true ? heartbeatAllowance : 0
+      serving.append(own(led.standstill?.begin)?.earlier(by: allowance))
+    case .higherTerm, .steppedDown: serving.append(own(led.lastSign))
+    default:
+      serving += [
+        process?.serving, own(led.lastLed),
+        led.lostQuorum && led.standstill == nil && !isPausedAtEnd ? lastQuorum : nil,
+      ]
+    }
+    if reason == .higherTerm, disruptor == next?.leader, let campaign {
+      serving.append(clock.sighting(campaign.begin, of: campaign.server))
+    }
+    let limits = stopped + election.asList
+    let valid = serving.compactMap { $0 }.filter { sighting in
+      reason == .transfer || !limits.contains { clock.isLater(sighting, than: $0) }
+    }
+    return valid.isEmpty && led.witness == led.leader ? [begin] : valid
+  }
+
+  /// The last moment at which the leader still reached enough followers for a quorum, by their election timers.
+  private func lastHeardByQuorum(_ reason: EndReason) -> Sighting? {
+    let heard = evidence.followers.lastHeard(before: losses)
+    let needed = electorate.map { $0.followers.count - $0.spare } ?? 1
+    if heard.count >= needed { return heard[needed - 1] }
+    // Followers that were partitioned together with their leader hear from it until it steps down.
+    return reason == .quorumLost || led.lostQuorum ? nil : heard.last
+  }
+
+  /// Whether the leader noticed its lost quorum so late that it may have been paused, which leaves its timers meaningless.
+  private var isPausedAtEnd: Bool {
+    guard let ownEnd, let election else { return false }
+    return clock.isLater(ownEnd, than: election, by: Self.discoveryMaximum)
+  }
+
+  /// Two heartbeat intervals, which a report of a late heartbeat does not include in its delay.
+  ///
+  /// An interval is at most a fifth of the election timeout, which is taken as one second if unknown.
+  private var heartbeatAllowance: Int64 { (evidence.followers.timeoutMaximum ?? 1_000_000_000) / 5 * 2 }
+
+  /// The last moment at which the leader is shown to have had a quorum.
+  private var lastQuorum: Sighting? {
+    var candidates: [Sighting] = []
+    // A leader checks its quorum once per election timeout, so noticing a loss can take two timeouts.
+    if led.lostQuorum, let timeout = group.electionTimeout, let ownEnd {
+      candidates.append(ownEnd.earlier(by: timeout &* 2 &+ timeout / 5))
+    }
+    guard let (followers, spare) = electorate else { return candidates.latest }
+    let until = ownEnd?.time ?? election?.time
+    let contacts = followers.map { follower in
+      evidence.peers.lastContact(of: led.leader, with: follower, from: begin.time, until: until)
+        ?? evidence.endedLifetime(of: follower, at: until)?.serving
+    }
+    candidates += contacts.sorted { $0?.time ?? .min < $1?.time ?? .min }[spare].asList
+    return candidates.latest
+  }
+}

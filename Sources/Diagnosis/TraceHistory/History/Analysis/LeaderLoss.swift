@@ -1,0 +1,89 @@
+package import TraceCore
+
+/// The point at which a server lost its leader.
+struct LeaderLoss {
+  var lost: Stamp
+  /// The last line that showed that leader at work.
+  var lastSign: Stamp?
+  /// The lost leader, if only the line that reports the loss names it.
+  var unshown: ServerID?
+}
+
+extension ServerRecord {
+  /// The last loss of a leader before a line; nil if that incarnation showed no earlier leader.
+  ///
+  /// - Parameter mayBeLed: whether a term may have had a leader that this server's lines do not name.
+  func loss(before stamp: Stamp, mayBeLed: (Term) -> Bool) -> LeaderLoss? {
+    guard var i = firstSegment(at: stamp.position) else { return nil }
+    // The line from which the server certainly had no leader.
+    var leaderless = segments[i].begin
+    var isCertain = true
+    while i > 0 {
+      let earlier = segments[i - 1]
+      if startsIncarnation(i) || !earlier.isUp { return reportedLoss(from: segments[i].begin, to: stamp) }
+      if let leader = earlier.leader {
+        if let reported = reportedLoss(of: leader, from: segments[i].begin, to: stamp) { return reported }
+        return LeaderLoss(
+          lost: leaderless, lastSign: leader == server ? earlier.lastLed : earlier.leaderSign)
+      }
+      let since = leaderlessSince(i - 1, mayBeLed)
+      if isCertain, let since { leaderless = since }
+      isCertain = isCertain && since == earlier.begin
+      i -= 1
+    }
+    return segments.first.flatMap { reportedLoss(from: $0.begin, to: stamp) }
+  }
+
+  /// The line from which the server certainly had no leader in a segment; a term that it led itself has no other leader.
+  private func leaderlessSince(_ place: Int, _ mayBeLed: (Term) -> Bool) -> Stamp? {
+    let segment = segments[place]
+    guard !hidesTerms(in: place) else { return nil }
+    if segment.isUp, segment.leader == nil, let term = segment.term, !mayBeLed(term) { return segment.begin }
+    if place > 0, segment.isUp, segment.leader == nil, let led = segments[place - 1].ledTerm,
+      led == segment.term
+    {
+      return segment.begin
+    }
+    return segment.leaderlessSince
+  }
+
+  /// The last loss of a leader that the server reports between two lines; nil if it is that of `known`.
+  private func reportedLoss(
+    of known: ServerID? = nil, from begin: Stamp, to end: Stamp
+  ) -> LeaderLoss? {
+    let reported = troubles.last {
+      $0.trouble == .leaderLost && $0.peer != nil && $0.last.position.file == end.position.file
+        && $0.last.position >= begin.position && $0.last.position < end.position
+    }
+    guard let reported, reported.peer != known, reported.peer != server else { return nil }
+    return LeaderLoss(lost: reported.last, unshown: reported.peer)
+  }
+
+  /// The last line, in any incarnation, that shows another server acting as the leader of a term.
+  ///
+  /// - Parameter isOnly: whether this is that leader's only known term, so that lines without a term count too.
+  func lastSign(of leaderTerm: LeaderTerm, isOnly: Bool) -> Stamp? {
+    let terms: [Term?] = isOnly ? [leaderTerm.term, nil] : [leaderTerm.term]
+    let place = terms.compactMap { signPlaces[FollowedLeader(leader: leaderTerm.leader, term: $0)] }.max()
+    return place.flatMap { segments[$0].leaderSign }
+  }
+
+  /// The server's first line, if it starts with empty state and no earlier term can have had a leader.
+  ///
+  /// Some programs are in term 1 before the first election.
+  package func clusterBegin(before term: Term) -> Stamp? {
+    guard term.rawValue <= 2, let start = milestones.first, start.stamp == first,
+      case .start(let recovered) = start.kind
+    else { return nil }
+    let isNew = recovered.currentTerm.value.map { $0 == .zero } ?? (recovered.lastLogIndex == .known(.zero))
+    return isNew ? first : nil
+  }
+
+  /// The time from a line to the server's last line, if it shows no leader in between.
+  func leaderless(after stamp: Stamp) -> (lower: Observed<Int64>, upper: Observed<Int64>)? {
+    guard let i = firstSegment(at: stamp.position), let last = segments.last,
+      segments[i...].allSatisfy({ $0.leader == nil })
+    else { return nil }
+    return stamp.bounds(to: last.last)
+  }
+}

@@ -1,0 +1,257 @@
+package import TraceCore
+
+/// A server's leadership of a term, as its own lines or those of its followers show it.
+package struct LeaderTerm {
+  /// How the leader's own lines show the end of its leadership.
+  enum Ending {
+    /// Its lines end while it leads, or it has no log.
+    case notShown
+    /// It stepped down in its own term or in an unknown one.
+    case steppedDown(termIsShown: Bool)
+    /// It saw a higher term: the sender, if shown, and whether the message was a vote request or a reply.
+    case higherTerm(ServerID?, isFromCandidate: Bool, term: Term?)
+    case stopped
+    /// It restarted in a higher term, which it must have seen before it crashed.
+    case overtaken
+    /// Its process ended without logging it.
+    case died
+    case panicked
+  }
+
+  package var leader: ServerID
+  package var term: Term
+  /// The first line that shows the leadership, preferably the leader's own.
+  package var begin: Stamp
+  /// The server that logged `begin`.
+  package var witness: ServerID
+  @CompactOptional package var firstCommit: Stamp?
+  /// The leader's last line in this term, not counting diagnostics.
+  @CompactOptional package var last: Stamp?
+  @CompactOptional var lastTrouble: Stamp?
+  var ending = Ending.notShown
+  /// Whether it reported the loss of its quorum before the end.
+  var lostQuorum = false
+  /// The line that ended it.
+  @CompactOptional package var end: Stamp?
+  /// Whether the leadership may have ended long before `end`, which reports a state and not a change.
+  var endIsLate = false
+  /// The last line in which the server acted as leader; used if `end` may be much later than the real end.
+  @CompactOptional var lastLed: Stamp?
+  package var transfer: (to: ServerID?, at: Stamp)?
+  /// The stall that the leader reported as its leadership ended.
+  var standstill: Standstill?
+  /// The number of term regressions before this leadership, as after disks were wiped or restored.
+  package var turn = 0
+  /// False if the program logs no terms; `term` is then zero, and `turn` gives the order.
+  var hasTerm = true
+  /// Whether `begin` reports the election itself.
+  package var showsElection = false
+
+  var knownTerm: Term? { hasTerm ? term : nil }
+
+  package var reference: ClusterHistory.Leadership.Reference {
+    ClusterHistory.Leadership.Reference(leader: leader, term: knownTerm, resets: hasTerm ? turn : 0)
+  }
+
+  /// Whether the terms were not reset between this leadership and another.
+  func isInSameEra(as other: LeaderTerm) -> Bool { !hasTerm || turn == other.turn }
+
+  /// The sort key of leaderships: by the number of term regressions, then by term.
+  var rank: Rank { Rank(turn: turn, term: term) }
+
+  struct Rank: Hashable, Comparable {
+    var turn: Int
+    var term: Term
+
+    static func < (a: Self, b: Self) -> Bool {
+      a.turn != b.turn ? a.turn < b.turn : a.term < b.term
+    }
+  }
+}
+
+extension LeaderTerm {
+  /// The last line that shows the leader serving; the line at which it stepped down, if it logs one.
+  ///
+  /// A leader that lost its quorum stopped serving earlier, so its later diagnostics do not count.
+  var lastSign: Stamp? {
+    switch ending {
+    case .steppedDown where lostQuorum: return last
+    case .steppedDown, .higherTerm: return endIsLate ? lastLed : standstill?.begin ?? end
+    case .stopped: return end
+    case .overtaken: return lastLed
+    case .notShown, .died, .panicked:
+      guard let last, let trouble = lastTrouble, trouble.position > last.position else {
+        return last
+      }
+      // The next process may log diagnostics before it logs its start.
+      return end.flatMap { trouble.duration(to: $0).value } ?? .max < 1_000_000_000 ? last : trouble
+    }
+  }
+
+  /// Whether `end` is the start of the next process, so that what it shows came later.
+  var endsWithRestart: Bool {
+    switch ending {
+    case .overtaken, .died, .panicked: true
+    case .notShown, .steppedDown, .higherTerm, .stopped: false
+    }
+  }
+
+  /// The reason for the end according to the leader's own lines; nil if they show no end.
+  package var endReason: EndReason? {
+    switch ending {
+    case .notShown: nil
+    case .steppedDown: lostQuorum ? .quorumLost : .steppedDown
+    case .higherTerm, .overtaken: .higherTerm
+    case .stopped: .shutdown
+    case .died: .killed
+    case .panicked: .fatalError
+    }
+  }
+
+  var endsInOwnTerm: Bool { if case .steppedDown(termIsShown: true) = ending { true } else { false } }
+
+  /// Whether it ended by leadership transfer: soon after TimeoutNow, the leader stepped down or saw the target's higher term.
+  var isLeadershipTransfer: Bool {
+    guard let transfer, let end, transfer.at.bounds(to: end).lower.value ?? 0 < Self.transferMaximum
+    else {
+      return false
+    }
+    switch ending {
+    case .steppedDown: return true
+    case .higherTerm(let by, _, _): return by == nil || transfer.to == nil || by == transfer.to
+    case .notShown, .stopped, .overtaken, .died, .panicked: return false
+    }
+  }
+
+  /// How long a leader waits for a transfer before it aborts it, in nanoseconds: one election timeout.
+  private static let transferMaximum: Int64 = 5_000_000_000
+
+  init(_ history: ServerRecord, _ segment: Segment, next: Segment?) {
+    leader = history.server
+    term = segment.ledTerm ?? .zero
+    begin = segment.begin
+    witness = history.server
+    showsElection = segment.showsElection
+    firstCommit = segment.firstCommit
+    last = segment.last
+    lastTrouble = segment.lastTrouble
+    end = segment.end
+    endIsLate = segment.endIsLate
+    lastLed = segment.lastWork ?? segment.begin
+    for milestone in history.milestones(of: segment, next: next) {
+      if case .transferSent(let to) = milestone.kind { transfer = (to, milestone.stamp) }
+    }
+    if transfer == nil, let next { transfer = history.transfer(loggedFrom: next) }
+    if let next {
+      ending = history.ending(of: segment, at: next)
+      standstill = history.standstill(until: next.begin)
+      let trouble = history.trouble(endingLeadershipFrom: segment.begin, to: next.begin)
+      lostQuorum = trouble?.trouble == .quorumLost
+      if case .steppedDown = ending, let trouble, trouble.trouble == .laterTerm {
+        ending = .higherTerm(trouble.peer, isFromCandidate: true, term: nil)
+      }
+    }
+  }
+
+  mutating func extend(by later: LeaderTerm) {
+    firstCommit = firstCommit ?? later.firstCommit
+    last = later.last
+    lastTrouble = later.lastTrouble
+    end = later.end
+    endIsLate = later.endIsLate
+    lastLed = later.lastLed
+    ending = later.ending
+    lostQuorum = later.lostQuorum
+    standstill = later.standstill
+    transfer = later.transfer ?? transfer
+  }
+}
+
+extension ServerRecord {
+  /// The milestones of a segment, including those of the line that ended it.
+  func milestones(of segment: Segment, next: Segment?) -> ArraySlice<Milestone> {
+    guard let next else { return milestones[min(segment.firstMilestone, milestones.count)...] }
+    var end = max(next.firstMilestone, segment.firstMilestone)
+    while end < milestones.count, milestones[end].stamp == next.begin { end += 1 }
+    return milestones[segment.firstMilestone..<end]
+  }
+
+  /// A leadership transfer that the server logs after stepping down and before it campaigns or restarts.
+  fileprivate func transfer(loggedFrom next: Segment) -> (to: ServerID?, at: Stamp)? {
+    var transfer: (to: ServerID?, at: Stamp)?
+    for milestone in milestones[min(next.firstMilestone, milestones.count)...] {
+      switch milestone.kind {
+      case .transferSent(let to): if transfer?.to == nil { transfer = (to, milestone.stamp) }
+      case .role(.follower), .termRaised, .follows, .heard, .answered, .decided, .configuration: break
+      case .role, .campaign, .asked, .transferReceived, .start, .stop, .crash: return transfer
+      }
+    }
+    return transfer
+  }
+
+  /// How the line that begins the next segment ends a leadership.
+  fileprivate func ending(of segment: Segment, at next: Segment) -> LeaderTerm.Ending {
+    let term = segment.term ?? .zero
+    var ending = LeaderTerm.Ending.steppedDown(termIsShown: next.termIsShown)
+    if let before = termBeforeCampaign(at: next) {
+      return .steppedDown(termIsShown: before <= term)
+    }
+    // If the previous line is a vote request with a higher term, that request ended the leadership.
+    if !next.termIsShown, next.firstMilestone > segment.firstMilestone,
+      case let before = milestones[next.firstMilestone - 1],
+      case .heard(let candidate, isPreVote: false, .known(let asked), _) = before.kind, asked > term
+    {
+      ending = .higherTerm(candidate, isFromCandidate: true, term: asked)
+    }
+    for milestone in milestones[min(next.firstMilestone, milestones.count)...] {
+      guard milestone.stamp == next.begin else { break }
+      switch milestone.kind {
+      case .start(let recovered):
+        if let now = recovered.currentTerm.value, now > term { return .overtaken }
+        return hasPanicked(in: segment) ? .panicked : .died
+      case .crash: return .died
+      case .stop: return .stopped
+      case .termRaised(let by, let isFromCandidate):
+        if let now = milestone.term, now > term {
+          ending = .higherTerm(by, isFromCandidate: isFromCandidate, term: now)
+        }
+      case .campaign, .role, .follows, .asked, .heard, .answered, .decided, .transferSent,
+        .transferReceived,
+        .configuration:
+        break
+      }
+    }
+    return ending
+  }
+
+  /// The server's term before the campaign that begins a segment; nil if no campaign begins it.
+  ///
+  /// A candidate increments its term by one. If it led a still earlier term, the end of that leadership is not shown.
+  private func termBeforeCampaign(at next: Segment) -> Term? {
+    let line = milestones[min(next.firstMilestone, milestones.count)...].prefix {
+      $0.stamp == next.begin
+    }
+    guard !line.contains(where: { $0.endsIncarnation }) else { return nil }
+    for milestone in line {
+      switch milestone.kind {
+      case .campaign(let term?, _), .campaign(_, let term?): return term.previous
+      case .role(.candidate): if let term = milestone.term { return term.previous }
+      default: break
+      }
+    }
+    return nil
+  }
+}
+
+extension Milestone {
+  fileprivate var endsIncarnation: Bool {
+    switch kind {
+    case .start, .stop, .crash: true
+    default: false
+    }
+  }
+}
+
+extension Term {
+  fileprivate var previous: Term { Term(rawValue == 0 ? 0 : rawValue - 1) }
+}

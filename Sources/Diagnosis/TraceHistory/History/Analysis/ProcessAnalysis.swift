@@ -1,0 +1,255 @@
+import TraceCore
+
+/// One process of a server, with the lines that date it.
+package struct Lifetime {
+  package var start: Sighting?
+  /// Nil if nothing shows that it ended.
+  package var manner: ClusterHistory.ProcessEnd.Manner?
+  /// The last line at which the process is known to have served; for a shutdown, the request to stop.
+  package var serving: Sighting?
+  /// It had ended by this line.
+  package var ended: Sighting?
+  /// Whether only its peers show that it ended.
+  package var isShownByPeers = false
+  /// The line at which it stopped Raft after a failure, and kept running.
+  package var raftStopped: Sighting?
+
+  /// It no longer took part in its group by this line.
+  var left: Sighting? { raftStopped ?? ended }
+
+  package var process: ClusterHistory.Process {
+    let moment = ClusterHistory.Moment(earliest: serving, latest: ended)
+    return ClusterHistory.Process(
+      start: start?.stamp.position, end: manner.map { ClusterHistory.ProcessEnd(manner: $0, moment: moment) })
+  }
+}
+
+/// Divides one server's lines into its processes, and finds how each ended and what the next one recovered.
+///
+/// Raft Figure 2 (persistent state). A term or an entry that a line showed need not have been on disk, so a loss is not a
+/// violation.
+struct ProcessAnalysis {
+  /// A process may log problems this long before its start, and Raft events this long after a panic, in nanoseconds.
+  private static let overlap: Int64 = 1_000_000_000
+
+  /// A process accepts connections within this time of its start, in nanoseconds.
+  private static let startupMaximum: Int64 = 3_000_000_000
+
+  /// A process that cannot write stops its groups within this time, in nanoseconds.
+  private static let disablingMaximum: Int64 = 10_000_000_000
+
+  private let record: ServerRecord
+  private let clock: CommonClock
+  private let peers: PeerReports
+  private let panics: [Stamp]
+  private(set) var lifetimes: [Lifetime] = []
+  /// The restarts, each after the losses of state that it shows.
+  private(set) var restarts: [any Fact] = []
+
+  /// - Parameter lastLine: the server's last line in any group.
+  init(_ record: ServerRecord, lastLine: Stamp?, _ clock: CommonClock, _ peers: PeerReports) {
+    (self.record, self.clock, self.peers) = (record, clock, peers)
+    panics = record.troubles.filter { $0.trouble == .panic }.map(\.first)
+    var current = Lifetime()
+    // `twin` is the first of several milestones that report the same start.
+    var twin: Int?
+    // Whether the last stop was caused by the server's removal from the group.
+    var hasLeft = false
+    for i in record.milestones.indices {
+      let stamp = record.milestones[i].stamp
+      switch record.milestones[i].kind {
+      case .start where record.memberRestarts.contains(stamp.position):
+        current = Lifetime(start: current.start)
+      case .start(let recovered):
+        let first = twin ?? i
+        twin = record.hasDuplicateStart(i) ? first : nil
+        guard twin == nil else { continue }
+        let start = record.milestones[first].stamp
+        if start != record.first { restart(current, at: start, place: i, recovered) }
+        (current, hasLeft) = (Lifetime(start: sighting(start)), false)
+      case .stop where current.manner == nil && followsDiskFailure(stamp, of: current):
+        current.raftStopped = current.raftStopped ?? sighting(stamp)
+      case .stop where current.manner == nil || hasLeft:
+        hasLeft = followsRemoval(stamp)
+        (current.manner, current.ended) = (.shutdown, sighting(stamp))
+        current.serving = sighting(record.stopRequests[stamp.position] ?? stamp)
+      case .crash where current.manner == nil:
+        (current.manner, current.serving, current.ended) = (.killed, sighting(stamp), sighting(stamp))
+      default: break
+      }
+    }
+    // A removed server may stop Raft and keep running.
+    guard !hasLeft else {
+      lifetimes.append(Lifetime(start: current.start, serving: current.serving))
+      return
+    }
+    finish(current, lastRaftLine: record.last, alive: lastLine ?? record.segments.last?.lastAlive, next: nil)
+  }
+
+  private func sighting(_ stamp: Stamp) -> Sighting { clock.sighting(stamp, of: record.server) }
+
+  /// Adds a process, with what its panics and its peers show of its end.
+  private mutating func finish(_ lifetime: Lifetime, lastRaftLine: Stamp?, alive: Stamp?, next: Stamp?) {
+    var lifetime = lifetime
+    let own = panics.filter { panic in
+      lifetime.start.map { !panic.isBeforeInLog($0.stamp) } ?? true
+        && next.map { panic.isBeforeInLog($0) } ?? true
+    }
+    // A panic long after the end is that of a process that failed before it could start Raft.
+    let failedStarts = own.filter { lifetime.ended?.stamp.duration(to: $0).value ?? 0 > Self.overlap }
+    // A process that is asked to stop much later has outlived the panic, which was that of a second process.
+    let request = lifetime.manner == .shutdown ? lifetime.serving?.stamp : nil
+    let fatal = own.first { panic in
+      !failedStarts.contains(panic)
+        && request.flatMap { panic.duration(to: $0).value } ?? 0 <= Self.disablingMaximum
+        && (next != nil || lastRaftLine.flatMap { panic.duration(to: $0).value } ?? 0 <= Self.overlap)
+    }
+    if let fatal {
+      (lifetime.manner, lifetime.serving, lifetime.ended) = (.fatalError, sighting(fatal), sighting(fatal))
+      // A runtime's message has no timestamp of its own, so the end may have come later.
+      if let end = peers.end(
+        of: record.server, after: lifetime.serving, until: next.flatMap { sighting($0).time })
+      {
+        (lifetime.serving, lifetime.ended) = (
+          [sighting(fatal), end.earliest ?? sighting(fatal)].latest, end.latest
+        )
+      } else if record.undatedPanics.contains(fatal.position) {
+        lifetime.ended = next.map(sighting)
+      }
+    } else if lifetime.manner == nil {
+      lifetime.serving = alive.map(sighting)
+      var seen =
+        lifetime.serving?.time == nil
+        ? nil
+        : peers.end(of: record.server, after: lifetime.serving, until: next.flatMap { sighting($0).time })
+      if next == nil, seen?.earliest == nil, isOnlyRefusedAtStart(lifetime) || hasNeverListened(lifetime) {
+        seen = nil
+      }
+      lifetime.ended = seen?.latest ?? next.map(sighting)
+      lifetime.serving = [lifetime.serving, seen?.earliest].compactMap { $0 }.latest ?? lifetime.serving
+      lifetime.manner = lifetime.ended == nil ? nil : .killed
+      lifetime.isShownByPeers = next == nil
+      // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
+      if lifetime.manner != nil, let request = requestToStop(of: lifetime, before: next) {
+        (lifetime.manner, lifetime.serving, lifetime.isShownByPeers) = (.shutdown, sighting(request), false)
+      }
+    }
+    lifetimes.append(lifetime)
+    for panic in failedStarts
+    where lifetimes.last?.ended?.stamp.duration(to: panic).value ?? .max > Self.overlap {
+      lifetimes.append(Lifetime(manner: .fatalError, serving: sighting(panic), ended: sighting(panic)))
+    }
+  }
+
+  private func requestToStop(of lifetime: Lifetime, before next: Stamp?) -> Stamp? {
+    let requests = record.requestsToStop
+    let count = next.map { next in requests.partitioningIndex { !$0.isBeforeInLog(next) } } ?? requests.count
+    return requests[..<count].last.flatMap { request in
+      lifetime.start.map { request.isBeforeInLog($0.stamp) } == true ? nil : request
+    }
+  }
+
+  /// Whether a stop closely follows a disk failure and was not requested, so that only Raft stopped.
+  ///
+  /// An excerpt without the start of the process cannot show that its groups stop apart from it.
+  private func followsDiskFailure(_ stop: Stamp, of process: Lifetime) -> Bool {
+    (record.logsProcessesApart || process.start == nil) && record.stopRequests[stop.position] == nil
+      && record.troubles.contains {
+        $0.trouble == .diskFailed && !stop.isBeforeInLog($0.first)
+          && $0.last.duration(to: stop).value ?? 0 < Self.disablingMaximum
+      }
+  }
+
+  /// Whether a stop is the effect of the server's removal, and nothing asked its process to end.
+  private func followsRemoval(_ stop: Stamp) -> Bool {
+    record.stopRequests[stop.position] == nil
+      && record.votelessReports.contains {
+        $0.peer == nil && !stop.isBeforeInLog($0.first)
+          && $0.first.duration(to: stop).value ?? .max < Self.overlap
+      }
+  }
+
+  /// Whether peers have been refused since the start of a process that went on working, so that refusals do not show its end.
+  private func hasNeverListened(_ lifetime: Lifetime) -> Bool {
+    guard let begin = lifetime.start?.time else { return false }
+    let follows = !lifetimes.isEmpty && record.segments.last?.leader != nil
+    let outlivesStartup = (lifetime.serving?.time ?? begin) &- begin > 2 * Self.startupMaximum
+    guard follows || outlivesStartup && record.segments.last?.isCampaigning == true else { return false }
+    let reports = peers.about(record.server, from: begin, until: nil)
+    let refusals = reports.filter { $0.failure.symptom == .refused }
+    let started = begin &+ 2 * Self.startupMaximum
+    return refusals.contains { $0.first.time ?? 0 <= started && (follows || $0.last.time ?? 0 > started) }
+      && !reports.contains { $0.failure.symptom == .closed && $0.first.time ?? 0 > begin }
+  }
+
+  /// Whether peers failed to reach a process only while it may not have been listening yet.
+  private func isOnlyRefusedAtStart(_ lifetime: Lifetime) -> Bool {
+    guard let begin = (lifetime.start ?? record.first.map(sighting))?.time else { return false }
+    return peers.about(record.server, from: begin &+ Self.startupMaximum, until: nil).isEmpty
+  }
+
+  private mutating func restart(_ earlier: Lifetime, at start: Stamp, place: Int, _ recovered: Observation) {
+    let segments = record.segments
+    let first = record.firstSegment(at: start.position) ?? 0
+    let sameLine = (first..<segments.count).prefix { segments[$0].begin == start }.count
+    // The last segment of the previous process.
+    let before = (0..<(sameLine > 0 ? first + sameLine : segments.count)).last { segments[$0].end == start }
+      .map { segments[$0] }
+    // A diagnostic just before the start may already come from the new process.
+    let alive = before.map {
+      $0.lastAlive.duration(to: start).value ?? .max < Self.overlap ? $0.last : $0.lastAlive
+    }
+    finish(earlier, lastRaftLine: before?.last, alive: alive, next: start)
+
+    var restart = ServerRestart(
+      server: record.server, earlierTerm: before?.term, term: recovered.currentTerm.value,
+      lastIndex: recovered.lastLogIndex.value,
+      earlierEnd: before == nil ? nil : lifetimes.last?.manner,
+      lines: [start.position, before?.last.position].compactMap { $0 }.uniqued)
+    let next = record.milestones[(place + 1)...].first { $0.isStart }?.stamp
+    let back = (first..<segments.count).lazy.prefix { i in
+      next.map { segments[i].begin.isBeforeInLog($0) } ?? true
+    }.first {
+      segments[$0].firstMilestone >= place && segments[$0].isUp && segments[$0].leader != nil
+        && segments[$0].begin.position != start.position
+    }
+    if let back {
+      restart.timeToRejoin = DurationBounds(
+        exactly: start.duration(to: segments[back].begin), clock: record.server)
+      restart.lines.append(segments[back].begin.position)
+    }
+    if let had = before?.term, let has = restart.term, has < had {
+      restarts.append(TermLoss(server: record.server, before: had, after: has, lines: restart.lines))
+    }
+    if let had = before?.lastIndex, let has = recovered.lastHeldIndex, has < had {
+      let lines = [before?.lastIndexAt?.position, start.position].compactMap { $0 }
+      restarts.append(LogLoss(server: record.server, before: had, after: has, lines: lines))
+    }
+    restarts.append(restart)
+  }
+}
+
+extension Stamp {
+  /// Whether this line precedes another one of the same server: by its place in the same file, or else by its timestamp.
+  func isBeforeInLog(_ other: Stamp) -> Bool {
+    position.file == other.position.file ? position < other.position : isBefore(other)
+  }
+}
+
+extension ServerRecord {
+  /// Whether the server's next line, within a second, reports the same start once more.
+  ///
+  /// One start can yield two events: one for a new process ID, and one for the startup message.
+  fileprivate func hasDuplicateStart(_ place: Int) -> Bool {
+    guard place + 1 < milestones.count, case .start(let state) = milestones[place + 1].kind,
+      !memberRestarts.contains(milestones[place + 1].stamp.position), !state.currentTerm.isKnown,
+      !state.lastLogIndex.isKnown,
+      let first = firstSegment(at: milestones[place].stamp.position),
+      let segment = segments[first...].prefix(while: { $0.firstMilestone <= place }).first(where: {
+        $0.firstMilestone == place && $0.begin == milestones[place].stamp
+      }),
+      segment.last == segment.begin, segment.end == milestones[place + 1].stamp
+    else { return false }
+    return segment.begin.duration(to: milestones[place + 1].stamp).value.map { $0 < 1_000_000_000 } ?? false
+  }
+}

@@ -1,0 +1,60 @@
+package import TraceCore
+
+/// A configuration with which a server took part in its group.
+package struct UsedConfiguration {
+  /// A configuration that a follower replaces within this time is a replayed one, in nanoseconds.
+  private static let replayStep: Int64 = 1_000_000
+  /// A process replays its log within this time after its start, in nanoseconds.
+  static let replayMaximum: Int64 = 2_000_000_000
+
+  package var id: ConfigurationID
+  package var index: LogIndex?
+  package var term: Term?
+  package var stamp: Stamp
+  /// The configuration that the server showed before this one.
+  var previous: ConfigurationID?
+  var isFromLeader: Bool
+  /// Whether the server found it at a start, so that it is not a new change.
+  var isRecovered: Bool
+
+  /// In the order of the server's lines.
+  ///
+  /// A process that starts builds up its latest configuration step by step. Those that it replaces before it takes part are omitted.
+  package static func all(of record: ServerRecord) -> [UsedConfiguration] {
+    guard !record.memberships.isEmpty else { return [] }
+    var used: [UsedConfiguration] = []
+    var recovered: UsedConfiguration?
+    // A log that begins in the middle of a process shows changes.
+    let first = record.milestones.first { if case .configuration = $0.kind { false } else { true } }
+    var takesPart = first?.isStart != true
+    var (leads, wasShown) = (false, false)
+    var (start, previous): (Stamp?, ConfigurationID?)
+    var shown: Set<ConfigurationID> = []
+    for milestone in record.milestones {
+      if case .role(let role) = milestone.kind { leads = role == .leader }
+      switch milestone.kind {
+      case .configuration(let id, let index):
+        // Drop a configuration that was only replayed; one that the server had shown before gets more time.
+        let step = used.last?.stamp.bounds(to: milestone.stamp).upper.value ?? .max
+        if takesPart, !leads, step <= replayStep * (wasShown ? 100 : 1) { used.removeLast() }
+        wasShown = !shown.insert(id).inserted
+        let isEarly = start?.duration(to: milestone.stamp).value ?? .max <= replayMaximum
+        let configuration = UsedConfiguration(
+          id: id, index: index, term: milestone.term, stamp: milestone.stamp, previous: previous,
+          isFromLeader: leads,
+          isRecovered: !takesPart || isEarly && !leads)
+        if takesPart { used.append(configuration) } else { recovered = configuration }
+        previous = id
+      case .start: (takesPart, leads, start) = (false, false, milestone.stamp)
+      case .stop, .crash, .role(.follower), .role(.learner): break
+      // A first start raises the term too.
+      case .termRaised(by: nil, _): break
+      case .campaign, .role, .termRaised, .follows, .asked, .heard, .answered, .decided, .transferSent,
+        .transferReceived:
+        used += recovered.asList
+        (recovered, takesPart) = (nil, true)
+      }
+    }
+    return used + recovered.asList
+  }
+}

@@ -1,0 +1,20 @@
+import Testing
+
+@Suite("With one's own mapping, what only a new process shows is a restart, and is told")
+struct UnloggedStartTests {
+  @Test(arguments: [
+    ("T3 C0", false, true), ("T0 C0", false, true), ("T3 C4", false, false), ("T2 C9", false, false),
+    ("T3 C0", true, false),
+  ])
+  func fall(to state: String, isComplete: Bool, isRestart: Bool) throws {
+    let mapping = """
+      {mapping: m, title: m, dialect: {isComplete: \(isComplete)}, lines: [{text: "{server} {message}"}],
+       rules: [{line: "T{currentTerm} C{commitIndex}", event: observed}]}
+      """
+    let outcome = try Sandbox().run(
+      "echo '\(mapping)' > m.yaml; printf 'a %s\\n' 'T3 C8' 'T3 C9' '\(state)' > a.log; raft-trace check --mapping m.yaml a.log"
+    )
+    #expect(outcome.output.hasPrefix(isRestart ? "INCONCLUSIVE" : "VIOLATES"))
+    #expect(outcome.output.contains("a restart was assumed [UnloggedRestart]\n  a.log:3 ") == isRestart)
+  }
+}
