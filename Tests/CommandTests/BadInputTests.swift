@@ -16,7 +16,7 @@ struct BadInputTests {
   }
 
   @Test(
-    "A bad line of a server's log is told, and the log is read on",
+    "A bad line in a server's log is reported, and reading continues",
     arguments: [
       ("printf '{\"level\":\"info\",\"msg\":\"cut'", "bad.log:101:"),
       (
@@ -45,7 +45,7 @@ struct BadInputTests {
     #expect(stopped.events == good.events)
   }
 
-  @Test("--keep-going reads on behind bad lines and says how many there were")
+  @Test("--keep-going continues after bad lines and reports their number")
   func keepGoing() throws {
     let bad = "printf '{\"msg\":\\n'; printf '{\"msg\":\\n'"
     let make = "head -n 100 \(Self.log); \(bad); tail -n 80 \(Self.log)"
@@ -58,7 +58,7 @@ struct BadInputTests {
     #expect(text.output.contains("bad.log: 2 lines could not be parsed"))
   }
 
-  @Test("An empty file, or one of no known format, keeps no other from being judged")
+  @Test("An empty file, or one of no known format, does not prevent checking the others")
   func refusedFiles() throws {
     let sandbox = try Sandbox()
     let logs = "samples/etcd-two-leaders/n?.log"
@@ -107,7 +107,7 @@ struct BadInputTests {
     #expect(outcome.errors.contains(message), "\(outcome.errors)")
   }
 
-  @Test("A log of 100 MB in one line is passed over in bounded memory")
+  @Test("A log of 100 MB in one line is skipped in bounded memory")
   func hugeLine() throws {
     let log = "samples/etcd-leader-killed/n2.log"
     let outcome = try Sandbox().run(

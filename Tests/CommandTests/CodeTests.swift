@@ -56,7 +56,7 @@ struct CodeTests {
     #expect(ReplayRequirement.allCases.contains { $0.step == step })
   }
 
-  @Test("A requirement of the replay stands in the documentation", arguments: ReplayRule.all)
+  @Test("Each requirement of the replay appears in the documentation", arguments: ReplayRule.all)
   func requirementRow(_ requirement: ReplayRule) throws {
     let step = "[\(requirement.stepName)](../\(requirement.stepFile))"
     let consequences = [

@@ -55,7 +55,7 @@ struct ConvertTests {
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
   }
 
-  @Test("The lines that a witness takes its values from are named, also behind a conversion")
+  @Test("The lines that a witness takes its values from are named, also after a conversion")
   func contextLines() throws {
     let outcome = try Sandbox().run(
       "sed '19s/term:5/term:4/' samples/nats-double-vote/n2.log > a.log; raft-trace convert a.log > a.ndjson; raft-trace check a.ndjson"

@@ -75,7 +75,7 @@ struct ConvertToTests {
   }
 
   @Test(
-    "States of simulated clusters conform, and those of a wrong Raft violate what the trace does",
+    "States of simulated clusters conform, and those of a mutant violate the same as its trace",
     arguments: ["itf", "tlc-json", "shiviz"])
   func simulated(format: String) throws {
     let sandbox = try Sandbox()
@@ -101,7 +101,7 @@ struct ConvertToTests {
     #expect(piped.status == 1)
   }
 
-  @Test("What cannot be a sequence of states is said")
+  @Test("Input that cannot be a sequence of states is reported")
   func refusals() throws {
     let sandbox = try Sandbox()
     try sandbox.write(#"{"event":"stop","server":"n1"}"# + "\n", to: "stop.ndjson")

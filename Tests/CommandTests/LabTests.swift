@@ -36,7 +36,7 @@ struct LabTests {
     #expect(text.contains("the tester has cut off server 1 from a majority"), "\(text)")
   }
 
-  @Test("What the recorder could not read makes the verdict inconclusive")
+  @Test("Messages that the recorder could not read make the verdict inconclusive")
   func unrecorded() throws {
     let (status, text) = try screen(
       "raft-trace check t.ndjson",
@@ -78,7 +78,7 @@ struct LabTests {
     #expect(outcome.status == 1 && outcome.output.contains("Trigger: n3's reply"), "\(outcome)")
   }
 
-  @Test("A message of Python's demo that is cut off is reported with its line")
+  @Test("A truncated message of Python's demo is reported with its line")
   func cutMessage() throws {
     let outcome = try Sandbox().run(
       "head -n 36 Tests/Fixtures/Labs/maelstrom-python/n2.log > n2.log; raft-trace check n2.log")

@@ -7,7 +7,7 @@ struct MinimizeTests {
   private static let folder = "samples/etcd-two-leaders"
   private static let logs = "\(folder)/n1.log \(folder)/n2.log \(folder)/n3.log"
 
-  @Test("What is written violates the same property, and is minimized to no more", arguments: [trace, logs])
+  @Test("The output violates the same property, and cannot be minimized further", arguments: [trace, logs])
   func written(_ files: String) throws {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run("raft-trace minimize --property ElectionSafety \(files) -o small.ndjson")
@@ -22,7 +22,7 @@ struct MinimizeTests {
   }
 
   @Test(
-    "A minimized run stays what it is when it is minimized again",
+    "A minimized run is unchanged when it is minimized again",
     arguments: ["commit-old-term", "quorum-half", "leader-drops-tail", "snapshot-without-membership"])
   func again(_ mutation: String) throws {
     let sandbox = try Sandbox()
@@ -34,7 +34,7 @@ struct MinimizeTests {
     #expect(try sandbox.text(of: "smaller.ndjson") == sandbox.text(of: "small.ndjson"))
   }
 
-  @Test("What check reports first is kept, as the first wrong line and not what became of it")
+  @Test("The first violation that check reports is kept: the first wrong line, not its consequence")
   func first() throws {
     let sandbox = try Sandbox()
     let found = try sandbox.run("raft-trace check \(Self.trace)")

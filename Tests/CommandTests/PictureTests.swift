@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("What the diagrams of an incident show", .serialized)
+@Suite("The diagrams of an incident", .serialized)
 struct PictureTests {
   private static let inputs = "Tests/Fixtures/Pictures"
   private static let recordings = "Tests/Clusters/Recordings"

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The README tells the truth", .serialized)
+@Suite("The README is accurate", .serialized)
 struct ReadmeTests {
   @Test("Its commands print what it shows; a line … stands for any number of lines")
   func consoleBlocks() throws {

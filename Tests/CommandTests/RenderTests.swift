@@ -23,7 +23,7 @@ struct RenderTests {
     #expect(try sandbox.bytes(of: "two.\(ending)") == bytes)
   }
 
-  @Test("The picture names the violated properties and the lines of the proof", arguments: ["svg", "mmd"])
+  @Test("The diagram names the violated properties and the lines of the proof", arguments: ["svg", "mmd"])
   func violation(_ ending: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace render \(Self.sample) -o picture.\(ending)")
@@ -33,7 +33,7 @@ struct RenderTests {
     }
   }
 
-  @Test("What is left out is said, in the picture too")
+  @Test("Omissions are reported, in the diagram too")
   func omission() throws {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run("raft-trace render --max 5 \(Self.sample) -o picture.svg")
@@ -63,14 +63,14 @@ struct RenderTests {
     #expect(outcome.status == 64 && outcome.errors.contains(reason), "\(outcome)")
   }
 
-  @Test("Standard input can be drawn, and a picture written to standard output")
+  @Test("Standard input can be drawn, and a diagram written to standard output")
   func streams() throws {
     let outcome = try Sandbox().run("raft-trace render - -o - --as mmd < \(Self.sample)")
     #expect(outcome.status == 0, "\(outcome.errors)")
     #expect(outcome.output.hasPrefix("sequenceDiagram"))
   }
 
-  @Test("A name without a known ending, and a server that is not there, are told")
+  @Test("An unknown file extension and an unknown server are reported")
   func mistakes() throws {
     let sandbox = try Sandbox()
     #expect(try sandbox.run("raft-trace render \(Self.sample) -o picture.jpg").status == 64)

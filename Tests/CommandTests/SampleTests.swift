@@ -58,7 +58,7 @@ struct SampleTests {
     #expect(outcome.errors == "")
   }
 
-  @Test("Each sample says where it comes from and stands in the table of samples", arguments: Samples.names)
+  @Test("Each sample states its origin and appears in the table of samples", arguments: Samples.names)
   func provenance(name: String) throws {
     let provenance = try PackageFile.text("samples/\(name)/PROVENANCE.md")
     #expect(provenance.hasPrefix("# Where "))
@@ -89,7 +89,7 @@ struct SampleTests {
   }
 
   /// In PROVENANCE.md lines `    raft-trace simulate … -o FILE` and `    raft-trace minimize … -o FILE`, one after the other.
-  @Test("What was minimized is made again by the commands in its provenance", arguments: Samples.names)
+  @Test("The commands in a minimized sample's provenance reproduce it", arguments: Samples.names)
   func minimized(name: String) throws {
     let provenance = try PackageFile.text("samples/\(name)/PROVENANCE.md")
     let commands = provenance.split(separator: "\n").filter {

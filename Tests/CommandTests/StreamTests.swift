@@ -63,7 +63,7 @@ struct StreamTests {
     #expect(ignored.errors == "")
   }
 
-  @Test("Colours are for terminals, or for who asks")
+  @Test("Colours are used on terminals, or on request")
   func colours() throws {
     let sandbox = try Sandbox()
     let escape = "\u{1b}["

@@ -1,6 +1,6 @@
 import Testing
 
-@Suite("With one's own mapping, what only a new process shows is a restart, and is told")
+@Suite("With a custom mapping, a new process without a startup line is reported as a restart")
 struct UnloggedStartTests {
   @Test(arguments: [
     ("T3 C0", false, true), ("T0 C0", false, true), ("T3 C4", false, false), ("T2 C9", false, false),

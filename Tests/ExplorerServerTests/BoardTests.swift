@@ -74,7 +74,7 @@ struct BoardTests {
     #expect(board.leaders == ["\(node)@1"])
   }
 
-  @Test("A violation names the two facts that clash, and a mutant's step its departure from Raft")
+  @Test("A violation names the two contradicting facts, and a mutant's step its departure from Raft")
   func violation() throws {
     let board = try Board(address: "mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver-all")
     let facts = try #require(board.properties.first { $0.status.summary.name == "ElectionSafety" }).facts

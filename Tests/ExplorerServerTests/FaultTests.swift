@@ -94,7 +94,7 @@ struct FaultTests {
   }
 
   @Test(
-    "Play elects a leader and commits, replaces a leader that is cut off, and repairs its log",
+    "Play elects a leader and commits, replaces a partitioned leader, and repairs its log",
     arguments: ["", "pre-vote,check-quorum,snapshots"])
   func playing(_ features: String) throws {
     var fields = try FormFields(parsing: "features=\(features)")

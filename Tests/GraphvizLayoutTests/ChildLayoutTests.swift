@@ -12,7 +12,7 @@
       try ChildLayout(command: ["sh", "-c", script], timeLimit: .seconds(seconds)).render(dot: dot)
     }
 
-    @Test("The child gets the whole text, and its image comes back")
+    @Test("The child process gets the whole text and returns its image")
     func image() throws {
       let count = Self.dot.utf8.count
       #expect(try Self.render("echo \(count); head -c \(count)") == Array(Self.dot.utf8))

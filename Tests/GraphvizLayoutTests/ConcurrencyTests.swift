@@ -5,7 +5,7 @@
   import GraphvizLayout
 
   @Suite struct ConcurrencyTests {
-    @Test("200 calls from as many tasks give each its own picture")
+    @Test("200 calls from as many tasks each get their own image")
     func manyTasks() async throws {
       let expected = try (0..<4).map { try Self.render($0) }
 

@@ -38,7 +38,7 @@
     }
 
     @Test(
-      "What follows the graph is an error and is not the beginning of the next one",
+      "Text after the graph is an error and does not begin the next graph",
       arguments: [
         ("digraph g { a } }", "Graphviz: after the graph: syntax error in line 1 near '}'"),
         ("digraph g { a } digraph h { b }", "the DOT text contains more than one graph"),

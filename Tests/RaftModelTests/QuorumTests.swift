@@ -27,7 +27,7 @@ struct QuorumTests {
     #expect(Quorum.isReached(in: configuration) { [2, 3, 4].contains($0.rawValue) })
   }
 
-  @Test("Learners do not count, and nobody is no quorum")
+  @Test("Learners do not count, and the empty set is no quorum")
   func learners() {
     let configuration = Configuration(voters: servers(1...3), learners: servers(4...9))
     #expect(!Quorum.isReached(in: configuration) { $0.rawValue == 1 || $0.rawValue > 3 })

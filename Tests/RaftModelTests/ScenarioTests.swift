@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Stories of the paper, told step by step")
+@Suite("The paper's scenarios, step by step")
 struct ScenarioTests {
   private static let paths = ScenarioFile.paths(in: "Tests/RaftModelTests/Scenarios")
 

@@ -208,7 +208,7 @@ struct CCFRunTests {
     #expect(try check(wrong).violated == [.voteUpToDate])
   }
 
-  @Test("A follower that acknowledges behind an entry that it does not have")
+  @Test("A follower that acknowledges entries after one that it does not have")
   func acknowledgesAfterGap() throws {
     let lines = Self.run.map { line in
       guard line.function == "recv_append_entries", line.view == "3" else { return line }
@@ -226,7 +226,7 @@ struct CCFRunTests {
     #expect(try check(Self.founding + answer).violated.contains(.prevLogConform))
   }
 
-  @Test("A leader cuts what nobody can have committed when it steps down, and nothing while it leads")
+  @Test("A leader truncates entries that cannot be committed when it steps down, and none while it leads")
   func cutsAtStepDown() throws {
     let unsigned = Self.leader(
       "replicate", "1", view: 3, last: 5, commit: 5, Line.entry(6, view: 3, isSignature: false))
@@ -246,7 +246,7 @@ struct CCFRunTests {
     #expect(try check(Self.run + [stepDown]).violated.contains(.committedNeverOverwritten))
   }
 
-  @Test("A later term in an answer is passed over by a server that leads no more, and adopted by a leader")
+  @Test("A later term in a response is ignored by a former leader, and adopted by a leader")
   func laterTermInAnswer() throws {
     let heartbeat = Line.append((2, 4), (2, 4), commit: 4)
     let refusal = Line.answer(false, 4, term: 3)

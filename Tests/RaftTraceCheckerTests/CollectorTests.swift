@@ -132,7 +132,7 @@ struct CollectorTests {
     #expect(result.violations.first?.locations == ["x:19", "x:39"])
   }
 
-  @Test func `A truncated export is read up to its end, and is not taken for a whole one`() throws {
+  @Test func `A truncated export is read up to its end, and is not treated as complete`() throws {
     let export = Self.export(Self.won(2).map { Self.event($0, pod: "a") })
     let result = try check(String(export.dropLast(28)))
     #expect(!result.wasReadToEnd)

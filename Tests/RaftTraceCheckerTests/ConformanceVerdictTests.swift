@@ -18,7 +18,7 @@ struct ConformanceVerdictTests {
   }
 
   @Test(
-    "is violates if either refutes, conforms if either decided and neither refutes",
+    "is violates if either layer rejects, conforms if either decided and neither rejects",
     arguments: [
       (PropertyStatus.violated, ConformanceStatus.conforms, Verdict.violates),
       (.violated, .inconclusive, .violates), (.violated, .violates, .violates),
@@ -49,7 +49,7 @@ struct ConformanceVerdictTests {
     #expect(report.layers == [.conformance])
   }
 
-  @Test("without the layer of the facts no property is judged, and the events are counted")
+  @Test("without the layer of the facts no property is checked, and the events are counted")
   func conformanceOnly() {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 4)

@@ -46,7 +46,7 @@ struct ConversionTests {
     return files
   }
 
-  @Test("A cut line that may have been a restart stays a gap")
+  @Test("A truncated line that may have been a restart stays a gap")
   func gap() throws {
     let log = try files("Tests/Fixtures/Gaps/n2.log")
     #expect(try expectSameVerdict(log, "the cut line") == .conforms)

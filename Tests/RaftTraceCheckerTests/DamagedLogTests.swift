@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Logs that were cut, thinned or joined keep their proofs and gain none")
+@Suite("Logs that were truncated, thinned or joined keep their proofs and gain none")
 struct DamagedLogTests {
   private func check(_ files: [String]...) throws -> CheckReport {
     let sources = files.enumerated().map { number, lines in
@@ -36,7 +36,7 @@ struct DamagedLogTests {
     #expect(try proof(old) == [[1, 2], [2]])
   }
 
-  @Test("What a log told before it named its server is not forgotten")
+  @Test("Events logged before a log names its server are kept")
   func lateName() throws { #expect(try proof(hashicorp(won, leads("a"))) == [[1], [2]]) }
 
   @Test("An older part of a file is known as such though the server gets another name in it")
@@ -46,7 +46,7 @@ struct DamagedLogTests {
     expectNoAlarm(try check(later + earlier))
   }
 
-  @Test("The vote that makes the quorum tells the term, and no vote before it", arguments: [2, 3])
+  @Test("The vote that completes the quorum shows the term, and no earlier vote does", arguments: [2, 3])
   func quorumVote(needed: Int) throws {
     let lines = hashicorp(
       "calculated votes needed: needed=\(needed) term=5", "vote granted: from=c term=5 tally=2",
@@ -140,7 +140,7 @@ struct DamagedLogTests {
     #expect(report.violated.contains(.termMonotonic))
   }
 
-  @Test("A log of OVSDB is read to its end behind a rotation", arguments: [true, false])
+  @Test("A log of OVSDB is read to its end after a rotation", arguments: [true, false])
   func rotation(isNamed: Bool) throws {
     let lines =
       (isNamed ? [ovsdb(at: 10, 2, "local server ID is b364")] : [])
@@ -151,7 +151,7 @@ struct DamagedLogTests {
     #expect(report.violated == [.electionSafety] && report.servers.count == 1)
   }
 
-  @Test("A process that no line names is judged by itself", arguments: [30, 4400])
+  @Test("A process that no line names is checked separately", arguments: [30, 4400])
   func unnamedProcess(length: Int) throws {
     let lines =
       [ovsdb(at: 10, 2, "local server ID is b364"), ovsdb(at: 10, 90, "server 1f66 is leader for term 900")]
@@ -163,7 +163,7 @@ struct DamagedLogTests {
   @Test("A process that ends before it is named does not hide the next one")
   func twoStarts() throws { #expect(try proof(hashicorp(start, start, won, leads("a"))) == [[3], [2]]) }
 
-  @Test("A server that fails at each start is shown with its last words")
+  @Test("A server that fails at each start is shown with its panic message")
   func panicMessage() throws {
     let failure = ["1|vlog|INFO|opened log file a.log", "2|util|EMER|raft.c:1: assertion x failed in f()"]
       .map { "2031-03-07T10:00:20.100Z|" + $0 }
@@ -172,7 +172,7 @@ struct DamagedLogTests {
   }
 
   @Test(
-    "A member of a queue that comes back with less is told, unless it was ended and made anew",
+    "A queue member that restarts with less state is reported, unless it was deleted and re-created",
     arguments: [("0,0", false, 1), ("0,0", true, 0), ("7,1", true, 1)])
   func queueTermRegression(log: String, wasEnded: Bool, count: Int) throws {
     let old =
@@ -189,7 +189,7 @@ struct DamagedLogTests {
     #expect(count == 0 || report.status(.termMonotonic) == .notObservable)
   }
 
-  @Test("The older file behind the newer one is known as such, whichever line shows the later term")
+  @Test("An older file joined after the newer one is detected, whichever line shows the later term")
   func newestFileFirst() throws {
     let queue = [
       "19:24.338490+00:00 [notice] <0.5.0> queue 'q' in vhost '/': candidate -> leader in term: 13",
@@ -216,7 +216,7 @@ struct DamagedLogTests {
     #expect(try check([line, "  {error,gone}"]).events == 1)
   }
 
-  @Test("A process that no line names is not taken for a server whose own log tells of the same win")
+  @Test("A process that no line names is not treated as a server whose own log shows the same win")
   func unnamedRival() throws {
     let win = ovsdb(at: 20, 30, "term 7: elected leader by 2+ of 3 servers")
     let earlier = [

@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("A line that could not be read could have been anything")
 struct GapTests {
-  @Test("Behind a gap a server may have restarted: nothing of one life is compared over it")
+  @Test("A server may have restarted in a gap: no state of one incarnation is compared across it")
   func restartInGap() {
     var trace = TraceBuilder()
     trace.term("n1", 5)
@@ -16,7 +16,7 @@ struct GapTests {
     expectNoAlarm(check(trace, gapAfter: 2))
   }
 
-  @Test("What compares servers over terms and indices is compared over a gap as before")
+  @Test("Checks that compare servers by term and index still apply across a gap")
   func leadersOverGap() {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 2)

@@ -282,7 +282,7 @@ struct LiveCheckTests {
       "\(news)")
   }
 
-  @Test("A bad line is reported, and reading goes on")
+  @Test("A bad line is reported, and reading continues")
   func badLine() throws {
     let watch = try Watch(["a": header + leads("n1", 2) + "{oops\n" + leads("n2", 2)])
     #expect(watch.news() == ["ElectionSafety a:2 a:4"])

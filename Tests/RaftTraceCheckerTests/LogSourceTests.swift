@@ -4,7 +4,7 @@ import Testing
 import TraceFormat
 
 /// Logs in which the lines of several programs stand, or of several processes of one.
-@Suite("What stands before a line tells whose it is, and proves nothing of anybody else")
+@Suite("A line's prefix identifies its server, and proves nothing about any other")
 struct LogSourceTests {
   private func check(_ files: [(name: String, log: String)]) throws -> CheckReport {
     try TestTrace(sources: files.map { ByteSource(bytes: Array(($0.log + "\n").utf8), name: $0.name) })
@@ -40,7 +40,7 @@ struct LogSourceTests {
     ])
   func processes(_ log: String) throws { expectNoAlarm(try check(log)) }
 
-  @Test("A process that begins is of the server whose process was there before, and is held against it")
+  @Test("A new process belongs to the server of the previous process, and is checked against it")
   func successor() throws {
     let log = """
       Mar 07 10:00:00 k1 systemd[1]: Started clickhouse-keeper.service.
@@ -54,7 +54,7 @@ struct LogSourceTests {
     #expect(report.violations.map(\.property) == [.termMonotonic])
   }
 
-  @Test("A won election that names nobody, pasted behind a follower's lines, makes no second leader")
+  @Test("An election win that names no server, pasted after a follower's lines, makes no second leader")
   func pastedElection() throws {
     let head = "2031-03-07T10:00:01.100Z [INFO]  raft: "
     let start =
@@ -68,7 +68,7 @@ struct LogSourceTests {
   }
 
   @Test(
-    "Servers are told apart by what a collector says of them",
+    "Servers are distinguished by a collector's metadata",
     arguments: [
       #"{"_HOSTNAME":"hv1","_PID":"7","MESSAGE":"2031-03-07T10:00:01.100Z [INFO]  raft: election won: term=5 tally=2"}"#,
       #"2031-03-07T10:00:01Z {app="x", pod="consul-1"} 2031-03-07T10:00:01.100Z [INFO]  raft: election won: term=5 tally=2"#,
@@ -80,7 +80,7 @@ struct LogSourceTests {
     #expect(try check([("all.log", line + "\n" + other)]).servers.count == 2)
   }
 
-  @Test("A line whose object names nobody is not of the server of the line before")
+  @Test("A line whose object names no server is not attributed to the server of the previous line")
   func unnamed() throws {
     func line(_ key: String, _ term: Int) -> String {
       #"{\#(key),"MESSAGE":"2031-03-07T10:00:01.100Z [INFO]  raft: election won: term=\#(term) tally=2"}"#
@@ -91,7 +91,7 @@ struct LogSourceTests {
     expectNoAlarm(try check(lines.joined(separator: "\n")))
   }
 
-  @Test("A log file that is opened anew begins no process")
+  @Test("A reopened log file begins no process")
   func rotation() throws {
     let report = try check([
       (
@@ -106,7 +106,7 @@ struct LogSourceTests {
     #expect(report.properties.first { $0.name == .electionSafety }?.status == .held)
   }
 
-  @Test("Who joins again under another name does not take over what the one before did")
+  @Test("A server that rejoins under another name does not inherit the earlier server's history")
   func rejoined() throws {
     let report = try check([
       ("n2.log", "2031-03-07T10:00:01.100Z|00621|raft|INFO|server 51aa is leader for term 6"),
@@ -121,7 +121,7 @@ struct LogSourceTests {
     expectNoAlarm(report)
   }
 
-  @Test("A cluster that is founded anew is one, whatever its lines' order and frame")
+  @Test("A re-created cluster is detected, whatever its lines' order and frame")
   func recreatedCluster() throws {
     func incarnation(_ second: Int, leader: Int) -> [String] {
       (1...3).flatMap { n in

@@ -56,7 +56,7 @@ struct RotatedLogTests {
     #expect(!symbols.isSequel(symbols.file(newer)) && !symbols.isSequel(symbols.file(older)))
   }
 
-  @Test("The zeros of a file that was truncated under its writer are passed over")
+  @Test("The zeros of a file that was truncated under its writer are skipped")
   func hole() throws { #expect(try proof(rivals("a.log.1", "a.log", hole: 300_000)).contains("a.log:1")) }
 
   @Test("A file that rotation has just begun is no fault")

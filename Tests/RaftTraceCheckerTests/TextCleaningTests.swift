@@ -33,7 +33,7 @@ import TraceFormat
     ("$ cat a\na\nme@host dir % kubectl logs b\nb\n(venv) me@host:~$ \n", "\na\n\nb\n\n"),
     ("a\nbash-5.2$", "a\n"),
   ])
-  func `What surrounds a log is removed, wherever a read ends`(text: String, expected: String) throws {
+  func `Text around a log is removed, wherever a read ends`(text: String, expected: String) throws {
     for length in [1, 2, 5, .max] {
       #expect(String(decoding: try cleaned(Array(text.utf8), pieceLength: length), as: UTF8.self) == expected)
     }

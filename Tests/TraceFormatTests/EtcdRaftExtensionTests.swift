@@ -77,7 +77,7 @@ struct EtcdRaftExtensionTests {
     #expect(reading.events.last?.observation.lastApplied == .known(LogIndex(11)))
   }
 
-  @Test("What a server in term 0 has committed proves no term, once a term has begun")
+  @Test("Commits of a server in term 0 prove no term, once a term has begun")
   func committedBeforeTerms() {
     let early = line("Ready", nid: "1", term: 0, commit: 5, log: 5)
     let late = line("Ready", nid: "3", term: 0, commit: 12, log: 12)

@@ -33,7 +33,7 @@ struct EtcdRaftLeaderTests {
   }
 
   @Test(
-    "What makes a leader's log longer in its term are entries of that term, told before the line that shows them"
+    "Entries that extend a leader's log have its term, and are emitted before the line that shows them"
   )
   func growth() throws {
     let ownAck = EtcdRaftFixtureLine.message("MsgAppResp", term: "2", from: "1", to: "1", index: "6")
@@ -64,7 +64,7 @@ struct EtcdRaftLeaderTests {
     }
   }
 
-  @Test("Of a gap that no memory could hold only the number of entries is told in full")
+  @Test("For a gap too large for memory, only the number of entries is emitted in full")
   func hugeGrowth() throws {
     let reading = EtcdRaftReading([leader("Ready", log: "4"), leader("Ready", log: "18446744073709551615")])
     guard case .entriesAppended(let batch)? = reading.kinds.dropLast().last else {

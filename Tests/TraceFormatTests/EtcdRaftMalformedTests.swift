@@ -5,7 +5,7 @@ import TraceFormat
 struct EtcdRaftMalformedTests {
   private let good = EtcdRaftFixtureLine(name: "Ready", log: "4").text
 
-  @Test("Other lines are counted and passed over, JSON or not")
+  @Test("Other lines are counted and skipped, JSON or not")
   func otherLines() {
     let text = """
       2024/04/05 INFO: 1 became leader at term 2
@@ -26,7 +26,7 @@ struct EtcdRaftMalformedTests {
   }
 
   @Test(
-    "A broken object is an error with file and line, and reading goes on behind it",
+    "A broken object is an error with file and line, and reading continues after it",
     arguments: [
       #"{"tag":"trace","event":{"name":"Ready","nid":"1""#,
       #"{"tag":"other" "event":1}"#,
@@ -56,7 +56,7 @@ struct EtcdRaftMalformedTests {
     #expect(EtcdRaftReading(text: "\(broken)\n\(broken)\n").errors.map(\.line) == [1, 2])
   }
 
-  @Test("Numbers hold all 64 bits; larger ones are errors that say where they stand")
+  @Test("Numbers hold all 64 bits; larger ones are errors that give their position")
   func largeNumbers() throws {
     let largest = EtcdRaftFixtureLine(name: "Ready", term: "18446744073709551615", log: "4").text
     let tooLarge = EtcdRaftFixtureLine(name: "Ready", term: "18446744073709551616", log: "4").text

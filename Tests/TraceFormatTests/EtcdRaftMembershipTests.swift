@@ -30,7 +30,7 @@ struct EtcdRaftMembershipTests {
     #expect(reading.events[5].observation.configuration == .known(joint.configuration))
   }
 
-  @Test("A membership without voters is none: it shows while a snapshot's membership is restored")
+  @Test("A membership without voters is ignored: it shows while a snapshot's membership is restored")
   func empty() {
     let reading = EtcdRaftReading([
       line("Ready", conf: #"[["1"],[]]"#), line("ApplyConfChange", conf: "[[],[]]"),
@@ -61,7 +61,7 @@ struct EtcdRaftMembershipTests {
     #expect(reading.kinds.last == .configurationProposed(joint))
   }
 
-  @Test("Where the trace does not tell what is proposed, nothing is claimed")
+  @Test("Nothing is claimed if the trace does not show what is proposed")
   func underivableProposals() {
     let learner = EtcdRaftFixtureLine.changes((action: "AddLearner", nid: "3"))
     let removal = EtcdRaftFixtureLine.changes((action: "RemoveServer", nid: "1"))

@@ -47,7 +47,7 @@ struct EtcdRaftMessageTests {
   }
 
   @Test(
-    "MsgSnap tells the snapshot's index as its number of entries, and no term",
+    "MsgSnap gives the snapshot's index as its number of entries, and no term",
     arguments: ["AppendEntriesRequest", "Snapshot"])
   func snapshot(name: String) throws {
     let message = EtcdRaftFixtureLine.message("MsgSnap", from: "1", to: "2", entries: "18")
@@ -88,7 +88,7 @@ struct EtcdRaftMessageTests {
       body(of: event) == .appendEntriesResponse(AppendEntriesResponse(matchIndex: .known(.zero))))
   }
 
-  @Test("MsgVote tells the end of the candidate's log")
+  @Test("MsgVote gives the end of the candidate's log")
   func voteRequest() throws {
     let message = EtcdRaftFixtureLine.message("MsgVote", from: "1", to: "2", logTerm: "3", index: "6")
     let (event, _) = try read("SendRequestVoteRequest", message)
@@ -122,7 +122,7 @@ struct EtcdRaftMessageTests {
     #expect(try read(direction + "AppendEntriesResponse", message).0.kind == .observed)
   }
 
-  @Test("Of a type that the library does not trace today only the state is taken")
+  @Test("Only the state is read from a type that the library does not trace today")
   func unlistedType() throws {
     let message = EtcdRaftFixtureLine.message("MsgProp", from: "2", to: "1")
     let (event, _) = try read("ReceiveAppendEntriesRequest", message)

@@ -10,7 +10,7 @@ struct EtcdRaftRecognitionTests {
 
   private let line = EtcdRaftFixtureLine(name: "InitState").text
 
-  @Test("A trace is recognized also behind other lines, and where the last line is cut")
+  @Test("A trace is recognized after other lines, and with a truncated last line")
   func traces() {
     #expect(recognizes(line))
     #expect(recognizes("=== RUN\n{\"tag\":\"config\"}\n{broken\n\(line)\n{\"level\":\"deb"))

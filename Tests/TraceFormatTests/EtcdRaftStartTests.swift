@@ -64,7 +64,7 @@ struct EtcdRaftStartTests {
     #expect(last.observation.lastLogIndex == .known(LogIndex(2)))
   }
 
-  @Test("A server that joins with an empty log is known by its first line behind the start")
+  @Test("A server that joins with an empty log is identified by its first line after the start")
   func joiner() throws {
     let heartbeat = EtcdRaftFixtureLine.message("MsgHeartbeat", from: "2", to: "1")
     let reading = EtcdRaftReading([
@@ -80,7 +80,7 @@ struct EtcdRaftStartTests {
     #expect(reading.events[3].observation.currentTerm == .known(Term(1)))
   }
 
-  @Test("Each life of a server begins anew: the first commit shown in it is no advance")
+  @Test("Each incarnation of a server starts fresh: the first commit shown in it is no advance")
   func incarnations() {
     let reading = EtcdRaftReading([
       EtcdRaftFixtureLine(name: "Ready", commit: "3", log: "5"),

@@ -11,7 +11,7 @@ struct EtcdRaftTimeTests {
   }
 
   @Test(
-    "Digits are taken as they stand, without the rounding of a double",
+    "Digits are read exactly, without the rounding of a double",
     arguments: [
       ("1712329729.6024537", 1_712_329_729_602_453_700 as Int64),
       ("1712329729.602453711", 1_712_329_729_602_453_711),
@@ -24,7 +24,7 @@ struct EtcdRaftTimeTests {
   }
 
   @Test(
-    "What is no decimal of 64 bits is no time",
+    "A value that is not a 64-bit decimal is not a time",
     arguments: ["1e9", "1.5e9", "9223372036.854775808", "99999999999999999999"])
   func refusals(text: String) {
     #expect(nanoseconds(text) == nil)

@@ -3,7 +3,7 @@ import Testing
 
 import TraceFormat
 
-@Suite("Native format: errors say where, what and what instead")
+@Suite("Native format: errors give the position, the found value and the expected one")
 struct NativeErrorTests {
   @Test("Each complaint", arguments: NativeErrorTests.complaints)
   func complaint(line: String, expected: String) {
@@ -161,7 +161,7 @@ struct NativeErrorTests {
     ),
   ]
 
-  @Test("Reading goes on behind a bad line")
+  @Test("Reading continues after a bad line")
   func continuesAfterBadLine() {
     let reading = NativeReading(
       """
@@ -177,7 +177,7 @@ struct NativeErrorTests {
     #expect(reading.tally.events == 2)
   }
 
-  @Test("A later version is refused as such, and nothing behind it is read")
+  @Test("A later version is refused as such, and nothing after it is read")
   func laterVersion() {
     let reading = NativeReading(
       """

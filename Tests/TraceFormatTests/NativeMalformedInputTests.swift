@@ -13,7 +13,7 @@ struct NativeMalformedInputTests {
       Array(NativeReading.header.utf8) + [0x0a] + Array(bytes) + [0x0a] + Array(Self.good.utf8) + [0x0a])
   }
 
-  @Test("A line that is cut at any byte is one error, and the line behind it is read")
+  @Test("A line that is truncated at any byte is one error, and the next line is read")
   func cutLines() throws {
     var generator = EventGenerator(seed: 3, symbols: TraceSymbols())
     for name in EventName.allCases {
@@ -30,7 +30,7 @@ struct NativeMalformedInputTests {
     }
   }
 
-  @Test("A file that is cut at any byte is at most one error, in its last line")
+  @Test("A file that is truncated at any byte is at most one error, in its last line")
   func cutFile() throws {
     let (text, events) = NativeReading.random(seed: 9, count: 0, symbols: TraceSymbols())
     for length in stride(from: 0, to: text.count, by: 7) {

@@ -105,7 +105,7 @@ struct NativeReaderTests {
     #expect(event.position.line == .max)
   }
 
-  @Test("Without a header the dialect is the cautious one, and blank lines are passed over")
+  @Test("Without a header the dialect is the cautious one, and blank lines are skipped")
   func noHeader() {
     let reading = NativeReading("\n \t\r\n{\"event\":\"start\",\"server\":\"n1\"}\r\n\n")
     #expect(reading.errors == [])

@@ -30,7 +30,7 @@ struct NativeRoundTripTests {
     #expect(String(decoding: writer.takeBytes(), as: UTF8.self) == String(decoding: text, as: UTF8.self))
   }
 
-  @Test("An event without an origin gets the line it stands on, and keeps it in another file")
+  @Test("An event without an origin gets its own line as origin, and keeps it in another file")
   func originIsTheLine() {
     let symbols = TraceSymbols()
     let made = TraceEvent(

@@ -62,7 +62,7 @@ struct NativeSchemaTests {
     #expect(accepted > 0)
   }
 
-  @Test("The validator does not pass over a keyword that it does not know")
+  @Test("The validator does not ignore a keyword that it does not know")
   func unknownKeyword() async {
     await #expect(processExitsWith: .failure) {
       _ = try JSONSchema(#"{"type":"object","minProperties":1}"#).accepts(.object([:]))
@@ -106,7 +106,7 @@ struct NativeSchemaTests {
     }
   }
 
-  @Test("What the reader accepts of mutilated lines, the schema accepts too", arguments: 30...UInt64(33))
+  @Test("The schema accepts every mutilated line that the reader accepts", arguments: 30...UInt64(33))
   func readerIsNotLaxer(seed: UInt64) throws {
     var random = ReadingRandom(seed: seed)
     let (text, _) = NativeReading.random(seed: seed, count: 60, symbols: TraceSymbols())

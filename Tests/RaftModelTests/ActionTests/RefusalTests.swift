@@ -106,7 +106,7 @@ struct RefusalTests {
     }
   }
 
-  @Test("Entries that find no room")
+  @Test("Entries that exceed the log's capacity")
   func room() {
     var cluster = ModelCluster(2)
     var entries = EntryList()
@@ -208,7 +208,7 @@ struct RefusalTests {
       "index of configuration(i) ≤ commitIndex(i); it is 2")
   }
 
-  @Test("A change waits for the end of a transfer and for room in the log")
+  @Test("A change waits for the end of a transfer and for free capacity in the log")
   func changeMembershipLater() throws {
     let target = Membership(voters: voters.inserting(n4))
     var cluster = try led {

@@ -51,7 +51,7 @@ struct CommitInvariantTests {
     check(FollowerCommits.self, heldBy: try following()) { $0.after[n2].commitIndex = .zero }
   }
 
-  @Test("What is committed stays, and is the same everywhere")
+  @Test("Committed entries stay, and are the same on every server")
   func safety() throws {
     check(StateMachineSafety.self, heldBy: try following()) {
       $0.after[n2].log.replace(at: LogIndex(1), with: .noOperation(term: Term(1)))

@@ -58,7 +58,7 @@ struct ElectionInvariantTests {
     check(TermExplained.self, heldBy: try vote()) { $0.after[n2].currentTerm = Term(2) }
   }
 
-  @Test("A vote is given once, kept, asked for, to a log as good, and told truly")
+  @Test("A vote is given once, kept, requested, given to an up-to-date log, and reported truthfully")
   func votes() throws {
     check(OneVotePerTerm.self, heldBy: try vote()) {
       $0.before.history.recordVote(of: n2, for: n3, in: Term(1))
@@ -169,7 +169,7 @@ struct ElectionInvariantTests {
     }
   }
 
-  @Test("Messages bear the sender's term, come from who may send them, and go where they are asked for")
+  @Test("Messages bear the sender's term, come from a permitted sender, and go where they are asked for")
   func messages() throws {
     check(MessageTermSane.self, heldBy: try campaign()) { $0.after[n1].currentTerm = Term(2) }
     check(MessageTermSane.self, heldBy: try campaign()) { $0.after[n1].role = .follower }

@@ -181,7 +181,7 @@ struct ReplicationInvariantTests {
     check(AckCounted.self, heldBy: try acknowledging()) { $0.after[n1].matchIndex[n2] = .zero }
   }
 
-  @Test("nextIndex lies behind matchIndex and moves for a reason")
+  @Test("nextIndex is greater than matchIndex and moves for a reason")
   func nextIndex() throws {
     check(NextGtMatch.self, heldBy: try acknowledging()) { $0.after[n1].nextIndex[n2] = LogIndex(1) }
     check(NextGtMatch.self, heldBy: try acknowledging()) { $0.after[n1].nextIndex[n2] = LogIndex(3) }

@@ -45,7 +45,7 @@ struct ConformanceTests {
         == "appendEntriesResponse n2 → n1 of term 1 is sent, but Raft does not send it")
   }
 
-  @Test("Raft's own steps conform, and what only the history or the room for variants shows does not count")
+  @Test("Raft's own steps conform, and differences in the history or in variant state do not count")
   func conforms() throws {
     let model = RaftModel(serverCount: 3)
     for count in 1...election.count { #expect(try sentence(model, Array(election.prefix(count))) == nil) }

@@ -23,7 +23,7 @@ struct TransferTests {
     #expect(cluster.refusal(of: .transferLeadership(from: n1, to: n2)) == nil)
   }
 
-  @Test("While it hands over, a leader takes no commands but replicates; afterwards it takes them again")
+  @Test("During a transfer, a leader replicates but takes no commands; afterwards it takes them again")
   func transfersLeadership() throws {
     var cluster = try led()
     try cluster.replicate(n1, to: n2)
@@ -254,7 +254,7 @@ struct PipeliningTests {
     }
   }
 
-  @Test("What is lost is refused later, and sent again")
+  @Test("Lost entries cause a later rejection, and are sent again")
   func lost() throws {
     var cluster = ModelCluster(3) { $0.pipelinesEntries = true }
     try cluster.elect(n1, by: n2)

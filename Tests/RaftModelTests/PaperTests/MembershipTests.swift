@@ -34,7 +34,7 @@ struct MembershipTests {
     #expect(cluster[n1].commitIndex == LogIndex(2), "three of four")
   }
 
-  @Test("Where its entry is removed from the log, a server falls back to the configuration before")
+  @Test("A server falls back to the previous configuration when its entry is removed from the log")
   func fallsBack() throws {
     var cluster = try led(.oneServer, voters: n1, n2, n3)
     try cluster.take(.changeMembership(n1, to: voters(n1, n2)))

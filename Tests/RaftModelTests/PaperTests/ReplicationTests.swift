@@ -83,7 +83,7 @@ struct ReplicationTests {
   }
 
   @Test(
-    "3. Only a conflict deletes: entries behind those of the message stay",
+    "3. Only a conflict deletes: entries after those of the message stay",
     arguments: [[], [2]] as [[UInt64]])
   func rule3Only(_ entries: [UInt64]) throws {
     let (response, server) = try answer(request(3, prev: (1, 1), entries), by: [1, 2, 2, 2], term: 3)
@@ -185,7 +185,7 @@ struct ReplicationTests {
   }
 
   @Test(
-    "Of earlier terms nothing is committed by counting copies; an entry of its own term commits all (§5.4.2)")
+    "Counting replicas commits no entry of an earlier term; one of its own term commits all (§5.4.2)")
   func ownTermOnly() throws {
     var cluster = try led([1, 2], [1, 2], [1, 2])
     try cluster.replicate(n1, to: n2, n3)

@@ -109,7 +109,7 @@ struct SnapshotTests {
     #expect(server.log.terms == [] && server.lastLog == position(3, 2))
   }
 
-  @Test("8. The state machine begins anew with the snapshot, and its configuration is used")
+  @Test("8. The state machine is reset from the snapshot, and its configuration is used")
   func rule8() throws {
     let (server, _) = try install(over: [1, 1], commit: 1)
     #expect(server.machine == 77 && server.lastApplied == LogIndex(3) && server.commitIndex == LogIndex(3))

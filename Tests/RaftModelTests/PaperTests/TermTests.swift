@@ -48,7 +48,7 @@ struct TermTests {
   }
 
   @Test(
-    "A pre-vote, and a grant of one, name a term that nobody has yet: it is not adopted (dissertation §9.6)")
+    "A pre-vote and its grant name a term that no server has yet: it is not adopted (dissertation §9.6)")
   func preVoteTerm() throws {
     for packet in [Self.packet(.preVoteRequest, 5), Self.packet(.preVoteResponse, 5, granted: true)] {
       var cluster = try led()

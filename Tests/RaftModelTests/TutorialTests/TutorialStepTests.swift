@@ -70,7 +70,7 @@ struct TutorialStepTests {
   }
 
   @Test(
-    "What is written of a state is what is read, and it can do the same",
+    "A state that is written and read back is the same, and has the same steps",
     arguments: TutorialSpecification.allCases)
   func encoding(_ specification: TutorialSpecification) {
     let model = TutorialModel(specification)

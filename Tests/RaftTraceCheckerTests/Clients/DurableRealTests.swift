@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What real servers had on disk, and what their clients were told")
+@Suite("Data directories of real servers, and the responses to their clients")
 struct DurableRealTests {
   private static let systems = ["etcd-3.4", "etcd-3.5", "ovsdb-3.1"]
   private static let histories = systems + ["hashicorp-1.7", "nats-2.15", "dqlite", "rabbitmq-3.10"]

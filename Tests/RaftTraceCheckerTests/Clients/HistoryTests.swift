@@ -99,7 +99,7 @@ struct HistoryTests {
     #expect(try history.converted().check().verdict == verdict)
   }
 
-  @Test("Appends to a list are not taken for appends to a string")
+  @Test("Appends to a list are not treated as appends to a string")
   func listAppends() throws {
     let history = console("0 :invoke :append 1", "0 :ok :append 1", "1 :invoke :read nil", "1 :ok :read [1]")
     #expect(try history.check().verdict == .inconclusive)

@@ -12,7 +12,7 @@ struct RandomHistoryTests {
     return (history, files)
   }
 
-  @Test("Both checks agree, unless a value was read that nobody wrote", arguments: [false, true])
+  @Test("Both checks agree, unless a value was read that no client wrote", arguments: [false, true])
   func agree(hasAppends: Bool) throws {
     var counts: [Verdict: Int] = [:]
     for seed in 1...UInt64(600) {

@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What is no difference is none, and what is one is found where it is")
+@Suite("Equivalent traces do not differ, and a real difference is found at its position")
 struct ComparisonPropertyTests {
   static let seeds: ClosedRange<UInt64> = 1...30
 
@@ -30,7 +30,7 @@ struct ComparisonPropertyTests {
     #expect(trace.compared(with: other).verdict == .same, "seed \(seed)")
   }
 
-  @Test("What a side does not show differs from nothing", arguments: seeds)
+  @Test("A value that one side does not show is no difference", arguments: seeds)
   func hiding(seed: UInt64) {
     let trace = SimulatedCluster.run(seed: seed)
     for extent in [Hiding.Extent.fields, .details] {
@@ -41,7 +41,7 @@ struct ComparisonPropertyTests {
     }
   }
 
-  @Test("Servers of other names are the same ones once it is said", arguments: seeds)
+  @Test("Servers with different names are matched once they are declared the same", arguments: seeds)
   func renamed(seed: UInt64) throws {
     let trace = SimulatedCluster.run(seed: seed)
     let twins = try Renaming.twins(of: trace)
@@ -75,7 +75,7 @@ struct ComparisonPropertyTests {
     #expect(server.equalCount + server.stretches.reduce(1) { $0 + $1.equalBehind } == server.eventCount.a)
   }
 
-  @Test("Of a trace that leaves out lines, as many are missing as it leaves out", arguments: seeds)
+  @Test("The number of missing lines equals the number that a trace omits", arguments: seeds)
   func subset(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let trace = SimulatedCluster.run(seed: seed)
@@ -108,7 +108,7 @@ struct ComparisonPropertyTests {
     }
   }
 
-  @Test("A trace that is too long to be kept does not differ where it was cut off", arguments: seeds)
+  @Test("A trace that is too long to be kept does not differ where it was truncated", arguments: seeds)
   func cut(seed: UInt64) {
     let trace = SimulatedCluster.run(seed: seed)
     var longer = trace

@@ -24,7 +24,7 @@ struct SequenceAlignmentTests {
     expectValid(alignment, a, b)
   }
 
-  @Test("again behind a stretch in which nothing is equal, longer than the effort allows for")
+  @Test("again after a stretch in which nothing is equal, longer than the effort allows for")
   func resynchronized() throws {
     let a = Array(0..<100) + Array(1000..<1100) + [1]
     let b = Array(-100..<0).reversed() + Array(1000..<1100) + [2]

@@ -7,7 +7,7 @@ import TraceFormat
 
 @Suite("Events in few words")
 struct ServerHistoryTests {
-  @Test("come back as they were, but for clocks", arguments: EventName.allCases)
+  @Test("are restored unchanged, except for clocks", arguments: EventName.allCases)
   func roundTrip(name: EventName) {
     let symbols = TraceSymbols()
     var generator = EventGenerator(seed: 7, symbols: symbols)

@@ -27,7 +27,7 @@ struct TraceComparisonTests {
     return trace
   }
 
-  @Test("Divergences that no message orders are told to be independent, the lowest term first")
+  @Test("Divergences that no message orders are reported as independent, the lowest term first")
   func independence() throws {
     func run(_ terms: [UInt64]) -> TraceBuilder {
       var trace = TraceBuilder()
@@ -42,7 +42,7 @@ struct TraceComparisonTests {
     #expect(report.first == [1, 0])
   }
 
-  @Test("A kind that one side never shows is a difference, or left out and said")
+  @Test("A kind that one side never shows is a difference, or is left out and reported")
   func kinds() {
     var (a, b) = (TraceBuilder(), TraceBuilder())
     a.start("n1", term: 1)
@@ -71,7 +71,7 @@ struct TraceComparisonTests {
     #expect(report.leftOut.isEmpty)
   }
 
-  @Test("What is ignored is not compared and said")
+  @Test("Ignored fields are not compared, and the report lists them")
   func ignored() {
     var (a, b) = (TraceBuilder(), TraceBuilder())
     a.start("n1", term: 1)

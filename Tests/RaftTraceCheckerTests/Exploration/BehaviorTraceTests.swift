@@ -5,7 +5,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Every run of Raft conforms, whatever of it is seen")
+@Suite("Every run of Raft conforms, whichever part of it is visible")
 struct BehaviorTraceTests {
   /// More seeds than a test run has time for: `SEEDS=1000 swift test --filter BehaviorTraceTests`.
   static let seeds = 1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 3)
@@ -58,7 +58,7 @@ func expectNoViolation(_ run: SimulatedRun, _ name: String, at location: SourceL
   Issue.record("\(name): \(report.alarms)", sourceLocation: location)
 }
 
-@Suite("The trace of a wrong Raft shows what is wrong")
+@Suite("The trace of a mutant shows its fault")
 struct WrongRaftTests {
   @Test("The property that the rule serves is violated", arguments: WrongRaft.all)
   func violation(_ wrong: WrongRaft) throws {

@@ -4,7 +4,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What an exploration found, and its counterexample as a trace")
+@Suite("The result of an exploration, and its counterexample as a trace")
 struct ExplorationReportTests {
   private static func model(_ rules: any RaftRules) -> RaftModel {
     var bounds = Bounds()
@@ -15,7 +15,7 @@ struct ExplorationReportTests {
     return RaftModel(rules: rules, bounds: bounds, serverCount: 3)
   }
 
-  @Test("The shortest counterexample is told step by step, and the checker finds the violation in its trace")
+  @Test("The shortest counterexample is shown step by step, and the checker finds the violation in it")
   func counterexample() throws {
     let model = Self.model(VotesForEverybody(options: ModelOptions()))
     let system = RestrictedSystem(model) { $0.name == "ElectionSafety" }
@@ -36,7 +36,7 @@ struct ExplorationReportTests {
     #expect(checked.violated.isSuperset(of: [.electionSafety, .oneVotePerTerm]))
   }
 
-  @Test("A model judged by some properties has the same states as with all")
+  @Test("A model checked against some properties has the same states as with all")
   func restriction() {
     let model = Self.model(Raft())
     let whole = Explorer(model).run()
@@ -48,7 +48,7 @@ struct ExplorationReportTests {
         == whole.properties.filter { $0.summary.name == "OneVotePerTerm" }.map(\.decidedCount))
   }
 
-  @Test("The states for a picture are those that the explorer finds, and as many as are asked for")
+  @Test("The states for a diagram are those that the explorer finds, and as many as are asked for")
   func stateSpace() {
     let model = Self.model(Raft())
     let exploration = Explorer(model).run()

@@ -26,7 +26,7 @@ struct SimulatorTests {
     }
   }
 
-  @Test("A wrong Raft's first violation ends the simulation, if it is to")
+  @Test("A mutant's first violation ends the simulation, if requested")
   func violation() {
     var options = SimulationOptions()
     options.stepMaximum = 3000

@@ -16,7 +16,7 @@ struct BlameTests {
   }
 
   @Test(
-    "No kept counterexample is refuted before its first wrong step",
+    "No kept counterexample is rejected before its first wrong step",
     arguments: MutationCatalogue.all.map { $0.name })
   func kept(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
@@ -27,7 +27,7 @@ struct BlameTests {
   }
 
   @Test(
-    "The same schedules without the mutation are not refuted",
+    "The same schedules without the mutation are not rejected",
     arguments: MutationCatalogue.all.map { $0.name })
   func sameSchedule(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
@@ -42,7 +42,7 @@ struct BlameTests {
   }
 
   @Test(
-    "No random run is refuted before its first wrong step", arguments: MutationCatalogue.all.map { $0.name })
+    "No random run is rejected before its first wrong step", arguments: MutationCatalogue.all.map { $0.name })
   func random(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for seed in Self.seeds {

@@ -24,12 +24,12 @@ struct EvidenceReductionTests {
     #expect((count > 0) == (trace.check().verdict == .violates))
   }
 
-  @Test("of runs of wrong Rafts that show everything, as one trace", arguments: 0..<Self.mutations.count)
+  @Test("of runs of mutants that show everything, as one trace", arguments: 0..<Self.mutations.count)
   func completeRuns(_ number: Int) throws {
     _ = try expectations(number, steps: 250, showing: nil, inFiles: false).expectAll()
   }
 
-  @Test("of runs of wrong Rafts that show only some aspects", arguments: 0..<Self.mutations.count)
+  @Test("of runs of mutants that show only some aspects", arguments: 0..<Self.mutations.count)
   func maskedRuns(_ number: Int) throws {
     for seed in UInt64(1)...2 {
       var random = SeededRandom(seed: seed &* 1000 &+ UInt64(number))
@@ -38,7 +38,7 @@ struct EvidenceReductionTests {
     }
   }
 
-  @Test("Enough of the wrong Rafts show a violation for the tests above to mean something")
+  @Test("Enough of the mutants show a violation for the tests above to mean something")
   func violations() throws {
     let targets = try Self.mutations.indices.map { number in
       let run = try expectations(number, steps: 500, showing: nil, inFiles: false)
@@ -49,7 +49,7 @@ struct EvidenceReductionTests {
     #expect(Set(targets.joined()).contains { $0.layer != .conformance })
   }
 
-  @Test("A reduction that is ended gives the best so far, which is evidence")
+  @Test("A reduction that is stopped gives the best result so far, which is evidence")
   func ended() throws {
     let run = try #require(try violatingRun())
     let target = try #require(ViolationTarget.all(of: run.trace.check(symbols: run.symbols)).first)
@@ -62,7 +62,7 @@ struct EvidenceReductionTests {
     }
   }
 
-  @Test("Of a long run in order, a line that no step explains keeps what came shortly before it")
+  @Test("In a long ordered run, a line that no step explains keeps the lines shortly before it")
   func lateStep() throws {
     var options = SimulationOptions()
     options.stepMaximum = 400

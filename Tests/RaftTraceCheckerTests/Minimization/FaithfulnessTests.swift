@@ -41,7 +41,7 @@ struct FaithfulnessTests {
     expectNothingNew(minimization, run.report, run.symbols)
   }
 
-  @Test("Of a run with a mutation, the result violates nothing that the run satisfies", arguments: seeds)
+  @Test("For a run with a mutation, the result violates nothing that the run satisfies", arguments: seeds)
   func mutation(seed: UInt64) throws {
     var random = SplitMix64(seed: seed)
     var count = 0
@@ -57,7 +57,8 @@ struct FaithfulnessTests {
     #expect(count == 2)
   }
 
-  @Test("Of a run with one edited line, the result violates nothing that the run satisfies", arguments: seeds)
+  @Test(
+    "For a run with one edited line, the result violates nothing that the run satisfies", arguments: seeds)
   func editedLine(seed: UInt64) throws {
     var random = SplitMix64(seed: seed)
     var options = SimulationOptions()

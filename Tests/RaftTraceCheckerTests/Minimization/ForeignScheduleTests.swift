@@ -24,7 +24,7 @@ struct ForeignScheduleTests {
     #"{"event":"start","server":"\#($0)","after":{"currentTerm":0,"role":"follower","lastLogIndex":0,"commitIndex":0}}"#
   }
 
-  @Test("Lines without a cause of their own belong to the step before, wherever others stand between")
+  @Test("Lines without a cause of their own belong to the previous step, even with other lines between")
   func splitHandlers() throws {
     func message(_ event: String, _ at: String, _ from: String, _ to: String, _ rest: String) -> String {
       #"{"event":"\#(event)","server":"\#(at)","message":{"type":"\#(rest),"from":"\#(from)","to":"\#(to)","term":1}}"#
@@ -96,7 +96,7 @@ struct ForeignScheduleTests {
     #expect(schedule.steps[5].shown?.state.commitIndex == LogIndex(1))
   }
 
-  @Test("Commands that no line tells of are implied by the entries that their leader sends")
+  @Test("Commands that no line shows are implied by the entries that their leader sends")
   func messagesOnly() throws {
     let schedule = try Self.read(
       Self.start + [

@@ -15,7 +15,7 @@ struct LogScaleTests {
     #expect((UInt64(0)...10).filter { scale.keeps(LogIndex($0)) } == [3, 5, 9])
   }
 
-  @Test("What is cut from an index on leaves what lies before it")
+  @Test("Truncation at an index keeps the entries before it")
   func following() {
     for index in UInt64(1)...10 {
       #expect(scale.following(LogIndex(index)) == scale(LogIndex(index - 1)).next)
@@ -30,7 +30,7 @@ struct LogScaleTests {
     #expect(scale.position(.unknown, .known(Term(7))) == (.unknown, .known(Term(7))))
   }
 
-  @Test("Of a batch the entries that count are left, and its number is theirs")
+  @Test("A batch keeps only the relevant entries, and its count matches them")
   func batch() {
     let entries = (UInt64(4)...9).map { LogEntry(index: LogIndex($0), term: .known(Term(2))) }
     let short = scale.batch(EntryBatch(entries))

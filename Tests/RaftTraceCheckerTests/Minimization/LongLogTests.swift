@@ -122,7 +122,7 @@ struct LongLogTests {
     #expect(requestCount > 0)
   }
 
-  @Test("Where there is no time at all, the lines that the report names are the result")
+  @Test("With no time at all, the result is the lines that the report names")
   func noTime() throws {
     let minimization = try #require(
       Minimizer(trace, symbols: symbols, target: twoLeaders).run { _ in false })

@@ -41,7 +41,7 @@ struct MinimizationTableTests {
   }
 
   /// A part of the table of `Documentation/MinimizationTable.md`, small enough for every day.
-  @Test("Some shorter runs come to what they came to")
+  @Test("Some shorter runs give the same results as before")
   func subset() throws {
     let depths = try KnownDepths(table: PackageFile.text("Tests/Goldens/ShortestTraces.txt"))
     var table = TrialTable()

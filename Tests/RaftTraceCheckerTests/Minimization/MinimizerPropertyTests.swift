@@ -9,7 +9,7 @@ import TraceFormat
 @testable import TraceProperties
 
 /// `SEEDS=100 swift test --filter MinimizerPropertyTests` looks longer.
-@Suite("A minimized trace is what is promised of it")
+@Suite("A minimized trace has the promised properties")
 struct MinimizerPropertyTests {
   private static let seeds =
     1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 2)
@@ -27,7 +27,7 @@ struct MinimizerPropertyTests {
     }
   }
 
-  @Test("Runs of wrong Rafts that nobody knows", arguments: seeds)
+  @Test("Runs of unknown mutants", arguments: seeds)
   func strangers(seed: UInt64) throws {
     let strangers = StrangerTests.strangers.map { $0.rules } + WrongRaft.all.map(\.rules)
     var random = SplitMix64(seed: seed)

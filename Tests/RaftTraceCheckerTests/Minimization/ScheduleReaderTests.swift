@@ -20,7 +20,7 @@ struct ScheduleReaderTests {
     #expect(exact >= (features.model.rules.options.hasReads ? 1 : 4), "\(features)")
   }
 
-  @Test("Runs of wrong Rafts, but where the wrong rule shows as another action")
+  @Test("Runs of mutants, except where the wrong rule shows as another action")
   func mutations() throws {
     let exceptions = ["lose-tail-on-restart", "send-skips-entry", "compact-unapplied"]
     for mutation in MutationCatalogue.all where !exceptions.contains(mutation.name) {

@@ -70,7 +70,7 @@ struct ClientPropertyTests {
     return ([header] + events).joined(separator: "\n") + "\n"
   }
 
-  @Test("Calls on the lines of servers are judged where all are there, in one order")
+  @Test("Calls in servers' lines are checked if all are present, in one order")
   func callsOfServers() throws {
     let writes = [
       "clientCalled a write 1", "clientCalled b write 2", "clientReturned a write 1",
@@ -89,7 +89,7 @@ struct ClientPropertyTests {
     expectHeld(.linearizability, try check(overlapping))
   }
 
-  @Test("A client that asks again with the same number is told what came of the first request")
+  @Test("A client that retries with the same number gets the result of the first request")
   func repeatedRequests() throws {
     let (write, done) = ("clientCalled a write 1", "clientReturned a write 1")
     let (other, otherDone) = ("clientCalled b write 2", "clientReturned b write 2")
@@ -136,7 +136,7 @@ struct ClientPropertyTests {
     try expectViolations([.linearizability], check(jepsen(back)))
   }
 
-  @Test("A key that somebody else writes, or of another kind, is not judged")
+  @Test("A key that another writer changes, or of another kind, is not checked")
   func strangers() throws {
     let begin = ["0 invoke write 1", "0 ok write 1"]
     let foreign = begin + ["0 invoke read nil", "0 ok read 9"]

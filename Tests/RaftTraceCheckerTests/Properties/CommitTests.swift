@@ -37,7 +37,7 @@ struct CommitTests {
     expectViolations([], follower)
   }
 
-  @Test("In a complete trace the leader's term need not stand on the line of its commit")
+  @Test("In a complete trace the leader's term need not appear on the line of its commit")
   func termOfIncarnation() {
     var trace = TraceBuilder { $0.isComplete = true }
     trace.role("n1", .leader, term: 4)
@@ -63,7 +63,7 @@ struct CommitTests {
     }
   }
 
-  @Test("What a server had committed before it led is no commit of a leader")
+  @Test("Entries that a server committed before it led are not a leader's commit")
   func baseline() {
     var trace = TraceBuilder()
     trace.add("n1", .roleChanged(.candidate)) {
@@ -103,7 +103,7 @@ struct CommitTests {
     }
   }
 
-  @Test("What was applied is committed, and must not be cut either")
+  @Test("Applied entries are committed, and must not be truncated either")
   func truncationOfApplied() {
     var trace = TraceBuilder()
     trace.apply("n1", 5, term: 1)
@@ -134,7 +134,9 @@ struct CommitTests {
     expectNotObservable(.committedNeverOverwritten, trace)
   }
 
-  @Test("A leader's commit protects what its next life recovers of it", arguments: [3, 4] as [UInt64])
+  @Test(
+    "A leader's commit protects the entries that its next incarnation recovers",
+    arguments: [3, 4] as [UInt64])
   func truncationOfFormerLeader(recovered: UInt64) {
     var trace = TraceBuilder()
     trace.add("n1", .committed(CommitAdvance(index: LogIndex(5)))) { $0.role = .known(.leader) }
@@ -143,7 +145,7 @@ struct CommitTests {
     #expect(trace.check().status(.committedNeverOverwritten) == (recovered == 4 ? .violated : .notObservable))
   }
 
-  @Test("No committed entry stands behind one of a later term", arguments: [8, 10] as [UInt64])
+  @Test("No committed entry comes after one of a later term", arguments: [8, 10] as [UInt64])
   func fallingTerms(index: UInt64) {
     var trace = TraceBuilder()
     trace.apply("n1", 2, term: 1)
@@ -202,7 +204,7 @@ struct CommitTests {
     expectHeld(.appliedLeCommit, right)
   }
 
-  @Test("An entry applied again in one life violates ApplyInOrder, in a complete trace; a gap does not")
+  @Test("An entry applied twice in one incarnation of a complete trace violates ApplyInOrder; a gap does not")
   func applyOrder() {
     for isComplete in [false, true] {
       var again = TraceBuilder { $0.isComplete = isComplete }
@@ -233,7 +235,7 @@ struct CommitTests {
     }
   }
 
-  @Test("Term and payload of an entry may come from two lines; each violation names the line that clashes")
+  @Test("An entry's term and payload may come from two lines; each violation names the conflicting line")
   func halves() {
     var trace = TraceBuilder()
     trace.apply("n1", 5, term: 1)
@@ -271,7 +273,7 @@ struct CommitTests {
     expectViolations([.stateMachineSafety], trace)
   }
 
-  @Test("What comes behind a server's end is of another life, also where no line tells its start")
+  @Test("Events after a server's end belong to another incarnation, even if no line shows its start")
   func incarnationAfterEnd() {
     var trace = TraceBuilder()
     trace.commit("n1", 2)

@@ -15,7 +15,7 @@ struct ElectionSafetyTests {
     #expect(trace.check().witnesses(of: .electionSafety, trace.symbols) == ["n1.log:1", "n3.log:1"])
   }
 
-  @Test("The line that says that a term was won is preferred to a follower's belief, wherever it stands")
+  @Test("The line that reports an election win is preferred to a follower's belief, wherever it appears")
   func preferredWitness() {
     var trace = TraceBuilder()
     trace.add("n2", .leaderObserved(trace.id("n1"))) { $0.currentTerm = .known(Term(2)) }
@@ -68,7 +68,7 @@ struct ElectionSafetyTests {
     expectViolations([.electionSafety], trace)
   }
 
-  @Test("Where a file may hold lines of several clusters, two leaders clash only if lines join them")
+  @Test("If a file may hold lines of several clusters, two leaders conflict only if lines connect them")
   func severalClusters() {
     var trace = TraceBuilder { $0.mixesClusters = true }
     trace.role("a1", .leader, term: 2)
@@ -93,7 +93,7 @@ struct ElectionSafetyTests {
   }
 
   @Test(
-    "Leaders without a term of their own seem to have led the one that they campaigned in, and nothing is refuted"
+    "Leaders without a term seem to have led the one that they campaigned in, and nothing is violated"
   )
   func possibleRivals() {
     var trace = TraceBuilder()
@@ -117,7 +117,7 @@ struct ElectionSafetyTests {
     #expect(trace.check().rivals.count == 1, "What a server showed in another life says nothing of its term")
   }
 
-  @Test("A term of which two leaders are proven is told once, and the first term of a cluster is anybody's")
+  @Test("A term with two proven leaders is reported once, and any server may lead a cluster's first term")
   func noRivals() {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 2)
@@ -140,7 +140,7 @@ struct ElectionSafetyTests {
     expectViolations([.electionSafety], trace)
   }
 
-  @Test("Of three leaders of a term the two of one cluster clash, and a membership joins its members")
+  @Test("Among three leaders of a term, the two in one cluster conflict; a membership joins its members")
   func membersOfOneCluster() {
     var trace = TraceBuilder { $0.mixesClusters = true }
     trace.role("a1", .leader, term: 2)
@@ -155,7 +155,7 @@ struct ElectionSafetyTests {
   }
 
   @Test(
-    "A leader that only its log's name tells may be the one that others name, unless it replicates to that one"
+    "A leader known only by its log's name may be the one that others name, unless it replicates to it"
   )
   func namelessLeader() {
     var trace = TraceBuilder()
@@ -171,7 +171,7 @@ struct ElectionSafetyTests {
     expectViolations([.electionSafety], other)
   }
 
-  @Test("Two logs are of two servers, two words before lines of one log need not be")
+  @Test("Two logs belong to two servers, but two prefixes in one log need not")
   func namelessLeaders() {
     for (a, b, isViolated) in [("file:a.log", "file:b.log", true), ("file:a.log?h1", "file:a.log?h2", false)]
     {

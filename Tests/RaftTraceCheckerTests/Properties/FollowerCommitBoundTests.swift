@@ -32,7 +32,7 @@ struct FollowerCommitBoundTests {
     }
   }
 
-  @Test("What was committed before may be learned again after a restart")
+  @Test("An earlier commit may be learned again after a restart")
   func restart() {
     var trace = trace()
     trace.commit("n1", 7, term: 4)
@@ -55,7 +55,7 @@ struct FollowerCommitBoundTests {
     expectNotObservable(.followerCommitBound, sampled)
   }
 
-  @Test("A commit index that a state shows may be older than the term: only what rises above it is judged")
+  @Test("A commit index that a state shows may be older than the term: only a rise above it is checked")
   func shownByState() {
     for (states, status) in [([9], .notObservable), ([9, 10], .violated)] as [([UInt64], PropertyStatus)] {
       var trace = trace()

@@ -45,7 +45,7 @@ struct LeaderCompletenessTests {
   }
 
   @Test(
-    "What a leader commits behind the log that it was elected with is of its term, though no line says so")
+    "Entries that a leader commits beyond its log at election have its term, though no line says so")
   func termOfOwnEntry() {
     for (index, violated) in [(2, true), (1, false)] as [(UInt64, Bool)] {
       var trace = TraceBuilder()
@@ -143,7 +143,7 @@ struct LeaderCompletenessTests {
     }
   }
 
-  @Test("A leader whose last entry is of an earlier term has the log that it was elected with")
+  @Test("A leader whose last entry is from an earlier term has the log that it was elected with")
   func logInOffice() {
     func trace(lastTerm: UInt64) -> TraceBuilder {
       var trace = TraceBuilder()
@@ -161,7 +161,7 @@ struct LeaderCompletenessTests {
     expectNotObservable(.leaderCompleteness, trace(lastTerm: 7))
   }
 
-  @Test("What a leader's request calls committed is committed")
+  @Test("Entries up to the commit index in a leader's request are committed")
   func commitOfRequest() {
     var trace = TraceBuilder()
     trace.receive(

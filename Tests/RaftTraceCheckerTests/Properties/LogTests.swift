@@ -35,7 +35,7 @@ struct LogTests {
     }
   }
 
-  @Test("An append behind a gap, or behind a later term, violates it where the line shows the log before it")
+  @Test("An append after a gap, or after a later term, violates it if the line shows the log before it")
   func afterShownEnd() {
     for (index, term, violated) in [(5, 2, true), (4, 1, true), (4, 2, false), (3, 3, false)]
       as [(UInt64, UInt64, Bool)]
@@ -46,7 +46,7 @@ struct LogTests {
     }
   }
 
-  @Test("Entries whose terms rise behind what they follow hold")
+  @Test("Entries whose terms rise after the preceding entry hold")
   func wellFormed() {
     var trace = TraceBuilder()
     trace.append("n1", [trace.entry(3, term: 2), trace.entry(4, term: 2), trace.entry(5, term: 3)], term: 3)

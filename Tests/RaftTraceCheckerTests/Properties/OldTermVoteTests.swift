@@ -32,7 +32,7 @@ struct OldTermVoteTests {
   }
 
   @Test(
-    "Two votes after a restart clash, whatever the crash lost",
+    "Two votes after a restart conflict, whatever the crash lost",
     arguments: [UInt64(4), 5], ["n1", "n2"])
   func afterLostVote(lostTerm: UInt64, second: String) {
     var trace = TraceBuilder()

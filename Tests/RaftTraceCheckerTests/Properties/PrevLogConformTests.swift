@@ -23,7 +23,7 @@ struct PrevLogConformTests {
     return trace
   }
 
-  @Test("An acknowledgement behind an entry of another term violates it at the acknowledgement")
+  @Test("An acknowledgement after an entry of another term violates it at the acknowledgement")
   func mismatch() {
     var trace = trace()
     trace.receive("n1", from: "n3", term: 3, append(after: 13, term: 2, count: 1))
@@ -32,7 +32,7 @@ struct PrevLogConformTests {
     #expect(trace.check().violations.first?.firstUnexplained?.line == 3)
   }
 
-  @Test("An acknowledgement behind an entry that the follower does not have violates it")
+  @Test("An acknowledgement after an entry that the follower does not have violates it")
   func gap() {
     var trace = TraceBuilder { $0.isComplete = true }
     trace.receive("n1", from: "n3", term: 3, append(after: 13, term: 2, count: 1)) {
@@ -43,7 +43,7 @@ struct PrevLogConformTests {
     expectViolations([.prevLogConform], trace)
   }
 
-  @Test("An acknowledgement behind the right entry holds")
+  @Test("An acknowledgement after the right entry holds")
   func match() {
     var trace = trace()
     trace.receive("n1", from: "n3", term: 3, append(after: 13, term: 1, count: 1))
@@ -51,7 +51,7 @@ struct PrevLogConformTests {
     expectHeld(.prevLogConform, trace)
   }
 
-  @Test("Where another request reaches as far, the acknowledgement may be of that one")
+  @Test("If another request reaches as far, the acknowledgement may answer that one")
   func otherRequest() {
     var trace = trace()
     trace.receive("n1", from: "n3", term: 3, append(after: 13, term: 2, count: 1))
@@ -60,7 +60,7 @@ struct PrevLogConformTests {
     expectViolations([], trace)
   }
 
-  @Test("What a request may have overwritten is no longer known")
+  @Test("Entries that a request may have overwritten are no longer known")
   func overwritten() {
     var trace = trace()
     trace.receive("n1", from: "n3", term: 3, append(after: 11, term: 1, count: 2))
@@ -70,7 +70,7 @@ struct PrevLogConformTests {
     expectViolations([], trace)
   }
 
-  @Test("Where lines may be missing nothing is known of the log")
+  @Test("Nothing is known about the log if lines may be missing")
   func sampled() {
     var trace = trace(isComplete: false)
     trace.receive("n1", from: "n3", term: 3, append(after: 13, term: 2, count: 1))

@@ -82,7 +82,7 @@ struct QuorumPropertyTests {
     }
   }
 
-  @Test("Where lines may be missing, a missing vote or acknowledgement proves nothing")
+  @Test("A missing vote or acknowledgement proves nothing if lines may be missing")
   func sampled() {
     var trace = TraceBuilder()
     elect(&trace, voters: [], configuration: Configuration(voters: members(trace, "n1", "n2", "n3")))

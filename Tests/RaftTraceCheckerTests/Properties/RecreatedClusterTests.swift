@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Clusters founded anew under the old names")
+@Suite("Clusters re-created under the old names")
 struct RecreatedClusterTests {
   /// A cluster of three begins, with `leader` in term 2.
   private func found(_ servers: [String], leader: String, _ trace: inout TraceBuilder) {
@@ -31,7 +31,7 @@ struct RecreatedClusterTests {
     trace.add(server, .leaderObserved(trace.id(leader))) { $0.currentTerm = .known(Term(2)) }
   }
 
-  @Test("Two leaders of a term are of two clusters where all servers came back with nothing in between")
+  @Test("Two leaders of a term belong to two clusters if all servers restarted empty in between")
   func allRestartEmpty() {
     var trace = TraceBuilder()
     found(["n1", "n2", "n3"], leader: "n1", &trace)
@@ -40,7 +40,7 @@ struct RecreatedClusterTests {
     expectViolations([], trace)
   }
 
-  @Test("Where one of them goes on, the others have forgotten what they promised")
+  @Test("If one server keeps its state, the others have forgotten their promises")
   func oneKeepsItsState() {
     var trace = TraceBuilder()
     found(["n1", "n2", "n3"], leader: "n1", &trace)
@@ -50,7 +50,7 @@ struct RecreatedClusterTests {
   }
 
   @Test(
-    "A server that was a cluster of its own may join another one with nothing; one that had met others may not"
+    "A standalone server may join another cluster with empty state; one that had peers may not"
   )
   func standaloneStart() {
     for hasMet in [false, true] {
@@ -68,7 +68,7 @@ struct RecreatedClusterTests {
   }
 
   @Test(
-    "Where servers may begin alone, the lines that say so may be missing; a later term was no solitude",
+    "A standalone start may have no line; a start in a later term was not standalone",
     arguments: [UInt64(1), 2], [false, true])
   func unloggedStandaloneStart(term: UInt64, startIsShown: Bool) {
     var trace = TraceBuilder()
@@ -82,7 +82,7 @@ struct RecreatedClusterTests {
     #expect(trace.check().violated.contains(.electionSafety))
   }
 
-  @Test("Who comes back with nothing is a new server where the old one had been removed")
+  @Test("A server that restarts empty is a new server if the old one had been removed")
   func replacedServer() {
     for isRemoved in [false, true] {
       var trace = TraceBuilder()
@@ -102,7 +102,7 @@ struct RecreatedClusterTests {
     }
   }
 
-  @Test("New servers with other names are of the new cluster")
+  @Test("New servers with other names belong to the new cluster")
   func otherNames() {
     var trace = TraceBuilder()
     trace.start("n1", term: 0, last: 0)
@@ -114,7 +114,7 @@ struct RecreatedClusterTests {
     expectViolations([], trace)
   }
 
-  @Test("A term that a restart lost counts also where the start does not tell it")
+  @Test("A term lost in a restart counts even if the start does not show it")
   func lostTerm() {
     var trace = TraceBuilder()
     trace.add("n1", .start) { $0.currentTerm = .known(Term(5)) }
@@ -134,7 +134,7 @@ struct RecreatedClusterTests {
   }
 
   @Test(
-    "Of a server's log alone nobody can tell a lost disk from a new cluster: that is said, and nothing is violated"
+    "One server's log cannot distinguish a lost disk from a new cluster: a warning, but no violation"
   )
   func oneLog() throws {
     var trace = TraceBuilder()
@@ -150,7 +150,7 @@ struct RecreatedClusterTests {
     #expect(trace.symbols.describe(regression.position) == "n1.log:3")
   }
 
-  @Test("Who starts without a word of its state may have begun anew beside one whose term fell")
+  @Test("A server that starts without logging its state may be empty, beside one whose term fell")
   func silentStarts() {
     func trace(restarted: [String]) -> TraceBuilder {
       var trace = TraceBuilder()
@@ -176,7 +176,7 @@ struct RecreatedClusterTests {
     #expect(trace.check().violated.contains(.electionSafety))
   }
 
-  @Test("A host that begins with what was restored elsewhere too is of the new cluster")
+  @Test("A host that starts from data that was also restored elsewhere belongs to the new cluster")
   func replacedHost() {
     var trace = TraceBuilder()
     found(["n2", "n3"], leader: "n2", &trace)
@@ -186,7 +186,7 @@ struct RecreatedClusterTests {
     expectViolations([], trace)
   }
 
-  @Test("Where a program tells that nothing was left, a start that does not has something left")
+  @Test("If a program logs empty starts, a start without that line has recovered some state")
   func startWithoutEmptyStateLine() {
     var trace = TraceBuilder()
     found(["n1", "n3"], leader: "n3", &trace)

@@ -31,18 +31,18 @@ struct SeveralFilesTests {
     return lines.map { "2031-03-\(day) 10:00:01.000001 I | raft: \($0)" }.joined(separator: "\n")
   }
 
-  @Test("Where all servers began with nothing in each file, these are of two clusters")
+  @Test("Files in each of which all servers start empty belong to two clusters")
   func twoRuns() throws {
     expectNoAlarm(try check([run(leader: 0), run(leader: 1, day: "08")]))
   }
 
-  @Test("Where a server went on, the others have lost their votes")
+  @Test("If one server kept its state, the others have lost their votes")
   func wipedMajority() throws {
     let found = try check([run(leader: 0), run(leader: 2, older: [1], day: "08")]).violated
     #expect(found.contains(.electionSafety))
   }
 
-  @Test("Servers of one name, each alone in its file, are not held against each other")
+  @Test("Servers of one name, each alone in its file, are not checked against each other")
   func loneServers() throws {
     func log(term: Int) -> String {
       "2031-03-07 10:00:01.000001 I | raft: newRaft 8e9e05c52164694d [peers: [8e9e05c52164694d], term: \(term), "

@@ -27,7 +27,7 @@ struct TermAndCampaignTests {
     expectViolations([.termMonotonic], fallen)
   }
 
-  @Test("A blank start after a life with a stored term violates IdentityStable and TermMonotonic")
+  @Test("A blank start after an incarnation with a stored term violates IdentityStable and TermMonotonic")
   func wiped() {
     var trace = TraceBuilder()
     trace.start("n1", term: 4, last: 9, commit: 7)
@@ -40,7 +40,7 @@ struct TermAndCampaignTests {
     expectViolations([], declared)
   }
 
-  @Test("A log that comes back shorter than what was committed on disk violates IdentityStable")
+  @Test("A recovered log that is shorter than the commit index on disk violates IdentityStable")
   func restoredBackup() {
     var trace = TraceBuilder()
     trace.start("n1", term: 4, last: 9, commit: 7)
@@ -48,7 +48,7 @@ struct TermAndCampaignTests {
     expectViolations([.identityStable], trace)
   }
 
-  @Test("An uncommitted tail may be lost or cut over a restart")
+  @Test("An uncommitted tail may be lost or truncated over a restart")
   func shorterTail() {
     var trace = TraceBuilder()
     trace.start("n1", term: 4, last: 9, commit: 7)
@@ -118,7 +118,7 @@ struct TermAndCampaignTests {
     expectViolations([.campaignWellFormed], trace)
   }
 
-  @Test("A campaign in a later term, or one told twice, is well formed")
+  @Test("A campaign in a later term, or one logged twice, is well formed")
   func newTerm() {
     var trace = TraceBuilder()
     trace.role("n1", .follower, term: 3)

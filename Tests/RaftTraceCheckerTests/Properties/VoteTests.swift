@@ -34,7 +34,7 @@ struct VoteTests {
     expectViolations([.oneVotePerTerm], trace)
   }
 
-  @Test("Whose log names nobody may be the very server that it votes for besides itself")
+  @Test("A server whose log does not name it may be the other server that it votes for")
   func nameless() {
     var trace = TraceBuilder()
     trace.role("file:a.log", .candidate, term: 4)
@@ -65,7 +65,7 @@ struct VoteTests {
     expectHeld(.oneVotePerTerm, trace)
   }
 
-  @Test("A stored vote must come back: a vote for another after a restart violates both properties")
+  @Test("A stored vote must be recovered: a vote for another after a restart violates both properties")
   func storedVote() {
     var trace = TraceBuilder()
     trace.start("n3", term: 0)
@@ -87,7 +87,7 @@ struct VoteTests {
     expectViolations([.voteDurable], trace)
   }
 
-  @Test("A vote that another server's yes proves to be stored must come back")
+  @Test("A vote that another server's grant proves to be stored must be recovered")
   func answeredCandidate() {
     var trace = TraceBuilder()
     trace.start("n3", term: 0)
@@ -106,7 +106,8 @@ struct VoteTests {
     expectViolations([.oneVotePerTerm], trace)
   }
 
-  @Test("A counted vote is one that was stored, wherever the counting line stands", arguments: [false, true])
+  @Test(
+    "A counted vote is one that was stored, wherever the counting line appears", arguments: [false, true])
   func countedThenForgotten(isComplete: Bool) {
     var trace = TraceBuilder { $0.isComplete = isComplete }
     trace.start("n3", term: 0)
@@ -129,7 +130,7 @@ struct VoteTests {
     expectViolations([.voteDurable], trace)
   }
 
-  @Test("A vote that comes back after a restart holds")
+  @Test("A vote that is recovered after a restart holds")
   func keptVote() {
     var trace = TraceBuilder { $0.durability = .atOnce }
     trace.grant("n3", to: "n1", term: 1)
@@ -163,7 +164,7 @@ struct VoteTests {
     expectHeld(.oneVotePerTerm, trace)
   }
 
-  @Test("Where identities are reused, a blank start is a new server that may vote in any term")
+  @Test("If identities are reused, a blank start is a new server that may vote in any term")
   func reusedIdentity() {
     for reuses in [false, true] {
       var trace = TraceBuilder {
@@ -187,7 +188,7 @@ struct VoteTests {
     expectViolations([], trace)
   }
 
-  @Test("A vote without a term is of the voter's, if the next request finds it in the same one")
+  @Test("A vote without a term has the voter's term, if the next request finds it in the same one")
   func termOfVoter() {
     func trace(_ terms: [UInt64]) -> TraceBuilder {
       var trace = TraceBuilder()
@@ -212,7 +213,7 @@ struct VoteTests {
     expectViolations([], rising)
   }
 
-  @Test("What proves that a vote was on disk is among the lines of the proof")
+  @Test("The proof includes the line that shows that a vote was on disk")
   func storage() {
     var trace = TraceBuilder()
     trace.grant("n3", to: "n3", term: 1)

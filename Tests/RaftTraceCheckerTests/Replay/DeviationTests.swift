@@ -122,7 +122,7 @@ struct DeviationTests {
     #expect(result.deviations.map(\.rule.name) == ["campaignerIsVoter"])
   }
 
-  @Test("All lines are counted and the first are kept, and they leave room for a violation")
+  @Test("All lines are counted and the first are kept, and they leave capacity for a violation")
   func bounded() throws {
     var story = ServerStory()
     story.start("n1")

@@ -8,7 +8,7 @@ import TraceFormat
 @Suite("Runs in the words of etcd's raft library")
 struct EtcdTwinTests {
   @Test(
-    "The replay refutes no run of Raft",
+    "The replay rejects no run of Raft",
     arguments: Features.all.filter { $0.model.rules.options.membershipChange == .none })
   func trueModel(_ features: Features) throws {
     for seed in ReplayAlarmTests.seeds {

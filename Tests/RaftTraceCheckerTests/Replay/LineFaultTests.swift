@@ -9,7 +9,7 @@ import TraceFormat
 /// The rest may as well have happened: a message sent or got twice, a lower acknowledgement or leaderCommit, a refusal, an
 /// entry of other content at the leader, a line that says one thing and shows another. That a line is missing is no step
 /// of a server; it is refuted where a later line needs it.
-@Suite("A line that is written wrong is refuted")
+@Suite("A wrongly written line is rejected")
 struct LineFaultTests {
   private static let environment = ProcessInfo.processInfo.environment
   private static let seeds = 1...(environment["SEEDS"].flatMap { UInt64($0) } ?? 1)

@@ -35,7 +35,7 @@ struct NativeTraceTests {
     #expect(wrong.conformance?.refutations.first?.nearMisses.first?.requirement == .changeIsOneStep)
   }
 
-  @Test("Lines that show nothing and change nothing leave known what was known")
+  @Test("Lines that show nothing and change nothing preserve the known state")
   func bareLines() throws {
     let report = try check(
       #"{"event":"start","server":"a","after":{"currentTerm":1,"role":"follower","lastLogIndex":0,"configuration":{"voters":["a"]}}}"#,

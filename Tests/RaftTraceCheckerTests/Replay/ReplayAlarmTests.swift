@@ -4,7 +4,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("The replay refutes no run of Raft, whatever of it is seen")
+@Suite("The replay rejects no run of Raft, whichever part of it is visible")
 struct ReplayAlarmTests {
   /// More seeds than a test run has time for: `SEEDS=1000 swift test --filter ReplayAlarmTests`; one of them: `SEED=194`.
   static let seeds: ClosedRange<UInt64> = {
@@ -88,7 +88,7 @@ struct ReplayAlarmTests {
     }
   }
 
-  @Test("Lines that show their server before what they tell", arguments: Features.all)
+  @Test("Lines that show their server's state before the event", arguments: Features.all)
   func before(_ features: Features) throws {
     try Self.runs(features, 32_452_843) { run, random, name in
       expectConforms(run.observing(before: 1, &random), "before, \(name)")

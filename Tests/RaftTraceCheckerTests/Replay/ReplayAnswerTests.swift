@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What a server has said yes to is stored, once another one has heard it")
+@Suite("A server's vote or acknowledgement is stored once another server has received it")
 struct ReplayAnswerTests {
   private static let header =
     #"{"format":"raft-trace","version":1,"dialect":{"isComplete":true,"isOrdered":true,"showsMessages":true}}"#
@@ -51,7 +51,7 @@ struct ReplayAnswerTests {
     #expect(try unmet(campaign(["b"]) + [victory]) == [.leaderHasVotes])
   }
 
-  @Test("A vote that its candidate has counted comes back")
+  @Test("A vote that its candidate has counted is recovered")
   func vote() throws {
     let run = campaign(["b", "c"]) + [victory]
     #expect(try unmet(run + [start("b", term: 1, vote: #""a""#)]) == [])
@@ -62,7 +62,7 @@ struct ReplayAnswerTests {
     #expect(try unmet(unheard + [start("b", term: 0)]) == [])
   }
 
-  @Test("Entries that the leader knows to be stored come back")
+  @Test("Entries that the leader knows to be stored are recovered")
   func entries() throws {
     let entries = #"{"index":1,"term":1},{"index":2,"term":1}"#
     let run =
@@ -82,7 +82,7 @@ struct ReplayAnswerTests {
     #expect(try unmet(run + answer.dropLast() + [start("b", term: 1, vote: #""a""#, last: 1)]) == [])
   }
 
-  @Test("A new leader's entry may have taken their place, and a crash come before a line could tell")
+  @Test("A new leader's entry may have replaced them, with a crash before any line showed it")
   func replacedEntries() throws {
     let entries = #"{"index":1,"term":1},{"index":2,"term":1}"#
     let run =

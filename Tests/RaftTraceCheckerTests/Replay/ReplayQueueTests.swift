@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What leaves a server later than it was made, and what is printed meanwhile")
+@Suite("Messages that are sent later than they were created, and lines logged meanwhile")
 struct ReplayQueueTests {
   private func unmet(_ divergences: String = "", _ lines: String...) throws -> [ReplayRequirement] {
     let header =
@@ -25,13 +25,13 @@ struct ReplayQueueTests {
   private let steppedDown =
     #"{"event":"roleChanged","server":"a","role":"follower","after":{"currentTerm":2}}"#
 
-  @Test("A leader's message may leave it when it leads no more; a follower that never led sends none")
+  @Test("A former leader may still send a leader's message; a follower that never led sends none")
   func messages() throws {
     #expect(try unmet("", leader, steppedDown, request("Sent", from: "a", to: "b", term: 2)) == [])
     #expect(try unmet("", steppedDown, request("Sent", from: "a", to: "b", term: 2)) == [.senderIsLeader])
   }
 
-  @Test("A slow disk may be told of while a later term is written to it")
+  @Test("A slow disk may be reported while a later term is written to it")
   func trouble() throws {
     let follower = #"{"event":"observed","server":"a","after":{"currentTerm":2,"role":"follower"}}"#
     let trouble = #"{"event":"troubleReported","server":"a","trouble":"slowDisk","after":{"currentTerm":2}}"#
@@ -41,7 +41,7 @@ struct ReplayQueueTests {
     #expect(try unmet("", follower, incoming, adopted, trouble) == [.termDoesNotFall])
   }
 
-  @Test("A higher term may have been followed, whatever came between it and the next line on the server")
+  @Test("A higher term may have been adopted, whatever came between it and the server's next line")
   func unseenAdoption() throws {
     let campaign = #"{"event":"campaignStarted","server":"b","after":{"currentTerm":5}}"#
     let follower = #"{"event":"start","server":"a","after":{"currentTerm":2,"role":"follower"}}"#
@@ -53,7 +53,7 @@ struct ReplayQueueTests {
     #expect(try unmet("", campaign, follower, asked, stale, later) == [])
   }
 
-  @Test("Where a message is handled in steps, other lines may stand between it and its term")
+  @Test("If a message is handled in steps, other lines may appear between it and its term")
   func steps() throws {
     let incoming = request("Received", from: "b", to: "a", term: 3)
     #expect(try unmet(#""handlesInSteps""#, leader, incoming, steppedDown) == [])

@@ -4,7 +4,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What is known of a server at a step")
+@Suite("The known state of a server at a step")
 struct ShownStateTests {
   /// The state of the server "a" after the events that `write` adds.
   private static func state(isComplete: Bool = false, _ write: (inout TraceBuilder) -> Void) -> ShownState {
@@ -39,7 +39,7 @@ struct ShownStateTests {
     #expect(elected.ledTerm == Term(2))
   }
 
-  @Test("A campaign that was given up says nothing about a later leadership")
+  @Test("An abandoned campaign says nothing about a later leadership")
   func abandonedCampaign() {
     let state = Self.state {
       Self.announceCampaign(&$0, after: 1)

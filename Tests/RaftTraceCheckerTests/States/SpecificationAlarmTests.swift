@@ -4,7 +4,7 @@ import Testing
 import TraceFormat
 
 /// What specifications do that Raft's words do not foresee, as TLC prints it.
-@Suite("Other people's specifications")
+@Suite("Third-party specifications")
 struct SpecificationAlarmTests {
   /// Checks states of two servers; each is given by the values of all variables.
   private func check(_ states: [[(name: String, value: String)]]) throws -> CheckReport {
@@ -41,7 +41,7 @@ struct SpecificationAlarmTests {
     #expect(report.violated == [] && report.conformance?.refutations.map(\.position.line) == [10])
   }
 
-  @Test("Who begins with a commit index above 0 has restarted where it falls to 0")
+  @Test("A server that begins with a commit index above 0 has restarted when it falls to 0")
   func restart() throws {
     func state(_ commit: Int, _ restarts: Int) -> [(String, String)] {
       [
@@ -53,7 +53,7 @@ struct SpecificationAlarmTests {
     #expect(alarms(try check([state(1, 0), state(0, 1)])) == 0)
   }
 
-  @Test("Without messages, whoever leads the next term at once has been elected in one step")
+  @Test("Without messages, a server that leads the next term at once has been elected in one step")
   func election() throws {
     func state(_ term: Int) -> [(String, String)] {
       [

@@ -55,7 +55,7 @@ struct StateSequenceCheckTests {
     }
   }
 
-  @Test("Voters that forget whom they voted for do not conform")
+  @Test("Voters that forget their vote do not conform")
   func votesTwice() throws {
     var found = 0
     for seed in 1...10 as ClosedRange<UInt64> {

@@ -55,7 +55,7 @@ struct CampaignAnswerTests {
     #expect(finding?.reason == .splitVote)
   }
 
-  @Test("no answer, of whom; and a known leader")
+  @Test("no response, and from which servers; and a known leader")
   func silence() {
     let silent = reason { $0.role("n1", .candidate, term: 4) }
     #expect(silent?.reason == .noAnswer)
@@ -67,7 +67,7 @@ struct CampaignAnswerTests {
     #expect(known?.reason == .leaderKnown)
   }
 
-  @Test("of pre-votes whose end is not shown it is not said that they were in vain")
+  @Test("pre-votes whose end is not shown are not reported as failed")
   func openPreVotes() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .preCandidate, term: 3)
@@ -77,7 +77,7 @@ struct CampaignAnswerTests {
     #expect(trace.findings(.campaigns).map(\.kind) == [.preVoteOpen])
   }
 
-  @Test("who heard of another server between two campaigns was not isolated")
+  @Test("a server that heard from another between two campaigns was not isolated")
   func notIsolated() {
     func kinds(_ between: (inout TraceBuilder) -> Void) -> Bool {
       StatisticsTrace { trace in
@@ -93,7 +93,7 @@ struct CampaignAnswerTests {
     #expect(!kinds { $0.follow("n1", "n3", term: 4) })
   }
 
-  @Test("who is refused with another log is another server of the same name")
+  @Test("a candidate that is refused with another log is another server of the same name")
   func sameName() {
     func refusesItself(_ last: UInt64) -> Bool {
       StatisticsTrace { trace in
@@ -118,7 +118,7 @@ struct CampaignAnswerTests {
     #expect(finding?.others.count == 1)
   }
 
-  @Test("a campaign behind which a server's lines end is not told to be lost")
+  @Test("a campaign after which a server's lines end is not reported as lost")
   func openEnd() {
     #expect(reason { _ in }?.reason == .endNotShown)
   }
@@ -151,7 +151,7 @@ struct CampaignAnswerTests {
     #expect(!joined.findings(.elections).contains { $0.kind == .storm }, "the terms between are older")
   }
 
-  @Test("a server that nobody answers is isolated, one that refuses itself has a wrong address")
+  @Test("a server that gets no responses is isolated, one that refuses itself has a wrong address")
   func reach() {
     let trace = StatisticsTrace { trace in
       for term: UInt64 in 2...4 {
@@ -165,7 +165,7 @@ struct CampaignAnswerTests {
     #expect(!kinds.contains(.neverArrives), "n2 has no lines, so it may have got everything")
   }
 
-  @Test("of a log that may have grown unseen nothing is concluded")
+  @Test("nothing is concluded about a log that may have grown unseen")
   func electable() {
     func kinds(_ write: (inout TraceBuilder) -> Void) -> [FlatFindingKind] {
       StatisticsTrace { trace in
@@ -184,7 +184,7 @@ struct CampaignAnswerTests {
     #expect(!grown.contains(.notElectable))
   }
 
-  @Test("a campaign of which only the announcement is told, in the term before, is one")
+  @Test("a campaign counts even if only its announcement is logged, in the term before")
   func announced() {
     let trace = StatisticsTrace { trace in
       for term: UInt64 in [3, 4, 5] {
@@ -200,7 +200,7 @@ struct CampaignAnswerTests {
     #expect(trace.findings(.campaigns).map(\.term) == [Term(4), Term(5)])
   }
 
-  @Test("refusals whose lines name no term tell why, where all had one reason")
+  @Test("refusals whose lines name no term show the cause, if all had one reason")
   func withoutTerm() {
     func refuse(_ trace: inout TraceBuilder, _ voter: String, leader: String) {
       let leader = trace.id(leader)
@@ -215,7 +215,7 @@ struct CampaignAnswerTests {
     #expect(termless.map(\.reason) == [.leaderKnown])
   }
 
-  @Test("a candidate that begins anew was not given a majority in time")
+  @Test("a candidate that campaigns again did not get a majority in time")
   func timedOut() {
     let finding = StatisticsTrace { trace in
       trace.role("n1", .candidate, term: 3)

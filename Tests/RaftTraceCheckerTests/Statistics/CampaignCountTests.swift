@@ -39,7 +39,7 @@ struct CampaignCountTests {
     #expect(finding?.kind == .campaignOpen && finding?.reason == .leaderKnown)
   }
 
-  @Test("a voter that tells the ends of both logs with its refusal refuses for them")
+  @Test("a voter that logs the ends of both logs with its refusal refuses because of them")
   func shorterLog() {
     let trace = StatisticsTrace { trace in
       let vote = VoteDecision(
@@ -86,7 +86,7 @@ struct CampaignCountTests {
     #expect(count(3) == 0)
   }
 
-  @Test("who gave a vote has answered")
+  @Test("a server that gave a vote has answered")
   func granted() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .candidate, term: 3)

@@ -28,7 +28,8 @@ struct ClockAnswerTests {
     #expect([offset.lower, offset.upper] == [.known(-300_100_000_000), .known(-299_900_000_000)])
   }
 
-  @Test("A request for votes that arrives long after the election has disturbed nobody", arguments: [0, 20])
+  @Test(
+    "A request for votes that arrives long after the election has disrupted no leader", arguments: [0, 20])
   func lateRequest(delay: Int) {
     let trace = replicating { trace in
       trace.role("n2", .candidate, term: 2)

@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("Statistics: restarts, members, replication and what is missing")
 struct EvidenceAnswerTests {
-  @Test("a restart with its state, the time to rejoin, and what went back")
+  @Test("a restart with its state, the time to rejoin, and the values that regressed")
   func restarts() throws {
     let trace = StatisticsTrace.leaderKilled
     let restart = try #require(trace.findings(.restarts).first { $0.kind == .restarted })
@@ -19,7 +19,7 @@ struct EvidenceAnswerTests {
     #expect(forgetful.findings(.restarts).map(\.kind) == [.termWentBack, .logWentBack, .restarted])
   }
 
-  @Test("a start that is told by two lines is one restart, behind the end that came before")
+  @Test("a start that two lines report is one restart, after the preceding end")
   func startLoggedTwice() {
     let trace = StatisticsTrace { trace in
       trace.start("n1")
@@ -32,7 +32,7 @@ struct EvidenceAnswerTests {
     #expect(trace.findings(.restarts).map(\.reason) == [.stopped])
   }
 
-  @Test("memberships in order, and who is in none")
+  @Test("memberships in order, and the servers that are in none")
   func memberships() {
     let trace = StatisticsTrace { trace in
       let ids = ["n1", "n2", "n3"].map { trace.id($0) }
@@ -78,7 +78,7 @@ struct EvidenceAnswerTests {
     #expect(finding?.count == 7 && finding?.total == 1)
   }
 
-  @Test("a quorum without room, where every voter's lines are there")
+  @Test("a quorum without a margin, if every voter's lines are present")
   func margin() {
     let findings = StatisticsTrace.leaderKilled.findings(.quorumMargin)
     #expect(findings.map(\.count) == [3, 3] && findings.map(\.total) == [3, 3])
@@ -98,7 +98,7 @@ struct EvidenceAnswerTests {
     #expect(trace.findings(.quorumMargin).map(\.total) == [2, 3])
   }
 
-  @Test("what nothing shows is not observable")
+  @Test("a question without evidence is not observable")
   func nothing() throws {
     let trace = StatisticsTrace { trace in trace.add("n1", .observed) }
     let group = try #require(trace.report.groups.first)
@@ -129,7 +129,7 @@ struct RealStatisticsTests {
   }
 
   @Test(
-    "the first leader was killed, or cut off",
+    "the first leader was killed, or partitioned",
     arguments: [
       ("etcd-3.5/s2-kill9-leader", [FindingReason.died]),
       // The partitioned leader stepped down only 0.9 s after it had been replaced.

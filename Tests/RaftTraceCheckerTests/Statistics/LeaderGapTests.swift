@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Statistics: nobody is told to lead where lines do not show that a leader was lost")
+@Suite("Statistics: periods without a leader")
 struct LeaderGapTests {
   @Test("before the first leader: from the campaign, unless the cluster begins there")
   func first() {
@@ -22,7 +22,7 @@ struct LeaderGapTests {
     #expect(lower(9) { $0.start("n1", term: 0, last: 0) } == .known(StatisticsTrace.step))
   }
 
-  @Test("behind a lost leader: to the first leader that any server shows")
+  @Test("after a lost leader: to the first leader that any server shows")
   func lost() throws {
     func lower(_ others: (inout TraceBuilder) -> Void) throws -> Observed<Int64>? {
       let findings = StatisticsTrace { trace in
@@ -40,7 +40,7 @@ struct LeaderGapTests {
     #expect(try lower { $0.add("n3", .roleChanged(.leader)) } == .unknown)
   }
 
-  @Test("at the end: a server that was cut off before knows nothing of how long nobody led")
+  @Test("at the end: a server that was partitioned earlier does not show how long there was no leader")
   func cutOff() throws {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
@@ -65,7 +65,7 @@ struct LeaderGapTests {
   }
 }
 
-@Suite("Statistics: who leads, by all that lines show of it")
+@Suite("Statistics: the leader, from all lines that show it")
 struct ShownLeaderTests {
   @Test("a late message of a leader shows the term that it led")
   func message() throws {
@@ -77,7 +77,7 @@ struct ShownLeaderTests {
     #expect(trace.findings(.depositions).first?.server == trace.id("n2"))
   }
 
-  @Test("who wins the campaign that it began in term 4 leads term 5")
+  @Test("a server that wins the campaign that it began in term 4 leads term 5")
   func campaign() {
     let trace = StatisticsTrace { trace in
       trace.add("n1", .campaignStarted) {
@@ -89,7 +89,7 @@ struct ShownLeaderTests {
     #expect(trace.findings(.noLeader).map(\.term) == [Term(5)])
   }
 
-  @Test("campaigns that only their announcements tell are counted, each with its term")
+  @Test("campaigns known only from their announcements are counted, each with its term")
   func announced() {
     let trace = StatisticsTrace { trace in
       for term: UInt64 in 1...4 { trace.add("n1", .campaignStarted) { $0.currentTerm = .known(Term(term)) } }
@@ -105,7 +105,7 @@ struct ShownLeaderTests {
     #expect(preVote.findings(.elections).first?.total == 0)
   }
 
-  @Test("a vote is of the term that its voter is in")
+  @Test("a vote has its voter's current term")
   func vote() {
     let trace = StatisticsTrace { trace in
       for term: UInt64 in 1...4 {
@@ -132,7 +132,7 @@ struct ShownLeaderTests {
     #expect(trace.findings(.noLeader).map(\.reason) == [.transfer])
   }
 
-  @Test("a panic ends a life, and is no death without a line")
+  @Test("a panic ends an incarnation, and is not an unlogged crash")
   func panic() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)

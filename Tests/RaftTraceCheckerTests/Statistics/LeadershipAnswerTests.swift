@@ -3,9 +3,9 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Statistics: who led, who deposed whom, and when nobody led")
+@Suite("Statistics: leaders, leader changes and leaderless periods")
 struct LeadershipAnswerTests {
-  @Test("a killed leader is told as one, and nobody leads from the loss to the first commit")
+  @Test("a killed leader is reported as killed, and there is no leader from the loss to the first commit")
   func killed() throws {
     let trace = StatisticsTrace.leaderKilled
     let leaderChange = try #require(trace.findings(.depositions).first)
@@ -19,7 +19,7 @@ struct LeadershipAnswerTests {
     #expect(try #require(bounds.lower.value) == 6 * StatisticsTrace.step)
   }
 
-  @Test("a transfer is told by TimeoutNow")
+  @Test("a transfer is identified by TimeoutNow")
   func transfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -31,7 +31,7 @@ struct LeadershipAnswerTests {
   }
 
   @Test(
-    "a leader that steps down in its own term lost its quorum; one that meets a campaigner's term was disturbed"
+    "a leader that steps down in its own term lost its quorum; one that sees a candidate's was disrupted"
   )
   func reasons() {
     let alone = StatisticsTrace { trace in
@@ -65,7 +65,7 @@ struct LeadershipAnswerTests {
     #expect(reason(true) == .quorumLost)
   }
 
-  @Test("a leader without a term is told, and one that was lost before the first line")
+  @Test("a leader without a term is reported, as is one that was lost before the first line")
   func withoutTerm() throws {
     let old = StatisticsTrace { trace in
       trace.add("n1", .roleChanged(.leader))
@@ -111,7 +111,7 @@ struct LeadershipAnswerTests {
     #expect(findings.map(\.kind) == [.ledBefore, .noLeaderUntil])
   }
 
-  @Test("while the old leader leads on, it is not claimed that nobody leads")
+  @Test("no leaderless period is claimed while the old leader remains leader")
   func overlap() throws {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -125,7 +125,7 @@ struct LeadershipAnswerTests {
     #expect(gap.duration?.lower.value == nil)
   }
 
-  @Test("of two leaders of one term neither is told to be the last, nor that nobody led before it")
+  @Test("neither of two leaders of one term is reported as the last, or with a leaderless period before it")
   func contested() throws {
     let trace = StatisticsTrace { trace in
       trace.start("n1", term: 0, last: 0)
@@ -140,7 +140,7 @@ struct LeadershipAnswerTests {
     #expect(end.server == trace.id("n3") && end.others == [trace.id("n1")])
   }
 
-  @Test("a later term that nobody is shown to have brought disturbed no leader that is known to live")
+  @Test("a later term of unknown origin disrupted no leader that is known to be running")
   func laterTerm() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -173,7 +173,7 @@ struct LeadershipAnswerTests {
     #expect(group.answer(.depositions)?.findings.first?.reason == .died)
   }
 
-  @Test("a leader whose term no line told does not lead the term in which it steps down")
+  @Test("a leader whose term no line showed does not lead the term in which it steps down")
   func unloggedTerm() {
     let trace = StatisticsTrace { trace in
       trace.add("n1", .roleChanged(.leader))
@@ -184,7 +184,7 @@ struct LeadershipAnswerTests {
     #expect(leaders.map(\.server) == [trace.id("n2")])
   }
 
-  @Test("a leader that hands over before it loses its quorum was not cut off")
+  @Test("a leader that transfers leadership before it loses its quorum was not partitioned")
   func failedTransfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -195,7 +195,7 @@ struct LeadershipAnswerTests {
     #expect(trace.findings(.noLeader).last?.reason == .transfer)
   }
 
-  @Test("what a late message tells of an old leader is not of the receiver's term")
+  @Test("an old leader that a late message shows is not the leader of the receiver's term")
   func lateMessage() {
     let trace = StatisticsTrace { trace in
       trace.receive("n1", from: "n2", term: 3, .appendEntriesRequest(AppendEntriesRequest())) {

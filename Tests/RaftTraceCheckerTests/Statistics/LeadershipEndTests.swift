@@ -3,13 +3,13 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Statistics: who ended a leadership, and when, as far as lines prove it")
+@Suite("Statistics: which server ended a leadership, and when, as far as lines prove it")
 struct LeadershipEndTests {
   private static let stale = MessageBody.appendEntriesResponse(
     AppendEntriesResponse(success: .known(false)))
 
   @Test(
-    "whoever told the later term disturbed the leader, not who asked in an older one afterwards")
+    "the sender of the later term disrupted the leader, not a later candidate in an older term")
   func olderRequest() throws {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
@@ -26,7 +26,7 @@ struct LeadershipEndTests {
   }
 
   @Test(
-    "a later term that no message shows is of the only server that campaigned for it, or of nobody")
+    "a later term that no message shows is attributed to its only candidate, or to no server")
   func candidates() {
     func disruptiveServer(_ others: [String]) -> ServerID? {
       let trace = StatisticsTrace { trace in
@@ -60,7 +60,7 @@ struct LeadershipEndTests {
   }
 
   @Test(
-    "a leader gave way at most as long ago as its last work, where a later line only tells how things stand"
+    "a leader stepped down no earlier than its last work, if a later line only shows its state"
   )
   func lateEnd() throws {
     let trace = StatisticsTrace { trace in
@@ -92,7 +92,7 @@ struct LeadershipEndTests {
     #expect(gap.duration?.upper == .known(23 * StatisticsTrace.step))
   }
 
-  @Test("in a term that nobody led, by the lines of all, a follower had no leader either")
+  @Test("in a term that no server's lines show a leader for, a follower had no leader either")
   func termWithoutLeader() throws {
     func lower(_ isLogged: Bool) throws -> Observed<Int64>? {
       let trace = StatisticsTrace { trace in
@@ -109,7 +109,7 @@ struct LeadershipEndTests {
     #expect(try lower(false) == .known(StatisticsTrace.step))
   }
 
-  @Test("a leader that told another to campaign handed over, though that one's term reached it")
+  @Test("a leader that asked another to campaign transferred leadership, though that one's term reached it")
   func transfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -123,7 +123,7 @@ struct LeadershipEndTests {
     #expect(leaderChange?.reason == .transfer && leaderChange?.by == trace.id("n2"))
   }
 
-  @Test("a leader that lost its vote was removed, whoever says so", arguments: ["n1", "n2"])
+  @Test("a leader that lost its vote was removed, whichever server logs it", arguments: ["n1", "n2"])
   func removal(witness: String) {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -136,7 +136,7 @@ struct LeadershipEndTests {
   }
 
   @Test(
-    "the last election before a kill is of the life that it ended, though the next one names its server late")
+    "the last election before a kill is in the killed incarnation, though the next names its server late")
   func electionBeforeKill() throws {
     let lines = [
       "2026-01-02T03:04:01.000Z|00001|vlog|INFO|opened log file /a/n1.log",
@@ -177,7 +177,7 @@ struct LeadershipEndTests {
     #expect(leaders { $0.receive("n1", from: "n2", term: 2, answer) } == [Term(2)])
   }
 
-  @Test("a leader of term 0 is told by its own lines only")
+  @Test("a leader of term 0 is identified by its own lines only")
   func termZero() {
     let own = StatisticsTrace { $0.role("n1", .leader, term: 0) }
     #expect(own.findings(.noLeader).first?.term == .zero)

@@ -6,7 +6,8 @@ import TraceFormat
 @Suite("Answers hold where the line at hand suggests another")
 struct MisleadingLineTests {
   @Test(
-    "What an earlier life committed is committed, unless the disk lost it", arguments: [9, 2] as [UInt64])
+    "An earlier incarnation's commits remain committed, unless the disk lost them",
+    arguments: [9, 2] as [UInt64])
   func committedBefore(recovered: UInt64) {
     let trace = StatisticsTrace { trace in
       trace.commit("n1", 9, term: 1)
@@ -25,7 +26,7 @@ struct MisleadingLineTests {
     #expect(trace.findings(.noLeader).map(\.term) == [Term(1)])
   }
 
-  @Test("Who take one server for their leader are of one cluster")
+  @Test("Servers that follow the same leader belong to one cluster")
   func assumedLeader() {
     let trace = StatisticsTrace { trace in
       trace.dialect.mixesClusters = true
@@ -37,7 +38,7 @@ struct MisleadingLineTests {
     #expect(trace.report.groups.count == 1)
   }
 
-  @Test("A trouble right before a start is no sign of the leader that was killed")
+  @Test("A diagnostic right before a start is no sign of the leader that was killed")
   func troubleOfNextProcess() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -68,7 +69,7 @@ struct MisleadingLineTests {
   }
 
   @Test(
-    "A refusal that tells of neither term nor log explains only a candidate's one round",
+    "A refusal that shows neither term nor log explains only a candidate's one round",
     arguments: [[4], [4, 9]] as [[UInt64]])
   func refusalOfAnyRound(terms: [UInt64]) {
     var file: FileID?
@@ -94,7 +95,7 @@ struct MisleadingLineTests {
     #expect(trace.findings(.elections).compactMap(\.rate).map { $0.rounded() } == [600])
   }
 
-  @Test("An answer tells of a round of pre-votes whose requests have no line")
+  @Test("A response shows a round of pre-votes whose requests have no line")
   func answeredRound() {
     let trace = StatisticsTrace { trace in
       trace.start("n1", term: 2)
@@ -118,7 +119,7 @@ struct MisleadingLineTests {
     #expect(trace.findings(.replicationLag).map(\.count) == [2])
   }
 
-  @Test("Who answers a leader that stood still has neither disturbed it nor led", arguments: [true, false])
+  @Test("A server that answers a stalled leader has neither disrupted it nor led", arguments: [true, false])
   func standstill(isLogged: Bool) {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
@@ -147,7 +148,7 @@ struct MisleadingLineTests {
     #expect(trace.findings(.campaigns).map { [$0.votes, $0.asked] } == [[2, 4]])
   }
 
-  @Test("Timeouts that nobody answers are told beside the campaigns of better times")
+  @Test("Unanswered timeouts are reported beside the campaigns that got responses")
   func cutOff() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .candidate, term: 2)

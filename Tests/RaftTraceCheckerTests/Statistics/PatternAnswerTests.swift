@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What shows over several elections: timers, churn, logs that do not grow")
+@Suite("Patterns over several elections: timers, churn, logs that do not grow")
 struct PatternAnswerTests {
   private static let step = StatisticsTrace.step
 
@@ -27,7 +27,7 @@ struct PatternAnswerTests {
   }
 
   @Test(
-    "A timer is measured between campaigns of terms in a row, and a disk is held against it",
+    "A timer is measured between campaigns of consecutive terms, and disk latency is compared with it",
     arguments: [UInt64(50), 250])
   func electionTimer(milliseconds: UInt64) {
     let trace = StatisticsTrace {
@@ -42,7 +42,7 @@ struct PatternAnswerTests {
   }
 
   @Test(
-    "Round trips and heartbeats are held against the timeout that is set", arguments: [UInt64(150), 1000])
+    "Round trips and heartbeats are compared with the configured timeout", arguments: [UInt64(150), 1000])
   func ratios(milliseconds: UInt64) {
     let trace = StatisticsTrace {
       $0.addDiagnostic("n1", TroubleReport(.electionTimeout, duration: .known(milliseconds * 1_000_000)))
@@ -63,7 +63,7 @@ struct PatternAnswerTests {
   }
 
   @Test(
-    "Changes of leader are counted by cause, and by day where lines span days; who was told to stop was not killed"
+    "Leader changes are counted by cause, and by day if lines span days; a requested stop is no kill"
   )
   func churn() {
     let trace = StatisticsTrace {
@@ -92,7 +92,7 @@ struct PatternAnswerTests {
     #expect(trace.all(.leadersFellSilent, slowedBy: 100).isEmpty)
   }
 
-  @Test("A leader that stood still led nobody meanwhile")
+  @Test("A stalled leader does not lead during the stall")
   func standstill() {
     let trace = StatisticsTrace {
       $0.role("n1", .leader, term: 1)
@@ -107,7 +107,7 @@ struct PatternAnswerTests {
     #expect(trace.report.groups[0].timeline.lanes[0].spans.prefix(2).map(\.state) == [.leader, .unknown])
   }
 
-  @Test("Terms that an excerpt passes over are of a storm, unless they came faster than timers fire")
+  @Test("Terms that an excerpt skips count as a storm, unless they came faster than timers fire")
   func stormWithGap() {
     let trace = StatisticsTrace {
       for term in [UInt64(2), 3, 23, 24] { $0.role("n1", .follower, term: term) }
@@ -118,7 +118,7 @@ struct PatternAnswerTests {
   }
 
   @Test(
-    "Refusals tell of split votes and empty terms where logs are equal, of a candidate left behind where one grows",
+    "Refusals show split votes and empty terms if logs are equal, and a lagging candidate if one grows",
     arguments: [UInt64(0), 5])
   func logsAtVotes(growth: UInt64) {
     let trace = StatisticsTrace { trace in
@@ -158,7 +158,7 @@ struct PatternAnswerTests {
     #expect(trace.report(of: events).groups.first?.answer(.elections)?.findings.first?.total == 1)
   }
 
-  @Test("A commit waited for who answered last")
+  @Test("A commit waited for the server that answered last")
   func quorumMaker() {
     let trace = StatisticsTrace {
       $0.role("n1", .leader, term: 1)

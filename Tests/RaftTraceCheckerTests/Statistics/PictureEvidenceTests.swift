@@ -3,9 +3,9 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Statistics: the picture shows who led, and until when")
+@Suite("Statistics: the diagram shows each leader and the end of its term")
 struct PictureEvidenceTests {
-  @Test("what the line of a start tells besides is of the next life")
+  @Test("other values on a startup line belong to the next incarnation")
   func lineOfStart() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -20,7 +20,7 @@ struct PictureEvidenceTests {
     #expect(spans?.first?.state == .leader && spans?.first?.end == spans?.first?.begin)
   }
 
-  @Test("a dead leader is followed to its last message, where its follower shows them")
+  @Test("a dead leader is followed until its last message, if its follower shows messages")
   func lastMessage() {
     func end(_ messages: Int) -> StatisticsTimeline.Span? {
       StatisticsTrace { trace in
@@ -53,7 +53,7 @@ struct PictureEvidenceTests {
     #expect(lanes?.last?.spans.map(\.state) == [.followed] && lanes?.last?.spans.first?.term == Term(4))
   }
 
-  @Test("a clock that lets a server follow a leader before its election is moved in the picture")
+  @Test("a clock that lets a server follow a leader before its election is shifted in the diagram")
   func clock() {
     var trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)

@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("Statistics: a line says no more than what it shows of a leader")
 struct ShownEvidenceTests {
-  @Test("who refuses a vote for a leader's sake has not just heard of that leader")
+  @Test("a server that refuses a vote because it has a leader has not just heard from that leader")
   func belief() throws {
     let trace = StatisticsTrace { trace in
       let leader = trace.id("n1")
@@ -26,7 +26,7 @@ struct ShownEvidenceTests {
     #expect(lane.spans.map(\.state) == [.leaderless, .follower, .candidate, .leader])
   }
 
-  @Test("a server that was cut off knows no leader, and others may have led")
+  @Test("a partitioned server knows no leader, and others may have led")
   func cutOff() throws {
     let trace = StatisticsTrace { trace in
       trace.follow("n1", "n2", term: 1)
@@ -39,7 +39,7 @@ struct ShownEvidenceTests {
     #expect(gap.unaware?.lower == .known(6 * StatisticsTrace.step))
   }
 
-  @Test("a server that says whom it lost was led until then")
+  @Test("a server that names the leader it lost had that leader until then")
   func reportedLoss() throws {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
@@ -53,7 +53,7 @@ struct ShownEvidenceTests {
     #expect(gap.duration?.lower == .known(StatisticsTrace.step))
   }
 
-  @Test("the last sign of a leader may stand in an earlier life of its successor")
+  @Test("the last sign of a leader may appear in an earlier incarnation of its successor")
   func earlierIncarnation() throws {
     let trace = StatisticsTrace { trace in
       trace.follow("n2", "n1", term: 1)
@@ -84,7 +84,7 @@ struct ShownEvidenceTests {
     #expect(later.report.groups.first?.timeline.lanes.first?.spans.last?.term == Term(1))
   }
 
-  @Test("a killed leader handed nothing over, whoever told its successor to campaign")
+  @Test("a killed leader did not transfer leadership, whichever server asked its successor to campaign")
   func foreignTransfer() {
     func reason(_ sender: String) -> FindingReason? {
       StatisticsTrace { trace in
@@ -98,7 +98,7 @@ struct ShownEvidenceTests {
     #expect(reason("n2") == .died)
   }
 
-  @Test("a leader whose next life begins in a later term had met that before it died")
+  @Test("a leader whose next incarnation begins in a later term had seen that term before it died")
   func overtaken() {
     func reason(_ term: UInt64) -> FindingReason? {
       StatisticsTrace { trace in
@@ -111,7 +111,7 @@ struct ShownEvidenceTests {
     #expect(reason(3) == .unknown)
   }
 
-  @Test("a follower that campaigns for the next term tells why a leader was replaced")
+  @Test("a follower that campaigns for the next term shows why a leader was replaced")
   func campaignOfAnother() {
     let trace = StatisticsTrace { trace in
       trace.follow("n2", "n1", term: 5)
@@ -133,7 +133,7 @@ struct ShownEvidenceTests {
     #expect(trace.findings(.noLeader).first?.earlierTerm == Term(1272))
   }
 
-  @Test("leaders of terms that are not shown stand in the order of the clock that shows them")
+  @Test("leaders of terms that are not shown are ordered by the clock that shows them")
   func orderOfEarlier() {
     let trace = StatisticsTrace { trace in
       trace.addDiagnostic("n1", .leaderLost, peer: "n2")
@@ -143,7 +143,7 @@ struct ShownEvidenceTests {
     #expect(trace.findings(.noLeader).map(\.server) == [trace.id("n2"), trace.id("n1")])
   }
 
-  @Test("a server that calls somebody the leader, and does a leader's work, is that one")
+  @Test("a server that names a leader, and does a leader's work, is that leader")
   func ownName() {
     func leaders(showsChanges: Bool) -> Int {
       StatisticsTrace { trace in
@@ -196,7 +196,7 @@ struct ShownEvidenceTests {
     #expect(turned == before)
   }
 
-  @Test("a leader may tell of handing over when it has done so")
+  @Test("a leader may log a transfer after it has happened")
   func reportedTransfer() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -207,7 +207,7 @@ struct ShownEvidenceTests {
     #expect(trace.findings(.depositions).first?.reason == .transfer)
   }
 
-  @Test("who was no voter before it led was not removed for that")
+  @Test("a server that was no voter before it led is not reported as removed")
   func earlierMembership() {
     let trace = StatisticsTrace { trace in
       let others = trace.symbols.configuration(Configuration(voters: [trace.id("n2")]))
@@ -219,7 +219,7 @@ struct ShownEvidenceTests {
     #expect(trace.findings(.depositions).first?.reason == .stopped)
   }
 
-  @Test("behind a lost campaign the term is not known until a line shows it")
+  @Test("after a lost campaign the term is not known until a line shows it")
   func unshownTerm() {
     let trace = StatisticsTrace { trace in
       let leader = trace.id("n2")

@@ -39,7 +39,8 @@ struct StatisticsPropertyTests {
   }
 
   @Test(
-    "a server's clock decides nothing about who, why and how often", arguments: 1...20 as ClosedRange<UInt64>)
+    "a server's clock does not affect the servers, reasons and counts",
+    arguments: 1...20 as ClosedRange<UInt64>)
   func clocks(seed: UInt64) {
     var (events, symbols) = simulated(seed)
     for i in events.indices { events[i].time = .known(WallTime(nanoseconds: Int64(i) * 50_000_000)) }

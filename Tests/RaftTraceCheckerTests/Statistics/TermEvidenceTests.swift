@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("Statistics: what belongs to a term, a campaign or a membership")
 struct TermEvidenceTests {
-  @Test("a late message of the old leader ends no campaign that goes on")
+  @Test("a late message of the old leader does not end an ongoing campaign")
   func lateHeartbeat() {
     let trace = StatisticsTrace { trace in
       trace.add("n1", .campaignStarted) {
@@ -39,7 +39,7 @@ struct TermEvidenceTests {
     #expect(reason(nil) == .staleLog)
   }
 
-  @Test("where nobody answered, another candidate of the term took no vote away")
+  @Test("if no server answered, another candidate of the term took no vote away")
   func silentRival() {
     let trace = StatisticsTrace { trace in
       for voter in ["n2", "n3"] { trace.send("n1", to: voter, term: 4, StatisticsTrace.ask) }
@@ -52,7 +52,7 @@ struct TermEvidenceTests {
     #expect(lost?.reason == .noAnswer)
   }
 
-  @Test("who joins later had no vote: without a membership, a margin needs terms in which everybody is shown")
+  @Test("a server that joins later had no vote: without a membership, a margin needs terms that show all")
   func voters() {
     func totals(_ terms: [UInt64]) -> [Int?] {
       StatisticsTrace { trace in
@@ -117,7 +117,7 @@ struct TermEvidenceTests {
     #expect(!trace.findings(.elections).contains { $0.kind == .storm })
   }
 
-  @Test("who stops ends its own connections, which is no trouble of its host")
+  @Test("a server that stops closes its own connections, which is not a problem of its host")
   func ownEnd() {
     func complaints(_ isStopped: Bool, _ detail: String? = nil) -> [FlatFindingKind] {
       StatisticsTrace { trace in

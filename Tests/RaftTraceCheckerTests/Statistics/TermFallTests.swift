@@ -3,9 +3,9 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Statistics: terms that go back, and what a disk tells beside a log")
+@Suite("Statistics: term regressions, and data directories beside logs")
 struct TermFallTests {
-  @Test("where a disk was wiped, the lines of a server tell which leadership came first")
+  @Test("after a disk was wiped, a server's lines show which leader came first")
   func wiped() {
     let trace = StatisticsTrace { trace in
       trace.follow("n1", "n3", term: 2)
@@ -25,7 +25,7 @@ struct TermFallTests {
       last?.server == trace.id("n1") && last?.others == [trace.id("n2")] && last?.reason == .died)
   }
 
-  @Test("a term that comes back from a server whose disk was not restored is that of its old leader")
+  @Test("a term learned again from a server whose disk was not restored is that of its old leader")
   func restored() {
     let stale = MessageBody.appendEntriesResponse(AppendEntriesResponse(success: .known(false)))
     let trace = StatisticsTrace { trace in
@@ -69,7 +69,7 @@ struct TermFallTests {
     #expect(trace.findings(.noLeader).allSatisfy { $0.turn == nil })
   }
 
-  @Test("lines that contradict each other tell no order but that of terms")
+  @Test("lines that contradict each other are ordered only by their terms")
   func contradiction() {
     let trace = StatisticsTrace { trace in
       for name in ["n1", "n2"] {
@@ -83,7 +83,7 @@ struct TermFallTests {
     #expect(trace.findings(.noLeader).map(\.term) == [Term(3), Term(5)])
   }
 
-  @Test("what a disk holds is no second life of the server whose log is given")
+  @Test("a data directory is not a second incarnation of the server whose log is given")
   func disk() throws {
     var trace = StatisticsTrace { trace in
       trace.start("n1", term: 0, last: 0)

@@ -3,9 +3,9 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("Statistics: what servers tell of their troubles")
+@Suite("Statistics: diagnostics that servers report")
 struct TroubleAnswerTests {
-  @Test("a slow disk shortly before a leader gave way is told beside it, by the leader's clock")
+  @Test("a slow disk shortly before a leader stepped down is reported with it, by the leader's clock")
   func slowDisk() throws {
     let trace = StatisticsTrace { trace in
       trace.start("n1", term: 1, last: 0)
@@ -23,7 +23,7 @@ struct TroubleAnswerTests {
     #expect(before.duration?.upper == .known(3 * StatisticsTrace.step))
   }
 
-  @Test("a trouble long before says nothing of the loss")
+  @Test("a much earlier diagnostic does not explain the loss")
   func longBefore() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2)
@@ -35,7 +35,7 @@ struct TroubleAnswerTests {
     #expect(!trace.findings(.depositions).contains { $0.kind == .troubleBefore })
   }
 
-  @Test("late to all peers at once is the host; late to one is told of that one")
+  @Test("lateness to all peers at once is attributed to the host; lateness to one, to that peer")
   func allOrOne() {
     func kinds(_ peers: [String]) -> [FlatFindingKind] {
       StatisticsTrace { trace in
@@ -47,7 +47,7 @@ struct TroubleAnswerTests {
     #expect(kinds(["n2", "n2"]) == [.troubled])
   }
 
-  @Test("a server that cannot connect to anybody is blamed for silence only, not for what an error names")
+  @Test("a server that cannot connect to any peer is blamed for silence only, not for what an error names")
   func errors() {
     func blames(_ error: String) -> Bool {
       StatisticsTrace { trace in
@@ -60,7 +60,7 @@ struct TroubleAnswerTests {
     #expect(!blames("dial tcp 10.0.0.2:7: connect: connection refused"))
   }
 
-  @Test("who has no vote, and that a quorum is missing, is told")
+  @Test("a server without a vote, and a missing quorum, are reported")
   func membership() {
     let trace = StatisticsTrace { trace in
       trace.addDiagnostic("n1", .notVoter, peer: "n2")
@@ -70,7 +70,7 @@ struct TroubleAnswerTests {
     #expect(trace.findings(.quorumMargin).map(\.trouble) == [.quorumMissing])
   }
 
-  @Test("a panic that tells two lines is one, and says which acknowledged entries are missing")
+  @Test("a panic logged in two lines counts once, and says which acknowledged entries are missing")
   func panic() throws {
     let trace = StatisticsTrace { trace in
       trace.start("n1", term: 1, last: 9)
@@ -86,7 +86,7 @@ struct TroubleAnswerTests {
     #expect(try #require(panics.first).evidence.map(\.line) == [3, 2])
   }
 
-  @Test("a state machine that stands still while entries are committed")
+  @Test("a state machine that stalls while entries are committed")
   func stuck() throws {
     func findings(_ applied: [UInt64]) -> [Finding] {
       StatisticsTrace { trace in
@@ -101,7 +101,7 @@ struct TroubleAnswerTests {
     #expect(findings([7, 8, 9]).map(\.kind) == [.applyLag])
   }
 
-  @Test("what a process tells beside its groups is told of each group that it is in")
+  @Test("a process's diagnostics outside its groups are reported for each of its groups")
   func process() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 2, group: "a")

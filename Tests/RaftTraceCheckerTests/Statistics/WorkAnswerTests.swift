@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("Statistics: appends, commits, followers and what was lost of a log")
 struct WorkAnswerTests {
-  @Test("where a log ends, or what is applied, times no append and no commit")
+  @Test("the end of a log, or an applied index, dates no append and no commit")
   func invented() {
     let trace = StatisticsTrace { trace in
       trace.role("n1", .leader, term: 1)
@@ -32,7 +32,7 @@ struct WorkAnswerTests {
     #expect(count(8) == 1)
   }
 
-  @Test("what was applied was in the log, and is lost where the next life has less")
+  @Test("applied entries were in the log, and are lost if the next incarnation has fewer")
   func lostFloor() throws {
     let trace = StatisticsTrace { trace in
       trace.start("n1", term: 1, last: 3)
@@ -44,7 +44,7 @@ struct WorkAnswerTests {
     #expect(loss.earlierIndex == LogIndex(100) && loss.evidence.first?.line == 2)
   }
 
-  @Test("entries that are cut off a log are told, and whether one was committed")
+  @Test("truncated entries are reported, and whether one was committed")
   func cut() throws {
     let trace = StatisticsTrace { trace in
       trace.append("n1", (1...5).map { trace.entry($0, term: 1) }, term: 1)
@@ -58,7 +58,7 @@ struct WorkAnswerTests {
     #expect(cuts.map(\.reason) == [nil, .wasCommitted])
   }
 
-  @Test("who gave its vote, or answers, is on the leader's side")
+  @Test("a server that gave its vote, or answers, is on the leader's side")
   func votersFollow() {
     let trace = StatisticsTrace { trace in
       for name in ["n1", "n2", "n3"] { trace.start(name, term: 1, last: 0) }
@@ -93,7 +93,7 @@ struct WorkAnswerTests {
     #expect(findings?.first?.kind == .linesWithoutServer && findings?.first?.count == 7)
   }
 
-  @Test("a silent leader is told where it logs heartbeats, and leads no more when it wakes")
+  @Test("a silent leader is reported if it logs heartbeats, and is no longer leader when it resumes")
   func silence() {
     func isReported(_ entries: EntryBatch, loses: Bool) -> Bool {
       StatisticsTrace { trace in

@@ -4,7 +4,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What must not change a verdict does not, on real logs, traces and samples")
+@Suite("Neutral transformations change no verdict on real logs, traces and samples")
 struct TransformationTests {
   /// As many as the variable SEEDS says.
   private static let seeds = 1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
@@ -63,7 +63,7 @@ struct TransformationTests {
     #expect(report.violations == expected.violations)
   }
 
-  @Test("What servers tell of their troubles changes nothing", arguments: TraceSource.all)
+  @Test("Diagnostics that servers report change nothing", arguments: TraceSource.all)
   func troubles(_ source: TraceSource) throws {
     var trace = try source.read()
     let expected = trace.check()
@@ -96,7 +96,7 @@ struct TransformationTests {
   }
 
   @Test(
-    "Hiding fields, or all events of some kinds, makes no violation where the trace goes on to be complete",
+    "Hiding fields, or all events of some kinds, makes no violation if the trace remains complete",
     arguments: TraceSource.conforming, [Hiding.Extent.fields, .details, .kinds])
   func hidingInCompleteTraces(_ source: TraceSource, _ extent: Hiding.Extent) throws {
     try expectNoAlarms(source) { Hiding(extent, seed: $0, keepsCompleteness: true) }

@@ -4,7 +4,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("What is wrong in the tutorial's RaftFull")
+@Suite("The bugs in the tutorial's RaftFull")
 struct TutorialCounterexampleTests {
   /// Two actions at once, no crash, no heartbeat: enough for all of it.
   private static let model: TutorialModel = {

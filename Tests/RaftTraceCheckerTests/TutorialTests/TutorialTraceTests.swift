@@ -27,7 +27,7 @@ struct TutorialTraceTests {
   }
 
   @Test(
-    "What the tutorial does with one action at a time, or to elect alone, is correct, crashes and all",
+    "The tutorial is correct with one action at a time, or with elections only, even with crashes",
     arguments: TutorialSpecification.allCases)
   func correctRuns(_ specification: TutorialSpecification) throws {
     var bounds = TutorialBounds(of: specification)

@@ -2,7 +2,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@Suite("CCF: entries, commits, and logs that are cut")
+@Suite("CCF: entries, commits, and truncations")
 struct CCFLogTests {
   private static let start = CCFFixtureLine.bootstrap("0")
   private static let blank = CCFFixtureLine("drop_pending_to", "1", view: 0, last: 0, commit: 0, role: "None")
@@ -21,7 +21,7 @@ struct CCFLogTests {
     CCFFixtureLine.append(previous, last, term: term, commit: commit) + CCFFixtureLine.from("0")
   }
 
-  @Test("A leader's entry comes behind the state that its line shows")
+  @Test("A leader's entry comes after the state that its line shows")
   func replicate() throws {
     let reading = CCFReading([Self.start, leader("replicate", last: 2, CCFFixtureLine.entry(3))])
     let event = try #require(reading.events.last)
@@ -30,7 +30,7 @@ struct CCFLogTests {
     #expect(event.observation.lastLogIndex == .known(LogIndex(2)))
   }
 
-  @Test("A follower appends one entry a line, of the request's terms")
+  @Test("A follower appends one entry per line, with the request's terms")
   func execute() {
     let reading = CCFReading([
       follower("recv_append_entries", last: 0, request((0, 0), (2, 2))),
@@ -42,7 +42,7 @@ struct CCFLogTests {
   }
 
   @Test(
-    "What the leader's log holds tells the terms between the two that a request names, however late it arrives"
+    "The leader's log gives the terms between the two that a request names, however late it arrives"
   )
   func termsOfOldEntries() {
     let reading = CCFReading([
@@ -61,7 +61,7 @@ struct CCFLogTests {
     #expect(received.entries.entries.map(\.term) == [.known(Term(2)), .known(Term(2)), .known(Term(2))])
   }
 
-  @Test("A follower's log that conflicts is cut before the first entry that replaces it")
+  @Test("A follower's log that conflicts is truncated before the first entry that replaces it")
   func conflict() throws {
     let reading = CCFReading([
       follower("recv_append_entries", last: 7, commit: 4, view: 4, request((2, 4), (3, 6), term: 4)),
@@ -74,7 +74,7 @@ struct CCFLogTests {
     #expect(cut.currentTerm == .known(Term(4)))
   }
 
-  @Test("A membership that replaces an entry cuts the log, though its line shows the log behind it")
+  @Test("A membership that replaces an entry truncates the log, though its line shows the log afterwards")
   func conflictAtMembership() {
     let reading = CCFReading([
       follower("recv_append_entries", last: 6, commit: 4, view: 4, request((2, 4), (4, 5), term: 4)),
@@ -88,7 +88,7 @@ struct CCFLogTests {
     #expect(reading.kinds(at: 3).count == 1)
   }
 
-  @Test("A commit is shown behind its effect, with the term of its entry")
+  @Test("A commit is shown after its effect, with the term of its entry")
   func commit() throws {
     let reading = CCFReading([
       Self.start, leader("replicate", last: 2, CCFFixtureLine.entry(3)),
@@ -107,7 +107,7 @@ struct CCFLogTests {
     #expect(reading.kinds == [CCFReading.committed(3, nil)])
   }
 
-  @Test("A retired server's commit does not say what it is behind it")
+  @Test("A retired server's commit does not show its role")
   func retiredCommit() throws {
     var line = leader("commit", last: 2, CCFFixtureLine.commits(2))
     line.membership = "Retired"

@@ -6,7 +6,7 @@ import TraceFormat
 struct CCFMalformedTests {
   private let good = CCFFixtureLine("become_follower", "1").text
 
-  @Test("Other lines, and the driver's commands, are counted and passed over")
+  @Test("Other lines, and the driver's commands, are counted and skipped")
   func otherLines() {
     let text = """
       <RaftDriver>  0-->1: connect
@@ -25,7 +25,7 @@ struct CCFMalformedTests {
   }
 
   @Test(
-    "A broken object is an error with file and line, and reading goes on behind it",
+    "A broken object is an error with file and line, and reading continues after it",
     arguments: [
       #"{"tag":"raft_trace","msg":{"function":"commit""#,
       #"{"tag":"raft_trace","msg":{"state":{"node_id":"0"}}}"#,
@@ -51,7 +51,7 @@ struct CCFMalformedTests {
     #expect(!reading.dialect.isComplete)
   }
 
-  @Test("Behind a lost line nothing that was shown before holds, and no server is new")
+  @Test("After a lost line no earlier state holds, and no server is new")
   func lostLine() {
     let blank = CCFFixtureLine("become_follower", "2", view: 0, last: 0, commit: 0)
     let shorter = CCFFixtureLine("become_follower", "1", last: 1)

@@ -49,7 +49,7 @@ struct CCFMembershipTests {
   }
 
   @Test(
-    "Of three in force the state shows none, and what decisions needed for certain is used: the oldest and the newest"
+    "With three memberships in force the state shows none, and decisions use the oldest and the newest"
   )
   func three() throws {
     let reading = CCFReading([
@@ -60,7 +60,7 @@ struct CCFMembershipTests {
     #expect(try #require(reading.events.last).observation.configuration == .unknown)
   }
 
-  @Test("A membership that is cut off the log is in force no more")
+  @Test("A membership that is truncated from the log is no longer in force")
   func rollback() {
     let reading = CCFReading([
       .bootstrap("0"), adds(3, ["0", "1"]), CCFFixtureLine("become_follower", "0", view: 3, last: 2),
@@ -71,7 +71,7 @@ struct CCFMembershipTests {
       ])
   }
 
-  @Test("What a line shows to be in force is believed, also where the trace begins behind it")
+  @Test("The membership that a line shows in force is accepted, even if the trace begins after it")
   func shown() throws {
     let both = CCFFixtureLine.configurations((1, ["0"]), (3, ["1", "0"]))
     let reading = CCFReading([CCFFixtureLine("become_candidate", "1", role: "Candidate", more: both)])

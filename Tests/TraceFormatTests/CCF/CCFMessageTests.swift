@@ -58,7 +58,7 @@ struct CCFMessageTests {
             leaderCommit: .known(LogIndex(2)))))
   }
 
-  @Test("A yes acknowledges an index, a no tells where the logs may agree, in the term of that entry")
+  @Test("A success acknowledges an index; a rejection shows where the logs may agree, in that entry's term")
   func answers() throws {
     let (yes, _) = try read("recv_append_entries_response", CCFFixtureLine.answer(true, 6, term: 3))
     #expect(

@@ -24,7 +24,7 @@ struct CCFRealTraceTests {
     #expect(isRecognized)
   }
 
-  @Test("Of each entry that is appended the term is known, and it follows the log", arguments: try files())
+  @Test("The term of each appended entry is known, and the entry continues the log", arguments: try files())
   func appends(file: String) throws {
     var ends: [ServerID: LogIndex] = [:]
     for event in CCFReading(try ByteSource(path: file)).events {

@@ -11,7 +11,7 @@ struct CCFRecognitionTests {
 
   private let line = CCFFixtureLine.bootstrap("0").text
 
-  @Test("A trace is recognized, also behind other lines and with the tag of later versions")
+  @Test("A trace is recognized, also after other lines and with the tag of later versions")
   func traces() throws {
     #expect(recognizes(line))
     #expect(recognizes("{\"tag\":\"raft_trace\",\"cmd\":\"\"}\n{broken\n\(line)\n{\"h_ts"))

@@ -11,7 +11,7 @@ struct CCFRoleTests {
   }
 
   @Test(
-    "A role is shown behind its effect",
+    "A role is shown after its effect",
     arguments: [
       ("become_pre_vote_candidate", "PreVoteCandidate", Role.preCandidate),
       ("become_candidate", "Candidate", .candidate), ("become_leader", "Leader", .leader),
@@ -27,7 +27,7 @@ struct CCFRoleTests {
     #expect(event.observation.lastLogIndex == .known(LogIndex(4)))
   }
 
-  @Test("A log that is cut at a step down is told behind it: a leader does not cut its log")
+  @Test("A truncation at a step-down is emitted after it: a leader does not truncate its log")
   func stepDown() throws {
     let reading = CCFReading([
       line("commit", role: "Leader", last: 6, CCFFixtureLine.commits(2)),
@@ -39,7 +39,7 @@ struct CCFRoleTests {
     #expect(observations.map(\.currentTerm) == [.known(Term(3)), .known(Term(3))])
   }
 
-  @Test("A log that is cut at an election is told before it")
+  @Test("A truncation at an election is emitted before it")
   func election() {
     let reading = CCFReading([
       line("become_candidate", role: "Candidate", view: 3, last: 6),
@@ -48,7 +48,7 @@ struct CCFRoleTests {
     #expect(reading.kinds(at: 2) == [.logTruncated(from: LogIndex(5)), .roleChanged(.leader)])
   }
 
-  @Test("A leader that is no part of the service any more has stepped down, of which no line tells")
+  @Test("A leader that is no longer part of the service has stepped down, though no line shows it")
   func retirement() {
     let reading = CCFReading([
       line("commit", role: "Leader", CCFFixtureLine.commits(4)),

@@ -23,7 +23,7 @@ struct CCFStartTests {
     #expect(end.lastLogIndex == .known(LogIndex(2)))
   }
 
-  @Test("Without the runner's preparation the same is told line by line")
+  @Test("Without the runner's preparation the same events are emitted line by line")
   func rawBootstrap() {
     let none = CCFFixtureLine.configurations()
     let reading = CCFReading([

@@ -21,7 +21,7 @@ struct ClientHistoryTests {
       ])
   }
 
-  @Test("What was not acknowledged may have happened")
+  @Test("An unacknowledged operation may have happened")
   func notAcknowledged() {
     let reading = ClientReading(
       #"{"client":3,"f":"put","k":"x","v":"b","invoke":5,"done":6,"ok":false}"#, .json)
@@ -69,7 +69,7 @@ struct ClientHistoryTests {
       ])
   }
 
-  @Test("Operations that are neither reads nor writes are told as such")
+  @Test("Operations that are neither reads nor writes are reported as such")
   func others() {
     let reading = ClientReading(
       "{:process 0, :type :invoke, :f :txn, :value [[:r 1 nil]]}\n{:process 0, :type :ok, :f :txn, :value [[:r 1 2]]}\n",
@@ -77,7 +77,7 @@ struct ClientHistoryTests {
     #expect(reading.story.map { $0.prefix(11) } == ["1: 0 calls ", "2: 0 gets ?"])
   }
 
-  @Test("A bad record is told with its place, and what is around it is kept")
+  @Test("A bad record is reported with its position, and the records around it are kept")
   func badRecords() {
     let edn = ClientReading(
       "{:process 0, :type :invoke, :f :write, :value 3}\n}\n{:process 0, :type :ok, :f :write, :value 3}\n{:a",
@@ -91,7 +91,7 @@ struct ClientHistoryTests {
     #expect(json.errors.map { $0.line } == [2, 3])
   }
 
-  @Test("Histories are recognized, and logs are not taken for them")
+  @Test("Histories are recognized, and logs are not mistaken for them")
   func recognition() throws {
     let table = FormatTable()
     func guess(_ text: String) -> String? { try? table.guess(Array(text.utf8), file: "h").name }

@@ -24,7 +24,7 @@ struct EtcdWALTests {
     "10 commit 3 (3)",
   ]
 
-  @Test("Terms, votes, entries, what overwrites them, and commits are told")
+  @Test("Terms, votes, entries, overwrites and commits become events")
   func records() {
     let reading = DurableReading(Self.log.bytes)
     #expect(reading.format == "etcd-wal")
@@ -33,14 +33,14 @@ struct EtcdWALTests {
     #expect(reading.events.allSatisfy { reading.symbols[$0.server] == "8e9e05c52164694d" })
   }
 
-  @Test("The space behind the last record is no fault")
+  @Test("The space after the last record is no fault")
   func reservedSpace() {
     var log = Self.log
     log.reserve(4096)
     #expect(DurableReading(log.bytes).story == Self.story)
   }
 
-  @Test("A snapshot behind the end of the log replaces it")
+  @Test("A snapshot beyond the end of the log replaces it")
   func snapshot() {
     var log = Self.log
     log.snapshot(2, term: 2)
@@ -51,7 +51,7 @@ struct EtcdWALTests {
         == Self.story + ["11 own snapshot 2", "12 snapshot 20", "13 append 21 (3)"])
   }
 
-  @Test("The membership that etcd writes down with a snapshot is told, joint ones too")
+  @Test("The membership that etcd stores with a snapshot is read, joint ones too")
   func membership() throws {
     var log = Self.log
     log.snapshot(2, term: 2, voters: [0xa1, 0xb2], outgoing: [0xa1])
@@ -66,7 +66,7 @@ struct EtcdWALTests {
     #expect(configuration.learners.isEmpty)
   }
 
-  @Test("A dump tells the same, payloads too")
+  @Test("A dump gives the same events, payloads too")
   func dump() {
     let dump = DurableReading(
       """
@@ -86,7 +86,7 @@ struct EtcdWALTests {
     #expect(dump.events.map(\.kind) == DurableReading(log.bytes).events.map(\.kind))
   }
 
-  @Test("A log that is cut anywhere is read as far as its records are whole, without an error")
+  @Test("A log that is truncated anywhere is read as far as its records are whole, without an error")
   func torn() {
     let log = Self.log
     for length in log.ends[1]...log.bytes.count {
@@ -97,7 +97,8 @@ struct EtcdWALTests {
     }
   }
 
-  @Test("A changed byte is told with its record, and what came before is kept", arguments: [UInt64(4), 5])
+  @Test(
+    "A changed byte is reported with its record, and earlier records are kept", arguments: [UInt64(4), 5])
   func corrupted(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let log = Self.log
@@ -126,7 +127,7 @@ struct EtcdWALTests {
     #expect(reading.story == Array(Self.story.prefix { !$0.hasPrefix("7") }))
   }
 
-  @Test("The disks of two clusters, as those given up at a restore, are two groups")
+  @Test("The disks of two clusters, such as those abandoned at a restore, are two groups")
   func clusters() throws {
     let symbols = TraceSymbols()
     let sources = [(1, 7), (2, 8)].map { (node: UInt64, cluster: UInt64) in

@@ -22,7 +22,7 @@ struct OVSDBFileTests {
     "10 append 3 (2)", "12 commit 2 (2)", "14 term 3 for ?", "18 cut 3", "18 append 3 (3)", "20 commit 3 (3)",
   ]
 
-  @Test("Terms, votes, leaders, entries, what overwrites them, and commits are told")
+  @Test("Terms, votes, leaders, entries, overwrites and commits become events")
   func reading() {
     let reading = DurableReading(Self.file(Self.records))
     #expect(reading.format == "ovsdb-file")
@@ -31,7 +31,7 @@ struct OVSDBFileTests {
     #expect(reading.events.allSatisfy { reading.symbols[$0.server] == "e0be" })
   }
 
-  @Test("A last record that is cut is what a crash leaves")
+  @Test("A truncated last record is the result of a crash")
   func torn() {
     let whole = Array(Self.file(Self.records).utf8)
     let start = Array(Self.file(Array(Self.records.dropLast())).utf8).count

@@ -7,7 +7,7 @@ import TraceFormat
 struct FizzBeeMalformedTests {
   private let path = FizzBeeReaderTests.election
 
-  @Test("A run without a counterexample is told as what it is")
+  @Test("A run without a counterexample is reported as such")
   func passed() {
     let passed = FizzBeeReading(
       "Model checking x\nStateSpaceOptions: options:{}\nPASSED: Model checker completed\n")
@@ -19,7 +19,7 @@ struct FizzBeeMalformedTests {
     #expect(FizzBeeReading("Model checking x\n").errors.count == 1)
   }
 
-  @Test("A console that is cut at any line is read as far as its states are whole")
+  @Test("A console that is truncated at any line is read as far as its states are whole")
   func cutConsole() {
     let lines = path.console.split(separator: "\n", omittingEmptySubsequences: false)
     let whole = FizzBeeReading(path.console)

@@ -47,7 +47,7 @@ struct FizzBeeReaderTests {
     return path
   }()
 
-  @Test("Each form of a path tells the same story")
+  @Test("Each form of a path gives the same events")
   func forms() throws {
     let reading = FizzBeeReading(Self.election.json)
     #expect(reading.errors == [])
@@ -215,7 +215,7 @@ struct FizzBeeReaderTests {
     }
   }
 
-  @Test("The files are told apart by their first bytes")
+  @Test("The files are distinguished by their first bytes")
   func recognition() throws {
     let path = Self.election
     let files = [Array(path.json.utf8), Array(path.console.utf8), path.bundle.nodes, path.bundle.links]

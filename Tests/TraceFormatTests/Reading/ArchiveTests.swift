@@ -70,7 +70,7 @@ import Testing
   }
 
   @Test(arguments: ["VIOLATES", "CONFORMS", "INCONCLUSIVE"])
-  func `A saved report is not taken for a log`(verdict: String) throws {
+  func `A saved report is not mistaken for a log`(verdict: String) throws {
     let report = StoredFile("check.out", text: "\(verdict)\n<<Vote>> term=4 ::\n<<Vote>> term=5 ::\n")
     #expect(try Listing(StoredFile("b.zip", .zip, of: [Self.trace("n1"), report])).paths == ["b.zip/n1"])
   }
@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test(arguments: ["b.tar", "b.zip", "b.tar.gz", "b.tar.zst", "b.tar.xz", "b.tar.bz2"])
-  func `An archive that is cut anywhere is reported`(name: String) throws {
+  func `An archive that is truncated anywhere is reported`(name: String) throws {
     let members = [Self.trace("n1", lines: 12), Self.trace("n2", lines: 12)]
     var archive = StoredFile("b", name == "b.zip" ? .zip : .tar, of: members)
     if let filter = ArchiveWriter.Filter.allCases.first(where: { name.hasSuffix($0.rawValue) }) {

@@ -15,7 +15,7 @@ import TraceFormat
   }
 
   @Test(arguments: Array(keys.enumerated().map { ($0.offset, $0.element) }))
-  func `Each key is found wherever it stands`(number: Int, key: String) {
+  func `Each key is found at any position`(number: Int, key: String) {
     #expect(find(key) == number)
     #expect(find(key, prefix: "x", suffix: "y") == number)
     #expect(find(key, prefix: "\"", suffix: "\":12345678") == number)
@@ -24,7 +24,7 @@ import TraceFormat
   @Test(arguments: [
     "Term", "ter", "currentTerm\0", "12345679", "1234567", "abcdefgh3xabcdefgh", "x", "\0\0\0",
   ])
-  func `What is no key is not found, however like one it looks`(text: String) {
+  func `Text that only resembles a key is not found`(text: String) {
     #expect(find(text) == nil)
     #expect(find(text, prefix: "\"", suffix: "\": 12345678") == nil)
   }
@@ -45,7 +45,7 @@ import TraceFormat
     }
   }
 
-  @Test func `What only begins like a key is not found, though their slots collide`() {
+  @Test func `Text that only begins like a key is not found, though their slots collide`() {
     let keys = (1000..<1900).map { "term\($0)" }
     let table = ByteKeyTable(keys.enumerated().map { ($0.element, $0.offset) })
     for key in keys {

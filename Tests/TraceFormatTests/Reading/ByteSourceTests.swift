@@ -53,7 +53,7 @@ import TraceFormat
     #expect(error?.description == "a.json.gz: the input exceeds the limit of 100 bytes")
   }
 
-  @Test func `A missing file and a directory are told apart`() {
+  @Test func `A missing file and a directory are distinguished`() {
     let missing = #expect(throws: ReadingError.self) { try ByteSource(path: "/nonexistent/n1.log") }
     #expect(missing?.kind == .missingFile)
     #expect(missing?.category == .unavailable)
@@ -76,7 +76,7 @@ import TraceFormat
     }
   }
 
-  @Test func `A plain pipe gives its first bytes before the writer goes on`() throws {
+  @Test func `A plain pipe gives its first bytes before the writer continues`() throws {
     let pipe = try openPipe()
     defer { close(pipe.writing) }
     _ = write(pipe.writing, "x", 1)

@@ -40,7 +40,7 @@ import TraceFormat
     #expect(ReadingOutcome(ByteSource(bytes: zstd)).holds(joined))
   }
 
-  @Test func `Zeros behind the last member are padding, anything else is corrupt`() {
+  @Test func `Zeros after the last member are padding, anything else is corrupt`() {
     let padded = ReadingFixtures.gzip + [UInt8](repeating: 0, count: 1000)
     #expect(ReadingOutcome(ByteSource(bytes: padded)).holds(ReadingFixtures.votes))
     #expect(ReadingOutcome(ByteSource(bytes: padded)).error == nil)
@@ -53,7 +53,7 @@ import TraceFormat
     #expect(zstd.error == .corruptCompression(.zstd, reason: "Unknown frame descriptor"))
   }
 
-  @Test func `Gzip data cut at any byte give what can be read, then the error`() {
+  @Test func `Gzip data truncated at any byte give the readable part, then the error`() {
     var longest = 0
     for count in 2..<ReadingFixtures.gzip.count {
       let outcome = ReadingOutcome(ByteSource(bytes: Array(ReadingFixtures.gzip.prefix(count))))
@@ -65,7 +65,7 @@ import TraceFormat
     #expect(longest == ReadingFixtures.votes.count)
   }
 
-  @Test func `Zstd data cut at any byte give what can be read, then the error`() {
+  @Test func `Zstd data truncated at any byte give the readable part, then the error`() {
     let frame = ReadingFixtures.storedZstd(ReadingFixtures.votes, blockLength: 100)
     for count in 4..<frame.count {
       let outcome = ReadingOutcome(ByteSource(bytes: Array(frame.prefix(count))))
@@ -80,7 +80,7 @@ import TraceFormat
     }
   }
 
-  @Test func `What can be read of cut data does not depend on the buffer`() {
+  @Test func `The readable part of truncated data does not depend on the buffer`() {
     for compressed in [ReadingFixtures.gzip, ReadingFixtures.zstd] {
       for count in 4..<compressed.count {
         let cut = Array(compressed.prefix(count))

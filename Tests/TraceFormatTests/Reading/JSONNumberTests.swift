@@ -41,13 +41,13 @@ import TraceFormat
     "-0",
     "1.5", "1.0", "1e3", "1E-2", "0.5",
   ])
-  func `What is no whole number of 64 bits is refused by name`(text: String) {
+  func `A value that is not a 64-bit integer is refused by name`(text: String) {
     #expect(
       unsigned(text) == "byte 1: found \"\(text)\", expected a whole number from 0 to 18446744073709551615")
   }
 
   @Test(arguments: ["", "01", "1.", "-", "x", "\"1\"", "1e", "--1", "1x", "null"])
-  func `What is no number is refused as such`(text: String) {
+  func `A value that is not a number is refused as such`(text: String) {
     for message in [unsigned(text), signed(text), double(text)] {
       #expect(message.hasPrefix("byte "))
       #expect(!message.contains("whole number"), "\(message)")
@@ -70,7 +70,7 @@ import TraceFormat
     #expect(double("1e999") == "byte 1: found \"1e999\", expected a number up to 1.8e308")
   }
 
-  @Test func `A number out of range is told apart from malformed input`() {
+  @Test func `A number out of range is distinguished from malformed input`() {
     let bytes = Array("-1".utf8)
     var scanner = JSONScanner()
     do throws(JSONError) {

@@ -129,7 +129,7 @@ import TraceFormat
     }
   }
 
-  @Test func `A valid text cut at any byte is refused at its end`() {
+  @Test func `A valid text truncated at any byte is refused at its end`() {
     let valid = Array(#"{"type":"vo\u00e9te","term":[12,{"a":null}],"é":true}"#.utf8)
     for count in 0..<valid.count {
       let error = Self.error(in: Array(valid.prefix(count)))

@@ -32,7 +32,7 @@ import TraceFormat
     writer.endObject()
   }
 
-  @Test func `A document is compact unless told otherwise`() {
+  @Test func `A document is compact by default`() {
     #expect(
       write { writeReport(&$0) } == """
         {"schema":"raft-trace/report/1","events":18446744073709551615,\

@@ -32,7 +32,7 @@ import TraceFormat
     #expect(Self.lines("a\r\nb\r\r\n\r\nc\rd\n") == ["1:a", "2:b\r", "3:", "4:c\rd"])
   }
 
-  @Test func `A last line without newline is a line, and is known to be cut`() {
+  @Test func `A last line without newline is a line, and is known to be truncated`() {
     #expect(Self.lines("a\nb") == ["1:a", "2:b…"])
     #expect(Self.lines("a\nb\r") == ["1:a", "2:b\r…"])
     #expect(Self.lines("\0\n\0") == ["1:\0", "2:\0…"])
@@ -44,7 +44,7 @@ import TraceFormat
     #expect(Self.lines(ReadingFixtures.gzipOfNothing).isEmpty)
   }
 
-  @Test func `A line longer than the maximum is skipped, and reading goes on behind it`() {
+  @Test func `A line longer than the maximum is skipped, and reading continues after it`() {
     let long = String(repeating: "x", count: 5000)
     #expect(
       Self.lines("a\n\(long)\nb\n", lineLengthMaximum: 10) == [
@@ -79,7 +79,7 @@ import TraceFormat
     #expect(try reader.next()?.number == 2)
   }
 
-  @Test func `What follows a truncated member is the cut line, then the error, then nothing`() {
+  @Test func `A truncated member gives the truncated line, then the error, then nothing`() {
     let cut = ReadingFixtures.storedGzip(Array("a\nbcd\n".utf8)).dropLast(8 + 3)
     #expect(
       Self.lines(Array(cut)) == ["1:a", "2:b…", "t: the gzip data ends unexpectedly; the file is truncated"])

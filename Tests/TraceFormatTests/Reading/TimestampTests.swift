@@ -29,7 +29,7 @@ import Testing
     }
   }
 
-  @Test("Spellings without a zone are read as they stand")
+  @Test("Spellings without a zone are read as written")
   func localTimes() {
     for text in [
       "2031-03-22 18:05:01,250", "22.03.2031 18:05:01.25", "03/22/2031 6:05:01.25 PM",

@@ -28,7 +28,7 @@ struct ShiVizReaderTests {
     }
   }
 
-  @Test("An event is where its text stands")
+  @Test("An event's position is that of its text")
   func positions() {
     let reading = ShiVizReading("\(Self.goVector)\n\nnoise\nn1 {\"n1\":1}\none\nn1 {\"n1\":2}\ntwo\n")
     #expect(reading.events.map(\.position.line) == [5, 7])
@@ -54,7 +54,7 @@ struct ShiVizReaderTests {
     #expect(second.events.first?.observation.role == .known(.leader))
   }
 
-  @Test("What the text says of its server is observed, and nothing else is guessed")
+  @Test("The state that the text gives for its server is observed, and nothing else is guessed")
   func texts() {
     func observation(_ text: String) -> (Observation, ShiVizReading) {
       let reading = ShiVizReading("n1 {\"n1\":1}\n\(text)\n")
@@ -73,7 +73,7 @@ struct ShiVizReaderTests {
     #expect(observation("term=4 sent to n2").0 == Observation())
   }
 
-  @Test("A native event in a log of somebody else is read as what it is")
+  @Test("A native event in another program's log is read as a native event")
   func nativeEvents() {
     let reading = ShiVizReading("n1 {\"n1\":1}\n{\"event\":\"stop\",\"server\":\"n1\"}\n")
     #expect(reading.events.map(\.kind) == [.stop])
@@ -104,7 +104,7 @@ struct ShiVizReaderTests {
   }
 
   @Test(
-    "What cannot be read is said, with its line, what was found and what was expected",
+    "Unreadable input is reported with its line, what was found and what was expected",
     arguments: [
       (#"(?<host>\S*) (?<event>.*)"#, "t.log:1: found an expression without the group (?<clock>…)"),
       (

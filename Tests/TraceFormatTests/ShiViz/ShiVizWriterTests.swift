@@ -74,7 +74,7 @@ struct ShiVizWriterTests {
     #expect(clocks(trace) == ["n1 n1:1", "n2 n2:1"])
   }
 
-  @Test("Of messages that look the same the first sent is the first received; a copy counts as sent")
+  @Test("Identical messages are received in the order sent; a copy counts as sent")
   func repetition() {
     var trace = TraceBuilder()
     trace.send("n1", to: "n2", term: 1, vote)
@@ -109,7 +109,7 @@ struct ShiVizWriterTests {
     #expect(merged.count == trace.events.count)
   }
 
-  @Test("What a browser takes for the end of a line is none in the log")
+  @Test("Characters that a browser treats as line ends do not end a line of the log")
   func lineSeparators() {
     var trace = TraceBuilder()
     trace.add("a\u{2028}b c", .start)

@@ -11,7 +11,7 @@ struct SpeculaTests {
   private static let append =
     #""type":"AppendEntriesRequest","term":2,"from":"s1","to":"s3","prevLogIndex":1,"prevLogTerm":1,"entries":2,"commitIndex":1"#
 
-  @Test("A candidate votes for itself, and shows its state behind the change")
+  @Test("A candidate votes for itself, and shows its state after the change")
   func candidate() throws {
     let reading = SpeculaReading([Line(name: "BecomeCandidate", role: "Candidate")])
     let event = try #require(reading.events.first)
@@ -99,7 +99,7 @@ struct SpeculaTests {
     #expect(matches == [.known(LogIndex(3)), .unknown])
   }
 
-  @Test("A commit index that is back at 0 is a new life, of which no line tells")
+  @Test("A commit index that is back at 0 shows a restart that has no line")
   func restart() {
     let commit = Line(name: "AdvanceCommitIndex", role: "Leader", commit: "3", last: "3")
     let again = Line(name: "BecomeCandidate", term: "3", role: "Candidate")
@@ -110,14 +110,14 @@ struct SpeculaTests {
     #expect(!SpeculaReading([commit, again]).kinds.contains(.start))
   }
 
-  @Test("Nothing is concluded from what is missing or in which order it stands")
+  @Test("Nothing is concluded from missing lines or from their order")
   func dialect() {
     let dialect = SpeculaReading([Line(name: "BecomeLeader", role: "Leader")]).dialect
     #expect(!dialect.isComplete && !dialect.isOrdered && !dialect.showsMessages)
     #expect(dialect.divergences.contains(.repeatsVotes))
   }
 
-  @Test("The format is told from etcd's by the words for roles")
+  @Test("The format is distinguished from etcd's by the words for roles")
   func recognition() throws {
     let config = #"{"ts":"2026-02-20T10:55:04Z","tag":"config","config":{"servers":["s1"]}}"#
     let text = "\(config)\n\(Line(name: "BecomeLeader", role: "Leader").text)\n"
@@ -130,7 +130,7 @@ struct SpeculaTests {
   }
 
   @Test(
-    "A broken line is an error with file and line, and reading goes on behind it",
+    "A broken line is an error with file and line, and reading continues after it",
     arguments: [
       #"{"tag":"trace","event":{"name":"BecomeLeader""#, #"{"tag":"trace"}"#,
       #"{"tag":"trace","event":{"name":"BecomeLeader"}}"#, #"{"tag":"trace","event":{"nid":"s1"}}"#,

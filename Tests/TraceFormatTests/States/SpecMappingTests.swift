@@ -51,7 +51,7 @@ struct SpecMappingTests {
     }.joined()
   }
 
-  @Test("The first key tells a mapping for states from one for logs")
+  @Test("The first key distinguishes a mapping for states from one for logs")
   func kinds() throws {
     guard
       case .log = try MappingFile(
@@ -92,7 +92,7 @@ struct SpecMappingTests {
     ) { try StateFixtures.interpret([StateFixtures.state(terms: [0, 0])], mapping: mapping) }
   }
 
-  @Test("A field of a record is named behind a dot, and a dialect is declared")
+  @Test("A field of a record is named after a dot, and a dialect is declared")
   func dotted() throws {
     let mapping = try mapping(
       "states: x\nvariables: {currentTerm: c.era, role: c.mood}\ndialect: {isComplete: false}")
@@ -109,7 +109,7 @@ struct SpecMappingTests {
     #expect(reading.dialect.isComplete == false)
   }
 
-  @Test("Words are compared without case and underscores, and behind the last ::")
+  @Test("Words are compared without case and underscores, and after the last ::")
   func words() {
     #expect(SpecWord("currentTerm") == SpecWord("a::b::Current_Term"))
     #expect(SpecWord("a") != SpecWord("b"))
@@ -118,7 +118,7 @@ struct SpecMappingTests {
     #expect(!SpecWord("conf").contains(SpecWord("config")))
   }
 
-  @Test("Who the voters are is not known where a specification counts changes of the membership")
+  @Test("The voters are unknown if a specification counts changes of the membership")
   func hiddenMembership() throws {
     var state = StateFixtures.state(terms: [1, 1])
     #expect(try StateFixtures.interpret([state]).events[0].observation.configuration.isKnown)
@@ -126,14 +126,14 @@ struct SpecMappingTests {
     #expect(try !StateFixtures.interpret([state]).events[0].observation.configuration.isKnown)
   }
 
-  @Test("A value of one of Apalache's types is called as what stands before the type")
+  @Test("A value of one of Apalache's types is named by the text before the type")
   func typedWords() {
     #expect(SpecWord("Follower_OF_STATE") == SpecWord("follower"))
     #expect(SpecWord("Request_OF_A_OF_MESSAGE_TYPE") == SpecWord("RequestOfA"))
     #expect(SpecWord("kind_OF_thing") == SpecWord("kindOfThing"))
   }
 
-  @Test("An entry stays the same when a field of it tells that it is committed")
+  @Test("An entry stays the same when one of its fields marks it as committed")
   func progressOfEntry() throws {
     func state(_ isCommitted: Bool) -> SpecState {
       var state = StateFixtures.state(terms: [1, 1])
@@ -146,7 +146,7 @@ struct SpecMappingTests {
     #expect(try StateFixtures.steps([state(false), state(true)]) == [])
   }
 
-  @Test("What is on disk, or held back, apart from what is in memory makes several steps of one")
+  @Test("Separate state on disk, or held back, splits one step into several")
   func stages() throws {
     var state = StateFixtures.state(terms: [1, 1], messages: .sequence([]))
     #expect(try StateFixtures.interpret([state]).dialect.durability == .atOnce)

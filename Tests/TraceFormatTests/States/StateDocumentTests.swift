@@ -27,14 +27,14 @@ struct StateDocumentTests {
       ])
   }
 
-  @Test("A document that is cut, or is none, says where", arguments: [40, 120, 300, 500])
+  @Test("A truncated or invalid document is reported with the position", arguments: [40, 120, 300, 500])
   func cut(_ length: Int) throws {
     let reading = try StateFixtures.read(String(Self.itf.prefix(length)), format: "itf")
     #expect(reading.errors.count == 1)
     #expect(reading.errors.first?.line == Self.itf.prefix(length).count { $0 == "\n" } + 1)
   }
 
-  @Test("What came before a cut is kept")
+  @Test("States before a truncation are kept")
   func kept() throws {
     #expect(
       try StateFixtures.read(String(Self.itf.prefix(520)), format: "itf").lines == [

@@ -58,7 +58,7 @@ struct StateInterpreterTests {
     #expect(steps == ["n2:2 truncated 2", "n2:2 appended [2, 3, 4]"])
   }
 
-  @Test("A term that falls, a vote that changes and a commit index that falls are told as they are")
+  @Test("A term that falls, a vote that changes and a commit index that falls are emitted unchanged")
   func wrong() throws {
     let steps = try F.steps([
       F.state(terms: [2, 2], votes: ["n1", "n1"], logs: [[], [1, 1]], commits: [0, 2]),
@@ -77,7 +77,7 @@ struct StateInterpreterTests {
     #expect(reading.events.last?.observation.lastLogIndex == .known(LogIndex(1)))
   }
 
-  @Test("Without a telling name a restart is known by all that it forgets")
+  @Test("Without a descriptive action name, a restart is identified by the state that it resets")
   func unnamedRestart() throws {
     func state(_ role: String, _ votes: SpecValue, commit: Int64) -> SpecState {
       var state = F.state(
@@ -94,7 +94,7 @@ struct StateInterpreterTests {
     #expect(try F.steps([first, leader, commitFell]).last == "n1:3 committed 0")
   }
 
-  @Test("What leaves the network without a trace is lost or handled")
+  @Test("A message that leaves the network without an effect is lost or handled")
   func loss() throws {
     func steps(_ message: SpecValue, _ action: String?, role: String = "Follower") throws -> [String] {
       try F.steps([
@@ -152,7 +152,7 @@ struct StateInterpreterTests {
     #expect(try F.steps([one, named]) == ["n2:2 sent RequestVoteResponse"])
   }
 
-  @Test("Of a set no message is told, of numbered messages in a set each is")
+  @Test("Messages in a set are emitted only if they are numbered")
   func sets() throws {
     let empty = F.state(terms: [1, 1], messages: .set([]))
     let plain = try F.interpret([empty, F.state(terms: [1, 1], messages: .set([Self.request]))])
@@ -278,7 +278,7 @@ struct StateInterpreterTests {
     #expect(fromZero.events[0].observation.commitIndex == .known(.zero))
   }
 
-  @Test("Words for roles and for nobody that are not known say nothing")
+  @Test("Unknown words for roles and for no server give no value")
   func unknownWords() throws {
     let reading = try F.interpret([F.state(terms: [1], roles: ["Dreamer"], votes: ["Nil"])])
     #expect(reading.events[0].observation.role == .unknown)
@@ -287,7 +287,7 @@ struct StateInterpreterTests {
     #expect(later.events.last?.observation.votedFor == .unknown)
   }
 
-  @Test("All servers are members where no variable speaks of members")
+  @Test("All servers are members if no variable holds the members")
   func members() throws {
     let plain = try F.interpret([F.state(terms: [1, 1])])
     #expect(plain.events[0].observation.configuration.isKnown)

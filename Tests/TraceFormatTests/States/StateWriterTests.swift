@@ -67,7 +67,7 @@ struct StateWriterTests {
     }
   }
 
-  @Test("A state stands before the first event and behind each")
+  @Test("A state appears before the first event and after each")
   func sequence() throws {
     let document = try itf(election())
     let states = states(document)
@@ -125,7 +125,7 @@ struct StateWriterTests {
     #expect(vars == .array(variables.map(JSONValue.string)))
   }
 
-  @Test("What a server's first event changes is not known before it")
+  @Test("State that a server's first event changes is unknown before it")
   func firstEvents() throws {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 3)

@@ -54,13 +54,15 @@ struct TLAValueTests {
         == .function([.init(.sequence([.integer(1), .integer(2)]), .boolean(true))]))
   }
 
-  @Test("What TLC leaves unevaluated is text", arguments: ["[{1, 2} -> {3}]", "[a: {1}, b: [1..2 -> {3}]]"])
+  @Test(
+    "A value that TLC leaves unevaluated is text",
+    arguments: ["[{1, 2} -> {3}]", "[a: {1}, b: [1..2 -> {3}]]"])
   func unevaluated(_ text: String) throws {
     #expect(try value("<<\(text), 1>>") == .sequence([.text(text), .integer(1)]))
   }
 
   @Test(
-    "Mistakes say where, what and what else",
+    "Errors give the position, the found value and the expected one",
     arguments: [
       ("", 0, "a value"), ("<<1", 3, "a comma or >>"), ("{1 2}", 3, "a comma or }"),
       ("[a |-> 1", 8, "a comma or ]"),

@@ -4,7 +4,7 @@ import Testing
 @testable import SpecTraces
 @testable import TraceFormat
 
-@Suite("What TLC prints")
+@Suite("TLC's text output")
 struct TLCTextReaderTests {
   private static let state = """
     /\\ currentTerm = (n1 :> 0 @@ n2 :> 0)
@@ -70,7 +70,7 @@ struct TLCTextReaderTests {
     #expect(reading.symbols[GroupID(1)] == "behavior 2")
   }
 
-  @Test("A state that cannot be read is named by its line, and the one behind it begins anew")
+  @Test("A state that cannot be read is named by its line, and the next state is read afresh")
   func badState() throws {
     let bad = Self.next.replacing("n2 :> Follower )", with: "n2 : Follower )")
     let text =

@@ -29,7 +29,7 @@ import Testing
   }
 
   @Test(
-    "A line whose last value may be cut tells nothing, unless it ends",
+    "A line whose last value may be truncated gives no event, unless it ends",
     arguments: [
       "2026-11-23 06:55:54 a leads in 1", "2026-11-23 06:55:54 raft: a applied at index 3: term=1",
       "2026-11-23 06:55:54 noise", "2026-11-2",
@@ -52,7 +52,7 @@ import Testing
     #expect(try #require(Self.lines(line, isCut: true).first).contains("server=a"))
   }
 
-  @Test("However a log is cut, it tells a prefix of what it tells whole, and no line of it is bad")
+  @Test("A log truncated anywhere gives a prefix of the whole log's events, and no bad line")
   func anyCut() throws {
     let whole = """
       {"msg":"a leads in 12"}
@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test("A cut line is counted, and is no error")
+  @Test("A truncated line is counted, and is no error")
   func tally() throws {
     let mapping = try TextLogFixtures.mapping(Self.mapping)
     var reader = TextLogFixtures.reader("{\"msg\":\"a leads in 1\"}\n{\"msg\":\"a le", mapping, isCut: true)

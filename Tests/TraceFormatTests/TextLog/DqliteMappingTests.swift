@@ -70,7 +70,7 @@ import Testing
   }
 
   @Test(
-    "A new process tells what it has read from disk before it tells who it is",
+    "A new process logs the state that it read from disk before its identity",
     arguments: [
       (
         "current_term:2 voted_for:0 start_index:1 n_entries:152",
@@ -94,7 +94,7 @@ import Testing
     #expect(lines[1].hasPrefix("3: \(expected); messageReceived"))
   }
 
-  @Test("In two logs one behind the other, the first line of a process is of the server behind it")
+  @Test("In two concatenated logs, the first line of a process belongs to the server named after it")
   func concatenation() throws {
     let lines = try Self.read([
       "new commit index 9", "current_term:2 voted_for:0 start_index:1 n_entries:7", "new commit index 3",

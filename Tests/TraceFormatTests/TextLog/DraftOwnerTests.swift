@@ -10,7 +10,7 @@ struct DraftOwnerTests {
     }.text
   }
 
-  @Test("A refused vote is none, an applied entry's term is not the server's, and its command is its payload")
+  @Test("A refused vote is no vote, an applied entry's term is not the server's, its command is its payload")
   func statements() throws {
     let log = (1...3).flatMap { n in
       [
@@ -25,7 +25,7 @@ struct DraftOwnerTests {
     #expect(text.contains("command:{payload:rest}"), "\(text)")
   }
 
-  @Test("Nobody leads term 0, and whoever becomes leader need not have been a candidate", arguments: [0, 1])
+  @Test("No server leads term 0, and a new leader need not have been a candidate", arguments: [0, 1])
   func leaders(term: Int) throws {
     let text = try draft("2026-12-19 18:31:51 INFO state: CANDIDATE -> LEADER (term=\(term))\n")
     #expect(

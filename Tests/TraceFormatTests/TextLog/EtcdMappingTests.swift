@@ -131,7 +131,7 @@ import Testing
       ])
   }
 
-  @Test("Within a life no server's term steps back, and each life begins with what it recovered")
+  @Test("No server's term falls within an incarnation, and each begins with the state that it recovered")
   func incarnationsBeginWithTheirStart() throws {
     for file in Self.files {
       var reader = TextLogReader(
@@ -229,7 +229,7 @@ import Testing
         + "troubleReported server=a1 trouble=panic index=147 count=79; crash server=a1")
   }
 
-  @Test("What was printed before a start shows another term than it: of the life before")
+  @Test("A line printed before a start that shows another term belongs to the previous incarnation")
   func heldLineOfEarlierIncarnation() throws {
     let log = """
       {"msg":"a1 became follower at term 11"}
@@ -240,7 +240,7 @@ import Testing
     #expect(try TextLogFixtures.events(own, Self.mapping()).map(\.position.line) == [2, 1])
   }
 
-  @Test("The last words of the raft library in the old format show a commit index beyond the log")
+  @Test("The raft library's panic message in the old format shows a commit index beyond the log")
   func panicWithoutLevel() throws {
     let log = """
       raft2026/12/17 18:51:44 INFO: a1 became follower at term 3

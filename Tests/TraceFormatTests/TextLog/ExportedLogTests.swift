@@ -67,7 +67,7 @@ struct ExportedLogTests {
     #expect(symbols.describe(symbols.located(events[1].position)) == "export.json:1#2")
   }
 
-  @Test("What was exported before the document was cut is read, and the fault is told")
+  @Test("Entries before the truncation of a document are read, and the fault is reported")
   func cut() throws {
     let document = try #require(Self.documents["Google Cloud"])
     let (events, input, _) = try read(String(document.dropLast(40)))

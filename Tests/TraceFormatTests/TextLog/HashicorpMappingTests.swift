@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(
-    "Lines without a server are of the one that the file has shown",
+    "Lines without a server belong to the one that the file has shown",
     arguments: [
       (
         "asking for vote: term=7 from=n2 address=10.0.0.2:8300",
@@ -124,7 +124,7 @@ import Testing
     #expect(try #require(lines.last).hasSuffix("roleChanged server=a:1 role=leader" + expected))
   }
 
-  @Test("Behind the names of files that grep puts before lines, those without a server are of the file")
+  @Test("After the file names that grep puts before lines, lines without a server belong to that file")
   func namesBeforeLines() throws {
     let log = """
       n1.log:\(Self.text(#"entering candidate state: node="Node at a:1 [Candidate]" term=7"#))
@@ -135,13 +135,13 @@ import Testing
     #expect(lines.last?.contains("/n2.log after") == true)
   }
 
-  @Test("Behind words that may or may not be sources, lines without a server are nobody's")
+  @Test("After words that may or may not be sources, lines without a server have no owner")
   func wordsBeforeLines() throws {
     #expect(try Self.last(after: "prod a-1 app: ").hasPrefix("2: skipped, server unknown"))
   }
 
   @Test(
-    "One or two words with a digit are taken for a host's name",
+    "One or two words with a digit are treated as a host's name",
     arguments: ["a-1 app ", "host1 kv: ", "c14 "])
   func hostsBeforeLines(words: String) throws {
     #expect(try Self.last(after: words).hasPrefix("2: observed server=file:n1.log?"))
@@ -156,7 +156,7 @@ import Testing
     return try #require(TextLogFixtures.lines(log, Self.mapping("hashicorp")).last)
   }
 
-  @Test("A refusal that is printed for a request that failed is none")
+  @Test("A refusal that is printed for a failed request is ignored")
   func failedRequests() throws {
     let log = [
       #"entering candidate state: node="Node at a:1 [Candidate]" term=7"#,
@@ -172,7 +172,7 @@ import Testing
     #expect(refusals.map { $0.prefix(2) } == ["5:", "8:"])
   }
 
-  @Test("In JSON a refusal for a request that failed is none either")
+  @Test("In JSON a refusal for a failed request is ignored too")
   func failedRequestsInJSON() throws {
     let log = #"""
       {"@message":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"n2","Address":"b:1"},"term":7}

@@ -14,7 +14,7 @@ import Testing
   private static let leader = #"raft: entering leader state: leader="Node at a:1 [Leader]""#
   private static let newer = #"raft: peer has newer term, stopping replication: peer="{Voter n2 b:1}""#
 
-  @Test("A later term that is met behind the end of a leadership ends no other one")
+  @Test("A later term that is seen after the end of a leadership ends no other one")
   func laterTerm() throws {
     let lines = try Self.lines([Self.leader, Self.newer, Self.newer, Self.follower, Self.newer])
     #expect(lines.map { $0.contains("laterTerm") } == [false, true, false, false, false])
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(
-    "A process that ends in good order says so",
+    "A process that shuts down cleanly logs it",
     arguments: [
       "agent: shutdown complete", "core: vault is sealed",
       #"storage.raft: entering follower state: follower="Node at a:1 [Shutdown]" leader-address= leader-id="#,
@@ -88,7 +88,7 @@ import Testing
     #expect(Set(times.map { $0.nanoseconds - times[0].nanoseconds }) == [0, 1_000_000_000, 2_000_000_000])
   }
 
-  @Test("In JSON a program's own lines tell whose log it is")
+  @Test("In JSON a program's own lines identify the log's server")
   func owners() throws {
     func line(_ message: String, _ module: String, _ more: String = "") -> String {
       #"{"@message":"\#(message)","@module":"\#(module)"\#(more)}"#
@@ -115,7 +115,7 @@ import Testing
     #expect(symbols.displayName(name) == "n3" && symbols.displayName(address) == "n3")
   }
 
-  @Test("Of two addresses the shorter is shown", arguments: [false, true])
+  @Test("The shorter of two addresses is shown", arguments: [false, true])
   func shortest(isReversed: Bool) {
     let symbols = TraceSymbols()
     let (short, long) = (symbols.server("10.0.0.3:9333"), symbols.server("10.0.0.3:9333.19333"))
@@ -123,7 +123,7 @@ import Testing
     #expect(symbols.displayName(long) == "10.0.0.3:9333")
   }
 
-  @Test("A title names a server for people, and makes no two servers one")
+  @Test("A title is a server's display name, and does not merge two servers")
   func titles() throws {
     let mapping = try TextLogFixtures.text(
       """

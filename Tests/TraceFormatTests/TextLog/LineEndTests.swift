@@ -2,7 +2,7 @@ import Testing
 
 @testable import TraceFormat
 
-@Suite("What stands at the end of a line does not choose its rule")
+@Suite("Text at the end of a line does not choose its rule")
 struct LineEndTests {
   private static let rules = """
     tables: {yes: {"true}": leader}}
@@ -24,7 +24,7 @@ struct LineEndTests {
       ])
   }
 
-  @Test("A rule that ends with a blank takes its lines, and a test of a mapping tells which rules took none")
+  @Test("A rule that ends with a blank matches its lines, and a mapping test lists rules that matched none")
   func unused() throws {
     let mapping = try TextLogFixtures.text(
       "rules:\n  - line: \"{server} leads \"\n    event: start\n  - line: \"{server} {_:rest}\"\n  - line: x\n"

@@ -38,7 +38,7 @@ import Testing
     #expect(!Self.isReversed("no time\nnone here\nnor here\n"))
   }
 
-  @Test("In a short excerpt one fall tells, where no time rises")
+  @Test("In a short excerpt one fall of the time shows reversed order, if no time rises")
   func oneFall() throws {
     let later = #"{"ts":"2026-11-23T07:00:43Z","msg":"a1 became follower at term 9"}"#
     #expect(try Self.terms([later, Self.lines[0], Self.lines[0]]).map(\.line) == [3, 2, 1])

@@ -43,7 +43,7 @@ import Testing
     return events.map { $0.map { symbols[symbols.canonical($0.server)] } }
   }
 
-  @Test("A file of one server is named by its file until it says who it is")
+  @Test("A file of one server is named by its file until the server logs its identity")
   func fileOfOne() throws {
     #expect(try Self.servers([("logs/n1.log.gz", "leads in 1")]) == [["file:n1.log"]])
     #expect(try Self.servers([("n1.log", "leads in 1\nb follows in 2\nleads in 3")]) == [["b", "b", "b"]])
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(
-    "A name that somebody has hidden is nobody's",
+    "A redacted name identifies no server",
     arguments: ["x.x.x.x:8300", "***", "<REDACTED>", "XX.XXX.X.XX", "[redacted]:8300"])
   func hiddenNames(_ name: String) throws {
     let log = "\(name) follows in 2"
@@ -95,7 +95,7 @@ import Testing
     #expect(servers[0] != servers[1])
   }
 
-  @Test("Two logs whose servers have one address are of one server; one log with two addresses is a merge")
+  @Test("Two logs whose servers have one address belong to one server; one log with two is a merge")
   func addresses() throws {
     #expect(
       try Self.servers([("a.log", "listens at x:1\nleads in 1"), ("b.log", "listens at x:1\nleads in 2")])
@@ -141,7 +141,8 @@ import Testing
   }
 
   @Test(
-    "What an unnamed process recovered is a server's only between two lives of it", arguments: ["b", "c"])
+    "An unnamed process's recovered state belongs to a server only between two of its incarnations",
+    arguments: ["b", "c"])
   func unnamedProcess(next: String) throws {
     let events = try TextLogFixtures.events(
       "b follows in 5\nrecovered 4\nrecovered 2\n\(next) follows in 3\nrecovered 6",
@@ -150,7 +151,7 @@ import Testing
     #expect(terms == (next == "b" ? [5, 4, 2, 3] : [5, 2, 3]))
   }
 
-  @Test("Lines wait in bounded memory, and are nobody's beyond it until one is named")
+  @Test("Lines wait in bounded memory; beyond it they have no owner until a server is named")
   func bound() throws {
     let log =
       "b follows in 1\nrecovered 1\n" + String(repeating: "leads in 1\n", count: 4140) + "b follows in 3"
@@ -161,7 +162,7 @@ import Testing
     #expect(events.map(\.position.line) == Array(1...4097) + [4143])
   }
 
-  @Test("A start that is nobody's may be of any server that the file names behind it")
+  @Test("A start without an owner may belong to any server that the file names after it")
   func unknownStart() throws {
     let lines = try Self.lines("a follows in 1\nb follows in 1\nrecovered 1\nb follows in 1\na follows in 1")
     #expect(lines[2] == "3: skipped, server unknown: recovered 1")
@@ -169,7 +170,7 @@ import Testing
     #expect(lines[4] == "5: start server=a; roleChanged server=a after.currentTerm=1 role=follower")
   }
 
-  @Test("Lines of a file are of the server that began behind the stop of the one before")
+  @Test("Lines of a file belong to the server that began after the previous one stopped")
   func successors() throws {
     let mapping = try TextLogFixtures.text(
       Self.rules + "\n  - line: \"ends\"\n    event: stop")
@@ -179,7 +180,7 @@ import Testing
     #expect(both.last == "4: skipped, server unknown: leads in 2")
   }
 
-  @Test("The lines behind a heading are of the file that it names")
+  @Test("The lines after a heading belong to the file that it names")
   func headings() throws {
     let log = "==> a/n1.log <==\nleads in 1\n\n==> a/n2.log <==\nleads in 2\n\n==> a/n1.log <==\nleads in 3"
     var reader = try TextLogFixtures.reader(

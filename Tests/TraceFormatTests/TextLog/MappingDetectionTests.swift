@@ -40,7 +40,7 @@ import Testing
     }
   }
 
-  @Test("The filter rejects other subsystems' lines, but not a JSON object that was cut")
+  @Test("The filter rejects other subsystems' lines, but not a truncated JSON object")
   func filter() throws {
     func rejects(_ name: String, _ line: String) -> Bool? {
       let bytes = Array(line.utf8)

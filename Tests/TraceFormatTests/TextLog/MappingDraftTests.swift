@@ -73,7 +73,7 @@ struct MappingDraftTests {
     #expect(try draft([other + vote]).questionCount > 0)
   }
 
-  @Test("Of a value that changes the new one is taken, and the first of a list is no group")
+  @Test("The new value of a change is captured, and the first element of a list is no group")
   func values() throws {
     let start = "2026-03-04 05:06:06 INFO [k7] server starting\n"
     let commit = "2026-03-04 05:06:07 INFO [k7] commit index advanced: 4 -> 6\n"
@@ -83,7 +83,7 @@ struct MappingDraftTests {
   }
 
   @Test(
-    "What stands behind an election is no start, and a part of a program with a digit in its name no server")
+    "A line after an election is no start, and a component with a digit in its name is no server")
   func merge() throws {
     let log = """
       000101 LOG1 S0 Started at T:0
@@ -125,7 +125,7 @@ struct MappingDraftTests {
     #expect(try !draft([log.joined()]).text.contains("[{server}]"))
   }
 
-  @Test("A vote for 0 is one for nobody where no server is called so, and -1 is no index")
+  @Test("A vote for 0 is no vote if no server has that name, and -1 is no index")
   func nobody() throws {
     func log(_ server: Int) -> String {
       """
@@ -141,7 +141,7 @@ struct MappingDraftTests {
     #expect(events.allSatisfy { !$0.contains("voteGranted") && !$0.contains("applied") }, "\(events)")
   }
 
-  @Test("Lines that differ in the length of a list are of one rule")
+  @Test("Lines that differ in the length of a list share one rule")
   func lists() throws {
     let lists = ["[]", "[{1 101}]", "[{1 101} {1 102}]", "[{1 101} {1 102} {2 103}]"]
     let log = lists.map { "2026-03-04 05:06:07 INFO [k7] becomes follower in term 4; log=\($0) now\n" }
@@ -151,7 +151,7 @@ struct MappingDraftTests {
     #expect(text.contains("4 times"))
   }
 
-  @Test("A commit index from before is told as such")
+  @Test("An earlier commit index is captured as such")
   func formerCommit() throws {
     let start = "2026-03-04 05:06:06 INFO [k7] server starting\n"
     let commit = "2026-03-04 05:06:07 INFO [k7] advances commitIndex from 5 to 6 (entry of term 4)\n"
@@ -187,7 +187,7 @@ struct MappingDraftTests {
   }
 
   @Test(
-    "What a check would hold against the logs is given up, unless lines say it that differ in nothing else",
+    "A capture that would cause a violation is dropped, unless otherwise identical lines show it",
     arguments: [("", "", true, true), ("", "", false, false), (" at rack-1", " at rack-2", true, false)])
   func objections(_ first: String, _ second: String, _ isOfTwoLines: Bool, _ isKept: Bool) throws {
     let logs = [("k7", first), ("k8", second)].map { name, end in
@@ -210,7 +210,7 @@ struct MappingDraftTests {
     #expect(try events([line + "\n"]).allSatisfy { !$0.contains("roleChanged") })
   }
 
-  @Test("A vote that a key or a named value tells of, and that words alone do not prove")
+  @Test("A vote that a key or a named value shows, and that words alone do not prove")
   func namedVotes() throws {
     let key =
       #"{"msg":"vote request handled","node":"k7","raft":{"candidate":"k8","candidateTerm":4,"granted":true}}"#
@@ -222,7 +222,7 @@ struct MappingDraftTests {
         "VoteRequest{{term={term}, candidate={candidate}, lastLogTerm={_:int}}"))
   }
 
-  @Test("A number that falls while a process runs is not taken for its term, and the draft says where")
+  @Test("A number that falls while a process runs is not treated as its term, and the draft says where")
   func fall() throws {
     let log = [7, 5, 8].map { "2026-03-04 05:06:07 INFO [k7] became follower in term \($0)\n" }.joined()
     let text = try draft([log]).text
@@ -239,7 +239,7 @@ struct MappingDraftTests {
     #expect(try draft([log]).text.contains("it would decrease from 75 to 7 at k.log:2"))
   }
 
-  @Test("A server behind other values is found by the word before its number")
+  @Test("A server after other values is found by the word before its number")
   func labelledServer() throws {
     let log = [1, 2, 1, 2].map { "2026/12/19 18:31:51 [0xc\($0)f] Term \($0): {Node \($0)} becomes Leader\n" }
     #expect(try draft([log.joined()]).text.contains("{{Node {server}}"))

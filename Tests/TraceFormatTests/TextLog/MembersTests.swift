@@ -34,7 +34,7 @@ import Testing
     #expect(events.last.map { symbols[symbols.canonical($0.server)] } == "b")
   }
 
-  @Test("A list with an element of another form tells nothing", arguments: ["{id:a at:x:1} d", "{}", ""])
+  @Test("A list with an element of another form gives no event", arguments: ["{id:a at:x:1} d", "{}", ""])
   func otherForm(list: String) throws {
     #expect(try TextLogFixtures.events("members [\(list)]", TextLogFixtures.mapping(Self.mapping)).isEmpty)
   }
@@ -49,7 +49,7 @@ import Testing
     #expect(symbols.isDoubtful(a) && symbols.isDoubtful(b))
   }
 
-  @Test("Members that a mapping names are those of each life of each server")
+  @Test("Members that a mapping names apply to each incarnation of each server")
   func declared() throws {
     let mapping = """
       servers: {voters: [a, b, c]}
@@ -67,7 +67,7 @@ import Testing
     #expect(isConfiguration == [false, true, false, false, true, false, true])
   }
 
-  @Test("What a line's shape shows may be the state before the event")
+  @Test("A line's shape may show the state before the event")
   func stateBefore() throws {
     let mapping = """
       lines:
@@ -81,7 +81,7 @@ import Testing
     #expect(events.map(\.observation.moment) == [.before])
   }
 
-  @Test("Where a process's numbers fall, lines that name no server wait for one that does")
+  @Test("When a process's numbers fall, lines that name no server wait for one that does")
   func sequence() throws {
     let mapping = """
       servers: {file: one}

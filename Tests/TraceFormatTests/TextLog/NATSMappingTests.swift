@@ -8,7 +8,7 @@ import Testing
     try #require(LogMappings.builtIn.first { $0.name == "nats" })
   }
 
-  @Test("A leader's term comes from its request or an answer, and is lost behind any other line")
+  @Test("A leader's term comes from its request or an answer, and is lost after any other line")
   func leaderTerms() throws {
     let log = #"""
       [7] 2026/11/23 07:03:22.033 [INF] Starting nats-server
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test(
-    "Another process is a new life of each of its groups, and a follower's commit is told of the cluster's group"
+    "A new process restarts each of its groups, and a follower's commit belongs to the cluster's group"
   )
   func processes() throws {
     let log = """
@@ -117,7 +117,7 @@ import Testing
       ])
   }
 
-  @Test("A log of NATS is recognized behind a log collector's prefix, other lines are not")
+  @Test("A log of NATS is recognized after a log collector's prefix, other lines are not")
   func recognition() throws {
     let lines = """
       Oct 24 13:50:39 h nats-b[7261]: [7261] 2031/10/24 13:50:39.870741 [WRN] RAFT [F5260000 - S-R3F-iM31] Falling behind

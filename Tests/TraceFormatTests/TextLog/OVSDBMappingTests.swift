@@ -8,7 +8,7 @@ import Testing
     try #require(LogMappings.builtIn.first { $0.name == "ovsdb" })
   }
 
-  @Test("Lines become these events; who is 0000 is not known")
+  @Test("Lines become these events; server 0000 is unknown")
   func lines() throws {
     let log = #"""
       2026-11-23T07:05:38.138Z|00004|raft|INFO|term 1: elected leader by 1+ of 1 servers
@@ -45,7 +45,7 @@ import Testing
     #expect(try TextLogFixtures.lines(log, Self.mapping()).joined(separator: "\n") == expected)
   }
 
-  @Test("Who creates a cluster leads it, and is not taken for the one leader of term 2 in every cluster")
+  @Test("A cluster's creator leads it, and is not treated as the one leader of term 2 in every cluster")
   func founder() throws {
     let log = """
       2026-11-23T07:05:38.137Z|00001|raft|INFO|local server ID is 0a1b
@@ -56,7 +56,7 @@ import Testing
         == "2: observed server=0a1b after.currentTerm=2; roleChanged server=0a1b role=leader")
   }
 
-  @Test("What a new process says before its name is of the server it names, also behind another server's log")
+  @Test("A new process's lines before its name belong to the server it names, even after another's log")
   func newProcess() throws {
     let log = """
       2026-11-23T07:05:38.138Z|00005|raft|INFO|local server ID is 0a1b

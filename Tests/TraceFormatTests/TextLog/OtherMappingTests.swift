@@ -45,7 +45,7 @@ import Testing
     #expect(try lines(line, name) == ["1: \(event)"])
   }
 
-  @Test("A controller of Kafka: epochs are terms, and who resigned leads no longer")
+  @Test("A controller of Kafka: epochs are terms, and a server that resigned is no longer leader")
   func kafka() throws {
     let log = """
       [2031-06-09 07:41:17,551] INFO [RaftManager id=7] Completed transition to ResignedState(localId=7, epoch=3, voters=[7, 8, 9], electionTimeoutMs=1905, unackedVoters=[], preferredSuccessors=[]) from null (org.apache.kafka.raft.QuorumState)
@@ -115,7 +115,7 @@ import Testing
     #expect(read[4].hasPrefix("5: matched, no event"))
   }
 
-  @Test("A leader of Redpanda tells how far a follower is behind")
+  @Test("A leader of Redpanda logs how far a follower is behind")
   func redpanda() throws {
     let log = """
       INFO  2031-05-04 18:36:50,010 [shard 0] raft - [group_id:7, {kafka/e/2}] vote_stm.cc:279 - became the leader term: 4
@@ -131,7 +131,7 @@ import Testing
   }
 
   @Test(
-    "What others print around the lines of etcd's Raft library is known; a channel of Fabric is a group",
+    "Text that programs add around etcd's Raft lines is recognized; a channel of Fabric is a group",
     arguments: [
       ("raft 2031/02/17 09:53:17 INFO: a1 became leader at term 5", ""),
       ("Apr 29 10:17:50 h etcd[118]: a1 became leader at term 5", ""),
@@ -154,7 +154,7 @@ import Testing
     #expect(try lines(line, "etcd") == ["1: roleChanged server=a1\(group) after.currentTerm=5 role=leader"])
   }
 
-  @Test("Of groups that a log does not name no term is read")
+  @Test("No term is read for groups that a log does not name")
   func unnamedGroups() throws {
     let log = "2031/08/02 01:44:30 raft.go:506: INFO: 1 became candidate at term 606"
     #expect(try lines(log, "dgraph") == ["1: roleChanged server=1 role=candidate"])

@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(
-    "What a page puts into a line takes nothing from it",
+    "Text that a web page inserts into a line removes nothing from it",
     arguments: [
       ("\n", "\r\n"), ("\n", "   \n"), ("\n", "<br>\n"), (" ", "\u{a0}"), (" ", "\u{202f}"), ("\"", "&quot;"),
       ("\"", "\u{201c}"), ("\"", "\u{201d}"), (" ", "&nbsp;"),
@@ -35,7 +35,7 @@ import Testing
   }
 
   @Test(
-    "A number that lost its last digits tells nothing",
+    "A number that lost its last digits is ignored",
     arguments: [
       "a1 became leader at term 12256\na1 became follower at term 1225",
       "a1 became leader at term 12256\na1 became follower at term 122\n57",
@@ -48,7 +48,7 @@ import Testing
     #expect(try events(lines.joined(separator: "\n")) == [.roleChanged(.leader)])
   }
 
-  @Test("A number that falls is read where the log goes on behind it")
+  @Test("A number that falls is read if the log continues after it")
   func wholeNumber() throws {
     let log = ["a1 became leader at term 12", "a1 became follower at term 1", "a1 became follower at term 2"]
     let lines = log.enumerated().map { "2031-04-05 10:00:0\($0).1 I | raft: \($1)" }

@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(
-    "Behind an excerpt that is younger by both clocks, a server's lines are a part of their own, under the same name"
+    "After an excerpt that is newer by both clocks, a server's lines are a new part with the same name"
   )
   func olderExcerpt() throws {
     let log = """
@@ -132,7 +132,7 @@ import Testing
     #expect(Set(try TextLogFixtures.events(log, etcd).map(\.position.file)).count == 2)
   }
 
-  @Test("Lines of one instant whose terms fall may stand in any order")
+  @Test("Lines of one instant whose terms fall may appear in any order")
   func oneInstant() throws {
     #expect(try parts("2031-04-05 10:00:03 a is in 3\n2031-04-05 10:00:03 a is in 2") == 2)
     #expect(
@@ -143,7 +143,7 @@ import Testing
   }
 
   @Test(
-    "Where excerpts of two servers stand in a file, the lines that name none are nobody's from the first on")
+    "If a file has excerpts of two servers, lines that name none have no owner from the first on")
   func merge() throws {
     let mapping = """
       servers: {file: one}

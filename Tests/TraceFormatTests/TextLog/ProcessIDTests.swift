@@ -27,7 +27,7 @@ import Testing
     try TextLogFixtures.lines(log, TextLogFixtures.mapping(rules))
   }
 
-  @Test("Another process is a new life of each group of its server, and forgets what was told before")
+  @Test("Another process is a new incarnation of each group of its server, and forgets earlier values")
   func groups() throws {
     let lines = try Self.lines(
       """
@@ -51,7 +51,7 @@ import Testing
       ])
   }
 
-  @Test("A line without a rule tells a new process too, and a start of its own is not doubled")
+  @Test("A line without a rule shows a new process too, and a start of its own is not doubled")
   func otherLines() throws {
     let lines = try Self.lines("<701> leads\n<702> noise\n<702> leads\n<703> started\n<703> leads")
     #expect(
@@ -76,7 +76,7 @@ import Testing
     )
   }
 
-  @Test("What was held for a start is of the life before the one that a new process shows")
+  @Test("Events held for a start belong to the incarnation before the new process")
   func heldEvents() throws {
     let mapping = try TextLogFixtures.mapping(
       """
@@ -95,7 +95,7 @@ import Testing
     #expect(events.map(\.position.line) == [1, 2, 2])
   }
 
-  @Test("A hole for a life stands in shapes only, and is needed where a rule asks for it")
+  @Test("A process ID placeholder is allowed in shapes only, and is needed if a rule asks for it")
   func mistakes() {
     let inRule = TextLogFixtures.mistake(
       "lines: [{text: \"{message}\"}]\nrules: [{line: \"{server} in {life}\", event: observed}]")
@@ -111,7 +111,7 @@ import Testing
     #expect(lines.last == "4: observed server=file:n1.log after.commitIndex=7")
   }
 
-  @Test("What a killed process still prints behind the lines of the next one is left out")
+  @Test("Lines that a killed process prints after those of the next one are left out")
   func killedProcess() throws {
     #expect(
       try Self.lines("<0x4a> campaigns in 3\n<0x5b> campaigns in 2\n<0x4a> campaigns in 4\n<0x5b> commit 7")
@@ -143,7 +143,7 @@ struct KilledServersTests {
     .map { $0.observation.currentTerm.value?.rawValue }
   }
 
-  @Test("are left out where they go on in their old terms")
+  @Test("are left out if they continue in their old terms")
   func ghosts() throws {
     let first = ["=== RUN TestA", "[1] election in term 4"]
     let second = ["=== RUN TestB", "[2] election in term 1"]

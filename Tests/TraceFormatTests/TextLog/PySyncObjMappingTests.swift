@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test(
-    "A status tells what a restart takes back only where the process's number tells restarts",
+    "A status shows values that a restart resets only if the process ID reveals restarts",
     arguments: [("4711", "after.currentTerm=4 after.lastApplied=6 after.commitIndex=7"), ("1", "")])
   func status(process: String, expected: String) throws {
     let mapping = try #require(LogMappings.builtIn.first { $0.name == "pysyncobj" })

@@ -37,7 +37,7 @@ import Testing
     #expect(events.map(\.position.line) == [5001])
   }
 
-  @Test("Half a line, as of a server that was killed, is told, and the log is read on")
+  @Test("Half a line, as from a server that was killed, is reported, and reading continues")
   func halfLine() throws {
     let lines = [
       #"{"msg":"a1 became leader at term 2"}"#, #"{"msg":"a1 became lea"#,

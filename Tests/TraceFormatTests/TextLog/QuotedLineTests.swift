@@ -18,7 +18,7 @@ import Testing
     """
 
   @Test(
-    "A line is found behind what stands before it in a quotation",
+    "A line is found after the text that precedes it in a quotation",
     arguments: [
       "   ", "\t", "> ", ">>> ", "* ", "`", "\"", "host-7: ", "host-7 ", "host-7:     ",
       "(member-2) (19803): ",

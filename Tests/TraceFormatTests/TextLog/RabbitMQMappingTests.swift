@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(
-    "A queue that is declared again is a new life of its group, whatever its end was called; other groups go on"
+    "A queue that is declared again restarts its group, however it ended; other groups continue"
   )
   func declaredAgain() throws {
     let log = """
@@ -56,7 +56,7 @@ import Testing
       lines.count == 1 && lines[0].hasPrefix("1: observed server=file:n1.log group=q after.currentTerm=4"))
   }
 
-  @Test("Colours before a line name no source, and lines without a group begin no life")
+  @Test("Colours before a line name no source, and lines without a group begin no incarnation")
   func colours() throws {
     let log = """
       \u{1B}[1;37m\u{1B}[48;5;93m2026-12-17 18:49:46.1+00:00 [alert] <0.223.0> Logging: testing alert log level\u{1B}[0m

@@ -9,7 +9,7 @@ import Testing
   }
 
   @Test(
-    "A hole may have to equal what an earlier line of the server has told; otherwise the next rule is tried")
+    "A placeholder may have to equal a value from the server's earlier line, or the next rule is tried")
   func equalPlaceholders() throws {
     let rules = """
         - line: "{server} got vote {$tally} in {$vote}"

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(
-    "Holes take what their type says",
+    "Placeholders match according to their type",
     arguments: [
       ("term {term:int}.", "term 18446744073709551615.", ["18446744073709551615"]),
       ("{server:hex} x", "fE0 x", ["fE0"]),
@@ -114,7 +114,7 @@ import Testing
     }
   }
 
-  @Test("A trial that keeps what templates share finds what trying each anew finds")
+  @Test("A trial that reuses what templates share gives the same result as trying each separately")
   func trialAgreesWithSeparateMatches() throws {
     var parser = TemplateParser()
     let templates = try [

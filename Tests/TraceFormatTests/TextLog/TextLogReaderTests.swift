@@ -53,7 +53,7 @@ import Testing
     #expect(events.map(\.position.line) == [2])
   }
 
-  @Test("In a merge of two logs, a line that names no server is of nobody once the second has shown itself")
+  @Test("In a merge of two logs, a line that names no server has no owner once the second has appeared")
   func mergedLogs() throws {
     var reader = try TextLogFixtures.reader(
       #"""
@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test(
-    "What a log collector puts before a line is passed over",
+    "A log collector's prefix is skipped",
     arguments: [
       "Nov 23 07:00:42 host etcd[4711]: ", "2026-11-23T07:00:42.123456789Z stderr F ", "[pod/etcd-0/etcd] ",
       "etcd-1  | ",
@@ -109,7 +109,7 @@ import Testing
   }
 
   @Test(
-    "Text that only looks like a collector's prefix is of another shape",
+    "Text that only looks like a collector's prefix has another shape",
     arguments: ["panic[1]: x", "a | b", "[x] y", "t stderr X {}"])
   func noEnvelopes(_ line: String) throws {
     #expect(try TextLogFixtures.events(line, TextLogFixtures.mapping(Self.json)).isEmpty)
@@ -170,7 +170,7 @@ import Testing
     #expect(events.last?.kind == .leaderObserved(ServerID(1)))
   }
 
-  @Test("A value is carried to later lines of the same server and life")
+  @Test("A value is carried to later lines of the same server and incarnation")
   func carriedValues() throws {
     let mapping = try TextLogFixtures.text(
       """
@@ -199,7 +199,7 @@ import Testing
       ])
   }
 
-  @Test("What a new process prints before its start belongs to the new life, and nothing older does")
+  @Test("A new process's lines before its start belong to the new incarnation, and nothing older does")
   func eventsBeforeStart() throws {
     let mapping = try TextLogFixtures.text(
       """
@@ -256,7 +256,7 @@ import Testing
     #expect(events.map(\.time.isKnown) == [true, true, false])
   }
 
-  @Test("Identities in decimal and in hexadecimal meet, and none is nobody")
+  @Test("Identities in decimal and in hexadecimal match, and none means no server")
   func identities() throws {
     let symbols = TraceSymbols()
     let mapping = try TextLogFixtures.text(
@@ -275,7 +275,7 @@ import Testing
   }
 
   @Test(
-    "What programs write for nobody is nobody",
+    "Programs' spellings of no server are read as no server",
     arguments: [
       "-", "-1", "none", "None", "<none>", "NULL", "<nil>", "nobody", "\"\"", "{}", "()", "0", "0.0.0.0:0",
       "00000000-0000-0000-0000-000000000000", "18446744073709551615",
@@ -288,7 +288,7 @@ import Testing
   }
 
   @Test(
-    "A server is somebody, and one that is unknown neither",
+    "Other words name a server, and an unknown server is neither a server nor none",
     arguments: ["1", "n-1", "n0", "10.0.0.1:0", "nile", "é"])
   func somebody(_ word: String) throws {
     let mapping = try TextLogFixtures.text(
@@ -297,7 +297,7 @@ import Testing
     #expect(events.map(\.observation.votedFor) == [.known(ServerID(1)), .unknown])
   }
 
-  @Test("Without a question mark words are nobody too, and 0 is a server")
+  @Test("Without a question mark, words can still mean no server, and 0 is a server")
   func zero() throws {
     let mapping = try TextLogFixtures.text(
       "rules:\n  - line: \"{server} vote={votedFor}\"\n    event: observed")

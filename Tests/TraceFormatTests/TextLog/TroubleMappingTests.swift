@@ -174,7 +174,7 @@ import Testing
       ])
   }
 
-  @Test("The last words of a runtime tell no dialect")
+  @Test("A runtime's panic message does not determine the dialect")
   func ofAnyProgram() {
     let log = Array("panic: no such thing\nfatal error: nothing\n".utf8)
     #expect(LogMappings.builtIn.allSatisfy { $0.recognizedLines(in: log) == 0 })

@@ -53,7 +53,7 @@ import Testing
     #expect(try read("2026-11-23 06:55:54 a became leader at term 2,17") == (0, 1))
   }
 
-  @Test func `A count that falls in lines of equal length was not cut`() throws {
+  @Test func `A count that falls in lines of equal length was not truncated`() throws {
     let mapping = try TextLogFixtures.mapping(
       Self.mapping + "\n  - line: \"{server} appends at {index} n={count}\"\n    event: entriesAppended\n")
     let log = ["99 n=12", "111 n=1", "112 n=3"].map { "2026-11-23 06:55:54 a appends at \($0)\n" }.joined()

@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 import TraceRendering
 
-@Suite("What the replay found, in the report for programs")
+@Suite("The replay's results in the JSON report")
 struct ConformanceJSONTests {
   @Test("has the members of the contract in a fixed order")
   func golden() throws {
@@ -64,7 +64,7 @@ struct ConformanceJSONTests {
         """)
   }
 
-  @Test("a refutation is a violation too, behind those of the properties")
+  @Test("a refutation is a violation too, after those of the properties")
   func violation() throws {
     let document = try JSONValue(ReportFixture.refuted.json)
     #expect(document["layers"] == .array([.string("facts"), .string("conformance")]))
@@ -93,7 +93,7 @@ struct ConformanceJSONTests {
     #expect(try ReportJSONTests.schema().accepts(document))
   }
 
-  @Test("limits are told in words, and follow the schema")
+  @Test("limits are described in words, and follow the schema")
   func limits() throws {
     var fixture = ReportFixture.refuted
     fixture.conformance?.status = .inconclusive

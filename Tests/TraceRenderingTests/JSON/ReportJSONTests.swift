@@ -137,7 +137,7 @@ struct ReportJSONTests {
     #expect(try JSONValue(line) == JSONValue(fixture.json))
   }
 
-  @Test("tells the identities of servers that have a name for people")
+  @Test("lists the identities of servers that have a display name")
   func identities() throws {
     let fixture = Self.named
     let document = try JSONValue(fixture.json)

@@ -4,7 +4,7 @@ import TraceFormat
 @testable import TraceDiagrams
 @testable import TraceRendering
 
-@Suite("The order in which a picture shows events")
+@Suite("The order in which a diagram shows events")
 struct DisplayOrderTests {
   /// The events in the order of display, as "server line".
   private func order(_ trace: SampleTrace) -> [String] {
@@ -35,7 +35,7 @@ struct DisplayOrderTests {
     #expect(order(trace) == ["n2 1", "n1 1", "n2 2", "n1 2"])
   }
 
-  @Test("An election stands behind the votes for it, as far as no later term must be entered for that")
+  @Test("An election appears after the votes for it, unless that requires entering a later term")
   func votesFirst() {
     var trace = SampleTrace()
     trace.add("n1", .roleChanged(.leader), term: 2, seconds: 1)
@@ -76,7 +76,7 @@ struct DisplayOrderTests {
     #expect(order(trace) == ["n2 1", "n1 1"])
   }
 
-  @Test("A trace that contradicts itself is ordered too, each server's lines as they stand")
+  @Test("A trace that contradicts itself is ordered too, each server's lines in their own order")
   func cycles() {
     var trace = SampleTrace()
     let (there, back) = (trace.voteRequest("n1", "n2", 1), trace.voteRequest("n2", "n1", 1))
@@ -89,7 +89,7 @@ struct DisplayOrderTests {
     #expect(result.filter { $0.hasPrefix("n2") } == ["n2 1", "n2 2"])
   }
 
-  @Test("The lines of one file stay as they are where nothing speaks against it")
+  @Test("The lines of one file keep their order unless something contradicts it")
   func oneFile() {
     var trace = SampleTrace(isOneFile: true)
     trace.add("n1", .observed, term: 5)
@@ -98,7 +98,7 @@ struct DisplayOrderTests {
     #expect(order(trace) == ["n1 1", "n2 2", "n1 3"])
   }
 
-  @Test("Names are sorted as people count")
+  @Test("Names are sorted in natural order")
   func natural() {
     let names = ["n10", "n2", "a", "n1x", "n1"]
     #expect(names.sorted(by: NaturalOrder.isBefore) == ["a", "n1", "n1x", "n2", "n10"])

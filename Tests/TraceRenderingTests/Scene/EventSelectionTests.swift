@@ -5,7 +5,7 @@ import TraceFormat
 @testable import TraceDiagrams
 @testable import TraceRendering
 
-@Suite("Which events a picture shows")
+@Suite("Which events a diagram shows")
 struct EventSelectionTests {
   /// Commits from n1, and here and there something that matters more.
   static func longTrace(_ count: Int) -> SampleTrace {
@@ -20,7 +20,7 @@ struct EventSelectionTests {
     return trace
   }
 
-  @Test("Everything is shown where there is room for it")
+  @Test("All events are shown if they fit")
   func everything() {
     let trace = SampleTraces.election()
     let selection = EventSelection(of: trace.events, for: .stateGraph)
@@ -28,7 +28,7 @@ struct EventSelectionTests {
     #expect(selection.omission.sentence == "showing all 16 events")
   }
 
-  @Test("What matters most is kept, then the first and the last, in the order of reading")
+  @Test("The most significant events are kept, then the first and the last, in input order")
   func significance() {
     let trace = Self.longTrace(3_214)
     let selection = EventSelection(of: trace.events, for: .stateGraph)
@@ -95,7 +95,7 @@ struct EventSelectionTests {
     #expect(EventFilter.Bound("4t") == nil)
   }
 
-  @Test("A picture knows of a server what events that are not drawn have shown")
+  @Test("A diagram uses a server's state from events that are not drawn")
   func hiddenChanges() {
     var trace = SampleTrace()
     trace.add("n1", .start, term: 1)
@@ -107,7 +107,7 @@ struct EventSelectionTests {
     #expect(selection.events[1].before.commitIndex == .exactly(LogIndex(9)))
   }
 
-  @Test("Of 100,000 events the selector keeps no more than its buffers hold")
+  @Test("The selector keeps no more of 100,000 events than its buffers hold")
   func longStream() {
     let trace = Self.longTrace(1_000)
     var selector = EventSelector(for: .stateGraph)

@@ -5,7 +5,7 @@ import TraceFormat
 @testable import TraceDiagrams
 @testable import TraceRendering
 
-@Suite("What a sequence diagram draws")
+@Suite("The contents of a sequence diagram")
 struct SequenceDiagramTests {
   private func diagram(_ trace: SampleTrace, _ violations: [Violation] = []) -> SequenceDiagram {
     SequenceDiagram(
@@ -37,7 +37,7 @@ struct SequenceDiagramTests {
     #expect(!notes(SampleTraces.election()).contains { $0.hasPrefix("votes") })
   }
 
-  @Test("A message whose arrival is not shown, a lost one and one to nobody known are told apart")
+  @Test("A message with no shown arrival, a lost one and one to an unknown server are distinguished")
   func fates() {
     var trace = SampleTrace()
     trace.add("n1", .messageSent(trace.voteRequest("n1", "n2", 1)))
@@ -49,7 +49,7 @@ struct SequenceDiagramTests {
     #expect(notes(trace) == ["sends: TimeoutNow"])
   }
 
-  @Test("Of equal messages the first sent is the first to arrive, and fields that differ part them")
+  @Test("Equal messages arrive in the order sent, and fields that differ distinguish them")
   func pairing() {
     var trace = SampleTrace(isOneFile: true)
     let heartbeat = trace.message(
@@ -71,7 +71,7 @@ struct SequenceDiagramTests {
     #expect(arrows(trace).map(\.isDelayed) == [true])
   }
 
-  @Test("A violation stands behind the arrow of a witness that sends a message")
+  @Test("A violation appears after the arrow of a witness that sends a message")
   func sendingWitness() {
     var trace = SampleTrace(isOneFile: true)
     let answer = trace.voteResponse("n2", "n1", 1)
@@ -104,7 +104,7 @@ struct SequenceDiagramTests {
     #expect(diagram(trace).omission.sentence == "showing 2 of 3 events; omitted: 1 observation")
   }
 
-  @Test("The violation stands behind its last witness, and witnesses are marked")
+  @Test("The violation appears after its last witness, and witnesses are marked")
   func violation() {
     let (trace, violations) = SampleTraces.splitVote()
     let elements = diagram(trace, violations).elements

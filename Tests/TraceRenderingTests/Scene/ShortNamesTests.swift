@@ -7,7 +7,7 @@ import Testing
 @Suite("Long names in diagrams")
 struct ShortNamesTests {
   @Test(
-    "What the names share is removed until they fit",
+    "The common parts of names are removed until they fit",
     arguments: [
       ("etcd-ip-10-0-#-17.eu-west-1.compute.internal", "ip-10-0-#-17"),
       ("rabbit@rabbitmq-server-#.rabbitmq-nodes.default", "server-#"),

@@ -6,7 +6,7 @@ import TraceFormat
 @testable import TraceDiagrams
 @testable import TraceRendering
 
-@Suite("What a trace shows of a log")
+@Suite("The part of a log that a trace shows")
 struct ShownLogTests {
   /// A server's events, and its log after them as text: the term of each entry, then "…" if the end is unknown.
   private struct Server {
@@ -45,7 +45,7 @@ struct ShownLogTests {
     return server.text
   }
 
-  @Test("Appends and truncations are followed")
+  @Test("Appends and truncations are tracked")
   func appends() {
     #expect(Self.text { _ in } == "112")
     #expect(Self.text { $0.append(2, 3) } == "13")

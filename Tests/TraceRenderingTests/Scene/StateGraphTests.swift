@@ -5,7 +5,7 @@ import TraceFormat
 @testable import TraceDiagrams
 @testable import TraceRendering
 
-@Suite("What a state graph draws")
+@Suite("The contents of a state graph")
 struct StateGraphTests {
   private static func labels(_ graph: StateGraph) -> [[String]] {
     graph.nodes.indices.map { graph.steps(leadingTo: $0).map(\.label) }

@@ -4,7 +4,7 @@ import Testing
 import TraceFormat
 import TraceRendering
 
-@Suite("The statistics for people and programs")
+@Suite("The statistics as text and JSON")
 struct StatisticsRenderingTests {
   private static func report(_ trace: TestTrace) -> (StatisticsReport, ReportContext) {
     var collector = StatisticsCollector(symbols: trace.symbols)
@@ -49,7 +49,7 @@ struct StatisticsRenderingTests {
   }
 
   @Test(
-    "of many groups, the one with the most servers is shown, and those that are left out are named")
+    "among many groups, the one with the most servers is shown, and the omitted ones are named")
   func groups() throws {
     var trace = TraceBuilder()
     for group in ["a", "b", "c", "d"] {
@@ -62,7 +62,7 @@ struct StatisticsRenderingTests {
     #expect(text.contains("\n2 more groups (--details), none with a leader change: c, d\n"))
   }
 
-  @Test("a leader of a term that went back is told as one")
+  @Test("a leader after a term regression is reported as such")
   func termsWentBack() {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 3)
@@ -96,7 +96,7 @@ struct StatisticsRenderingTests {
     #expect(markdown.contains("\\<b") && !markdown.contains("\u{1B}"))
   }
 
-  @Test("a leader that ended without a line goes on in the picture as long as others follow it")
+  @Test("a leader that ended without a line continues in the diagram as long as others follow it")
   func followedLeader() throws {
     var trace = TraceBuilder()
     trace.role("n1", .leader, term: 2)
@@ -117,7 +117,7 @@ struct StatisticsRenderingTests {
     #expect(followed.end.time.value?.nanoseconds == 6_000_000_000)
   }
 
-  @Test("the picture is bounded however many elections there are")
+  @Test("the diagram is bounded however many elections there are")
   func size() {
     func length(_ terms: UInt64) -> Int {
       var trace = TraceBuilder()

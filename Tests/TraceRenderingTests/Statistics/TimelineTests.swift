@@ -107,7 +107,7 @@ struct TimelineTests {
   }
 
   @Test(
-    "A guess is dashed and in the legend, and a picture without one has neither",
+    "A guess is dashed and in the legend, and a diagram without one has neither",
     arguments: [("nomad-231-too-many-open-files", true), ("etcd-101-healthy", false)])
   func guesses(_ name: String, hasGuess: Bool) throws {
     let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/\(name)").path

@@ -30,7 +30,7 @@ struct ExplorationTextTests {
     func grantsVote(_ i: ServerID, to request: Packet, in state: ClusterState) -> Bool { true }
   }
 
-  @Test("Tells a counterexample step by step")
+  @Test("Shows a counterexample step by step")
   func violation() throws {
     let text = ExplorationText(
       Self.report(violates: true), next: [["raft-trace", "check", "a b.ndjson"]]
@@ -38,7 +38,7 @@ struct ExplorationTextTests {
     try expectGolden(text, "exploration-violates.txt")
   }
 
-  @Test("Tells what held, what was not put to the test, and the bounds")
+  @Test("Reports the properties that held, those that were not exercised, and the bounds")
   func held() throws {
     var options = TextOptions()
     options.isDetailed = true

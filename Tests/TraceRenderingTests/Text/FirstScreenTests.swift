@@ -47,7 +47,7 @@ struct FirstScreenTests {
         """)
   }
 
-  @Test("where no line is refuted, the first violated property leads, with all its lines")
+  @Test("if no line is rejected, the first violated property comes first, with all its lines")
   func facts() {
     var fixture = ReportFixture.violating
     fixture.violated(.voteDurable, 3, of: 7)
@@ -90,7 +90,7 @@ struct FirstScreenTests {
     #expect(fixture.text().ranges(of: "VIOLATES").count == 1)
   }
 
-  @Test("what became visible in no proven order is not said to come later")
+  @Test("a violation that became visible in no proven order is not said to come later")
   func otherOrder() {
     var fixture = ReportFixture.refuted
     fixture.violations[0].witnesses[1].position = fixture.at("n3.log", 99)
@@ -101,7 +101,7 @@ struct FirstScreenTests {
         "\nAlso violated:\n  n3.log:99  ElectionSafety: n1 and n3 were both elected leader in term 1\n"))
   }
 
-  @Test("what was not read, or not in order, is said; each file only where something is wrong with it")
+  @Test("unread or unordered input is reported; a file is listed only if it has a problem")
   func remarks() {
     var fixture = ReportFixture.violating
     fixture.inputs[1].tally.badLines = 2
@@ -116,7 +116,7 @@ struct FirstScreenTests {
     #expect(fixture.text().contains("\n  2 more parts of the input could not be checked (--details).\n"))
   }
 
-  @Test("a last line that may be cut is said not to be read")
+  @Test("a last line that may be truncated is reported as unread")
   func cutLine() {
     var fixture = ReportFixture.violating
     fixture.inputs[1].tally.cutLines = 1
@@ -151,7 +151,7 @@ struct FirstScreenTests {
   }
 
   @Test(
-    "of twelve properties violated twenty times and 900 causes, the whole report loses nothing"
+    "the whole report keeps all of twelve properties violated twenty times and 900 causes"
   )
   func nothingLost() throws {
     var random = SeededRandom(seed: 1)
@@ -171,7 +171,7 @@ struct FirstScreenTests {
     #expect(fixture.violations.allSatisfy { whole.contains("VIOLATES \($0.property.rawValue) ") })
   }
 
-  @Test("a place too long for a line stands on its own, whole")
+  @Test("a position too long for a line appears whole on its own line")
   func longPlace() {
     var fixture = ReportFixture.refuted
     let path = String(repeating: "very-long-folder/", count: 6) + String(repeating: "n", count: 90)

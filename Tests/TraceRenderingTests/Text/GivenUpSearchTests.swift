@@ -4,7 +4,7 @@ import Testing
 import TraceFormat
 import TraceRendering
 
-@Suite("A search that is given up")
+@Suite("An abandoned search")
 struct GivenUpSearchTests {
   @Test("Every report names the limit, and none blames the trace")
   func reports() throws {

@@ -37,7 +37,7 @@ struct HostileNameTests {
     #expect(VisibleText.name("") == "\"\"")
   }
 
-  @Test("JSON gives them back exactly, and no control character stands in the document", arguments: hostile)
+  @Test("JSON gives them back exactly, and no control character appears in the document", arguments: hostile)
   func json(name: String) throws {
     var fixture = ReportFixture(servers: [name])
     fixture.read(name)

@@ -40,7 +40,7 @@ struct LayoutTests {
         """)
   }
 
-  @Test("what takes more lines than it may ends in …, and what must not be cut makes its line wider")
+  @Test("text over its line limit ends in …, and text that must not be cut widens its line")
   func bounds() {
     var page = TextPage(width: 40)
     page.flow([TextSpan("These words would take two lines, if they might")], hanging: 2, maximum: 1)
@@ -58,7 +58,7 @@ struct LayoutTests {
         """)
   }
 
-  @Test("a label wider than its column stands on its own line")
+  @Test("a label wider than its column appears on its own line")
   func wideLabel() {
     var page = TextPage(width: 40)
     page.entry(TextSpan("n1.log:1"), column: 12, [TextSpan("n1 leads term 4")])

@@ -40,7 +40,7 @@ struct LogExcerptTests {
     #expect(text.hasPrefix("      … 1 line\n   2  line 2\n"))
   }
 
-  @Test("Files stand in the order of their names, and an event that was made has no line")
+  @Test("Files appear in the order of their names, and a synthesized event has no line")
   func files() {
     let (b, a) = (symbols.file("b.log"), symbols.file("a.log"))
     let kept = [

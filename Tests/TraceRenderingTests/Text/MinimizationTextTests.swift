@@ -33,7 +33,7 @@ struct MinimizationTextTests {
         """)
   }
 
-  @Test("of a rerun: its rules, what it keeps against them, its steps, and who was who")
+  @Test("of a rerun: its rules, what it keeps against them, its steps, and the servers' names")
   func rerun() {
     let text = MinimizationFixture.rerun(mutation: "forget-vote-on-restart", deviations: 1).text
     #expect(
@@ -93,7 +93,7 @@ struct MinimizationTextTests {
   }
 
   @Test(
-    "has seconds where they are told",
+    "has seconds if they are given",
     arguments: [(0.04, "0.0 s"), (9.96, "10 s"), (61.2, "61 s"), (1.25, "1.3 s")])
   func seconds(_ seconds: Double, _ words: String) {
     var fixture = MinimizationFixture()
@@ -113,7 +113,7 @@ struct MinimizationTextTests {
     #expect(!fixture.text.contains("\u{1B}"))
   }
 
-  @Test("tells the target, and of what else is violated only the name")
+  @Test("describes the target, and only names the other violated properties")
   func others() {
     var fixture = MinimizationFixture()
     fixture.target = .step(.voteIsKept)

@@ -52,7 +52,7 @@ struct ReplayWordsTests {
   }
 
   @Test(
-    "every requirement is told on a page, with its step and where it stands",
+    "every requirement is described on a page, with its step and its source file",
     arguments: ReplayRequirement.allCases)
   func explanation(requirement: ReplayRequirement) {
     let text = ExplainText().text(requirement)

@@ -118,7 +118,7 @@ struct ReportFilesTests {
     #expect(lines.contains { $0.starts(with: #""text": "This run omits 2 results"#.utf8) })
   }
 
-  @Test("What could not be read is an error, and what was not observable no success")
+  @Test("Unreadable input is an error, and an unobservable property is no success")
   func openEnds() {
     var fixture = ReportFixture()
     fixture.verdict = .inconclusive

@@ -4,7 +4,7 @@ import Testing
 import TraceFormat
 @testable import TraceRendering
 
-@Suite("What the replay found, in the whole report for people")
+@Suite("The replay's results in the whole text report")
 struct ReportReplayTests {
   @Test("a line that no step explains comes with the nearest steps, its causes, and what broke later")
   func refuted() {
@@ -94,7 +94,7 @@ struct ReportReplayTests {
     #expect(!fixture.wholeText.contains("VIOLATES Raft"))
   }
 
-  @Test("what a witness on the line says already is not repeated in the proof")
+  @Test("the proof does not repeat what a witness on the line already says")
   func sameWitness() {
     var fixture = ReportFixture.refuted
     fixture.violations[0].firstUnexplained = fixture.at("all.ndjson", 26)
@@ -116,7 +116,7 @@ struct ReportReplayTests {
     #expect(!fixture.wholeText.contains("Later consequences"))
   }
 
-  @Test("when both layers are content, one line tells of the replay")
+  @Test("when both layers pass, one line summarizes the replay")
   func conforming() {
     var fixture = ReportFixture()
     fixture.held(.electionSafety, on: 41)
@@ -171,7 +171,7 @@ struct ReportReplayTests {
         "\nNot replayed: 18,204 events come from sources that are not known to be complete\n\n"))
   }
 
-  @Test("a replay that refutes no line does not say that all is well where a property is violated")
+  @Test("a replay that rejects no line does not say that all is well if a property is violated")
   func violatedElsewhere() {
     var fixture = ReportFixture.violating
     fixture.conformance = ConformanceResult(status: .conforms)
@@ -182,7 +182,7 @@ struct ReportReplayTests {
         "\nReplayed 31 events from 3 servers: no single line breaks a rule;\n    1 requirement tested\n\n"))
   }
 
-  @Test("the clashes of a property stand together, and what leads back to the line does not come later")
+  @Test("a property's violations appear together, and one that leads back to the line is not called later")
   func severalClashes() {
     var fixture = ReportFixture.refuted
     var second = fixture.violations[0]
@@ -199,7 +199,7 @@ struct ReportReplayTests {
           + "\nNo step of Raft explains all.ndjson:26 (i is n2)\n"))
   }
 
-  @Test("refutations of several groups are told by group, and the rest is counted")
+  @Test("refutations of several groups are reported by group, and the rest is counted")
   func groups() throws {
     var fixture = ReportFixture.refuted
     fixture.violations = []

@@ -6,9 +6,9 @@ import TraceFormat
 @testable import TraceReports
 @testable import TraceWording
 
-@Suite("The report for people")
+@Suite("The text report")
 struct ReportTextTests {
-  @Test("told in whole, a violation comes with its proof, the table and what to run next")
+  @Test("in the whole report, a violation comes with its proof, the table and what to run next")
   func violating() {
     #expect(
       ReportFixture.violating.wholeText == """
@@ -229,7 +229,7 @@ struct ReportTextTests {
     #expect(text.contains("\n  n2.log:131    n2 starts in term 4 with no vote\n"))
   }
 
-  @Test("a server with a name for people is called by it, and its identity is told once")
+  @Test("a server with a display name is called by it, and its identity is shown once")
   func identities() {
     var fixture = ReportFixture(servers: ["8e9e05c52164694d", "7939102d064b6e0", "n3"])
     fixture.held(.electionSafety, on: 1)

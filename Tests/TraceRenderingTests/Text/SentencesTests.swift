@@ -16,18 +16,18 @@ struct SentencesTests {
     #expect(kinds == Set(StatementKind.allCases))
   }
 
-  @Test("every clash has its sentence", arguments: ClashSample.all)
+  @Test("every contradiction has its sentence", arguments: ClashSample.all)
   func clash(sample: ClashSample) {
     #expect(Cast().sentences.sentence(sample.clash) == sample.sentence)
   }
 
-  @Test("every kind of clash is among the samples")
+  @Test("every kind of contradiction is among the samples")
   func clashKinds() {
     let kinds = Set(ClashSample.all.map { ClashKind($0.clash) })
     #expect(kinds == Set(ClashKind.allCases))
   }
 
-  @Test("a name that two servers share gives way to their identities")
+  @Test("a name that two servers share is replaced by their identities")
   func sharedName() {
     let symbols = TraceSymbols()
     let servers = ["7a", "8b", "9c"].map { symbols.server($0) }
@@ -36,7 +36,7 @@ struct SentencesTests {
     #expect(servers.map(Sentences(symbols: symbols).name) == ["7a", "8b", "n3"])
   }
 
-  @Test("a name that is another server's identity gives way to the own identity")
+  @Test("a name that is another server's identity is replaced by the server's own identity")
   func nameOfAnother() {
     let symbols = TraceSymbols()
     let servers = ["1", "2"].map { symbols.server($0) }

@@ -19,7 +19,7 @@ struct ShellCommandTests {
 
   private static let three = ShellCommand(["raft-trace", "render"], files: ["n1.log", "n2.log", "n3.log"])
 
-  @Test("a command that does not fit goes on in the next line")
+  @Test("a command that does not fit continues on the next line")
   func continued() {
     #expect(Self.three.lines(width: 38, fileMaximum: 3) == ["raft-trace render n1.log n2.log n3.log"])
     #expect(

@@ -5,7 +5,7 @@ import TraceFormat
 
 @testable import TraceReplay
 
-@Suite("Each requirement of the replay refutes what fails it, and not what is near")
+@Suite("Each requirement of the replay rejects a step that fails it, and accepts a similar valid step")
 struct RequirementTests {
   /// The requirements whose pair shows the harmless one of their forms.
   private static let harmlessForms: [ReplayRequirement] = [.termIsExplained, .candidateRaisesTerm]
