@@ -13,6 +13,8 @@ package struct FirstScreen {
   let incident: Incident?
   /// The group whose state and incidents are shown.
   private let cluster: StatisticsReport.Group?
+  /// The other incidents, with and without the table of leaders; a page is laid out many times until it fits.
+  private let listed: (alone: [Incident], besideLeaders: [Incident])
   /// The warnings that are not incidents themselves.
   ///
   /// Below the headline of an incident, the short report omits those that an incident explains.
@@ -29,6 +31,8 @@ package struct FirstScreen {
     self.limits = limits
     diagnosis = whole.context.diagnosis(of: whole.report)
     (incident, cluster) = (diagnosis.leadingIncident, diagnosis.cluster)
+    let others = Self.others(in: cluster, besides: incident)
+    listed = (others, others.filter { !($0.isRoutine && $0.evidence.contains { $0 is Failover }) })
     let open = incident == nil ? diagnosis.warnings : diagnosis.unexplainedWarnings
     shownWarnings = incident == nil || limits.warnings == .max ? diagnosis.warnings.withoutIncidents : open
     isSuspected = open.contains { $0.kind.category == .suspectedViolation }
@@ -173,17 +177,18 @@ package struct FirstScreen {
       "No incident was found" + (servers.isEmpty ? "." : " in the logs of \(words.few(servers))."))
   }
 
-  /// The incidents that get a row.
-  ///
-  /// The table of leaders shows routine failovers, and short planned restarts are omitted.
+  /// The incidents that get a row; the table of leaders shows routine failovers.
   var otherIncidents: [Incident] {
-    let showsLeaders = incident == nil || limits.showsLeadersBesideIncident
-    return (cluster?.incidents ?? []).filter { other in
+    incident == nil || limits.showsLeadersBesideIncident ? listed.besideLeaders : listed.alone
+  }
+
+  /// The incidents besides the leading one, without short planned restarts.
+  private static func others(in cluster: StatisticsReport.Group?, besides incident: Incident?) -> [Incident] {
+    (cluster?.incidents ?? []).filter { other in
       other != incident
         && (other.cause != nil || other.isOngoing && other.impact != .noLeader
           || other.impact == .leaderChange)
-        && !(other.isRoutine && showsLeaders && other.evidence.contains { $0 is Failover })
-        && !(other.isRoutine && other.isPlanned && other.atLeast ?? 0 < Self.shutdownMinimum)
+        && !(other.isRoutine && other.isPlanned && other.atLeast ?? 0 < shutdownMinimum)
     }
   }
 

@@ -86,7 +86,10 @@ struct IncidentSections {
     var date = shown.first?.start?.time.flatMap(rows.clock.date)
     // An earlier section may have printed another date.
     let lines = list.map(\.position) + group.incidents.map(\.start) + group.history.leaderships.map(\.start)
-    if lines.compactMap({ $0?.time }).contains(where: { rows.clock.date($0) != date }) { date = nil }
+    let times = lines.compactMap { $0?.time }
+    if [times.min(), times.max()].contains(where: { $0 != nil && $0.flatMap(rows.clock.date) != date }) {
+      date = nil
+    }
     rows.write(list, maximum: 2, date: &date, to: &page)
   }
 
