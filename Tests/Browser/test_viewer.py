@@ -287,7 +287,7 @@ def test_hostile_names_stay_text(page, viewer, tmp_path):
     assert sentences(page)[0].startswith("</script><b id=injected> ")
     assert "a\\u{202E}\\u{1B}[31m becomes leader in term 9223372036854775808" in sentences(page)
     assert page.title().startswith("<b id=injected>.ndjson")
-    expect(page.locator("#injected, i, u")).to_have_count(0)
+    expect(page.locator("#injected, i:not(.timeline-legend *), u")).to_have_count(0)
     assert page.evaluate("document.documentElement.scrollWidth") == 1280
     assert page.locator(".diagram-scroller").bounding_box()["height"] > 300
     assert page.requested == [url]

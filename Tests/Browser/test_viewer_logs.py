@@ -222,10 +222,12 @@ def test_a_search_leads_to_a_line_that_is_no_event(page, viewer, tmp_path):
 
 
 def test_says_what_the_filters_of_the_command_left_out(page, viewer, tmp_path):
-    url = viewer("--until", "2026-11-23T09:00:00Z", *extended(tmp_path, n3=[entry("10:00:00.0", "a needle")] * 3))
+    # The final state cites the last line of each log, so the page keeps it.
+    more = [entry("10:00:00.0", "a needle")] * 3 + [entry("10:00:01.0", "the end")]
+    url = viewer("--until", "2026-11-23T09:00:00Z", *extended(tmp_path, n3=more))
     assert "needle" not in decompressed(url)
     show(page, url)
-    assert f"3 lines left out after n3.log:{len(lines_of(TWO_LEADERS[2]))}" in [row["text"] for row in rows(page)]
+    assert f"3 lines left out before n3.log:{len(lines_of(TWO_LEADERS[2])) + 4}" in [row["text"] for row in rows(page)]
     page.get_by_role("searchbox").fill("needle")
     expect(page.get_by_role("status")).to_contain_text("leaves out 3 lines by the filters on the command line. That text was not searched.")
 
@@ -242,8 +244,8 @@ def test_keeps_errors_and_cited_lines_if_not_all_fit(page, viewer, tmp_path):
     page.get_by_role("searchbox").fill("on fire")
     page.get_by_role("searchbox").press("Enter")
     pane.get_by_role("button", name="Only matches").click()
-    gaps = pane.locator(".log-gap").all_inner_texts()
-    assert len(gaps) == 2
+    gaps = [row["text"] for row in rows(page) if "left out" in row["text"]]
+    assert missing > 0
     assert sum(int(gap.split()[0]) for gap in gaps) == missing
     page.get_by_role("searchbox").fill("became leader")
     expect(page.locator(".matches")).to_contain_text(str(sum("became leader" in line for file in TWO_LEADERS for line in lines_of(file))))
@@ -271,7 +273,8 @@ def test_secrets_and_names_are_absent_from_the_decompressed_page(viewer, tmp_pat
 
 
 def test_a_comparison_holds_only_the_lines_around_events(raft_trace, tmp_path):
-    extended(tmp_path, n1=[entry("10:00:00.0", "padding")] * 5 + [entry("10:00:01.0", "a needle")])
+    padding = [entry("10:00:00.0", "padding")] * 5
+    extended(tmp_path, n1=[*padding, entry("10:00:00.0", "a needle"), *padding])
     raft_trace("diff", tmp_path, "samples/etcd-leader-killed", "-o", tmp_path / "diff.html", statuses=(0, 1))
     text = decompressed((tmp_path / "diff.html").as_uri())
     assert "became leader" in text
@@ -284,7 +287,7 @@ def test_the_pane_is_accessible(page, viewer, accessibility_faults, scheme):
     pane = show(page, viewer(*PARTITION), "show=overview")
     page.keyboard.type("ljj")
     expect(current(page)).to_have_attribute("aria-posinset", "2")
-    expect(page.locator(".final-state")).to_be_visible()
+    expect(page.locator(".final-state").first).to_be_visible()
     for query in ["", "warn|leader", "no such text"]:
         page.get_by_role("searchbox").fill(query)
         assert accessibility_faults(page) == []

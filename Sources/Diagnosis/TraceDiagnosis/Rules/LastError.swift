@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   static let lastError = Rule(
     name: "LastError", summary: "why a process ended",

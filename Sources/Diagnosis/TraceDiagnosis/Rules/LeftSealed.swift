@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   static let leftSealed = Rule(
     name: "LeftSealed", summary: "a server that starts sealed stays so until it logs the start of Raft",
