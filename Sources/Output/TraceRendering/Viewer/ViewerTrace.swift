@@ -99,7 +99,7 @@ package struct ViewerTrace {
   private func writeReport(to json: inout JSONWriter) {
     var options = TextOptions()
     options.width = 10_000
-    let screen = FirstScreen(ReportText(report, context: context, options: options), room: .standard)
+    let screen = FirstScreen(ReportText(report, context: context, options: options), limits: .standard)
     func lines(_ write: (inout TextPage) -> Void) -> [String] {
       screen.section(write).text(.none).split(separator: "\n").map {
         String($0.drop { $0 == " " }).replacing(" (--details)", with: "")
