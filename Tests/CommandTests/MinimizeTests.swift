@@ -167,8 +167,7 @@ struct MinimizeTests {
       "raft-trace simulate --mutation commit-old-term --steps 900 --seed 1 --keep-going -o wrong.ndjson")
     #expect(made.status == 1)
     try sandbox.write(Self.interruptedSearch, to: "interrupt.sh")
-    // A process that a test thread starts inherits blocked signals; `env` unblocks them.
-    let outcome = try sandbox.run("exec env --default-signal sh interrupt.sh")
+    let outcome = try sandbox.run("sh interrupt.sh")
     #expect(outcome.status == 0, "\(outcome.errors)")
     let report = try JSONValue(outcome.output)
     #expect(report["ended"] == .string("interrupted"))

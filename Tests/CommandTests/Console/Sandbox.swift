@@ -41,7 +41,8 @@ final class Sandbox {
     let capture = try Capture()
     let process = Process()
     process.executableURL = URL(filePath: "/usr/bin/env")
-    process.arguments = ["timeout", "--kill-after=5", "60", "sh", "-c", command]
+    // A process that a test's thread starts inherits blocked signals, so that neither Ctrl-C nor `timeout` would end it.
+    process.arguments = ["--default-signal", "timeout", "--kill-after=5", "60", "sh", "-c", command]
     process.currentDirectoryURL = folder
     process.environment = try Self.environment().merging(environment) { $1 }
     process.standardInput = FileHandle.nullDevice
