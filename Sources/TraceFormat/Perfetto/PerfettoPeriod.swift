@@ -9,7 +9,8 @@ package struct PerfettoPeriod: Sendable {
 
   let group: GroupID
   let track: Track
-  let name: String
+  /// Nil if the logs show no condition of the server, so that nothing is drawn.
+  let name: String?
   /// In nanoseconds.
   let begin: Int64
   let end: Int64
@@ -18,7 +19,7 @@ package struct PerfettoPeriod: Sendable {
   let line: SourcePosition?
 
   package init(
-    group: GroupID, track: Track, name: String, begin: Int64, end: Int64, details: String?,
+    group: GroupID, track: Track, name: String?, begin: Int64, end: Int64, details: String?,
     term: (value: Term, isExact: Bool)?, line: SourcePosition?
   ) {
     (self.group, self.track, self.name) = (group, track, name)

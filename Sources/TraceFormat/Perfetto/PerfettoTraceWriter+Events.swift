@@ -16,7 +16,8 @@ extension PerfettoTraceWriter {
   }
 
   mutating func write(_ period: PerfettoPeriod, _ process: Int, thread: Int) {
-    begin("X", period.name, process, thread: thread, at: period.begin)
+    guard let name = period.name else { return }
+    begin("X", name, process, thread: thread, at: period.begin)
     writeMicroseconds("dur", period.end - period.begin)
     let line = period.line.map { symbols.legibleDescription($0) }
     json.object("args") { json in

@@ -65,7 +65,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   public mutating func finish() {
     for var server in drawn { end(&server, at: server.latest) }
     for period in periods {
-      guard let owner = period.owner(symbols) else { continue }
+      guard period.name != nil, let owner = period.owner(symbols) else { continue }
       let place = server(owner, at: period.begin)
       write(period, drawn[place].process, thread: PerfettoServer.Thread.role.rawValue)
     }

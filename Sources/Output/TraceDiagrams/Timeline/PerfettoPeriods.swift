@@ -11,9 +11,9 @@ extension PerfettoPeriod {
         // Perfetto draws a server's events by its own clock.
         let shift = clock.shift(of: server.id)
         let track = Track.server(server.id, name: words.name(server.id))
-        return server.all.filter { $0.state != .unknown }.map { period in
+        return server.all.map { period in
           PerfettoPeriod(
-            group: cluster.group, track: track, name: period.condition.word,
+            group: cluster.group, track: track, name: period.state == .unknown ? nil : period.condition.word,
             begin: period.from &- shift, end: period.to &- shift,
             details: period.state.isFault ? period.descriptions[0] : nil,
             term: period.term.map { (value: $0, isExact: period.state == .leader) }, line: period.line)
