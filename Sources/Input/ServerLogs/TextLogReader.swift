@@ -180,6 +180,7 @@ public struct TextLogReader: TraceReader {
     let lines = lines
     do throws(ReadingError) {
       if looksAhead { lookAhead() }
+      if scan == nil, matcher.filtersLongFile { beginScan() }
       if needsOnlyHits { skipIrrelevantLines() }
       guard let line = try lines.next() else {
         if lines.isGrowing { return false }
@@ -209,10 +210,12 @@ public struct TextLogReader: TraceReader {
         }
         tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
+        let hit = scan?.examine(bytes)
         let error =
           isTrial
           ? nil
-          : errorLog.candidate(bytes, number: lineOffset + line.number, tag: lines.origin.source?.program)
+          : errorLog.candidate(
+            bytes, number: lineOffset + line.number, hit: hit, tag: lines.origin.source?.program)
         isFailedStart = false
         defer {
           if let error = isFailedStart && !isTrial ? errorLog.failedStart(error) : error {
@@ -222,7 +225,7 @@ public struct TextLogReader: TraceReader {
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
           let text = isFromWebPage ? PageText.line(joined.span) : joined
           try read(text.span, line, lines.origin, isCertain: true, into: &events)
-        } else if line.isTerminated, error == nil || !owners.namesServersBySource, canSkip(bytes) {
+        } else if line.isTerminated, error == nil || !owners.namesServersBySource, canSkip(bytes, hit) {
           lastReading = .otherShape
         } else if isFromWebPage {
           try read(PageText.line(bytes).span, line, lines.origin, into: &events)
@@ -257,17 +260,27 @@ public struct TextLogReader: TraceReader {
   }
 
   /// Whether no stage has to see every line.
+  ///
+  /// A call that is not inlined copies the whole reader, once for each line.
+  @inline(__always)
   private var needsOnlyHits: Bool {
     errorLog.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isFromWebPage && ties == nil
       && doubtful == nil && !tally.tests.isActive && frames.library == nil && frames.folds == nil
       && seams?.needsLines != true
   }
 
+  private mutating func beginScan() {
+    guard !isTrial, let filter = matcher.mapping.filter else { return }
+    let lines = lines
+    lines.skipLines { block, _ in
+      scan = BlockScan(filter, errorLog.filter, tunedTo: block)
+      return (0, 0)
+    }
+  }
+
   private mutating func skipIrrelevantLines() {
-    guard let filter = matcher.mapping.filter else { return }
     let lines = lines
     lines.skipLines { block, number in
-      if scan == nil { scan = BlockScan(filter, errorLog.filter, tunedTo: block) }
       guard let run = scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
       tally.lines += run.lineCount
       tally.linesWithoutEvents += run.lineCount
@@ -278,11 +291,12 @@ public struct TextLogReader: TraceReader {
   }
 
   /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
-  private mutating func canSkip(_ line: Span<UInt8>) -> Bool {
+  private mutating func canSkip(_ line: Span<UInt8>, _ hit: BlockScan.Hit?) -> Bool {
     guard !recordsEvents, !isFromWebPage, line.count > 0, line[0] != UInt8(ascii: "="),
       line[0] != UInt8(ascii: "#")
     else { return false }
-    return matcher.skips(line) && frames.library?.keywords.occurs(in: line) != true
+    return matcher.skips(line, hasWord: hit?.hasMappingWord)
+      && frames.library?.keywords.occurs(in: line) != true
   }
 
   /// Reads the held `doubtful` line if the next line is from the same log; otherwise skips it as truncated.

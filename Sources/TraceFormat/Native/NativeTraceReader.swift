@@ -31,7 +31,8 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   /// A line that was parsed and belongs to the next batch.
   private var pending: Record?
 
-  private enum Record {
+  /// It is indirect because each line tests `pending`, which would copy a whole event.
+  private indirect enum Record {
     case event(TraceEvent, source: Int)
     case directive(NativeDirective, line: Int)
   }
@@ -118,7 +119,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
         "another header", expected: "an event; a header is allowed only at the start of the file")
     }
     if parser.process == nil { namesProcesses = false }
-    guard processes.accepts(events[events.count - 1], of: parser.process) else {
+    guard processes.accepts(lastOf: events, of: parser.process) else {
       events.removeLast()
       tally.linesOfOtherProcesses += 1
       return tally.linesWithoutEvents += 1

@@ -11,9 +11,10 @@ struct ServerProcesses {
   /// The process of each server's latest start.
   private var running: [Member: PayloadHash] = [:]
 
-  /// Records an event with the digest of its `process`, and returns whether that process may be running.
-  mutating func accepts(_ event: TraceEvent, of process: PayloadHash?) -> Bool {
+  /// Records the last event with the digest of its `process`, and returns whether that process may be running.
+  mutating func accepts(lastOf events: [TraceEvent], of process: PayloadHash?) -> Bool {
     guard process != nil || !running.isEmpty else { return true }
+    let event = events[events.count - 1]
     let member = Member(group: event.group, server: event.server, file: event.position.file)
     if event.kind == .start { running[member] = process }
     // An event is rejected only if both it and the server's latest start name a process, and the two differ.

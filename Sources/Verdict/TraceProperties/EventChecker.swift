@@ -28,7 +28,8 @@ package struct EventChecker {
   /// Takes in the events of a batch, which have their lifetimes, with its gaps and assumed restarts.
   package mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
     doubts.add(batch.doubts)
-    if proven == nil, events.contains(where: { $0.scope != nil }) { proven = joined }
+    // Going by the indices avoids a copy of each event.
+    if proven == nil, events.indices.contains(where: { events[$0].scope != nil }) { proven = joined }
     joined.consider(events, in: batch)
     proven?.consider(events.compactMap(\.inOwnScope), in: batch)
   }

@@ -12,7 +12,7 @@ import Testing
     "[4:] 2026/01/05 10:00:0%.1 [DBG",
     "I010% 10:00:01.1 ", "I010% 10;00 error", "E010% 10:00:01.1 ", "2026-01-05 10:00:0% I | ", "INFO",
     "# INFO ",
-    "Test: INFO ", "",
+    "Test: INFO ", "Error ", "Errors ", "",
   ]
 
   private static func line(_ keywords: [ArraySlice<UInt8>], _ random: inout SeededRandom) -> [UInt8] {
@@ -29,6 +29,10 @@ import Testing
     return line + (isObject && number(below: 50) > 0 ? "\"}" : "").utf8
   }
 
+  private static func has(_ keywords: [ArraySlice<UInt8>], in line: [UInt8]) -> Bool {
+    keywords.contains { line.span.contains(phrase: Array($0)) }
+  }
+
   @Test("The scan agrees with a plain search of each line", arguments: ["etcd", "nats", "hashicorp", "tikv"])
   func randomLines(name: String) throws {
     let filter = try #require(LogMappings.mapping(named: name)?.filter)
@@ -38,7 +42,7 @@ import Testing
     let lines = (0..<1500).map { Self.line($0 % 4 == 0 && !short.isEmpty ? short : keywords, &random) }
     let isIrrelevant = lines.map { line in
       LineHeader(line.span)?.level == .routine && !line[0].isOne(of: "#T") && !filter.mayBeDamaged(line.span)
-        && !keywords.contains { line.span.contains(phrase: Array($0)) }
+        && !Self.has(keywords, in: line)
     }
     #expect(300...1400 ~= isIrrelevant.count { $0 })
     // The last line has no newline, so it may be incomplete.
@@ -51,7 +55,12 @@ import Testing
       #expect(run.lineCount == expected.count, "line \(first)")
       #expect(run.length == expected.reduce(0) { $0 + $1.count + 1 })
       #expect(run.last.count == expected.last?.count ?? 0)
-      offset += lines[first].count + 1
+      let line = lines[first]
+      let plain = BlockScan.Hit(
+        header: LineHeader(line.span), hasMappingWord: Self.has(filter.words, in: line),
+        hasCauseWord: Self.has(CauseFilter.builtIn.routineKeywords, in: line))
+      #expect(scan.examine(line.span) == plain, "line \(first)")
+      offset += line.count + 1
     }
   }
 
@@ -59,8 +68,12 @@ import Testing
   func longLog() throws {
     let mapping = try #require(LogMappings.mapping(named: "etcd"))
     let sample = try PackageFile.text("samples/etcd-two-leaders/n1.log").split(separator: "\n")
-    let noise = #"{"level":"debug","ts":"2027-01-05T10:00:01.000Z","msg":"request stats"}"# + "\n"
-    let text = sample.map { $0 + "\n" + String(repeating: noise, count: 60) }.joined()
+    // Lines that are out of order would be sorted, and not scanned.
+    let text = try sample.map { line in
+      let time = try #require(line.firstMatch(of: /"ts":"[^"]*"/)).output
+      return line + "\n"
+        + String(repeating: #"{"level":"debug",\#(time),"msg":"request stats"}\#n"#, count: 60)
+    }.joined()
     // The scan needs a buffer in which no line can be too long.
     let results = try [1 << 20, 4000].map { lengthMaximum in
       let lines = LineReader(ByteSource(bytes: Array(text.utf8)), lineLengthMaximum: lengthMaximum)

@@ -18,7 +18,8 @@ struct ExplainTextTests {
           • which server wins an election
           • the term of the election
 
-        Source Sources/Verdict/TraceProperties/Facts/Properties/ElectionSafetyProperty.swift
+        Source
+        Sources/Verdict/TraceProperties/Facts/Properties/ElectionSafetyProperty.swift
 
         """)
   }

@@ -79,16 +79,18 @@ struct ErrorLog {
 
   /// A quick filter for every line; nil if the line is irrelevant.
   ///
-  /// - Parameter tag: the name of the program according to a collector.
-  mutating func candidate(_ line: Span<UInt8>, number: Int, tag: @autoclosure () -> [UInt8]? = nil)
-    -> Candidate?
-  {
+  /// - Parameters:
+  ///   - hit: what the scan of a long file has found in the line.
+  ///   - tag: the name of the program according to a collector.
+  mutating func candidate(
+    _ line: Span<UInt8>, number: Int, hit: BlockScan.Hit? = nil, tag: @autoclosure () -> [UInt8]? = nil
+  ) -> Candidate? {
     linesSeen += 1
     if linesSeen <= Self.thoroughLineCount {
       signs.read(line)
       if let tag = tag() { signs.read(tag: tag) }
     }
-    let stated = LineHeader(line)
+    let stated = if let hit { hit.header } else { LineHeader(line) }
     if stated == nil {
       endsWithoutLevel.add(line, number: number)
     } else {
@@ -104,7 +106,7 @@ struct ErrorLog {
     if level > .routine { isLastErrorFatal = level == .fatal }
     guard
       level > .routine || isContinuation || linesSeen <= Self.thoroughLineCount
-        || filter.routineWords.occurs(in: line)
+        || hit?.hasCauseWord ?? filter.routineWords.occurs(in: line)
     else {
       return nil
     }

@@ -7,19 +7,12 @@ struct RecentFingerprints {
     var fingerprint = ErrorWords.Fingerprint()
 
     func matches(_ other: Span<UInt8>) -> Bool {
-      guard other.count == text.count, text.count >= 8 else { return false }
-      let (own, mask, other) = (text.span.bytes, mask.span.bytes, other.bytes)
-      // Compare 8 bytes at a time; the last block may overlap the one before it.
-      for start in stride(from: 0, to: own.byteCount, by: 8) {
-        let offset = min(start, own.byteCount - 8)
-        let difference =
-          own.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self)
-          ^ other.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self)
-        if difference & mask.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self) != 0 {
-          return false
-        }
-      }
-      return true
+      guard other.count == text.count, !text.isEmpty else { return false }
+      let (own, mask) = (text.span, mask.span)
+      var differs: UInt8 = 0
+      // The compiler turns this loop into vector instructions.
+      for i in 0..<own.count { differs |= (own[unchecked: i] ^ other[unchecked: i]) & mask[unchecked: i] }
+      return differs == 0
     }
   }
 

@@ -74,9 +74,9 @@ struct LineMatcher {
   mutating func endSearchForQuotations() { if searches != nil { searches = 0 } }
 
   /// Whether the mapping's filter shows that a line cannot matter.
-  mutating func skips(_ line: Span<UInt8>) -> Bool {
+  mutating func skips(_ line: Span<UInt8>, hasWord: Bool? = nil) -> Bool {
     if unfilteredLines > 0 { unfilteredLines -= 1 }
-    return mayFilter && mapping.filter?.rejects(line) == true
+    return mayFilter && mapping.filter?.rejects(line, hasWord: hasWord) == true
   }
 
   /// Whether the file is long, and the filter applies to its next lines.

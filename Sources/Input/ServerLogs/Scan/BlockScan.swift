@@ -3,6 +3,14 @@
 /// Such a line states a level below warning, and has no keyword of the mapping or of a cause. One search covers many lines and
 /// the keywords of both.
 struct BlockScan {
+  /// What the mapping and the error log both need to know about a line that is not skipped.
+  struct Hit: Equatable {
+    let header: LineHeader?
+    let hasMappingWord: Bool
+    /// Whether it has a word of a cause that counts below level warning.
+    let hasCauseWord: Bool
+  }
+
   /// Whole lines at the start of a block.
   struct Run: Equatable {
     var lineCount = 0
@@ -19,14 +27,14 @@ struct BlockScan {
 
   private let filter: LineFilter
   private let search: BlockSearch
-  private var headers = RoutineHeaders()
+  private var headers = RecentHeaders()
 
   /// - Parameter block: lines of the file, to which the search is tuned.
   init(_ filter: LineFilter, _ causes: CauseFilter, tunedTo block: Span<UInt8>) {
     var sample = KeywordSearch.Sample()
     sample.add(block.extracting(first: Self.sampleLength))
     self.filter = filter
-    search = BlockSearch(filter.words + causes.routineKeywords, sample: sample)
+    search = BlockSearch([filter.words, causes.routineKeywords], sample: sample)
   }
 
   mutating func irrelevantLines(in block: Span<UInt8>) -> Run {
@@ -51,15 +59,31 @@ struct BlockScan {
     }
   }
 
+  /// Examines a line that is not part of a run.
+  mutating func examine(_ line: Span<UInt8>) -> Hit {
+    let sets = search.sets(in: line)
+    return Hit(
+      header: headers.header(atStartOf: line) ?? parseHeader(of: line), hasMappingWord: sets & 1 != 0,
+      hasCauseWord: sets & 2 != 0)
+  }
+
   private mutating func isRoutine(_ range: Range<Int>, in block: Span<UInt8>) -> Bool {
     let line = block.extracting(range)
     guard !line.byte(line.count - 1).is("\r"), !filter.mayBeDamaged(line) else { return false }
-    if headers.contains(startOf: block.extracting(range.lowerBound...)) { return true }
-    // A heading or a comment may name a server.
-    guard !line.byte(0).isOne(of: "=#"), !ReadingTally.mayBeRemark(line), let header = LineHeader(line),
-      header.level == .routine
-    else { return false }
-    headers.insert(header, of: line)
-    return true
+    if let header = headers.header(atStartOf: block.extracting(range.lowerBound...)) {
+      return header.level == .routine
+    }
+    return !Self.isSpecial(line) && parseHeader(of: line)?.level == .routine
+  }
+
+  private mutating func parseHeader(of line: Span<UInt8>) -> LineHeader? {
+    guard let header = LineHeader(line) else { return nil }
+    if !Self.isSpecial(line) { headers.insert(header, of: line) }
+    return header
+  }
+
+  /// A heading or a comment may name a server, and a tester's remark is counted.
+  private static func isSpecial(_ line: Span<UInt8>) -> Bool {
+    line.byte(0).isOne(of: "=#") || ReadingTally.mayBeRemark(line)
   }
 }

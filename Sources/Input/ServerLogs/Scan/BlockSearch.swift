@@ -1,4 +1,4 @@
-/// Finds the first of a set of fixed texts in a line or in a block of lines.
+/// Finds fixed texts, which may belong to several sets, in a line or in a block of lines.
 ///
 /// The shortest keyword sets the stride of a `KeywordSearch`, so the few short ones are searched separately, 64 bytes at a time.
 struct BlockSearch: Sendable {
@@ -7,34 +7,54 @@ struct BlockSearch: Sendable {
   private static let shortCountMaximum = 8
 
   private let long: KeywordSearch
-  private let short: [[UInt8]]
+  /// For each keyword of `long`, the bit of its set.
+  private let setsOfLong: [UInt8]
+  private let short: [(word: [UInt8], set: UInt8)]
 
-  /// - Parameter sample: text like that which will be searched. It makes the search faster, and never changes its result.
-  init(_ keywords: [ArraySlice<UInt8>], sample: KeywordSearch.Sample? = nil) {
+  /// - Parameters:
+  ///   - sets: at most eight sets of keywords.
+  ///   - sample: text like that which will be searched. It makes the search faster, and never changes its result.
+  init(_ sets: [[ArraySlice<UInt8>]], sample: KeywordSearch.Sample? = nil) {
     func isShort(_ keyword: ArraySlice<UInt8>) -> Bool { keyword.count < KeywordSearch.fullStrideLength }
-    var short: [[UInt8]] = []
-    for word in keywords.filter(isShort).sorted(by: { $0.count < $1.count })
-    where !short.contains(where: { word.span.contains(phrase: $0) }) {
-      short.append(Array(word))
+    let all = sets.indices.flatMap { number in sets[number].map { (word: $0, set: UInt8(1) << number) } }
+    var short: [(word: [UInt8], set: UInt8)] = []
+    for (word, set) in all.filter({ isShort($0.word) }).sorted(by: { $0.word.count < $1.word.count })
+    where !short.contains(where: { $0.set == set && word.span.contains(phrase: $0.word) }) {
+      short.append((Array(word), set))
     }
     let isSplit = short.count <= Self.shortCountMaximum
+    let others = isSplit ? all.filter { !isShort($0.word) } : all
     self.short = isSplit ? short : []
-    long = KeywordSearch(isSplit ? keywords.filter { !isShort($0) } : keywords, sample: sample)
+    long = KeywordSearch(others.map(\.word), sample: sample)
+    setsOfLong = others.map(\.set)
   }
 
   /// An offset within a keyword, before which no line has one; nil if the text has none.
   func firstHit(in text: Span<UInt8>) -> Int? {
     var first = long.firstHit(in: text)
-    for word in short {
+    for (word, _) in short {
       first = Self.offset(of: word.span, in: text.extracting(first: first ?? text.count)) ?? first
     }
     return first
   }
 
-  /// Compares the word only where its first and last bytes match.
+  /// One bit for each set that has a keyword in the text; the first set has the lowest bit.
+  func sets(in text: Span<UInt8>) -> UInt8 {
+    var found: UInt8 = 0
+    long.search(text) { number in
+      found |= setsOfLong[number]
+      return false
+    }
+    for (word, set) in short where found & set == 0 && Self.offset(of: word.span, in: text) != nil {
+      found |= set
+    }
+    return found
+  }
+
+  /// Compares the word only where three of its bytes match; with two, most blocks of a log would have a candidate.
   private static func offset(of word: Span<UInt8>, in text: Span<UInt8>) -> Int? {
-    let reach = word.count - 1
-    let (first, last, limit) = (word[0], word[reach], text.count - reach)
+    let (half, reach) = (word.count / 2, word.count - 1)
+    let (first, middle, last, limit) = (word[0], word[half], word[reach], text.count - reach)
     var start = 0
     while start < limit {
       let end = min(start &+ stepLength, limit)
@@ -45,6 +65,7 @@ struct BlockSearch: Sendable {
         for i in 0..<stepLength {
           hits |=
             (text[unchecked: from &+ i] == first ? 1 : 0)
+            & (text[unchecked: from &+ half &+ i] == middle ? 1 : 0)
             & (text[unchecked: from &+ reach &+ i] == last ? 1 : 0)
         }
       }

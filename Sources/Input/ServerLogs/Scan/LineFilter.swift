@@ -28,11 +28,15 @@ final class LineFilter: Sendable {
     // Election phrases are included so that damaged election lines are still counted.
     var seen = Set<ArraySlice<UInt8>>()
     self.words = (words + ElectionPhrases.phrases(of: patterns, rules)).filter { seen.insert($0).inserted }
-    keywords = BlockSearch(self.words)
+    keywords = BlockSearch([self.words])
   }
 
   /// Whether the line can be skipped.
-  func rejects(_ line: Span<UInt8>) -> Bool { !mayBeDamaged(line) && keywords.firstHit(in: line) == nil }
+  ///
+  /// - Parameter hasWord: whether the line has one of `words`, if that is known.
+  func rejects(_ line: Span<UInt8>, hasWord: Bool? = nil) -> Bool {
+    hasWord != true && !mayBeDamaged(line) && (hasWord == false || keywords.firstHit(in: line) == nil)
+  }
 
   /// Whether a JSON object may have been cut short, or overwritten by the next one, which must be reported.
   func mayBeDamaged(_ line: Span<UInt8>) -> Bool {

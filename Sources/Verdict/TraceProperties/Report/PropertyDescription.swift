@@ -33,5 +33,7 @@ public struct PropertyDescription: Sendable {
     uniqueKeysWithValues: InvariantCatalogue.all.map { ($0.name, $0) })
 
   /// The file that holds the property, from the package's root.
-  public var sourceFile: String { "Sources/Verdict/TraceProperties/Facts/Properties/\(name.rawValue)Property.swift" }
+  public var sourceFile: String {
+    "Sources/Verdict/TraceProperties/Facts/Properties/\(name.rawValue)Property.swift"
+  }
 }
