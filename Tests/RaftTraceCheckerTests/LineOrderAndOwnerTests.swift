@@ -44,6 +44,19 @@ struct LineOrderAndOwnerTests {
     #expect(result.verdict == .conforms && result.report.orderDoubts.isEmpty)
   }
 
+  @Test func `A short overlap in a long file counts once, although no sample of the file shows it`() throws {
+    func routine(hour: Int, count: Int) -> [String] {
+      (0..<count).map {
+        "2031-03-07 \(hour):00:00.\(100_000 + $0) I | " + String(repeating: "request stats ", count: 70)
+      }
+    }
+    let lines = routine(hour: 10, count: 1000) + log(2...5) + log(4...7) + routine(hour: 11, count: 9000)
+    let folder = try ScratchFolder([StoredFile("n1.log", text: lines.map { $0 + "\n" }.joined())])
+    defer { withExtendedLifetime(folder) {} }
+    let result = try TraceChecker.check(paths: [folder.path])
+    #expect(result.report.events == 6 && result.files[0].tally.repeatedLines == 2)
+  }
+
   @Test func `The output of grep on rotated files is one log`() throws {
     let lines =
       log(4...5).map { "etcd.log:\($0)" } + log(2...3).enumerated().map { "etcd.log.1.gz:\($0 + 1):\($1)" }

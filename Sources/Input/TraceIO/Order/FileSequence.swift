@@ -76,7 +76,6 @@ package struct FileSequence {
     }
     for (i, file) in files.enumerated() where files.count <= searchedFileMaximum && file.isFromKnownSystem {
       let others = files.indices.filter { root($0) != root(i) && files[$0].format == file.format }
-      let file = file.examined(asFarAs: others.map { files[$0] })
       let wanted = Set(others.flatMap { files[$0].firstLines.map(\.fingerprint) })
       let seen = Set(file.examined.fingerprints.lazy.filter(wanted.contains))
       for j in others where files[j].beginsWithin(file, seen: seen) && !areSiblings(file, files[j]) {

@@ -16,7 +16,7 @@ package struct LineClock {
 
   /// The kind of the program's own stamps; nil if the collector's times are used.
   private let kind: Kind?
-  private(set) var latest: (stamp: Timestamp, time: Int64)?
+  private var latest: (stamp: Timestamp, time: Int64)?
 
   /// Reads the times that a collector gave to the lines.
   static var ofCollector: LineClock { LineClock(kind: nil) }

@@ -2,6 +2,8 @@
 extension LineReader {
   /// How much of an export or of data in memory is examined; it has to be buffered.
   private static let bufferedLengthMaximum = 1 << 20
+  /// Lines may be tiny, and the work grows with their number.
+  private static let examinedLineMaximum = 1 << 18
 
   /// Makes the lines come oldest first, as far as their timestamps determine that; has an effect only once, before the first is read.
   ///
@@ -12,17 +14,16 @@ extension LineReader {
     guard !isGrowing, !unwrapping.wasExamined else { return nil }
     unwrapping.wasExamined = true
     let clock = LineClock(for: preview())
-    // A file may have misplaced pieces beyond the examined lines, so it is sampled throughout.
-    let samples = OrderSamples(of: name, longerThan: isUnwrapped ? 0 : OrderedEntries.examinedLengthMaximum)
-    if !isUnwrapped, samples.rise, case let start = Examination(preview(), clock), start.plan.keepsInput,
-      let end = start.lastStamp
-    {
-      return ExaminedLines(start, end: end)
+    var (timed, length) = (TimedLines(clock: clock), 0)
+    examinedLines().forEachLine { text, origin in
+      timed.append(text, origin)
+      length += text.count + 1
+      return length < OrderedEntries.examinedLengthMaximum && timed.lines.count < Self.examinedLineMaximum
     }
-    let examination = Examination(examinedLines(), clock)
-    let (timed, length) = (examination.timed, examination.length)
+    let plan = OrderPlan(timed, author: .program(joinsPieces: true))
+    // A file may have misplaced pieces beyond the examined lines, so it is sampled throughout.
     let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)
-    if !examination.plan.keepsInput || isLonger && timed.logCount == 1 && samples.showPieces {
+    if !plan.keepsInput || isLonger && timed.logCount == 1 && OrderSamples(of: name).showPieces {
       let isNewestFirst = !OrderPlan(timed, author: .program(joinsPieces: false)).keepsInput
       insertOrder(.restore(clock, isRequired: isNewestFirst), isFromOneServer: isFromOneServer)
       let joins = unwrapping.hasJoinedPieces
@@ -30,12 +31,10 @@ extension LineReader {
         $0.insertOrder(.restore(clock, isRequired: isNewestFirst)) { _ in joins }
       }
     }
-    return ExaminedLines(examination)
-  }
-
-  /// Examines the lines that `restoreOrder` has left out because samples were in order.
-  func examineFurther(_ clock: LineClock) -> ExaminedLines {
-    ExaminedLines(Examination(examinedLines(), clock))
+    let newest = plan.indices.last { timed.lines[$0].time != nil }
+    return ExaminedLines(
+      clock: clock, fingerprints: timed.lines.map(\.fingerprint),
+      newest: newest.map { timed.lines[$0].fingerprint })
   }
 
   /// Gives rising numbers to lines that come from the file's last to its first, so that another file can continue them.
@@ -79,4 +78,12 @@ extension LineReader {
     }
     return preview(length: Self.bufferedLengthMaximum)
   }
+}
+
+/// The first lines of a log, by which a copy of them in another file is recognized.
+package struct ExaminedLines {
+  let clock: LineClock
+  var fingerprints: [UInt64]
+  /// The fingerprint of the latest of these lines.
+  let newest: UInt64?
 }

@@ -57,16 +57,6 @@ package struct LogFile {
   /// The first timestamp; nil if there is none, or if the timestamps have no date.
   var start: Timestamp? { examined.clock.hasDates ? firstLines.first?.stamp : nil }
 
-  /// The file with as many examined lines as are needed to find the first lines of others in it.
-  func examined(asFarAs others: [LogFile]) -> LogFile {
-    guard let end = examined.end,
-      others.contains(where: { $0.firstLines.last?.stamp.stepBack(from: end) ?? 0 <= .second })
-    else { return self }
-    var file = self
-    file.examined = lines.examineFurther(examined.clock)
-    return file
-  }
-
   /// Whether the file begins with lines of another, and matches it as far as that file reaches.
   ///
   /// - Parameter seen: the fingerprints of the other file's examined lines.

@@ -4,22 +4,18 @@ struct OrderSamples {
   private static let length = 4 << 10
 
   private var times: [Int64] = []
-  /// Whether the samples cover the whole file, which is then small enough to be reordered.
-  private var isWhole = false
 
-  /// Takes no samples of anything but a regular file.
-  init(of path: String, longerThan minimum: Int) {
+  /// Takes no samples of anything but a regular file that is small enough to be reordered.
+  init(of path: String) {
     guard let status = Platform.status(of: path), status.kind == .regular,
-      status.length >= max(minimum, Self.length),
+      (Self.length...OrderedEntries.heldLengthMaximum / 2).contains(status.length),
       let descriptor = try? Platform.openForReading(path)
     else { return }
     defer { try? Platform.close(descriptor) }
-    isWhole = status.length <= OrderedEntries.heldLengthMaximum / 2
-    let covered = isWhole ? status.length : OrderedEntries.examinedLengthMaximum
     var clock: LineClock?
     var bytes = [UInt8](repeating: 0, count: Self.length)
     for sample in 0...Self.count {
-      let offset = (covered - Self.length) * sample / Self.count
+      let offset = (status.length - Self.length) * sample / Self.count
       let count = bytes.withUnsafeMutableBytes { try? Platform.read(descriptor, at: offset, into: $0) }
       let text = Array(bytes.prefix(count ?? 0).drop { $0 != 0x0a })
       if times.isEmpty { clock = LineClock(for: LineReader(text: text)) }
@@ -31,23 +27,17 @@ struct OrderSamples {
     }
   }
 
-  /// Whether each sample has a time, and none is earlier than the one before it.
-  var rise: Bool {
-    times.count > Self.count && zip(times, times.dropFirst()).allSatisfy { $1.stepBack(from: $0) <= 0 }
-  }
-
   /// Whether the times start again in a period that was not covered before.
   ///
   /// The logs of several servers, one after the other, cover the same period.
   var showPieces: Bool {
     let starts = times.indices.filter { $0 == 0 || times[$0].stepBack(from: times[$0 - 1]) > .second }
     let runs = zip(starts, starts.dropFirst() + [times.count]).map { times[$0..<$1] }
-    return isWhole
-      && runs.indices.dropFirst().contains { run in
-        let covered = runs[run].count { time in
-          runs[..<run].contains { time >= $0.min() ?? .max && time <= $0.max() ?? .min }
-        }
-        return runs[run].count > 1 && covered * 2 < runs[run].count
+    return runs.indices.dropFirst().contains { run in
+      let covered = runs[run].count { time in
+        runs[..<run].contains { time >= $0.min() ?? .max && time <= $0.max() ?? .min }
       }
+      return runs[run].count > 1 && covered * 2 < runs[run].count
+    }
   }
 }
