@@ -17,7 +17,7 @@ extension Rule {
       let last = lasts.max(by: { $0.term ?? .zero < $1.term ?? .zero }), let high = last.term, low < high,
       case let rise = high.rawValue - low.rawValue, rise >= Thresholds.unshownTerms
     else { return }
-    let elections = (seen.group.campaigns + seen.group.heardCampaigns).lazy.filter { !$0.isPreVote }
+    let elections = seen.group.allCampaigns.lazy.filter { !$0.isPreVote }
       .compactMap(\.term)
     let shown = UInt64(Set(elections).union(seen.group.leaders.keys).count { $0 > low && $0 <= high })
     guard rise - shown >= Thresholds.unshownTerms, shown * 2 < rise else { return }

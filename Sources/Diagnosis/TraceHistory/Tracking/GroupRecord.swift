@@ -111,6 +111,9 @@ package struct GroupRecord {
     campaignsByServer[server]?.map { campaigns[$0] } ?? []
   }
 
+  /// The servers' own campaigns, and then those that only voters' lines show; none is copied.
+  package var allCampaigns: FlattenSequence<[[Campaign]]> { [campaigns, heardCampaigns].joined() }
+
   /// The campaigns for a term that are not pre-votes.
   package func elections(in term: Term) -> [Campaign] { electionsByTerm[term]?.map { campaigns[$0] } ?? [] }
 

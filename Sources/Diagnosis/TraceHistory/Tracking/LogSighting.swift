@@ -11,6 +11,8 @@ package struct LogSighting {
   /// The sightings in elections, by term; pre-votes are left out, because their terms may never begin.
   package static func all(_ servers: [ServerRecord]) -> [LogSighting] {
     var all: [LogSighting] = []
+    // Growing would copy the array, whereas unused capacity takes no memory.
+    all.reserveCapacity(2 * servers.reduce(0) { $0 + $1.milestones.count })
     for history in servers {
       for milestone in history.milestones {
         func add(_ server: ServerID, _ log: LogEnd) {

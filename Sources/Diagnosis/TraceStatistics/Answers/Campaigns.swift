@@ -44,7 +44,7 @@ struct Campaigns {
     }
     self.refusals = refusals
     var rivals: [Term: [ServerID]] = [:]
-    for campaign in group.campaigns + group.heardCampaigns where !campaign.isPreVote {
+    for campaign in group.allCampaigns where !campaign.isPreVote {
       if let term = campaign.term { rivals[term, default: []].append(campaign.server) }
     }
     self.rivals = rivals
@@ -52,7 +52,7 @@ struct Campaigns {
   }
 
   var answer: StatisticsAnswer {
-    let campaigns = group.campaigns + group.heardCampaigns
+    let campaigns = group.allCampaigns
     let termless = termless + failedAttempts
     guard
       !campaigns.isEmpty || !termless.isEmpty || group.servers.contains(where: { $0.logsRefusals })

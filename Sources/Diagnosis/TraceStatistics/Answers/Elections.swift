@@ -147,6 +147,7 @@ struct Elections {
     var latest = max(history.segments.first?.term ?? .zero, Term(1))
     var latestRise: Stamp?
     var rises: [Rise] = []
+    rises.reserveCapacity(history.segments.count)
     for i in history.segments.indices {
       if history.startsIncarnation(i) { latestRise = nil }
       guard let term = history.segments[i].term, term > latest else { continue }
@@ -199,7 +200,7 @@ struct Elections {
     }
     guard let best else { return nil }
     let terms = rises[best.from].term...rises[best.to].term
-    let candidates = [group.campaigns, group.heardCampaigns].joined().compactMap {
+    let candidates = group.allCampaigns.compactMap {
       !$0.isPreVote && $0.term.map(terms.contains) == true ? $0.server : nil
     }
     let (first, last) = (rises[best.from], rises[best.to])
