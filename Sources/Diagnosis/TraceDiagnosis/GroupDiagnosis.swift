@@ -5,7 +5,7 @@ package struct GroupDiagnosis {
   package let ledger: Ledger
   /// The history with the state at the end, and with its guesses marked.
   package private(set) var history: ClusterHistory
-  private let seen: Observations
+  private var seen: Observations
   private let files: [FileErrors]?
 
   /// - Parameters:
@@ -15,6 +15,8 @@ package struct GroupDiagnosis {
     seen = Observations(analysis, errors ?? [], allFiles: allFiles)
     (ledger, history, files) = (Ledger(seen), analysis.history, errors)
     history.take(ledger, seen)
+    // The two lists differ only in their marks of guesses, and are long after an election storm.
+    seen.history.leaderships = history.leaderships
   }
 
   /// The incidents and the errors; nil unless this is the main group of a cluster.

@@ -3,7 +3,7 @@ import TraceCore
 /// What the rules may read besides the ledger: the recorded history of a group, its errors, and what its logs cover.
 struct Observations {
   let evidence: GroupEvidence
-  let history: ClusterHistory
+  var history: ClusterHistory
   /// The last leadership, unless a line shows its end.
   let incumbent: ClusterHistory.Leadership?
   let coverage: Coverage
