@@ -80,7 +80,7 @@ def score_command(options: argparse.Namespace) -> bool:
 
 
 def excerpts_command(options: argparse.Namespace) -> bool:
-    settings = Options(find_executable(options.binary), options.seed, options.count, options.keep)
+    settings = Options(find_executable(options.binary), options.seed, options.count, options.keep, options.days)
     return try_all(options.recordings, settings, jobs=options.jobs, verbose=options.verbose)
 
 
@@ -133,6 +133,7 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--count", type=positive, default=12, help="the number of excerpts per recording (default: 12)")
     command.add_argument("--jobs", type=positive, default=2, help="the number of recordings at a time (default: 2)")
     command.add_argument("--verbose", action="store_true", help="list false claims, wrong guesses, differences and omissions")
+    command.add_argument("--days", action="store_true", help="also stretch each recording over days, and cut its last day")
     command.add_argument("--keep", type=Path, metavar="DIR", help="save each excerpt with an error, and its first screen")
 
     command = commands.add_parser("repair", help="follow the printed advice on real clusters, and check that it repairs them")

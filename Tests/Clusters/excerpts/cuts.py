@@ -115,7 +115,7 @@ def seeded_excerpts(logs: Logs, truth: Truth, seed: int, count: int) -> Iterator
 
 
 def cut(excerpt: Excerpt, kind: str, truth: Truth, chance: Random) -> Excerpt:
-    excerpt.kind = kind
+    excerpt.kind, excerpt.may_be_declined = kind, True
     chosen = combination(COMBINATIONS[kind], chance) if kind in COMBINATIONS else {kind}
     for name, apply in CUTS.items():
         if name in chosen and excerpt.logs:

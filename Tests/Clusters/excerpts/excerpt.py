@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from pathlib import Path, PurePath
 
+from excerpts.journal import prefix
 from excerpts.logs import Line, Logs, has_zones, retimed
 
 
@@ -14,6 +15,7 @@ class Excerpt:
     steps: list[str] = field(default_factory=list)  # a description of each cut
     offsets: dict[str, int] = field(default_factory=dict)  # seconds by which a server's clock is ahead
     zones: dict[str, int] = field(default_factory=dict)  # seconds east of UTC
+    may_be_declined: bool = False  # a cut may leave no line of a known format
 
     def __str__(self) -> str:
         return ", ".join(self.steps) or "whole logs"
@@ -47,6 +49,10 @@ class Excerpt:
         """Returns the names of the files."""
         for name, lines in self.logs.items():
             offset, zone = self.offsets.get(name, 0), self.zones.get(name, 0)
-            shown = [retimed(line, offset, zone) for line in lines] if offset or zone else lines
-            (folder / f"{name}.log").write_bytes("".join(line.text for line in shown).encode())
+            shown = (shown_text(line, offset + line.delay, zone) for line in lines)
+            (folder / f"{name}.log").write_bytes("".join(shown).encode())
         return [f"{name}.log" for name in self.logs]
+
+
+def shown_text(line: Line, offset: int, zone: int) -> str:
+    return prefix(line, offset + zone) + (retimed(line, offset, zone) if offset or zone else line).text

@@ -22,6 +22,8 @@ class Line:
     text: str
     earliest: float
     latest: float
+    delay: int = 0  # seconds that stretching the recording adds to its timestamp
+    tag: str = ""  # its host and process, if it is in a journal
 
 
 Logs = dict[str, list[Line]]

@@ -29,9 +29,9 @@ def check(binary: str, excerpt: Excerpt, *options: str) -> subprocess.CompletedP
 
 
 def report(binary: str, excerpt: Excerpt) -> JSON | None:
-    """None if the program declines the excerpt. It must not decline the whole logs."""
+    """None if the program declines the excerpt. It must not decline the whole logs, or a day of them."""
     result = check(binary, excerpt, "--output", "json")
-    if result.returncode == UNUSABLE_INPUT and not result.stdout and excerpt.steps:
+    if result.returncode == UNUSABLE_INPUT and not result.stdout and excerpt.may_be_declined:
         return None
     if not 0 <= result.returncode < 128 or not result.stdout:
         raise Crash(f"exit status {result.returncode}: {' '.join(result.stderr.split())[:300]}")

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-from excerpts.cuts import KINDS
+from excerpts import cuts, days
 from excerpts.first_screen import Count
 from excerpts.trial import Grade, Options, Trial, try_recording
 from scoring.summary import find_recordings, table
@@ -30,7 +30,7 @@ def try_all(paths: list[Path], options: Options, *, jobs: int, verbose: bool) ->
 
 
 def print_details(trial: Trial, verbose: bool) -> None:
-    details = [f"crash: {trial.crash}"] if trial.crash else trial.unsafe_advice
+    details = [f"crash: {trial.crash}"] if trial.crash else trial.unsafe_advice + trial.inventions
     if verbose:
         details += trial.errors + [f"first screen: {each}" for each in trial.omissions]
         if trial.differences:
@@ -61,7 +61,7 @@ def cuts_table(trials: list[Trial]) -> str:
     def row(title: str, own: list[Trial]) -> list[str]:
         return [title, str(len(own)), str(sum(trial.is_declined for trial in own)), *cells(tally(own))]
 
-    rows = [row(kind, own) for kind in KINDS if (own := [trial for trial in trials if trial.kind == kind])]
+    rows = [row(kind, own) for kind in cuts.KINDS + days.KINDS if (own := [trial for trial in trials if trial.kind == kind])]
     return table([["", "excerpts", "declined", *COLUMNS], *rows, row("all", trials)])
 
 
@@ -103,6 +103,7 @@ def failures(trials: list[Trial]) -> list[str]:
         (crashes > 0, f"the program crashed on {crashes} of {len(trials)} excerpts"),
         (counts[Grade.FALSE] > 0, f"{counts[Grade.FALSE]} of {judged(counts)} claims are false"),
         (any(trial.unsafe_advice for trial in trials), "some advice is unsafe"),
+        (any(trial.inventions for trial in trials), "a server is invented"),
         (10 * right < 9 * guesses, f"{right} of {guesses} guesses are right, which is fewer than 9 of 10"),
         (judged(counts) == 0, "no claim was judged"),
     ]

@@ -6,12 +6,13 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from pathlib import Path
 
-from excerpts import program
+from excerpts import days, program
 from excerpts.case import Case, Facts
 from excerpts.claims import Claim, Translation, read_claims
 from excerpts.cuts import seeded_excerpts, whole
 from excerpts.excerpt import Excerpt
 from excerpts.first_screen import Count, count_first_screen
+from excerpts.invention import invented_servers
 from excerpts.judge import ABOUT_LINES, breach, judge
 from excerpts.logs import read_logs
 from scoring.advice_rules import judge_advice
@@ -36,6 +37,7 @@ class Options:
     seed: int
     count: int
     keep: Path | None
+    stretches: bool
 
 
 @dataclass
@@ -48,6 +50,7 @@ class Trial:
     grades: Counter[tuple[str, Grade]] = field(default_factory=Counter)  # by rule
     errors: list[str] = field(default_factory=list)  # false claims and wrong guesses
     advice: list[str | None] = field(default_factory=list)  # for each step, why it is unsafe
+    inventions: list[str] = field(default_factory=list)  # of servers
     crash: str | None = None
     is_declined: bool = False
     differences: list[str] | None = None  # from the claims about the whole logs, if only a clock or a zone was changed
@@ -65,9 +68,10 @@ def try_recording(options: Options, recording: Path) -> list[Trial]:
     trials = []
     whole_report: JSON = {}
     whole_claims: list[Claim] = []
-    for position, excerpt in enumerate(
-        [whole(logs, facts.truth), *seeded_excerpts(logs, facts.truth, options.seed, options.count)]
-    ):
+    excerpts = [whole(logs, facts.truth), *seeded_excerpts(logs, facts.truth, options.seed, options.count)]
+    if options.stretches:
+        excerpts += days.stretched_excerpts(logs, facts, options.seed)
+    for position, excerpt in enumerate(excerpts):
         trial = Trial(recording.name, excerpt.kind, str(excerpt))
         try:
             report = program.report(options.binary, excerpt)
@@ -80,9 +84,12 @@ def try_recording(options: Options, recording: Path) -> list[Trial]:
                 trial.screen, trial.omissions = count_first_screen(report, program.first_screen(options.binary, excerpt), facts)
             elif excerpt.kind in ("clock", "zone"):
                 trial.differences = differences(whole_claims, claims)
+            elif excerpt.kind in days.KINDS and report:
+                names = Translation(facts.truth, excerpt, report, whole_report).server
+                trial.inventions = invented_servers(report, facts.truth, names)
         except program.Crash as crash:
             trial.crash = str(crash)
-        if options.keep and (trial.errors or trial.unsafe_advice or trial.crash):
+        if options.keep and (trial.errors or trial.unsafe_advice or trial.inventions or trial.crash):
             keep(excerpt, trial, options.binary, options.keep / recording.name / f"{position}-{excerpt.kind.replace(' ', '-')}")
         trials.append(trial)
     return trials
@@ -137,5 +144,5 @@ def keep(excerpt: Excerpt, trial: Trial, binary: str, folder: Path) -> None:
     screen = ""
     with suppress(program.Crash):
         screen = program.first_screen(binary, excerpt)
-    problems = [f"crash: {trial.crash}"] if trial.crash else trial.errors + trial.unsafe_advice
+    problems = [f"crash: {trial.crash}"] if trial.crash else trial.errors + trial.unsafe_advice + trial.inventions
     (folder / "screen.txt").write_text("\n".join([f"{trial.run}: {trial.cut}", *problems, "", screen]), encoding="utf-8")
