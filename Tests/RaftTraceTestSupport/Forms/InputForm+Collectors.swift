@@ -96,6 +96,9 @@ extension InputForm {
     {
       [hit($0)]
     },
+    export("JSON below comments", before: ["// exported on Monday", "/* from", "staging */"]) {
+      $0.record([#"{"hits":{"hits":[\#(hit($0))]}}"#])
+    },
     InputForm(
       "an unsorted dump of Elasticsearch", .collector,
       logs: { logs in
@@ -110,6 +113,14 @@ extension InputForm {
     },
     export("Grafana's CSV for Excel", before: ["sep=;", #""Line";"labels";"Time""#], newestFirst: true) {
       $0.record([#"\#($0.csv);"{""pod"":""\#($0.pod)""}";2026-01-05 \#($0.clock)"#])
+    },
+    export(
+      "CSV below a title", before: ["Log,,", "# Exported: 2026-01-06 08:00:00", ",,", "time ,message ,pod "]
+    ) {
+      $0.record(["\($0.milliseconds),\($0.csv),\($0.pod)"])
+    },
+    export("CSV with a space after each comma", before: [#"time, "message", pod"#]) {
+      $0.record(["\($0.milliseconds), \($0.csv), \($0.pod)"])
     },
     export("CloudWatch's CSV with quoted newlines", before: ["timestamp,message,logStreamName"]) {
       $0.record(["\($0.milliseconds),\($0.csv.dropLast())", "\",\($0.pod)"])

@@ -3,6 +3,8 @@ final class CSVEntries: EntryReader {
   /// The separator and the meaning of each column.
   struct Header {
     let separator: UInt8
+    /// Whether a space follows each separator.
+    fileprivate let isPadded: Bool
     fileprivate let titles: [[UInt8]]
     fileprivate let fields: [ExportField?]
     fileprivate let textColumn: Int
@@ -11,9 +13,44 @@ final class CSVEntries: EntryReader {
 
     private static let titleLengthMaximum = 200
 
-    /// Nil unless the input begins with a header, optionally after Excel's `sep=;`.
+    /// The most lines above the header, such as a title and details of the export.
+    private static let preambleMaximum = 10
+
+    /// Nil unless one of the first lines is a header.
     init?(_ prefix: Span<UInt8>) {
       var start = prefix.skipping(from: 0, while: \.isWhiteSpace)
+      // A title such as `Log` looks like a header too.
+      var found = Header(prefix, at: start)
+      for _ in 0..<Self.preambleMaximum {
+        guard found?.fitsFirstRow(in: prefix) != true, let end = prefix.offset(of: "\n", from: start),
+          !prefix.byte(start).is("{"), !Self.isLogLine(prefix.extracting(start..<end))
+        else { break }
+        start = prefix.skipping(from: end, while: \.isWhiteSpace)
+        if let header = Header(prefix, at: start), header.fitsFirstRow(in: prefix) { found = header }
+      }
+      guard let header = found else { return nil }
+      self = header
+    }
+
+    /// A title may give the time of the export, but does not begin with it.
+    private static func isLogLine(_ line: Span<UInt8>) -> Bool {
+      var elections = UnreadElectionLines()
+      elections.consider(line, .unparsed, line: 1)
+      return elections.count > 0 || !line.byte(0).is("#") && Timestamp.first(in: line, limit: 5) != nil
+    }
+
+    /// Whether a row with the same columns follows, which tells a header from a line of prose.
+    private func fitsFirstRow(in prefix: Span<UInt8>) -> Bool {
+      let rows = prefix.extracting(prefix.skipping(from: length) { $0.is("\n") }..<prefix.count)
+      var extent = CSVRow.Extent(separator: separator, isPadded: isPadded)
+      let row = rows.extracting(first: extent.end(in: rows, from: 0) ?? rows.count)
+      return fields.count { $0 != nil } > 1
+        && CSVRow(row, separator: separator, isPadded: isPadded).cells.count >= titles.count
+    }
+
+    /// Nil unless a header is at an offset, optionally after Excel's `sep=;`.
+    private init?(_ prefix: Span<UInt8>, at offset: Int) {
+      var start = offset
       var separators = Array(",;\t|".utf8)
       let hint = prefix.byte(start).is("\"") ? start + 1 : start
       if prefix.matches("sep=", at: hint), let newline = prefix.offset(of: "\n", from: hint, limit: 10) {
@@ -25,7 +62,7 @@ final class CSVEntries: EntryReader {
       let line = prefix.extracting(start..<end)
       var best: (separator: UInt8, titles: [[UInt8]]) = (0, [])
       for separator in separators {
-        let titles = CSVRow(line, separator: separator).cells.map(\.text)
+        let titles = CSVRow(line, separator: separator, isPadded: true).cells.map(\.trimmed)
         if titles.count > best.titles.count { best = (separator, titles) }
       }
       let fields = best.titles.map(ExportField.titled)
@@ -34,6 +71,8 @@ final class CSVEntries: EntryReader {
         best.titles.allSatisfy({ $0.count <= Self.titleLengthMaximum && $0.first?.isDigit != true })
       else { return nil }
       (separator, titles, textColumn, length) = (best.separator, best.titles, column, end + 1)
+      let later = CSVRow(line, separator: best.separator, isPadded: false).cells.dropFirst()
+      isPadded = !later.isEmpty && later.allSatisfy { !$0.isQuoted && $0.text.first == 0x20 }
       self.fields = fields
     }
   }
@@ -55,7 +94,7 @@ final class CSVEntries: EntryReader {
     if isAtHeader, try window.reach(header.length) { window.advance(by: header.length) }
     isAtHeader = false
     while try window.reach(1) {
-      var extent = CSVRow.Extent(separator: header.separator)
+      var extent = CSVRow.Extent(separator: header.separator, isPadded: header.isPadded)
       let end = try window.measure { extent.end(in: $0, from: $1) }
       if end == nil, extent.isInQuotes {
         window.withBytes { unwrapping.unread.consider($0, .truncated, line: window.line) }
@@ -71,9 +110,9 @@ final class CSVEntries: EntryReader {
 
   /// Nil for a blank row, and for the header of another export that was appended.
   private func entry(of bytes: Span<UInt8>, isTerminated: Bool) -> CollectedEntry? {
-    var cells = CSVRow(bytes, separator: header.separator).cells
-    if cells.count == 1, cells[0].text.isEmpty || bytes.matches("sep=") { return nil }
-    if cells.lazy.map(\.text).elementsEqual(header.titles) { return nil }
+    var cells = CSVRow(bytes, separator: header.separator, isPadded: header.isPadded).cells
+    if cells.allSatisfy(\.text.isEmpty) || cells.count == 1 && bytes.matches("sep=") { return nil }
+    if cells.lazy.map(\.trimmed).elementsEqual(header.titles) { return nil }
     let column = header.textColumn
     if cells.count > header.titles.count, column == header.titles.count - 1, !cells[column].isQuoted {
       // The writer did not quote the separators of the last column.
@@ -91,7 +130,7 @@ final class CSVEntries: EntryReader {
   private func entry(of cells: [CSVRow.Cell], number: Int) -> CollectedEntry {
     var (fields, labels) = (EntryFields(), LineOrigin())
     for case (let field?, let cell) in zip(header.fields, cells) where !field.isText {
-      fields.take(field, cell.text)
+      fields.take(field, cell.trimmed)
     }
     if let json = fields[.labels], let record = try? JSONEntry(json.span) { labels = record.fields.origin }
     let text = cells[header.textColumn].text

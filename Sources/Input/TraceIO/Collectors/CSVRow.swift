@@ -7,6 +7,12 @@ struct CSVRow {
     /// Where the cell begins in the record.
     let offset: Int
     let isQuoted: Bool
+
+    /// The text without the spaces around it.
+    var trimmed: [UInt8] {
+      guard text.first == 0x20 || text.last == 0x20 else { return text }
+      return Array(text[...(text.lastIndex { $0 != 0x20 } ?? 0)].drop { $0 == 0x20 })
+    }
   }
 
   /// Finds the end of a record whose bytes arrive in pieces.
@@ -14,9 +20,10 @@ struct CSVRow {
     private enum State { case start, plain, quoted, afterQuote }
 
     private let separator: UInt8
+    private let isPadded: Bool
     private var state = State.start
 
-    init(separator: UInt8) { self.separator = separator }
+    init(separator: UInt8, isPadded: Bool) { (self.separator, self.isPadded) = (separator, isPadded) }
 
     var isInQuotes: Bool { state == .quoted }
 
@@ -28,6 +35,7 @@ struct CSVRow {
         i += 1
         switch state {
         case .quoted: if byte == 0x22 { state = .afterQuote }
+        case .start where isPadded && byte == 0x20: break
         case .start, .plain, .afterQuote:
           if byte == 0x0a { return i }
           state = byte == separator ? .start : byte == 0x22 && state != .plain ? .quoted : .plain
@@ -39,12 +47,14 @@ struct CSVRow {
 
   private(set) var cells: [Cell] = []
 
-  init(_ record: Span<UInt8>, separator: UInt8) {
+  /// - Parameter isPadded: whether the spaces at the start of a cell are no part of it.
+  init(_ record: Span<UInt8>, separator: UInt8, isPadded: Bool) {
     var end = record.count
     while record.byte(end - 1).is("\n") || record.byte(end - 1).is("\r") { end -= 1 }
     let bytes = record.extracting(first: end)
     var position = 0
     while position <= end {
+      if isPadded { position = bytes.skipping(from: position) { $0 == 0x20 } }
       var cell = Cell(offset: position, isQuoted: bytes.byte(position).is("\""))
       while bytes.byte(position).is("\"") {
         if position > cell.offset { cell.text.append(UInt8(ascii: "\"")) }

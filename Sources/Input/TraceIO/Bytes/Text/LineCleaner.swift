@@ -8,8 +8,10 @@ struct LineCleaner {
   private var hasPrompt = false
   /// Whether the previous bytes ended in the middle of a line.
   private var isInsideLine = false
+  /// The number of lines from here on that are `LeadingComments`.
+  var commentLineCount = 0
 
-  private static let byteOrderMark: [UInt8] = [0xef, 0xbb, 0xbf]
+  static let byteOrderMark: [UInt8] = [0xef, 0xbb, 0xbf]
 
   init(keepsColours: Bool) { self.keepsColours = keepsColours }
 
@@ -52,6 +54,10 @@ struct LineCleaner {
   private mutating func content(of line: UnsafeRawBufferPointer, isWhole: Bool, isLast: Bool)
     -> UnsafeRawBufferPointer
   {
+    if commentLineCount > 0 {
+      if isWhole { commentLineCount -= 1 }
+      return UnsafeRawBufferPointer(start: nil, count: 0)
+    }
     var (start, end) = (0, line.count)
     while isWhole, end > 0, line[end - 1] == 0x0d { end -= 1 }
     while !isInsideLine, start < end, line[start] == 0xef, line[start..<end].starts(with: Self.byteOrderMark)

@@ -40,6 +40,7 @@ final class TextStream: ByteStream {
     if content == .text, let decoder = CarriageReturnDecoder(recognizing: input) {
       input = BufferedStream(DecodedStream(input, decoder), name: input.name)
     }
+    if content == .text { cleaner.commentLineCount = LeadingComments.lineCount(aboveJSONIn: input) }
   }
 
   private func clean(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
