@@ -18,6 +18,16 @@ struct StreamTests {
     #expect(outcome.output.contains("standard input:73"))
   }
 
+  @Test("The format of a pipe is found after routine lines, as that of a file is")
+  func routineLinesFirst() throws {
+    let outcome = try Sandbox().run(
+      """
+      (yes 'waiting for the volume to be mounted' | head -n 10000; cat samples/etcd-two-leaders/n3.log) | raft-trace check
+      """)
+    #expect(outcome.output.contains("(10,181 lines, 45 events)"))
+    #expect(outcome.output.contains("standard input:100"))
+  }
+
   @Test("The order of the files changes no verdict, no violation and no count")
   func order() throws {
     let sandbox = try Sandbox()

@@ -8,9 +8,9 @@ struct FileCopies {
   private var pathsByStart: [Int: String?] = [:]
   private var pathsByContent: [Int: [String]] = [:]
 
-  /// The earlier file with the same content; nil if there is none, or if the file is empty, damaged or a pipe.
+  /// The earlier file with the same content; nil if there is none, or if the file is empty or damaged.
   mutating func original(of path: String) -> String? {
-    guard !InputPath.isPipe(path), let start = Self.hash(of: path, isWhole: false) else { return nil }
+    guard let start = Self.hash(of: path, isWhole: false) else { return nil }
     guard let earlier = pathsByStart[start] else {
       pathsByStart[start] = path
       return nil

@@ -49,6 +49,8 @@ public struct InputFiles: Sendable {
       }
     }
     try tree.requireReadableTogether(expanded)
+    let pipes = HeldPipes(among: expanded)
+    defer { pipes.park() }
     var seen: Set<String> = []
     var copies = FileCopies()
     for path in expanded {

@@ -100,6 +100,9 @@ public struct TraceInput {
     let (format, table) = (options.format, options.table)
     aliases = ServerAliases(symbols: symbols)
     stage = LifetimeStage(symbols: symbols)
+    // The searches for the format and for the order open a file again.
+    let pipes = HeldPipes(among: sources.map(\.name))
+    defer { withExtendedLifetime(pipes) {} }
     let readers = sources.map { table.lines(of: $0, as: format) }
     var guesses = readers.map { lines in
       Result { () throws(ReadingError) in
@@ -293,6 +296,10 @@ public struct TraceInput {
     batch.dialect = currentDialect(of: next)
     if batch.dialect.isGuess { symbols.hasGuesses = true }
     files[next].tally = sources[next].reader.tally
+    let copyCount = sources[next].lines.unwrapping.filteredCopyCount
+    files[next].tally.lines += copyCount
+    files[next].tally.linesWithoutEvents += copyCount
+    files[next].tally.repeatedLines += copyCount
     files[next].tally.unreadElectionLines.add(sources[next].lines.unwrapping.unread)
     files[next].tally.unreadElectionLines.add(sources[next].unread)
     if files[next].format.keepsOrigins {

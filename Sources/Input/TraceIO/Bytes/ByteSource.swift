@@ -16,6 +16,8 @@ public final class ByteSource: ByteStream {
   private let expansion: Expansion
   /// Weak, because `stream` owns it and releases it at the end of the input.
   private weak var content: ContentStream?
+  /// Lets the name of a pipe be opened again after `stream` has ended.
+  private var pipe: PipeCopy?
 
   /// Opens a file, a member such as `bundle.tgz/n1/etcd.log`, or standard input if the path is `-`.
   ///
@@ -23,6 +25,7 @@ public final class ByteSource: ByteStream {
   public convenience init(path: String) throws(ReadingError) {
     let stored = try InputPath.open(path)
     self.init(stored: stored, name: InputPath.name(of: path))
+    pipe = (stored as? PipeStream)?.copy
     if stored is FileStream { expansion.reopen = { try? InputPath.open(path) } }
   }
 

@@ -36,6 +36,8 @@ public final class LineReader {
   package let unwrapping: Unwrapping
   /// False once the search for wrappers has run.
   var mayUnwrap = true
+  /// If set, `next` leaves out the lines that repeat earlier ones.
+  var copies: CopyFilter?
 
   let lineLengthMaximum: Int
   private let source: ByteSource
@@ -53,6 +55,12 @@ public final class LineReader {
   private var latest = 0..<0
   private var sourceHasEnded = false
   private var failure: ReadingError?
+
+  /// A number of unread lines and their bytes.
+  struct Cursor {
+    fileprivate(set) var count = 0
+    fileprivate(set) var length = 0
+  }
 
   private struct Mark {
     var number: Int
@@ -94,6 +102,32 @@ public final class LineReader {
   /// Reading can continue after `lineTooLong`. An error of the source is thrown once, after the last readable byte, and is
   /// followed by nil.
   public func next() throws(ReadingError) -> Line? {
+    while let copies, copies.findsCopy(atStartOf: self) {
+      _ = try nextLine()
+      copies.unwrapping?.filteredCopyCount += 1
+    }
+    return try nextLine()
+  }
+
+  /// Passes on the unread line at a cursor, and moves only the cursor; false at the end, or if the line is too long.
+  func peek(at cursor: inout Cursor, _ body: (Span<UInt8>, LineOrigin) -> Void) -> Bool {
+    var end = newline(after: cursor.length)
+    while end == nil {
+      let searched = unread.count
+      guard searched - cursor.length <= lineLengthMaximum else { return false }
+      end = fill() ? newline(after: searched) : unread.upperBound
+    }
+    guard let end, cursor.length < unread.count else { return false }
+    let range = unread.lowerBound + cursor.length..<end
+    let origin = cursor.count < marks.count ? marks[marks.startIndex + cursor.count].origin : origin
+    buffer.withUnsafeBufferPointer { body(Span(_unsafeElements: $0).extracting(range), origin) }
+    cursor.count += 1
+    cursor.length = min(cursor.length + range.count + 1, unread.count)
+    return true
+  }
+
+  @inline(__always)
+  private func nextLine() throws(ReadingError) -> Line? {
     var searched = 0
     while true {
       if let newline = newline(after: searched) { return try line(upTo: newline) }
@@ -115,12 +149,21 @@ public final class LineReader {
   /// - Parameter choose: gets the bytes and the number of the latest line, and says how many lines and bytes to skip.
   @inline(__always)
   package func skipLines(_ choose: (Span<UInt8>, Int) -> (count: Int, length: Int)) {
-    guard stage == nil, unread.count <= lineLengthMaximum else { return }
+    guard stage == nil, unread.count <= lineLengthMaximum, copies?.needsEveryLine != true else { return }
     let skipped = buffer.withUnsafeBufferPointer {
       choose(Span(_unsafeElements: $0).extracting(unread), number)
     }
     number += skipped.count
-    unread = unread.lowerBound + skipped.length..<unread.upperBound
+    var length = skipped.length
+    if let copies, skipped.count > 0 {
+      // The last of these lines shows whether the time has gone back among them.
+      let end = unread.lowerBound + length
+      let last = buffer[unread.lowerBound..<end - 1].lastIndex(of: 0x0a).map { $0 + 1 } ?? unread.lowerBound
+      (unread, length) = (last..<unread.upperBound, end - last)
+      copies.skip(skipped.count - 1)
+      _ = copies.findsCopy(atStartOf: self)
+    }
+    unread = unread.lowerBound + length..<unread.upperBound
   }
 
   /// The error that ends the source after the latest line, if any; it may have truncated that line.
@@ -154,6 +197,7 @@ public final class LineReader {
     let copy = LineReader(continuing: self)
     (copy.buffer, copy.unread) = (text, text.indices)
     (copy.sourceHasEnded, copy.failure) = (true, nil)
+    copy.copies = copies.map { CopyFilter(clock: $0.clock) }
     return copy
   }
 
@@ -200,6 +244,7 @@ public final class LineReader {
   /// Makes the entries of a stage the lines of this reader; the stage reads what this reader would have read.
   func insertStage(_ makeStage: (LineReader) -> any EntryReader) {
     let input = LineReader(continuing: self)
+    input.copies = copies.take()
     (buffer, unread, marks, sourceHasEnded, failure) = ([], 0..<0, [], false, nil)
     stage = makeStage(input)
   }
@@ -315,6 +360,9 @@ public final class LineReader {
     if unread.isEmpty {
       buffer.removeAll(keepingCapacity: true)
       (unread, marks) = (0..<0, [])
+    } else if unread.lowerBound > unread.count {
+      buffer.removeFirst(unread.lowerBound)
+      (unread, marks) = (buffer.indices, Array(marks)[...])
     }
     var text = entry.fault == nil ? entry.text : []
     if unwrapping.removesColours, text.span.offset(of: "\u{1b}") != nil {

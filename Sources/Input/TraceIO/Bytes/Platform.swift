@@ -144,12 +144,6 @@ package enum Platform {
     return descriptor
   }
 
-  /// A second descriptor of a file, positioned at its start; both share that position.
-  package static func rewoundCopy(of descriptor: CInt) throws(Failure) -> CInt {
-    guard lseek(descriptor, 0, SEEK_SET) == 0 else { throw .latest }
-    return try check(dup(descriptor))
-  }
-
   /// Reads the next bytes, waiting for them even if the descriptor is non-blocking; returns 0 at the end.
   package static func read(_ descriptor: CInt, into buffer: UnsafeMutableRawBufferPointer) throws(Failure)
     -> Int

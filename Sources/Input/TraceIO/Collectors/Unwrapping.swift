@@ -19,6 +19,8 @@ package final class Unwrapping: EntryLocator {
   var seams: [Int] = []
   /// The number of lines that were dropped because overlapping pieces repeat them.
   package internal(set) var copyCount = 0
+  /// The number of further lines that the `CopyFilter` has dropped so far.
+  package internal(set) var filteredCopyCount = 0
   /// Whether `restoreOrder` has run.
   var wasExamined = false
   /// The steps that give another reader of the file the same order.

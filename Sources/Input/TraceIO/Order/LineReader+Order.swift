@@ -5,7 +5,7 @@ extension LineReader {
   /// Lines may be tiny, and the work grows with their number.
   private static let examinedLineMaximum = 1 << 18
 
-  /// Makes the lines come oldest first, as far as their timestamps determine that; has an effect only once, before the first is read.
+  /// Makes the lines come oldest first and once each, as far as their timestamps determine that; has an effect only once, before the first is read.
   ///
   /// - Parameter isFromOneServer: whether each source of some lines shows only one server, so that its pieces may be moved.
   /// - Returns: the clock and the fingerprints of the lines; nil if they are growing or were examined before.
@@ -32,9 +32,15 @@ extension LineReader {
       }
     }
     let newest = plan.indices.last { timed.lines[$0].time != nil }
+    if newest != nil { dropCopies(by: clock) }
     return ExaminedLines(
       clock: clock, fingerprints: timed.lines.map(\.fingerprint),
       newest: newest.map { timed.lines[$0].fingerprint })
+  }
+
+  private func dropCopies(by clock: LineClock) {
+    copies = CopyFilter(clock: clock, unwrapping: unwrapping)
+    unwrapping.orderStages.append { $0.dropCopies(by: clock) }
   }
 
   /// Gives rising numbers to lines that come from the file's last to its first, so that another file can continue them.
@@ -68,10 +74,8 @@ extension LineReader {
   private func examinedLines() -> LineReader {
     let start = prefix(Self.probeLength)
     guard start.count == Self.probeLength else { return preview() }
-    if name == ByteSource.standardInputName || InputPath.isPipe(name) {
-      return preview(length: OrderedEntries.examinedLengthMaximum)
-    }
-    if !isUnwrapped, let source = try? ByteSource(path: name), case let again = LineReader(source),
+    if !isUnwrapped, !InputPath.isPipe(name), let source = try? ByteSource(path: name),
+      case let again = LineReader(source),
       again.prefix(Self.probeLength) == start
     {
       return again

@@ -5,18 +5,16 @@ struct OrderSamples {
 
   private var times: [Int64] = []
 
-  /// Takes no samples of anything but a regular file that is small enough to be reordered.
+  /// Takes samples only of a file or a pipe that is small enough to be reordered.
   init(of path: String) {
-    guard let status = Platform.status(of: path), status.kind == .regular,
-      (Self.length...OrderedEntries.heldLengthMaximum / 2).contains(status.length),
-      let descriptor = try? Platform.openForReading(path)
+    guard !InputPath.isPipe(path), let file = (try? InputPath.open(path)) as? any SeekableStream,
+      let length = file.length(upTo: OrderedEntries.heldLengthMaximum / 2), length >= Self.length
     else { return }
-    defer { try? Platform.close(descriptor) }
     var clock: LineClock?
     var bytes = [UInt8](repeating: 0, count: Self.length)
     for sample in 0...Self.count {
-      let offset = (status.length - Self.length) * sample / Self.count
-      let count = bytes.withUnsafeMutableBytes { try? Platform.read(descriptor, at: offset, into: $0) }
+      file.offset = (length - Self.length) * sample / Self.count
+      let count = try? file.read(into: &bytes, from: 0)
       let text = Array(bytes.prefix(count ?? 0).drop { $0 != 0x0a })
       if times.isEmpty { clock = LineClock(for: LineReader(text: text)) }
       LineReader(text: text).forEachLine { line, origin in

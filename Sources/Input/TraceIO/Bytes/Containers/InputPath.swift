@@ -18,9 +18,10 @@ package enum InputPath {
     name == ByteSource.standardInputName || name.hasPrefix(ByteSource.standardInputName + "/")
   }
 
-  /// Whether the bytes at a path can be read only once.
+  /// Whether the bytes at a path can be read only once: those of a pipe that has no `PipeCopy`.
   package static func isPipe(_ path: String) -> Bool {
     (path == "-" || Platform.status(of: path)?.kind == .other) && listedArchive(name(of: path)) == nil
+      && PipeCopy.existing(path) == nil
   }
 
   /// Opens the bytes as they are stored; those of a member are already decompressed.
@@ -29,7 +30,8 @@ package enum InputPath {
   package static func open(_ path: String) throws(ReadingError) -> any ByteStream {
     // The member with the empty path holds the error of an archive that could not be listed.
     if let failure = listedArchive(name(of: path))?.open("") { return failure }
-    if isPipe(path) { return try PipeStream.open(path) }
+    if let copy = PipeCopy.existing(path) { return PipeStream(copy) }
+    if isPipe(path) { return PipeStream(try PipeCopy(opening: path)) }
     if let status = Platform.status(of: path) {
       guard status.kind == .regular else { throw ReadingError(file: path, kind: .isDirectory) }
       return try FileStream(path: path, status: status)
@@ -39,7 +41,7 @@ package enum InputPath {
       throw ReadingError(file: path, kind: archive.names(in: member).isEmpty ? .missingFile : .isDirectory)
     }
     // The system's error says why there is no such file.
-    return try PipeStream.open(path)
+    return PipeStream(try PipeCopy(opening: path))
   }
 
   /// The file on disk that holds the bytes of a path: the archive of a member, and otherwise the path itself.
@@ -74,18 +76,20 @@ package enum InputPath {
   }
 
   /// Reads the archive that a pipe carries; other content stays in the pipe for its reader.
-  static func archive(inPipe path: String, limits: InputLimits) throws(ReadingError) -> Archive? {
-    let (pipe, name) = (try PipeStream.open(path), name(of: path))
-    let isArchive = pipe.examine {
+  static func archive(in pipe: PipeCopy, name: String, limits: InputLimits) -> Archive? {
+    if let archive = listedArchive(name) { return archive }
+    func isArchive() -> Bool {
       let expansion = Expansion(of: name, limits: limits)
-      return Decompressed(BufferedStream(expansion.counting(pipe), name: name), expansion: expansion).archive
-        != nil
+      let start = BufferedStream(expansion.counting(PipeStream(pipe)), name: name)
+      return Decompressed(start, expansion: expansion).archive != nil
     }
-    guard isArchive else {
-      pipe.park(as: path)
+    // The second stream keeps the first bytes.
+    let stream = PipeStream(pipe)
+    guard withExtendedLifetime(stream, isArchive) else {
+      pipe.park()
       return nil
     }
-    return Archive(pipe, name: name, limits: limits).map(register)
+    return Archive(stream, name: name, limits: limits).map(register)
   }
 
   private static func register(_ archive: Archive) -> Archive {

@@ -7,15 +7,17 @@ package struct InputTree: Sendable {
   /// Opens the pipes among the paths, because their writer may open them all before it writes to any.
   package init(of paths: [String], limits: InputLimits = InputLimits()) throws(ReadingError) {
     self.limits = limits
-    for path in paths where InputPath.isPipe(path) { try PipeStream.open(path).park(as: path) }
+    try HeldPipes(opening: paths).park()
   }
 
   /// The paths of all files below a folder or in an archive, at any depth; nil if the path is a single file.
   ///
   /// A damaged archive is itself among the files, and reading it gives the error.
   package mutating func files(below path: String) throws(ReadingError) -> [String]? {
-    if InputPath.isPipe(path) {
-      return try InputPath.archive(inPipe: path, limits: limits).map { members(of: $0) }
+    if let pipe = PipeCopy.existing(path) {
+      return InputPath.archive(in: pipe, name: InputPath.name(of: path), limits: limits).map {
+        members(of: $0)
+      }
     }
     if Platform.isFolder(path) { return try files(inFolder: path) }
     if let archive = InputPath.archive(at: InputPath.name(of: path), limits: limits) {

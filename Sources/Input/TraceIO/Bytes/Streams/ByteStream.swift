@@ -14,6 +14,15 @@ extension ByteStream {
   }
 }
 
+/// Stored bytes that can be read from any offset.
+protocol SeekableStream: ByteStream {
+  /// The offset of the next read.
+  var offset: Int { get set }
+
+  /// The number of all bytes; nil if there are more than a maximum.
+  func length(upTo maximum: Int) -> Int?
+}
+
 /// A stream whose reads are performed by a closure.
 final class ClosureStream: ByteStream {
   private let body: (UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int

@@ -4,7 +4,7 @@ import Synchronization
 ///
 /// Only a limited number of these streams keep their descriptor. The others open their file for each read, so that any
 /// number of files can be read side by side.
-final class FileStream: ByteStream {
+final class FileStream: SeekableStream {
   /// The length when the file was opened.
   let length: Int
   /// The offset of the next read.
@@ -43,6 +43,8 @@ final class FileStream: ByteStream {
       throw ReadingError(error, file: path)
     }
   }
+
+  func length(upTo maximum: Int) -> Int? { length <= maximum ? length : nil }
 
   private func open() throws(ReadingError) -> CInt {
     let opened: CInt

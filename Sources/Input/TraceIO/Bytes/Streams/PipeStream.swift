@@ -1,53 +1,47 @@
-/// A pipe or standard input, whose first bytes can be examined and then read again.
-///
-/// The listing of the inputs must look into a pipe to see whether it carries an archive. It then parks the stream, and the
-/// next reader that opens the same name gets it.
-final class PipeStream: ByteStream, @unchecked Sendable {
-  private let upstream: DescriptorStream
-  /// The bytes that are read again before the upstream continues.
-  private var replay: BufferedStream?
-  /// The bytes read so far during `examine`; nil at other times.
-  private var recorded: [UInt8]?
+/// A pipe or standard input from its first byte on; several streams of one pipe share a `PipeCopy`.
+final class PipeStream: SeekableStream {
+  let copy: PipeCopy
+  var offset = 0
 
-  /// Compressed data that yield nothing within this many bytes are not examined further.
-  private static let recordedMaximum = 16 << 20
-  /// A parked stream has no owner, so it is never used by two threads.
-  private static let parked = Locked<[String: PipeStream]>([:])
-
-  private init(_ upstream: DescriptorStream) { self.upstream = upstream }
-
-  /// Takes the parked stream of a path, or opens the path; `-` is standard input.
-  static func open(_ path: String) throws(ReadingError) -> PipeStream {
-    if let stream = parked.withLock({ $0.removeValue(forKey: path) }) { return stream }
-    guard path != "-" else {
-      return PipeStream(
-        DescriptorStream(Platform.standardInput, name: ByteSource.standardInputName, closesDescriptor: false))
-    }
-    do {
-      return PipeStream(
-        DescriptorStream(try Platform.openForReading(path), name: path, closesDescriptor: true))
-    } catch {
-      throw ReadingError(error, file: path)
-    }
+  init(_ copy: PipeCopy) {
+    self.copy = copy
+    copy.addStream()
   }
 
-  func park(as path: String) { Self.parked.withLock { $0[path] = self } }
-
-  /// Runs a body that reads from the stream, and then returns to the position before it.
-  func examine<Result>(_ body: () -> Result) -> Result {
-    recorded = []
-    defer {
-      replay = BufferedStream(bytes: (recorded ?? []) + (replay?.available ?? []), name: "")
-      recorded = nil
-    }
-    return body()
-  }
+  deinit { copy.removeStream() }
 
   func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
-    if recorded?.count ?? 0 > Self.recordedMaximum { return 0 }
-    var count = try replay?.read(into: output) ?? 0
-    if count == 0 { count = try upstream.read(into: output) }
-    recorded?.append(contentsOf: output[..<count])
+    let count = try copy.read(at: offset, into: output)
+    offset += count
     return count
   }
+
+  func length(upTo maximum: Int) -> Int? {
+    let other = PipeStream(copy)
+    var bytes = [UInt8](repeating: 0, count: 1 << 16)
+    while other.offset <= maximum, let count = try? other.read(into: &bytes, from: 0) {
+      if count == 0 { return other.offset }
+    }
+    return nil
+  }
+}
+
+/// While this value lives, the pipes among some paths can be opened again, however far they were read.
+package struct HeldPipes {
+  private var streams: [PipeStream] = []
+
+  /// Holds the pipes that are already open.
+  package init(among paths: [String]) { streams = paths.compactMap(PipeCopy.existing).map(PipeStream.init) }
+
+  /// Opens the other pipes too.
+  package init(opening paths: [String]) throws(ReadingError) {
+    self.init(among: paths)
+    for path in paths where InputPath.isPipe(path) { streams.append(PipeStream(try PipeCopy(opening: path))) }
+  }
+
+  /// Keeps what was read from each pipe for whoever opens it next.
+  package func park() { for stream in streams { stream.copy.park() } }
+
+  /// Lifts the limit on the temporary files, for a command that reads all of its input twice.
+  package func allowAnyLength() { for stream in streams { stream.copy.allowAnyLength() } }
 }

@@ -1,0 +1,104 @@
+/// Recognizes, while a file of any length is read, the lines that repeat earlier ones of the same source.
+///
+/// One equal line proves nothing: a program may log a line twice in one instant, and two servers may log the same. So the filter
+/// looks ahead before it drops the first.
+final class CopyFilter {
+  /// A line without its text.
+  struct Line {
+    let fingerprint: UInt64
+    let time: Int64?
+    let length: Int
+    /// Whether it is a banner such as `==> Vault server started`, with which a download may begin.
+    let isBanner: Bool
+  }
+
+  /// The current line and the next ones of its source; the reader does not move.
+  struct LookAhead: Sequence, IteratorProtocol {
+    /// The most bytes that are buffered.
+    private static let lengthMaximum = 1 << 20
+
+    fileprivate let lines: LineReader
+    fileprivate let place: LineSource?
+    fileprivate var clock: LineClock
+    fileprivate var cursor = LineReader.Cursor()
+
+    mutating func next() -> Line? {
+      var line: Line?
+      var clock = clock
+      let place = place
+      while line == nil, cursor.length < Self.lengthMaximum,
+        lines.peek(at: &cursor, { if $1.source?.place == place { line = Line($0, $1, &clock) } })
+      {}
+      self.clock = clock
+      return line
+    }
+  }
+
+  private final class Log {
+    var doubling = Doubling()
+    var overlaps = Overlaps()
+  }
+
+  /// Further sources are not filtered.
+  private static let logMaximum = 256
+
+  private(set) var clock: LineClock
+  /// Counts the copies; nil in a preview.
+  let unwrapping: Unwrapping?
+  private var logs: [LineSource?: Log] = [:]
+  private var source: LineSource?
+  private var log: Log? = Log()
+
+  init(clock: LineClock, unwrapping: Unwrapping? = nil) {
+    (self.clock, self.unwrapping) = (clock, unwrapping)
+    logs[nil] = log
+  }
+
+  /// Whether the latest lines were copies, so that none may be skipped unseen.
+  var needsEveryLine: Bool { log.map { $0.doubling.isActive || $0.overlaps.isActive } ?? false }
+
+  /// Counts lines that the reader has no use for.
+  func skip(_ count: Int) {
+    log?.overlaps.skip(count)
+    log?.doubling.skip(count)
+  }
+
+  /// Moves on to the next line of the file.
+  private func enter(_ text: Span<UInt8>, _ origin: LineOrigin) -> Line {
+    if origin.source != source {
+      source = origin.source
+      log = logs[source?.place]
+      if log == nil, logs.count < Self.logMaximum { beginLog() }
+    }
+    let line = Line(text, origin, &clock)
+    // A heading such as `==> n2.log <==` begins the log of another server.
+    if line.isBanner, log != nil, text.matches(" <==", at: text.count - 4) { beginLog() }
+    return line
+  }
+
+  /// Records the next line of a reader, and returns whether it is a copy; the reader does not move.
+  func findsCopy(atStartOf lines: LineReader) -> Bool {
+    var line: Line?
+    var cursor = LineReader.Cursor()
+    guard lines.peek(at: &cursor, { line = enter($0, $1) }), let line, let log else { return false }
+    func lookAhead() -> LookAhead { LookAhead(lines: lines, place: source?.place, clock: clock) }
+    // Equal times of day may be from different days or runs.
+    let isInOverlap = clock.hasDates && log.overlaps.isCopy(line, lookAhead)
+    return log.doubling.isCopy(line, lookAhead) || isInOverlap
+  }
+
+  private func beginLog() {
+    log = Log()
+    logs[source?.place] = log
+  }
+}
+
+extension CopyFilter.Line {
+  fileprivate init(_ text: Span<UInt8>, _ origin: LineOrigin, _ clock: inout LineClock) {
+    let process = origin.source?.process.reduce(UInt64(0)) { $0 &* 257 &+ UInt64($1) } ?? 0
+    let time = clock.time(of: text, origin)
+    self.init(
+      fingerprint: clock.fingerprint(of: text, origin) ^ process, time: time, length: text.count,
+      isBanner: time == nil && text.matches("==> "))
+  }
+}
