@@ -8,11 +8,12 @@ struct AdviceTests {
   }
 
   /// The report on a file `n1.log`, on one line.
-  private func report(_ log: String, mapping: String? = nil) throws -> String {
+  private func report(_ log: String, mapping: String? = nil, options: String = "") throws -> String {
     let sandbox = try Sandbox()
     try sandbox.write(log + "\n", to: "n1.log")
     if let mapping { try sandbox.write(mapping, to: "kv.yaml") }
-    let outcome = try sandbox.run("raft-trace check \(mapping == nil ? "" : "--mapping kv.yaml") n1.log")
+    let outcome = try sandbox.run(
+      "raft-trace check \(mapping == nil ? "" : "--mapping kv.yaml") \(options) n1.log")
     return words(outcome.output + outcome.errors)
   }
 
@@ -179,6 +180,17 @@ struct AdviceTests {
   func noDestructiveStepWithoutALastingFailure(lines: String) throws {
     let text = try report("2031-03-04T05:06:07Z INFO n1 leads term 2\n\(lines)", mapping: Self.mapping)
     #expect(text.contains("damaged") && !text.contains("Wipe") && !text.contains("Rejoin"), "\(text)")
+  }
+
+  @Test func aLongProcedureIsPrintedWholeOrNotAtAll() throws {
+    let log = "2031-03-04T05:06:07Z INFO n1 leads term 2\n2031-03-04T05:06:08Z FATAL walpb: crc mismatch"
+    let mapping = Self.mapping.replacing(
+      "destructive: true", with: "details: [Halt., Erase.], destructive: true")
+    let aim = "Only if other voters run and have a quorum: Wipe n1."
+    let screen = try report(log, mapping: mapping)
+    #expect(screen.contains("To fix it: \(aim) --details has the steps. See"), "\(screen)")
+    let whole = try report(log, mapping: mapping, options: "--details")
+    #expect(whole.contains("(1) Save a copy. (2) \(aim) (3) Halt. (4) Erase. (5) Rejoin"), "\(whole)")
   }
 
   @Test func theOnlyMemberIsNotRemoved() throws {

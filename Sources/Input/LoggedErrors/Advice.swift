@@ -19,6 +19,8 @@ package struct Advice: Sendable {
     /// Whether it removes a member or data.
     package var isDestructive = false
     package var conditions: [Condition] = []
+    /// The steps of a procedure that is too long for the first screen; `text` then states only its aim.
+    package var details: [String] = []
 
     package init(text: String, isDestructive: Bool = false) {
       (self.text, self.isDestructive) = (text, isDestructive)
@@ -44,12 +46,13 @@ extension Advice.Step {
       self.init(text: try node.sentence())
       return
     }
-    let fields = try node.fields(["step", "destructive", "requires"])
+    let fields = try node.fields(["step", "destructive", "requires", "details"])
     guard let text = try fields["step"]?.sentence() else {
       throw node.error(found: "a step without a text", expected: "the key step")
     }
     self.init(text: text, isDestructive: try fields["destructive"]?.boolean() ?? false)
     for condition in try fields["requires"]?.list() ?? [] { conditions.append(try condition.choice()) }
+    for detail in try fields["details"]?.list() ?? [] { details.append(try detail.sentence()) }
     if isDestructive, conditions.allSatisfy({ $0 == .subjectNotRunning }) {
       throw node.error(
         found: "a destructive step without a condition on the quorum",

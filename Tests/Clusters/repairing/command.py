@@ -1,6 +1,7 @@
 """The subcommand `repair`, which tries each pair in a process and in namespaces of its own."""
 
 import argparse
+import json
 import os
 import shutil
 import subprocess
@@ -14,9 +15,10 @@ from recording.installation import installed
 from repairing.pairs import PAIRS, Pair
 from repairing.stores import STORES
 from scoring.summary import find_executable
-from systems import SYSTEMS
 
 CLUSTERS = Path(__file__).resolve().parents[1]
+# The destructive sentences that repaired each pair. BuiltInAdviceTests allows no others in the advice.
+FOLLOWED = Path(__file__).with_name("followed.json")
 TIME_LIMIT = 600
 
 
@@ -44,7 +46,7 @@ def run(arguments: argparse.Namespace) -> int:
         raise Failure("The printed commands run only in namespaces, which need iproute2, util-linux and user namespaces.")
     pairs: list[Pair] = arguments.pairs or PAIRS
     for pair in pairs:
-        installed(SYSTEMS[pair.system].package)
+        installed(pair.package)
         STORES[pair.system].tools()
     repaired = sum(try_pair(pair, binary, arguments.keep) for pair in pairs)
     print(f"The advice repaired {repaired} of {len(pairs)} clusters.")
@@ -61,9 +63,16 @@ def try_pair(pair: Pair, binary: str, keep: Path | None) -> bool:
         except subprocess.TimeoutExpired:
             is_repaired, outcome = False, f"the trial took more than {TIME_LIMIT} s"
         print(f"{'repaired' if is_repaired else 'FAILED':8}  {pair.name:28}  {outcome}", flush=True)
+        record(pair, Path(folder, "followed.txt").read_text().splitlines() if is_repaired else [])
         if keep:
             save(Path(folder), keep / pair.name.replace(":", "-"))
     return is_repaired
+
+
+def record(pair: Pair, sentences: list[str]) -> None:
+    followed = json.loads(FOLLOWED.read_text()) | {pair.name: sentences}
+    kept = {known.name: followed[known.name] for known in PAIRS if followed.get(known.name)}
+    FOLLOWED.write_text(json.dumps(kept, indent=2) + "\n")
 
 
 def save(folder: Path, output: Path) -> None:

@@ -12,13 +12,21 @@ SENTENCE = re.compile(r"(?:`[^`]*`|\.(?=\S)|[^.])+")
 CONNECTIVE = r"(?:,? and then |,? and |,? then |, |$)"
 
 
-def follow(advice: Advice, site: Site) -> None:
+def follow(advice: Advice, site: Site) -> list[str]:
+    """Returns the sentences of the destructive steps that it followed, with `{subject}` for the name of a server."""
     session = Session(site, advice.servers)
+    followed: list[str] = []
     for step in advice.steps:
         if step.kind == "confirm":
             confirm(session, step.text, is_repaired=False)
-        else:
-            carry_out(session, step.text)
+            continue
+        applies, text = opening_condition(session, step.text, ": ")
+        if not applies:
+            break  # the later steps rely on this one
+        for sentence in map(str.strip, SENTENCE.findall(text)):
+            if carry_out(session, sentence) and step.is_destructive:
+                followed.append(re.sub(SERVER, "{subject}", sentence) + ".")
+    return followed
 
 
 def confirm_again(advice: Advice, site: Site) -> None:
@@ -44,13 +52,13 @@ def confirm(session: Session, text: str, *, is_repaired: bool) -> None:
         session.run(command, may_fail=not is_repaired)
 
 
-def carry_out(session: Session, text: str) -> None:
-    applies, text = opening_condition(session, text, ": ")
-    for sentence in SENTENCE.findall(text) if applies else []:
-        is_due, rest = opening_condition(session, sentence.strip(), ", ")
-        if is_due and not any(re.fullmatch(remark, rest, re.IGNORECASE) for remark in REMARKS):
-            while rest:
-                rest = act(session, rest)
+def carry_out(session: Session, sentence: str) -> bool:
+    """Returns whether the sentence applied."""
+    is_due, rest = opening_condition(session, sentence, ", ")
+    if is_due and not any(re.fullmatch(remark, rest, re.IGNORECASE) for remark in REMARKS):
+        while rest:
+            rest = act(session, rest)
+    return is_due
 
 
 def opening_condition(session: Session, text: str, separator: str) -> tuple[bool, str]:

@@ -15,6 +15,9 @@ from repairing.stores.store import Store
 
 # Seconds between two commands. Nobody types faster.
 PAUSE = 1.0
+# What FILE and NEW_FILE stand for.
+SNAPSHOT = "backup"
+NEW_SNAPSHOT = "saved"
 
 
 class LiveSite:
@@ -24,6 +27,7 @@ class LiveSite:
         self._folder = store.settings.folder
         self._cited_lines = cited_lines
         self._transcript = transcript
+        self._variables: dict[str, str] = {}
 
     @property
     def servers(self) -> list[str]:
@@ -44,6 +48,15 @@ class LiveSite:
                 return True
             case Fact.LEADER_EXISTS:
                 return observer.leader() is not None
+            case Fact.ANY_ANSWERS:
+                return self._healthy().is_running
+            case Fact.HAS_SNAPSHOT:
+                return (self._folder / NEW_SNAPSHOT).exists()
+            case Fact.IS_ETCD_3_4:
+                return self._store.settings.installation.version.startswith("3.4.")
+            case Fact.CAN_BUMP_REVISION:
+                tool = "etcdctl" if self.holds(Fact.IS_ETCD_3_4, server) else "etcdutl"
+                return "--bump-revision" in self.run(f"{tool} snapshot restore --help", server)[1]
 
     def start(self, server: str, settings: dict[str, str]) -> None:
         own = self._note("start", server)
@@ -59,6 +72,13 @@ class LiveSite:
 
     def copy_data(self, server: str) -> None:
         shutil.copytree(self._note("copy the data of", server).data, self._folder / f"{server}.copy", dirs_exist_ok=True)
+
+    def provide_snapshot(self, fallback: str) -> None:
+        saved = self._folder / NEW_SNAPSHOT
+        shutil.copy(saved if saved.exists() else self._healthy().data / fallback, self._folder / SNAPSHOT)
+
+    def set_variable(self, name: str, value: str) -> None:
+        self._variables[name] = self._store.on_host(value, self._healthy())
 
     def empty_data(self, server: str, subfolder: str) -> None:
         own = self._note(f"empty data/{subfolder} of", server)
@@ -86,14 +106,21 @@ class LiveSite:
                 outputs = Path("/proc").glob("[0-9]*/fd/1")
                 return next((output.parts[2] for output in outputs if output.resolve() == own.log), None)
             case "FILE" | "PATH":
-                return self._cited_file() if option == "-l" else "backup"
+                return self._cited_file() if option == "-l" else SNAPSHOT
+            case "NEW_FILE":
+                return NEW_SNAPSHOT
+            case "NEW_DIR":
+                return str(own.disk / "new")
+            case "NEW_WORD":
+                return "restored"
         return self._store.placeholder(placeholder, option, own, self._healthy(), self._cluster.servers)
 
     def run(self, command: str, server: str | None) -> tuple[int, str]:
         target = self._server(server) if server else self._healthy()
         path = [*map(str, self._store.tools()), self._store.program("bin"), self._store.program("usr/bin"), os.environ["PATH"]]
         environment = {"PATH": ":".join(path), "HOME": str(self._folder)} | self._store.connection(target, command)
-        status, output = execute(command, self._folder, environment, self._store.typed())
+        command = self._store.on_host(command, target)
+        status, output = execute(command, self._folder, environment | self._variables, self._store.typed())
         print(f"{target.name}$ {command}\n{output[:1500].rstrip()}\n[status {status}]", file=self._transcript, flush=True)
         self._cluster.wait(PAUSE)
         return status, output

@@ -5,21 +5,26 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from failure import Failure
-from repairing.session import SERVER, Session
+from repairing.session import EVERY, SERVER, Session
 from repairing.site import Fact
 
 Match = re.Match[str]
 
 HEALTH_CHECKS = 40
 
-WHO = rf"(?P<who>{SERVER}(?:(?:, | and |, and ){SERVER})*|it|them)"
+WHO = rf"(?P<who>{SERVER}(?:(?:, | and |, and ){SERVER})*|it|them|{EVERY})"
 COMMAND = r"`(?P<command>[^`]+ [^`]+)`"
-ELSEWHERE = r" on (?:a member that answers|a healthy server|another server|a peer)"
+ELSEWHERE = r" on (?:a healthy node|a healthy server|another server|a peer)"
 SAME_DATA = r" with (?:the same|its|their) (?:data directory|`data_dir` and address|storage `path`|`server_name` and `store_dir`)"
 
 # Each pattern is a fact and the value that it must have. It opens a sentence or a step, or follows one action.
 CONDITIONS: dict[str, tuple[Fact, bool]] = {
     r"only if other voters run and have a quorum|if a server is active": (Fact.LEADER_EXISTS, True),
+    r"only if a majority of the voters is gone for good": (Fact.LEADER_EXISTS, False),
+    r"if a member answers": (Fact.ANY_ANSWERS, True),
+    r"if FILE is a member/snap/db": (Fact.HAS_SNAPSHOT, False),
+    r"with etcd 3\.4": (Fact.IS_ETCD_3_4, True),
+    r"if its help lacks `--bump-revision`": (Fact.CAN_BUMP_REVISION, False),
     r"if (?:it is still )?listed": (Fact.IS_LISTED, True),
     r"if (?:the alarm|it) returns": (Fact.HAS_ALARM, True),
     r"with auto-unseal": (Fact.UNSEALS_ITSELF, True),
@@ -33,6 +38,16 @@ REMARKS = [
     r"USER must also be able to read the [^,;`]+",
     r"JetStream stays disabled after it runs out of space",
     r"give that user access to the path",  # the next sentence says how
+    # The aims of procedures, whose steps follow.
+    r"rebuild all members with a snapshot restore, which loses the writes after the snapshot",
+    rf"replace {SERVER} with an empty member, which gets its data from the others",
+    r"these steps are not for members with a `--wal-dir`",
+    r"copy the same FILE to each host",  # the lab's hosts share a folder
+    # What the site fills in.
+    rf"it shows the ID, NAME and peer URL of {SERVER}",
+    r"NAME and URL are that member's own",
+    r"MEMBERS is NAME=URL of every member, joined by commas(?:; etcd.yaml may list only some)?",
+    r"MEMBERS and NEW_WORD are the same on all hosts",
 ]
 
 
@@ -45,7 +60,10 @@ def start_with_printed_settings(session: Session, match: Match) -> None:
     settings = dict(re.findall(r'^([A-Z_]+)="(.*)"$', session.output, re.MULTILINE))
     if not settings:
         raise Failure("the last command printed no settings")
-    for server in session.name(match["who"]):
+    if flags := re.findall(r"`--([\w-]+)`", match[0]):
+        chosen = [f"ETCD_{flag.upper().replace('-', '_')}" for flag in flags]
+        settings = {name: value for name, value in settings.items() if name in chosen}
+    for server in session.name(match[0]):
         session.site.start(server, settings)
 
 
@@ -84,7 +102,7 @@ def copy_data(session: Session, match: Match) -> None:
 
 def empty_data(session: Session, match: Match) -> None:
     for server in session.name(match[0]):
-        session.site.empty_data(server, match["subfolder"] or "")
+        session.site.empty_data(server, match.groupdict().get("subfolder") or "")
 
 
 def free_space(session: Session, match: Match) -> None:
@@ -104,6 +122,20 @@ def take_revision(session: Session, match: Match) -> None:
     session.values["REVISION"] = revision[1]
 
 
+def set_variables(session: Session, match: Match) -> None:
+    for name, file in zip(re.split(", | and ", match["names"]), re.split(", | and ", match["files"]), strict=True):
+        session.site.set_variable(name, f"{match['folder']}/{file}")
+
+
+def provide_snapshot(session: Session, match: Match) -> None:
+    session.site.provide_snapshot(match["fallback"])
+
+
+def edit(pattern: str, replacement: str) -> Callable[[Session, Match], None]:
+    """The action that changes the next command. Both texts may refer to the groups of the phrase."""
+    return lambda session, match: session.edits.append((match.expand(pattern), match.expand(replacement)))
+
+
 def run_on(session: Session, match: Match) -> None:
     session.name(match["who"])
     session.run(match["command"], on_subjects=True)
@@ -116,14 +148,32 @@ def run(session: Session, match: Match) -> None:
 # The first pattern that matches applies.
 ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"start {WHO} with the printed settings": start_with_printed_settings,
+    # The lab's client holds no state, so it keeps running.
+    rf"stop the clients and {WHO}": stop,
+    rf"start {WHO} together, and then the clients": start,
+    # The lab does what a kubelet does when a manifest goes or returns.
+    rf"on {WHO}, move (?:etcd.yaml|all files) out of /etc/kubernetes/manifests, "
+    r"and wait until `crictl ps` shows no etcd(?: or API server)?": stop,
+    rf"on {WHO}, move the manifests back": start,
+    r"move etcd.yaml back with the printed values in its `[\w-]+` and `[\w-]+`": start_with_printed_settings,
+    rf"on {WHO}, empty /var/lib/etcd": empty_data,
+    # A command that fails ends the trial.
+    r"when that has succeeded on all hosts, empty each (?:DATA_DIR|/var/lib/etcd)": empty_data,
+    r"set (?P<names>ETCDCTL_.+) to (?P<files>.+) in (?P<folder>/\S+)": set_variables,
+    r"FILE is the newest snapshot or intact (?P<fallback>\S+), and never that of a member that started empty": provide_snapshot,
+    r"add `(?P<option>\S+)` to the next command": edit("$", r" \g<option>"),
+    r"use `(?P<new>\w+)` for `(?P<old>\w+)`": edit(r"^\g<old>", r"\g<new>"),
+    r"omit that and `(?P<option>\S+)`": edit(r" --bump-revision=[0-9]+| \g<option>", ""),
+    rf"then run {COMMAND} on every node": run,
+    rf"on that node, run {COMMAND}": run,
     rf"start {WHO}(?:{SAME_DATA})?": start,
     rf"stop {WHO}": stop,
     rf"restart and unseal {WHO}": restart_and_unseal,
     rf"restart {WHO}(?:, even if it still runs(?:, so that it opens its streams again)?)?": restart,
     r"wait until `/healthz` reports ok|stop no other server until its `/healthz` reports ok": await_health,
     rf"unseal {WHO}": unseal,
-    rf"copy (?:each (?:data directory|storage `path`) before you change it|the data directory of {SERVER})": copy_data,
-    rf"empty (?:its data directory|the data directory of {SERVER}|its `path`|DATA_DIR/(?P<subfolder>\w+))": empty_data,
+    rf"copy (?:each (?:data directory|storage `path`|/var/lib/etcd) before you change it|the data directory of {SERVER})": copy_data,
+    rf"empty (?:its data directory|the data directory of {SERVER}|its `path`|DATA_DIR(?:/(?P<subfolder>\w+))?)": empty_data,
     r"free space outside the data directory, or enlarge the volume": free_space,
     r"enlarge the volume, or free space outside (?:DATA_DIR[\w/]*|that path, such as old audit logs)": free_space,
     # The lab's servers have no `max_file_store`, and the default is below the volume's size.

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from failure import Failure
 
-PROGRAMS = {"etcdctl", "etcdutl", "nomad", "vault", "curl"}
-PROGRAMS |= {"chmod", "chown", "df", "findmnt", "grep", "ls", "namei", "prlimit", "wc"}
+PROGRAMS = {"consul", "etcdctl", "etcdutl", "nomad", "vault", "curl"}
+PROGRAMS |= {"chmod", "chown", "df", "findmnt", "grep", "ls", "mv", "namei", "prlimit", "wc"}
 TIME_LIMIT = 60
 
 

@@ -12,6 +12,10 @@ class Fact(Enum):
     UNSEALS_ITSELF = auto()
     JOINS_BY_ITSELF = auto()
     LEADER_EXISTS = auto()
+    ANY_ANSWERS = auto()
+    HAS_SNAPSHOT = auto()
+    IS_ETCD_3_4 = auto()
+    CAN_BUMP_REVISION = auto()
 
 
 class Site(Protocol):
@@ -26,6 +30,11 @@ class Site(Protocol):
     def stop(self, server: str) -> None: ...
 
     def copy_data(self, server: str) -> None: ...
+
+    def provide_snapshot(self, fallback: str) -> None:
+        """Makes FILE the snapshot that a step saved, or else a copy of this file of a data directory."""
+
+    def set_variable(self, name: str, value: str) -> None: ...
 
     def empty_data(self, server: str, subfolder: str) -> None: ...
 

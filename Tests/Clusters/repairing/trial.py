@@ -14,12 +14,11 @@ from recording.server import Server
 from repairing.follower import confirm_again, follow, left_out
 from repairing.health import ailment, lost_writes
 from repairing.live_site import LiveSite
-from repairing.pairs import Pair
+from repairing.pairs import PAIRS, Pair
 from repairing.report import Advice, first_advice
 from repairing.stores import STORES
 from repairing.stores.store import Store
 from scoring.summary import TIME_LIMIT
-from systems import SYSTEMS
 from systems.system import REQUEST_ERRORS, Settings
 
 SIZE = 3
@@ -28,10 +27,12 @@ WRITES_BEFORE = 20
 RECOVERY_LIMIT = 120
 # With this variant, etcd restarts as a member of a new cluster unless a step says otherwise, and Vault elects quickly.
 VARIANT = 0.75
+# Seconds after which a write is in each server's database, and not only in its WAL.
+FLUSH_TIME = 2
 
 
 def trial(pair: Pair, binary: str, folder: Path) -> str:
-    installation = installed(SYSTEMS[pair.system].package)
+    installation = installed(pair.package)
     settings = Settings(installation, folder, SIZE, uses_tls=False, has_quota=pair.fault == "quota", variant=VARIANT)
     store = STORES[pair.system](settings)
     cluster = Cluster(store, IsolatedHosts(), folder)
@@ -41,10 +42,15 @@ def trial(pair: Pair, binary: str, folder: Path) -> str:
         if problem := ailment(cluster, store, store.patience):
             raise Failure(f"the cluster was not healthy before the fault: {problem}")
         # The fault is never resumed, so only the advice can undo it.
-        fault = FAULTS[pair.fault].inject(cluster, targets(cluster, pair.fault))
-        next(fault)
+        faults = [FAULTS[pair.fault].inject(cluster, targets(cluster, pair.fault, turn)) for turn in range(pair.servers)]
+        stored = len(store.acknowledged)
+        cluster.wait(FLUSH_TIME)
+        for fault in faults:
+            next(fault)
         store.is_handed_over = True
         cluster.wait(3 * store.failover)
+        if pair.servers > SIZE // 2:
+            del store.acknowledged[stored:]  # a restore may lose the last writes, as its first step says
         advice = ask(binary, cluster, folder / "checked")
         try:
             return f"{advice.cause}: {repair(advice, cluster, store)}"
@@ -54,9 +60,9 @@ def trial(pair: Pair, binary: str, folder: Path) -> str:
         cluster.shut_down()
 
 
-def targets(cluster: Cluster, fault: str) -> list[Server]:
+def targets(cluster: Cluster, fault: str, turn: int) -> list[Server]:
     leader = cluster.leader()
-    servers = sorted(cluster.servers, key=lambda server: server is not leader)
+    servers = sorted(cluster.servers, key=lambda server: server is not leader)[turn:]
     return servers[: {"none": 0, "one": 1, "majority": SIZE // 2 + 1}[FAULTS[fault].targets]]
 
 
@@ -79,7 +85,7 @@ def repair(advice: Advice, cluster: Cluster, store: Store) -> str:
     with open(folder / "transcript.txt", "w") as transcript:
         print(*(f"{step.kind}: {step.text}" for step in advice.steps), sep="\n", file=transcript, flush=True)
         site = LiveSite(cluster, store, cited, transcript)
-        follow(advice, site)
+        (folder / "followed.txt").write_text("\n".join(follow(advice, site)))
         if problem := ailment(cluster, store, RECOVERY_LIMIT):
             raise Failure(f"after the steps, {problem}")
         confirm_again(advice, site)
@@ -95,7 +101,7 @@ def repair(advice: Advice, cluster: Cluster, store: Store) -> str:
 
 if __name__ == "__main__":
     try:
-        print(trial(Pair(*sys.argv[1].split(":")), sys.argv[2], Path(sys.argv[3])))
+        print(trial(next(pair for pair in PAIRS if pair.name == sys.argv[1]), sys.argv[2], Path(sys.argv[3])))
     except (Failure, *REQUEST_ERRORS) as error:
         print(" ".join(str(error).split()))
         sys.exit(1)

@@ -105,6 +105,25 @@ def test_a_false_condition_skips_exactly_what_it_governs():
     assert done(step, facts=[Fact.IS_LISTED]) == ["stop n2", "$ nomad remove id-n2", "start n2"]
 
 
+def test_the_steps_after_a_false_condition_are_not_followed():
+    assert done(REPLACEMENT, "Stop all members.") == []
+
+
+def test_a_variant_changes_only_the_next_command_on_each_host():
+    variants = "If FILE is a member/snap/db, add `--skip` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`."
+    steps = [variants, "On each host, run `etcdutl restore NAME`.", "Run `etcdutl version`."]
+    assert done(*steps, facts=[Fact.IS_ETCD_3_4]) == [
+        *(f"{server}$ etcdctl restore name-{server} --skip" for server in Notebook.servers),
+        "$ etcdutl version",
+    ]
+    assert done(*steps, facts=[Fact.HAS_SNAPSHOT])[0] == "n1$ etcdutl restore name-n1"
+
+
+def test_only_destructive_sentences_that_applied_count_as_followed():
+    steps = [Step("repair", "Restart n1."), Step("repair", "Stop n2. With auto-unseal, start it.", is_destructive=True)]
+    assert follow(Advice("Cause", ["n2"], steps, []), Notebook()) == ["Stop {subject}."]
+
+
 @pytest.mark.parametrize(
     ("step", "message"),
     [

@@ -1,4 +1,6 @@
+import Foundation
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 
 @Suite struct BuiltInAdviceTests {
@@ -34,9 +36,38 @@ import Testing
     for (place, advice) in Self.entries.map({ ($0.place, $0.advice) })
       + Self.shared.map({ ($0.name, $0.advice) })
     {
-      let harmless = [advice.confirmation ?? ""] + advice.repair.filter { !$0.isDestructive }.map(\.text)
+      let harmless =
+        [advice.confirmation ?? ""]
+        + advice.repair.filter { !$0.isDestructive }.flatMap { [$0.text] + $0.details }
       #expect(!harmless.contains { text in removals.contains { text.contains($0) } }, "\(place)")
     }
+  }
+
+  /// `python3 Tests/Clusters repair` records the sentences with which it repaired each cluster.
+  @Test func aDestructiveProcedureWasFollowedInTheLabOrIsOnlyALink() throws {
+    let record = Data(try PackageFile.text("Tests/Clusters/repairing/followed.json").utf8)
+    let trials = try JSONDecoder().decode([String: [String]].self, from: record)
+    let link = #/To [^,.`]+, follow https://\S+(?: (?:or|and then) https://\S+)?/#
+    for (program, system) in Self.files {
+      let own = trials.filter { $0.key.prefix { $0 != ":" && $0 != "-" } == program }.values
+      for step in system.entries.values.flatMap(\.repair) where step.isDestructive {
+        if step.details.isEmpty, step.text.wholeMatch(of: link) != nil { continue }
+        let sentences = ([step.text] + step.details).flatMap {
+          $0.replacing(". ", with: ".\n").split(separator: "\n").map(String.init)
+        }
+        // A trial skips the sentences for other variants, but it does nothing else, and keeps the order.
+        let fitting = own.filter { trial in sentences.filter { trial.contains($0) } == trial }
+        let untried = Set(sentences).subtracting(fitting.joined())
+        #expect(untried.isEmpty, "\(program): follow it in the lab, or print only its link")
+      }
+    }
+  }
+
+  @Test(arguments: [("endpoint hashkv", "--rev="), ("join_cluster", "stop_app")])
+  func aCommandComesWithWhatItNeeds(command: String, need: String) {
+    let texts = Self.entries.flatMap { [$0.advice.confirmation ?? ""] + $0.advice.repair.map(\.text) }
+    let uses = texts.filter { $0.contains(command) }
+    #expect(!uses.isEmpty && uses.allSatisfy { $0.contains(need) })
   }
 
   @Test func theSharedTableNamesNoSystemsTool() {

@@ -16,9 +16,9 @@ package struct Plan: Sendable {
 
     package var isDestructive: Bool { advice.isDestructive }
 
-    /// The text with its placeholders, after the condition of a destructive step.
+    /// The text with its placeholders, after the condition of a destructive step. Its details do not repeat that.
     var template: String {
-      guard isDestructive else { return advice.text }
+      guard isDestructive, !advice.conditions.isEmpty else { return advice.text }
       let condition =
         advice.conditions.contains(.quorumLost)
         ? "a majority of the voters is gone for good" : "other voters run and have a quorum"
@@ -44,15 +44,28 @@ extension Incident {
   }
 
   /// The plan as paragraphs with their labels: how to confirm the cause, and how to repair it.
-  package func advice(_ words: any Wording) -> [(label: String, text: String)] {
+  ///
+  /// - Parameter isBrief: whether a long procedure is only named. A part of one could do harm.
+  package func advice(_ words: any Wording, isBrief: Bool = false) -> [(label: String, text: String)] {
     let confirmation = plan.steps.filter { $0.kind == .confirm }.map { sentence(of: $0, words) }
     var repair = plan.steps.filter { $0.kind != .confirm }.map { sentence(of: $0, words) }
-    if repair.count > 1 { repair = zip(1..., repair).map { "(\($0)) \($1)" } }
-    return [
-      ("To confirm it:", confirmation), ("To fix it:", repair),
-      ("See", plan.source.map(words.escaped).asList),
-    ]
-    .filter { !$0.1.isEmpty }.map { ($0, $1.joined(separator: " ")) }
+    var numbered: [(String, [String])] = []
+    if let procedure = plan.steps.first(where: { !$0.advice.details.isEmpty }) {
+      if isBrief {
+        repair = [sentence(of: procedure, words), "--details has the steps."]
+      } else {
+        numbered = zip(1..., repair).map { ("(\($0))", [$1]) }
+        repair = ["Read all \(repair.count) steps before you begin."]
+      }
+    } else if repair.count > 1 {
+      repair = zip(1..., repair).map { "(\($0)) \($1)" }
+    }
+    let source = plan.source.asList.filter { link in !plan.steps.contains { $0.advice.text.contains(link) } }
+    let paragraphs: [(String, [String])] =
+      [("To confirm it:", confirmation), ("To fix it:", repair)] + numbered + [
+        ("See", source.map(words.escaped))
+      ]
+    return paragraphs.filter { !$0.1.isEmpty }.map { ($0, $1.joined(separator: " ")) }
   }
 
   /// All steps as one text; nil if there are none.

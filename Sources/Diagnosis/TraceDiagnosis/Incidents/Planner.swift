@@ -33,6 +33,9 @@ struct Planner {
           .backup, Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? Self.backup), about: subjects)
       }
       add(.repair, step, about: subjects)
+      for text in step.details {
+        add(.repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: subjects)
+      }
     }
     return plan
   }

@@ -17,29 +17,27 @@ advice:
         requires: subjectNotRunning
 
   EmptyDataDirectory:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check with `findmnt -T DATA_DIR` that {subject} uses its original volume, where its data may still exist, and that no other host runs with its ID.
     repair:
-      - step: Stop {subject}, run `consul operator raft remove-peer -id=ID` if listed, empty DATA_DIR, start it, and run `consul join HOST` on it.
+      - &replace
+        step: Stop {subject}, run `consul operator raft remove-peer -id=ID` if listed, empty DATA_DIR, start it, and run `consul join HOST` on it.
         destructive: true
         requires: quorumWithoutSubject
-      - step: Stop the intact servers, list them in raft/peers.json on each, and start them. If none is intact, restore a snapshot into a new cluster.
+      - &recover
+        step: To recover from an intact server or else from a snapshot, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage or https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore
         destructive: true
         requires: quorumLost
 
   DamagedData:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check that the other servers have a leader, with `consul operator raft list-peers -stale` on one of them.
     repair:
-      - step: Stop {subject}, run `consul operator raft remove-peer -id=ID` if listed, empty DATA_DIR, start it, and run `consul join HOST` on it.
-        destructive: true
-        requires: quorumWithoutSubject
-      - step: Stop the intact servers, list them in raft/peers.json on each, and start them. If none is intact, restore a snapshot into a new cluster.
-        destructive: true
-        requires: quorumLost
+      - *replace
+      - *recover
 
   UnreadableData:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check the owners and sizes of the files of {subject}, with `ls -lR DATA_DIR/raft`.
     repair:
       - Copy the data directory, and correct its owner, its mount or the version of Consul, as the message suggests.
@@ -69,14 +67,14 @@ advice:
   # Addresses and identities
 
   SplitCluster:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore
     confirm: Look for different leaders in `consul operator raft list-peers -stale` on each server.
     repair:
       - Point all clients at one of the two clusters.
       - Run `consul snapshot save FILE` on each leader before you change either. Do not join the two, because Raft cannot merge their logs.
 
   MemberRemoved:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/commands/join
     confirm: Look for the ID and address of {subject} in `consul operator raft list-peers -stale` on another server.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
@@ -84,7 +82,7 @@ advice:
       - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable. Without a leader, give it the address that is listed.
 
   NotInConfiguration:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/commands/join
     confirm: Look for the ID and address of {subject} in `consul operator raft list-peers -stale` on another server.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
@@ -99,14 +97,14 @@ advice:
       - If two have the same DATA_DIR/node-id, stop the one whose data directory is a copy.
 
   AddressChanged:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/commands/join
     confirm: Compare the addresses in `consul operator raft list-peers -stale` with those in `consul members`.
     repair:
       - If the others have a leader, run `consul join HOST` on {subject}, and the leader stores the new address.
       - Otherwise give it its former address, also in `advertise_addr`, and restart it.
 
   LoopbackAddress:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/commands/operator/raft
     confirm: Look for 127.0.0.1 in `consul operator raft list-peers -stale`.
     repair:
       - Set `bind_addr` and `advertise_addr` of that server to an address that its peers can reach, and restart it. Only a leader can store the new address.
@@ -124,15 +122,15 @@ advice:
       - Set both to an address of the host that its peers can reach, and start {subject}.
 
   NeverStarted:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Look for a voter in `consul operator raft list-peers -stale` that is not alive in `consul members`.
     repair:
       - step: Start {subject} at that address, and run `consul join HOST` on it.
         requires: subjectNotRunning
-      - step: If it is not wanted, run `consul operator raft remove-peer -id=ID`.
+      - step: To remove it if it is not wanted, follow https://developer.hashicorp.com/consul/commands/operator/raft
         destructive: true
         requires: quorumWithoutSubject
-      - step: Stop the intact servers, list them in raft/peers.json on each, and start them.
+      - step: To recover without it, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
         destructive: true
         requires: quorumLost
 
@@ -248,14 +246,14 @@ advice:
   # Processes and the network
 
   Killed:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check whether {subject} is back with `consul members` on a peer, and look for an OOM kill in `dmesg -T`.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
 
   ShutDown:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check whether {subject} is alive, failed or left in `consul members` on another server.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
@@ -264,7 +262,7 @@ advice:
         requires: subjectNotRunning
 
   StoppedAfterStart:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Look for a start timeout or a failed probe in `journalctl -u consul` or `kubectl describe pod NAME`.
     repair:
       - Start a majority of the servers together, and raise `TimeoutStartSec` or the limit of the probe.
@@ -276,13 +274,13 @@ advice:
       - Set `bind_addr` and `server` in `ports` to that address, and restart {subject}. If they agree, look for a firewall that rejects the port.
 
   RejectedByPeers:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/commands/join
     confirm: Look for the ID and address of {subject} in `consul operator raft list-peers -stale` on another server.
     repair:
       - If it is missing, run `consul join HOST` on it. Otherwise open port 8300 from the leader to it.
 
   ConnectionRefused:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check with `ss -ltnp` on {subject} whether Consul is running and listens on its RPC port, by default 8300.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
@@ -317,13 +315,13 @@ advice:
       - Stop what competes for its disk, or move its `data_dir` to a dedicated SSD while it is stopped.
 
   NoQuorum:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check that a majority of the voters in `consul operator raft list-peers -stale` is alive in `consul members`.
     repair:
       - Start any stopped voters with their data and their listed addresses until a majority runs, and open the ports 8300 and 8301 between them.
 
   NoLeader:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check that a majority of the voters in `consul operator raft list-peers -stale` is alive in `consul members`.
     repair:
       - Start any stopped voters with their data and their listed addresses until a majority runs, and open the ports 8300 and 8301 between them.

@@ -3,7 +3,7 @@
 # Since etcd 3.5, `etcdctl member list` and the option `--cluster` need a leader. So a step that must work without one names
 # the endpoints, or asks the peer port, which answers even before a restarted member serves clients.
 
-backup: Run `etcdctl snapshot save FILE` on a member that answers, and copy each data directory before you change it.
+backup: Run `etcdctl snapshot save NEW_FILE` if a member answers, and copy each data directory before you change it.
 
 advice:
   # Storage
@@ -26,33 +26,39 @@ advice:
 
   InconsistentData:
     source: https://etcd.io/docs/v3.6/op-guide/data_corruption/
-    confirm: Find the member whose hash differs, with `etcdctl endpoint hashkv --cluster --rev=REVISION`.
+    confirm: Take the revision from `etcdctl endpoint status -w json`, and run `etcdctl endpoint hashkv --cluster --rev=REVISION -w json`. Hashes with the same compact_revision must be equal.
     repair:
-      - step: Stop that member, run `etcdctl member remove ID`, empty its data directory, run `etcdctl member add NAME --peer-urls=URL`, and start it with the printed settings. Then run `etcdctl alarm disarm`.
+      - step: To replace the member that differs from the majority, follow https://etcd.io/docs/v3.6/op-guide/data_corruption/#replace-member
         destructive: true
         requires: quorumWithoutSubject
+      - Then run `etcdctl alarm disarm`.
 
   EmptyDataDirectory:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
     confirm: Check with `findmnt -T DATA_DIR` that {subject} uses its original volume, where its data may still exist, and that no other host runs with its ID.
     repair:
-      - step: Stop {subject}, run `etcdctl member remove ID`, empty its data directory, run `etcdctl member add NAME --peer-urls=URL`, and start it with the printed settings.
+      - &replace
+        step: Stop {subject}, run `etcdctl member remove ID`, empty its data directory, run `etcdctl member add NAME --peer-urls=URL`, and start it with the printed settings.
         destructive: true
         requires: quorumWithoutSubject
-      - step: Rebuild each member with `etcdutl snapshot restore FILE` and its flags. FILE is the newest backup or an intact member/snap/db; later writes are lost.
+      - &restore
+        step: Rebuild all members with a snapshot restore, which loses the writes after the snapshot.
         destructive: true
         requires: quorumLost
+        details:
+          - These steps are not for members with a `--wal-dir`. Stop the clients and all members.
+          - FILE is the newest snapshot or intact member/snap/db, and never that of a member that started empty. Copy the same FILE to each host.
+          - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
+          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+          - When that has succeeded on all hosts, empty each DATA_DIR. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
+          - Start all members together, and then the clients.
 
   DamagedData:
     source: https://etcd.io/docs/v3.6/op-guide/data_corruption/
     confirm: Check that the other members are healthy, with `etcdctl endpoint health --endpoints=URLS`.
     repair:
-      - step: Stop {subject}, run `etcdctl member remove ID`, empty its data directory, run `etcdctl member add NAME --peer-urls=URL`, and start it with the printed settings.
-        destructive: true
-        requires: quorumWithoutSubject
-      - step: Rebuild each member with `etcdutl snapshot restore FILE` and its flags. FILE is the newest backup or an intact member/snap/db; later writes are lost.
-        destructive: true
-        requires: quorumLost
+      - *replace
+      - *restore
 
   UnreadableData:
     source: https://etcd.io/docs/v3.6/learning/persistent-storage-files/
@@ -145,10 +151,10 @@ advice:
     repair:
       - step: Start {subject} at that URL with `--initial-cluster-state=existing` and the full `--initial-cluster`.
         requires: subjectNotRunning
-      - step: If it is not wanted, run `etcdctl member remove ID`.
+      - step: To remove it if it is not wanted, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
         destructive: true
         requires: quorumWithoutSubject
-      - step: If it cannot run, stop all members, and start the most up-to-date one once with `--force-new-cluster`.
+      - step: To recover without it, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
         destructive: true
         requires: quorumLost
 

@@ -4,7 +4,7 @@
 # k3s does not ship etcdctl, and it manages the membership itself. A server with an empty database and without `--server`
 # begins a new cluster, so every step that joins a server names that option.
 
-backup: Run `k3s etcd-snapshot save` on a healthy server, and copy db and token from /var/lib/rancher/k3s/server on {subject}.
+backup: Run `k3s etcd-snapshot save` on a healthy server, and copy db and token from /var/lib/rancher/k3s/server on each server.
 
 advice:
   # Storage
@@ -24,20 +24,23 @@ advice:
 
   InconsistentData:
     source: https://docs.k3s.io/advanced
-    confirm: Install etcdctl, and find the member that differs with `etcdctl endpoint hashkv --cluster` and the certificates of k3s.
+    confirm: Install etcdctl. With the certificates of k3s, take the revision from `etcdctl endpoint status -w json`, and run `etcdctl endpoint hashkv --cluster --rev=REVISION -w json`. Hashes with the same compact_revision must be equal.
     repair:
-      - step: Stop k3s on that server, run `etcdctl member remove ID` and `etcdctl alarm disarm` on another, empty its server/db/etcd, and start k3s with `--server URL`.
+      - step: To replace the member that differs from the majority, follow https://github.com/k3s-io/k3s/discussions/9818 and then https://github.com/k3s-io/k3s/discussions/7070
         destructive: true
         requires: quorumWithoutSubject
+      - Then run `etcdctl alarm disarm`.
 
   EmptyDataDirectory:
     source: https://docs.k3s.io/cli/etcd-snapshot
     confirm: Check with `findmnt -T /var/lib/rancher/k3s/server/db` that {subject} uses its original volume.
     repair:
-      - step: Stop k3s on {subject}, run `kubectl delete node NAME` on another server, empty server/db/etcd on {subject}, and start k3s with `--server URL`.
+      - &replace
+        step: To delete the node {subject} and join it again, follow https://github.com/k3s-io/k3s/discussions/9818 and then https://github.com/k3s-io/k3s/discussions/7070
         destructive: true
         requires: quorumWithoutSubject
-      - step: Stop all servers, and on one run `k3s server --cluster-reset --cluster-reset-restore-path=FILE` with the newest snapshot; later writes are lost.
+      - &restore
+        step: To restore all servers from a snapshot and lose the later writes, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: quorumLost
 
@@ -45,12 +48,8 @@ advice:
     source: https://docs.k3s.io/cli/etcd-snapshot
     confirm: Check that the other members are healthy, with `curl 127.0.0.1:2381/health` on each server.
     repair:
-      - step: Stop k3s on {subject}, run `kubectl delete node NAME` on another server, empty server/db/etcd on {subject}, and start k3s with `--server URL`.
-        destructive: true
-        requires: quorumWithoutSubject
-      - step: Stop all servers, and on one run `k3s server --cluster-reset --cluster-reset-restore-path=FILE` with the newest snapshot; later writes are lost.
-        destructive: true
-        requires: quorumLost
+      - *replace
+      - *restore
 
   UnreadableData:
     source: https://docs.k3s.io/cli/etcd-snapshot
@@ -144,7 +143,7 @@ advice:
     confirm: Read why the joining server does not start, with `journalctl -u k3s` on it.
     repair:
       - Open the TCP ports 2379 and 2380 between the servers, and restart k3s on {subject}.
-      - step: If it cannot run, stop all servers, run `k3s server --cluster-reset` on the most up-to-date one, and start k3s there.
+      - step: To reset the cluster to one member, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: quorumLost
 

@@ -99,7 +99,7 @@ advice:
     source: https://kafka.apache.org/41/operations/hardware-and-os/
     confirm: On {subject}, check the segment in the message with `kafka-dump-log.sh --files FILE`. Look for an error or an invalid batch.
     repair:
-      - step: If the file is in `__cluster_metadata-0`, stop {subject}, and wait until the other controllers have no lag. Move only that directory out of the log directory, keep meta.properties, and start {subject}.
+      - step: To replace the metadata log of {subject} if the file belongs to it, follow https://kafka.apache.org/41/operations/hardware-and-os/#replace-kraft-controller-disk
         destructive: true
         requires: quorumWithoutSubject
   EmptyDataDirectory:
@@ -107,7 +107,7 @@ advice:
     confirm: On {subject}, check with `kafka-storage.sh info -c CONFIG` that its log directories are on the persistent volume.
     repair:
       - If the old volume exists, restart {subject} with it. If not, let it catch up.
-      - step: If a dynamic quorum lists its old directory ID, run `kafka-metadata-quorum.sh` with `remove-controller -i ID -d DIRECTORY_ID`, and then with `add-controller` on {subject}.
+      - step: To replace the old directory ID of {subject} in a dynamic quorum, follow https://kafka.apache.org/41/operations/kraft/#controller-membership-changes
         destructive: true
         requires: quorumWithoutSubject
 

@@ -3,7 +3,7 @@
 #
 # kubectl needs a working etcd, so the steps that confirm a cause use crictl and the plain HTTP port 2381 where they can.
 
-backup: Copy /var/lib/etcd, and run `etcdctl snapshot save FILE` on a healthy node, with the certificates in /etc/kubernetes/pki/etcd.
+backup: Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. Run `etcdctl snapshot save NEW_FILE` if a member answers, and copy each /var/lib/etcd before you change it.
 
 advice:
   # Storage
@@ -23,33 +23,44 @@ advice:
 
   InconsistentData:
     source: https://etcd.io/docs/v3.6/op-guide/data_corruption/
-    confirm: Find the member that differs with `etcdctl endpoint hashkv --cluster` and the certificates in /etc/kubernetes/pki/etcd.
+    confirm: With the certificates in /etc/kubernetes/pki/etcd, take the revision from `etcdctl endpoint status -w json`, and run `etcdctl endpoint hashkv --cluster --rev=REVISION -w json`. Hashes with the same compact_revision must be equal.
     repair:
-      - step: On its node, move the manifest etcd.yaml away, run `etcdctl member remove ID` and `etcdctl member add NAME --peer-urls=URL`, empty /var/lib/etcd, and put it back with the printed settings. Then run `etcdctl alarm disarm`.
+      - step: To replace the member that differs from the majority, follow https://etcd.io/docs/v3.6/op-guide/data_corruption/#replace-member
         destructive: true
         requires: quorumWithoutSubject
+      - Then run `etcdctl alarm disarm`.
 
   EmptyDataDirectory:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
     confirm: Check with `findmnt -T /var/lib/etcd` that {subject} uses its original volume. If it does not, its data may still exist.
     repair:
-      - step: On {subject}, move the manifest etcd.yaml away. Run `etcdctl member remove ID` and `etcdctl member add NAME --peer-urls=URL`. On {subject}, empty /var/lib/etcd, and put the manifest back with the printed settings.
+      - &replace
+        step: Replace {subject} with an empty member, which gets its data from the others.
         destructive: true
         requires: quorumWithoutSubject
-      - step: Stop etcd and the API servers, and run `etcdutl snapshot restore FILE` per node with the newest backup; later writes are lost.
+        details:
+          - On {subject}, move etcd.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
+          - Run `etcdctl member list` on a healthy node. It shows the ID, NAME and peer URL of {subject}.
+          - On that node, run `etcdctl member remove ID` and `etcdctl member add NAME --peer-urls=URL`.
+          - On {subject}, empty /var/lib/etcd, and move etcd.yaml back with the printed values in its `--initial-cluster` and `--initial-cluster-state`.
+      - &restore
+        step: Rebuild all members with a snapshot restore, which loses the writes after the snapshot.
         destructive: true
         requires: quorumLost
+        details:
+          - On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd or API server.
+          - FILE is the newest snapshot or intact member/snap/db, and never that of a member that started empty. Copy the same FILE to each host.
+          - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
+          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas; etcd.yaml may list only some. MEMBERS and NEW_WORD are the same on all hosts.
+          - When that has succeeded on all hosts, empty each /var/lib/etcd. On each host, run `mv NEW_DIR/member /var/lib/etcd`.
+          - On each host, move the manifests back. Then run `systemctl restart kubelet` on every node.
 
   DamagedData:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
     confirm: Check that the other members are healthy, with `curl 127.0.0.1:2381/health` on each control plane node.
     repair:
-      - step: On {subject}, move the manifest etcd.yaml away. Run `etcdctl member remove ID` and `etcdctl member add NAME --peer-urls=URL`. On {subject}, empty /var/lib/etcd, and put the manifest back with the printed settings.
-        destructive: true
-        requires: quorumWithoutSubject
-      - step: Stop etcd and the API servers, and run `etcdutl snapshot restore FILE` per node with the newest backup; later writes are lost.
-        destructive: true
-        requires: quorumLost
+      - *replace
+      - *restore
 
   UnreadableData:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
@@ -140,10 +151,10 @@ advice:
     confirm: Check with `crictl ps -a --name etcd` on the node that was joining whether its etcd has ever started.
     repair:
       - Correct what `journalctl -u kubelet` reports there, and open its port 2380.
-      - step: If it is not wanted, run `etcdctl member remove ID`.
+      - step: To remove it if it is not wanted, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
         destructive: true
         requires: quorumWithoutSubject
-      - step: If it cannot run, stop all members, and start the most up-to-date one once with `--force-new-cluster` in its manifest.
+      - step: To recover without it, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
         destructive: true
         requires: quorumLost
 

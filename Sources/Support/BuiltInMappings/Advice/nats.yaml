@@ -110,7 +110,8 @@ advice:
     source: https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery
     confirm: Run `curl HOST:8222/healthz` on each server. If {subject} reports ok, it has recovered by itself.
     repair:
-      - step: If `/healthz` keeps failing, stop {subject}, run `nats server cluster peer-remove NAME` (system account), and start it with a new `server_name` and an empty `store_dir`. Its streams with one replica are lost, and need `nats stream restore DIR`.
+      - &replace
+        step: To replace the replicas on {subject} if it stays unhealthy, follow https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration#evicting-a-peer
         destructive: true
         requires: quorumWithoutSubject
   EmptyDataDirectory:
@@ -118,9 +119,7 @@ advice:
     confirm: Check in `curl HOST:8222/jsz` on {subject} that `store_dir` is on its persistent volume. The default is a temporary directory.
     repair:
       - If the old `store_dir` exists, restart {subject} with it.
-      - step: If the data is gone and `/healthz` keeps failing, stop {subject}, run `nats server cluster peer-remove NAME` (system account), and start it with a new `server_name` and an empty `store_dir`.
-        destructive: true
-        requires: quorumWithoutSubject
+      - *replace
   ReplicaDiverged:
     source: https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery
     confirm: Check with `nats stream info STREAM` whether the replica on {subject} is current again. It usually resets itself.

@@ -20,10 +20,12 @@ advice:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
     confirm: Check with `findmnt -T DATA_DIR` that {subject} uses its original volume, where its data may still exist, and that no other host runs with its ID.
     repair:
-      - step: Stop {subject}, run `nomad operator raft remove-peer -peer-id=ID` if listed, empty DATA_DIR/server, start it, and run `nomad server join HOST` on it.
+      - &replace
+        step: Stop {subject}, run `nomad operator raft remove-peer -peer-id=ID` if listed, empty DATA_DIR/server, start it, and run `nomad server join HOST` on it.
         destructive: true
         requires: quorumWithoutSubject
-      - step: Stop the intact servers, list them in raft/peers.json on each, and start them. If none is intact, restore a snapshot into a new cluster.
+      - &recover
+        step: To recover from an intact server or else from a snapshot, follow https://developer.hashicorp.com/nomad/docs/manage/outage-recovery or https://developer.hashicorp.com/nomad/commands/operator/snapshot/restore
         destructive: true
         requires: quorumLost
 
@@ -31,12 +33,8 @@ advice:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
     confirm: Check that the other servers have a leader, with `nomad operator raft list-peers -stale` on one of them.
     repair:
-      - step: Stop {subject}, run `nomad operator raft remove-peer -peer-id=ID` if listed, empty DATA_DIR/server, start it, and run `nomad server join HOST` on it.
-        destructive: true
-        requires: quorumWithoutSubject
-      - step: Stop the intact servers, list them in raft/peers.json on each, and start them. If none is intact, restore a snapshot into a new cluster.
-        destructive: true
-        requires: quorumLost
+      - *replace
+      - *recover
 
   UnreadableData:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
@@ -129,10 +127,10 @@ advice:
     repair:
       - step: Start {subject} at that address, and run `nomad server join HOST` on it.
         requires: subjectNotRunning
-      - step: If it is not wanted, run `nomad operator raft remove-peer -peer-id=ID`.
+      - step: To remove it if it is not wanted, follow https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
         destructive: true
         requires: quorumWithoutSubject
-      - step: Stop the intact servers, list them in raft/peers.json on each, and start them.
+      - step: To recover without it, follow https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
         destructive: true
         requires: quorumLost
 

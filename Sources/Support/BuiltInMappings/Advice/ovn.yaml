@@ -101,10 +101,10 @@ advice:
     source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
     confirm: Run `ovsdb-tool check-cluster FILE` on each server. The others should pass.
     repair:
-      - step: Stop {subject}, run `ovs-appctl -t SOCKET cluster/kick DB ADDRESS` on the leader, move the file aside, run `ovsdb-tool join-cluster FILE DB ADDRESS PEER`, and start {subject}.
+      - step: To remove {subject} and join it as a new server, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
         destructive: true
         requires: quorumWithoutSubject
-      - step: Follow "Manual cluster recovery" in ovsdb(7).
+      - step: To rebuild the cluster, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
         destructive: true
         requires: quorumLost
   EmptyDataDirectory:
@@ -112,7 +112,7 @@ advice:
     confirm: Compare `ovsdb-tool db-sid FILE` on {subject} with the ID that a peer's `cluster/status` lists for its address.
     repair:
       - If the old database file exists, restart {subject} with it.
-      - step: If it is gone, stop {subject}, run `ovs-appctl -t SOCKET cluster/kick DB OLD_ID` on the leader, move the new file aside, run `ovsdb-tool join-cluster FILE DB ADDRESS PEER`, and start it.
+      - step: To replace {subject} if that file is gone, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
         destructive: true
         requires: quorumWithoutSubject
 

@@ -108,7 +108,7 @@ advice:
     source: https://www.rabbitmq.com/docs/clustering#resetting-nodes
     confirm: On another node, check with `rabbitmq-queues quorum_status QUEUE` that each queue has a leader without {subject}.
     repair:
-      - step: Stop {subject}, move its data directory aside, and run `rabbitmqctl forget_cluster_node NODE` on a peer. Start {subject}, run `rabbitmqctl join_cluster PEER` on it unless it has joined, and then run `rabbitmq-queues grow NODE all`.
+      - step: To replace {subject} with an empty node, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
         destructive: true
         requires: quorumWithoutSubject
   EmptyDataDirectory:
@@ -116,7 +116,7 @@ advice:
     confirm: On {subject}, look for an older data directory with `ls -l DIR` (usually /var/lib/rabbitmq/mnesia). Each name has its own.
     repair:
       - If the old data exists, restart {subject} with it and its old name.
-      - step: If not, stop it, run `rabbitmqctl forget_cluster_node NODE` on a peer, start it empty, run `rabbitmqctl join_cluster PEER` on it unless it has joined, then `rabbitmq-queues grow NODE all`.
+      - step: To replace {subject} if its data is gone, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
         destructive: true
         requires: quorumWithoutSubject
 
@@ -145,7 +145,7 @@ advice:
     confirm: On another node, check that `rabbitmq-diagnostics cluster_status` does not list {subject}.
     repair:
       - If the removal was intended, keep {subject} stopped.
-      - To bring it back, restart it with a new, empty `RABBITMQ_MNESIA_DIR`, run `rabbitmqctl join_cluster PEER` on it unless it has joined, and then run `rabbitmq-queues grow NODE all`.
+      - To bring it back, restart it with a new, empty `RABBITMQ_MNESIA_DIR`. Unless it has joined, run `rabbitmqctl stop_app`, `rabbitmqctl join_cluster PEER` and `rabbitmqctl start_app` on it. Then run `rabbitmq-queues grow NODE all`.
   VersionMismatch:
     source: https://www.rabbitmq.com/docs/upgrade#rabbitmq-version-upgradability
     confirm: Compare `rabbitmqctl version` on all hosts, and run `rabbitmqctl list_feature_flags` on a running node.

@@ -21,10 +21,12 @@ advice:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
     confirm: Check with `findmnt -T DATA_DIR` that {subject} uses its original volume, where its data may still exist, and that no other host runs with its ID.
     repair:
-      - step: Stop {subject}, run `vault operator raft remove-peer ID`, empty its `path`, and start it. On it, run `vault operator raft join LEADER_URL`, and unseal it.
+      - &replace
+        step: Stop {subject}, run `vault operator raft remove-peer ID`, empty its `path`, and start it. On it, run `vault operator raft join LEADER_URL`, and unseal it.
         destructive: true
         requires: quorumWithoutSubject
-      - step: List the intact servers in raft/peers.json on each, and restart and unseal. If none is intact, restore a snapshot into a new cluster.
+      - &recover
+        step: To recover from an intact server or else from a snapshot, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum or https://developer.hashicorp.com/vault/docs/sysadmin/snapshots/restore
         destructive: true
         requires: quorumLost
 
@@ -32,12 +34,8 @@ advice:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
     confirm: Check that the other servers are unsealed and one is active, with `vault status -address=URL` for each.
     repair:
-      - step: Stop {subject}, run `vault operator raft remove-peer ID`, empty its `path`, and start it. On it, run `vault operator raft join LEADER_URL`, and unseal it.
-        destructive: true
-        requires: quorumWithoutSubject
-      - step: List the intact servers in raft/peers.json on each, and restart and unseal. If none is intact, restore a snapshot into a new cluster.
-        destructive: true
-        requires: quorumLost
+      - *replace
+      - *recover
 
   UnreadableData:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
@@ -171,10 +169,10 @@ advice:
     confirm: Check whether {subject} runs and is unsealed, with `vault status -address=URL`.
     repair:
       - Start and unseal {subject}, and open its port 8201.
-      - step: If it is not wanted, run `vault operator raft remove-peer ID`.
+      - step: To remove it if it is not wanted, follow https://developer.hashicorp.com/vault/docs/commands/operator/raft
         destructive: true
         requires: quorumWithoutSubject
-      - step: List the intact servers in raft/peers.json on each, and restart and unseal.
+      - step: To recover without it, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
         destructive: true
         requires: quorumLost
 

@@ -9,8 +9,6 @@ from repairing.stores.store import Store
 from systems.etcd import CLIENT_PORT, Etcd
 from systems.system import POLL_TIMEOUT
 
-CLIENT = DebianPackage("etcd-client", "trixie")
-
 
 def encoded(text: str) -> str:
     return base64.b64encode(text.encode()).decode()
@@ -21,6 +19,8 @@ def client_url(server: Server) -> str:
 
 
 class EtcdStore(Store, Etcd):
+    client = DebianPackage("etcd-client", "trixie")
+
     def put(self, leader: Server, key: str, value: str) -> str:
         self._call(leader, "kv/put", {"key": encoded(key), "value": encoded(value)}, POLL_TIMEOUT)
         return key
@@ -32,9 +32,13 @@ class EtcdStore(Store, Etcd):
     def applied(self, server: Server) -> int:
         return int(self._call(server, "maintenance/status", timeout=POLL_TIMEOUT)["raftAppliedIndex"])
 
+    def checked_offsets(self, wal: bytes) -> list[int]:
+        # Inside a record. If the length of one is damaged, etcd cuts the WAL there and may recover by itself.
+        return [wal.index(self.acknowledged[10][0].encode())]
+
     @classmethod
     def tools(cls) -> list[Path]:
-        return [installed(CLIENT).prefix / "usr/bin"]
+        return [installed(cls.client).prefix / "usr/bin"]
 
     def connection(self, server: Server, command: str) -> dict[str, str]:
         # etcdctl refuses the variable if it also has the option.
@@ -46,12 +50,18 @@ class EtcdStore(Store, Etcd):
 
     def placeholder(self, word: str, option: str, server: Server, healthy: Server, servers: list[Server]) -> str | None:
         match word, option:
-            case "URL", "--peer-urls":
+            case "URL", "--peer-urls" | "--initial-advertise-peer-urls":
                 return self._peer_url(server)
             case "URL", "--endpoints":
                 return client_url(server)
             case "URLS", "--endpoints":
                 return ",".join(map(client_url, servers))
+            case "MEMBERS", _:
+                return ",".join(f"{peer.name}={self._peer_url(peer)}" for peer in servers)
             case "ID", _:
                 return f"{int(self._identity(healthy, server)):x}"
         return None
+
+
+class OldEtcdStore(EtcdStore):
+    client = DebianPackage("etcd-client", "bookworm")

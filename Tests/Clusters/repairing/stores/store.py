@@ -48,6 +48,10 @@ class Store(System):
         """The environment in which the system's tools talk to this server."""
         return {}
 
+    def on_host(self, text: str, server: Server) -> str:
+        """Replaces the fixed paths and addresses of a real host with those that the server has in the lab."""
+        return text
+
     def typed(self) -> str:
         """The answer to a tool's prompt."""
         return ""

@@ -39,7 +39,7 @@ struct IncidentSections {
   static func writeAdvice(
     for incident: Incident, _ words: StatisticsSentences, _ limits: ScreenLimits, to page: inout TextPage
   ) {
-    let advice = incident.advice(words)
+    let advice = incident.advice(words, isBrief: limits.advice != .max)
     for (label, text) in advice.prefix(limits.advice) {
       page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2)
     }
