@@ -21,9 +21,11 @@ struct AdviceTests {
     ("client-token-unknown", "s1 leads term 7", "token"),
     ("consul-recovered", "10.7.2.5:8300 leads term 6", "To fix it"),
     ("consul-peer-stopped", "whether Consul is running", "To fix it"),
+    ("consul-peer-stopped", "/operate-consul/recovery-outage ", "disaster-recovery"),
     ("etcd-added-member-never-started", "a new voter never joined", "member remove"),
     ("etcd-downgraded", "Start n1 with the version that it ran before", "empty"),
     ("etcd-late-heartbeats", "up to 57.9 ms", "up to 100 ms"),
+    ("etcd-majority-damaged", "snapshot restore", "member remove"),
     ("etcd-member-copied", "Two servers used the same name, ID or address", "member remove"),
     ("etcd-only-member-terminated", "a signal from a supervisor", "remove"),
     ("etcd-wal-owned-by-root", "`chown -R USER DATA_DIR`", "amaged"),
@@ -103,6 +105,13 @@ struct AdviceTests {
       [7] 2031/03/04 05:06:07.000001 [INF] Starting nats-server
       [7] 2031/03/04 05:06:07.000002 [ERR] Error creating filestore WAL: storage directory is not writable
       """, "could not load", "permission for"
+    ),
+    // The check at a member's start raises no alarm.
+    (
+      """
+      {"level":"warn","ts":"2031-03-04T05:06:07.2Z","caller":"etcdserver/corrupt.go:125","msg":"found different hash values from remote peer"}
+      {"level":"fatal","ts":"2031-03-04T05:06:07.3Z","caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":"a1 found data inconsistency with peers"}
+      """, "[InconsistentData]", "refuses writes"
     ),
     // A workload's failure is not the server's.
     (

@@ -97,6 +97,8 @@
       - "etcdserver: corrupt cluster"
       - found different hash
       - failed compaction hash check
+  # The check at a member's start raises no alarm. Its fatal line follows.
+  unless: [different hash values from remote peer]
   ends:
     etcd: [alarm disarmed*corrupt]
 

@@ -51,6 +51,10 @@ def trial(pair: Pair, binary: str, folder: Path) -> str:
         cluster.wait(3 * store.failover)
         if pair.servers > SIZE // 2:
             del store.acknowledged[stored:]  # a restore may lose the last writes, as its first step says
+            # As a supervisor does. Without a leader that misses them, only their own logs show that they still fail.
+            for server in cluster.servers:
+                cluster.start(server)
+            cluster.wait(store.patience, lambda: sum(not server.is_running for server in cluster.servers) == pair.servers)
         advice = ask(binary, cluster, folder / "checked")
         try:
             return f"{advice.cause}: {repair(advice, cluster, store)}"

@@ -16,7 +16,7 @@ package struct Plan: Sendable {
 
     package var isDestructive: Bool { advice.isDestructive }
 
-    /// The text with its placeholders, after the condition of a destructive step. Its details do not repeat that.
+    /// The text with its placeholders, after the condition of a destructive step; its details have none.
     var template: String {
       guard isDestructive, !advice.conditions.isEmpty else { return advice.text }
       let condition =

@@ -62,10 +62,19 @@ private struct MissingVoters {
         let attempts = min(since, seen.leaderlessSince(subject) ?? .max)
         let isLate =
           claim.kind == .down && effect.kind != .noQuorum
-          && claim.during.begin &- Thresholds.staleReport > attempts
+          && claim.during.begin &- Thresholds.staleReport > attempts && !repeatsFailure(claim, at: attempts)
         return isLate || effect.kind == .lacksLeader && leaderless.contains(subject)
           ? nil : (claim, [subject])
       }
+  }
+
+  /// Whether the server was already down at an earlier time for the same fault, as in a crash loop.
+  private func repeatsFailure(_ down: Claim, at time: Int64) -> Bool {
+    guard let cause = ledger.cause(of: down)?.says.cause, !cause.isEndOfProcess else { return false }
+    return ledger.all(.down).contains {
+      $0.subject == down.subject && $0.during.overlaps(Interval(time, time), slack: Thresholds.staleReport)
+        && ledger.cause(of: $0)?.says.cause == cause
+    }
   }
 
   /// The cause of the faults of peers, if they leave no majority.

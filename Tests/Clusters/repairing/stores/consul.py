@@ -7,6 +7,10 @@ from systems.system import OPERATION_TIMEOUT, POLL_TIMEOUT, Refusal, exchange, n
 
 
 class ConsulStore(Store, Consul):
+    def command(self, server: Server, servers: list[Server]) -> list[str]:
+        # Otherwise the leader removes a dead server before the printed command can.
+        return [*super().command(server, servers), "-hcl", "autopilot { cleanup_dead_servers = false }"]
+
     def put(self, leader: Server, key: str, value: str) -> str:
         exchange(leader, HTTP_PORT, f"PUT /v1/kv/{key}", value.encode(), timeout=POLL_TIMEOUT)
         return key

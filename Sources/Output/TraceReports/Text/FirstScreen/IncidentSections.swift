@@ -41,7 +41,10 @@ struct IncidentSections {
   ) {
     let advice = incident.advice(words, isBrief: limits.advice != .max)
     for (label, text) in advice.prefix(limits.advice) {
-      page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2)
+      // A link that is broken cannot be opened. It gives up the indentation before it exceeds the width.
+      let spans = text.split(separator: " ").map { TextSpan(String($0), isUncut: $0.hasPrefix("https://")) }
+      let room = page.width - (spans.filter(\.isUncut).map(\.text.count).max() ?? 0)
+      page.flow([TextSpan(label, .heading)] + spans, hanging: (0..<2).contains(room) ? 0 : 2)
     }
     if limits.advice == 1, incident.plan.steps.count > 1 {
       page.flow([TextSpan("To fix it:", .heading), TextSpan("--details has the steps.")])
