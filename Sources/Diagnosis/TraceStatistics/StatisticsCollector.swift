@@ -18,6 +18,7 @@ public struct StatisticsCollector {
   private var stage: LifetimeStage<DirectSource>
   private var usesStage = false
   private var events = 0
+  private var exits: [ProcessExit] = []
   /// Whether a tester's output beside the trace reports a failure.
   package var hasFailedTest = false
   /// The files with client events, which no answer uses.
@@ -94,6 +95,9 @@ public struct StatisticsCollector {
       if !stage.lifetimes.later.isEmpty { symbols.lifetimes = stage.lifetimes }
     }
     recorder.settleStops()
+    exits = errors.values.flatMap(\.exits).sorted {
+      ($0.latestTime, $0.position) < ($1.latestTime, $1.position)
+    }
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
     let lastLine = errors.values.compactMap { $0.last?.time }.max().map { WallTime(nanoseconds: $0) }
@@ -137,7 +141,7 @@ public struct StatisticsCollector {
           symbols.lifetimes.isReplaced(group)
           ? [] : sharedTracks.filter { symbols.source(of: tracks[$0].group) != source }
         hosts = HostEvidence(
-          (places + others).map { tracks[$0] }, connections: alignment.connections, symbols)
+          (places + others).map { tracks[$0] }, connections: alignment.connections, exits: exits, symbols)
       }
       var answers = analyze(
         record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
@@ -191,7 +195,9 @@ public struct StatisticsCollector {
         nil
       )
     }
-    if hosts == nil { hosts = HostEvidence(tracks, connections: alignment.connections, symbols) }
+    if hosts == nil {
+      hosts = HostEvidence(tracks, connections: alignment.connections, exits: exits, symbols)
+    }
     return record
   }
 

@@ -109,6 +109,8 @@ package struct ErrorGroup: Sendable {
 /// What was kept of the warnings and errors of one file.
 package struct FileErrors: Sendable {
   package var groups: [ErrorGroup] = []
+  /// The ends of the server's processes that systemd or the kernel logged, in order.
+  package var exits: [ProcessExit] = []
   /// By the server that logged them, or nil for the lines before the log named it.
   package var rates: [ServerID?: ErrorRates] = [:]
   /// The number of lines that were added to a group.

@@ -1,7 +1,7 @@
 /// Passes warnings and errors to the error log, with the server and the time that events of these lines would have.
 extension TextLogReader: ErrorKeepingReader {
   package var loggedErrors: FileErrors {
-    var errors = errorLog.errors(of: file, time: time(ofError:))
+    var errors = writers.errors(of: file, time: time(ofError:))
     errors.hasUnreadLines = tally.unreadElectionLines.count > 0
     return errors
   }
@@ -12,12 +12,12 @@ extension TextLogReader: ErrorKeepingReader {
     let sourceOwner = owners.sourceOwner
     let stated = lastReading.followsRule ? facts.server : nil
     let server =
-      sourceOwner.subject.isSeveral ? stated : sourceOwner.subject.server ?? sourceOwner.serverOfFile
+      sourceOwner.subject.isSeveral ? stated : sourceOwner.server
     let named = lastReading.followsRule ? facts.value(of: .event(.peer)) : nil
     let peer = named.flatMap {
       $0 == FieldKind.nobody ? nil : symbols[ServerID(UInt32(truncatingIfNeeded: $0))]
     }
-    errorLog.add(bytes, candidate, at: position, of: server, about: peer)
+    writers.errorLog.add(bytes, candidate, at: position, of: server, about: peer)
   }
 
   /// The time of a line in nanoseconds, by the clock that the file's events use (see `hasCollectorTimes`).

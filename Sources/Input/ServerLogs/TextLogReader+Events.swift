@@ -45,6 +45,7 @@ extension TextLogReader {
     if let pattern { addFrame(rule: matcher.mapping.patterns[pattern].rule) }
     if hasCollectorTimes == nil, facts.value(of: .time) != nil || collectorTime != nil {
       hasCollectorTimes = facts.value(of: .time) == nil
+      writers.usesOwnTimes = hasCollectorTimes == false
     }
     if hasCollectorTimes == true, collectorTime != nil || frames.frame?.time == nil {
       facts.replaceTime(
@@ -69,6 +70,7 @@ extension TextLogReader {
   ) throws(LineFault) {
     lastReading = .rule(line: matcher.mapping.rules[number].line)
     isFailedStart = matcher.mapping.rules[number].isStart && matcher.mapping.rules[number].reportsPanic
+    evidence.showsRaft = matcher.mapping.rules[number].showsRaft
     rulesByLine?[line] = matcher.mapping.rules[number].line
     if recordsEvents { matchedRules.insert(number) }
     if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }
@@ -137,7 +139,7 @@ extension TextLogReader {
     carryCaptures(of: owner, line)
     let progress = progress(of: owner, number)
     let time = facts.value(of: .time).map { Int64(bitPattern: $0) }
-    if time != nil { errorLog.latestTime = time }
+    if time != nil { writers.errorLog.latestTime = time }
     let place = order.place(UInt32(clamping: line), of: owner, at: time, progress, symbols)
     file = place.file
     if place.isBreak { carried.removeAll(of: owner) }

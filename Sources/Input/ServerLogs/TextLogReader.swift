@@ -83,7 +83,9 @@ public struct TextLogReader: TraceReader {
   var isFailedStart = false
   /// The time of the latest line that had one.
   var latestOwnTime: UInt64?
-  var errorLog: ErrorLog
+  var writers: FileWriters
+  /// What the latest line shows about its writer.
+  var evidence = (hasFormat: false, showsRaft: false)
   /// Nil until the file has turned out to be long.
   private var scan: BlockScan?
   /// Whether the lines are read only to survey them, so that their errors are not kept.
@@ -110,7 +112,7 @@ public struct TextLogReader: TraceReader {
     order = OrderWatch(of: file, isFromKnownSystem: mapping.isFromKnownSystem)
     owners = LineOwnership(ofFile: lines.name, mapping: mapping, names: allNames)
     matcher = LineMatcher(mapping)
-    errorLog = ErrorLog(mapping.errors)
+    writers = FileWriters(mapping.errors, symbols)
     carried = CarriedValues(variableCount: mapping.variables.count)
   }
 
@@ -135,7 +137,7 @@ public struct TextLogReader: TraceReader {
     guard let seam = seams?.seam, let next = seams?.next else { return nil }
     var reader = self
     (reader.lines, reader.tally) = (next, ReadingTally())
-    reader.errorLog = ErrorLog(matcher.mapping.errors)
+    reader.writers.beginFile()
     reader.seams?.advance()
     reader.lineOffset += max(tally.lines, latestLine)
     reader.latestLine = 0
@@ -210,22 +212,32 @@ public struct TextLogReader: TraceReader {
         }
         tally.noteRemark(bytes, line: line.number)
         try settleDoubt(before: bytes, into: &events)
+        let position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
+        let role = writers.enter(bytes, lines.origin, at: position)
+        if role == .component { writers.errorLog.skip(through: bytes, number: lineOffset + line.number) }
         let hit = scan?.examine(bytes)
         let error =
-          isTrial
+          isTrial || role != .program
           ? nil
-          : errorLog.candidate(
+          : writers.errorLog.candidate(
             bytes, number: lineOffset + line.number, hit: hit, tag: lines.origin.source?.program)
-        isFailedStart = false
+        (isFailedStart, evidence) = (false, (false, false))
         defer {
-          if let error = isFailedStart && !isTrial ? errorLog.failedStart(error) : error {
+          if role == .program {
+            writers.leave(
+              bytes, hasFormat: evidence.hasFormat, showsRaft: evidence.showsRaft,
+              server: owners.sourceOwner.server)
+          }
+          if let error = isFailedStart && !isTrial ? writers.errorLog.failedStart(error) : error {
             keep(error, bytes, line)
           }
         }
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
           let text = isFromWebPage ? PageText.line(joined.span) : joined
           try read(text.span, line, lines.origin, isCertain: true, into: &events)
-        } else if line.isTerminated, error == nil || !owners.namesServersBySource, canSkip(bytes, hit) {
+        } else if line.isTerminated, role != .frame, !writers.needsSample,
+          error == nil || !owners.namesServersBySource, canSkip(bytes, hit)
+        {
           lastReading = .otherShape
         } else if isFromWebPage {
           try read(PageText.line(bytes).span, line, lines.origin, into: &events)
@@ -264,7 +276,7 @@ public struct TextLogReader: TraceReader {
   /// A call that is not inlined copies the whole reader, once for each line.
   @inline(__always)
   private var needsOnlyHits: Bool {
-    errorLog.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isFromWebPage && ties == nil
+    writers.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isFromWebPage && ties == nil
       && doubtful == nil && !tally.tests.isActive && frames.library == nil && frames.folds == nil
       && seams?.needsLines != true
   }
@@ -273,7 +285,7 @@ public struct TextLogReader: TraceReader {
     guard !isTrial, let filter = matcher.mapping.filter else { return }
     let lines = lines
     lines.skipLines { block, _ in
-      scan = BlockScan(filter, errorLog.filter, tunedTo: block)
+      scan = BlockScan(filter, writers.errorLog.filter, tunedTo: block)
       return (0, 0)
     }
   }
@@ -285,7 +297,7 @@ public struct TextLogReader: TraceReader {
       tally.lines += run.lineCount
       tally.linesWithoutEvents += run.lineCount
       (latestLine, lastReading) = (number + run.lineCount, .otherShape)
-      errorLog.skip(through: block.extracting(run.last), number: lineOffset + latestLine)
+      writers.errorLog.skip(through: block.extracting(run.last), number: lineOffset + latestLine)
       return (run.lineCount, run.length)
     }
   }
@@ -332,7 +344,9 @@ public struct TextLogReader: TraceReader {
       }
       return leaveCut(whole, line, .otherShape)
     }
+    evidence.hasFormat = matcher.isDistinctive(outcome)
     if let framed = matchFrame(whole, outcome, contents) {
+      evidence.hasFormat = true
       let start = LinePrefix.contents(of: whole)?.lowerBound ?? 0
       let collector = LineEnvelope.source(of: whole, before: start).flatMap {
         $0.kind == .collector ? $0 : nil
@@ -345,6 +359,9 @@ public struct TextLogReader: TraceReader {
         framed.text.span, of: whole, line, origin, framed.outcome, isCertain: isCertain,
         isWhole: framed.isEnclosed,
         into: &events)
+    }
+    if writers.hasSeveral, matcher.isOnlyAboutEnd(outcome), writers.isForeign {
+      return evidence.hasFormat = false
     }
     let bytes = whole.extracting(contents)
     if hasCollectorTimes != false {
@@ -365,8 +382,10 @@ public struct TextLogReader: TraceReader {
   private mutating func enter(
     _ source: LineSource?, _ origin: LineOrigin, _ bytes: Span<UInt8>, _ outcome: LineMatcher.Outcome
   ) {
-    owners.enter(
-      source, origin, program: matcher.source(of: outcome, in: bytes), begins: matcher.begins(outcome))
+    // A process that fails as it starts may log nothing else that a rule reads.
+    let follows = source?.process.isEmpty == false && (writers.isSuccessor || matcher.isOnlyAboutEnd(outcome))
+    let begins = matcher.begins(outcome).map { $0 || follows }
+    owners.enter(source, origin, program: matcher.source(of: outcome, in: bytes), begins: begins)
   }
 
   /// Reads the matched part of a line unless a value may be cut; `isWhole` says that a frame encloses it.

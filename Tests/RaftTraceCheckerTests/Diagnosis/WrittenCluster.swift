@@ -11,6 +11,9 @@ struct WrittenCluster: WrittenLogs {
   private var given = [1, 2, 3]
   private var since = -Double.infinity
 
+  /// How many hours the journal's zone is ahead of the servers'; nil for plain logs.
+  var journalZone: Int?
+
   static func id(_ server: Int) -> String { String(repeating: ["a1", "b2", "c3"][server - 1], count: 8) }
 
   init(logsVoters: Bool = true) {
@@ -26,6 +29,12 @@ struct WrittenCluster: WrittenLogs {
   mutating func log(_ server: Int, at time: Double, _ text: String) {
     // A time without a fraction would stand for any moment in its second.
     lines[server - 1].append((time + 0.001, text))
+  }
+
+  /// A line of another program in the journal of a server's host, with its tag.
+  mutating func journal(_ server: Int, at time: Double, _ line: String) {
+    journalZone = journalZone ?? 0
+    log(server, at: time, "@" + line)
   }
 
   mutating func raft(_ server: Int, at time: Double, _ text: String) {
@@ -97,11 +106,17 @@ struct WrittenCluster: WrittenLogs {
 
   func check() throws -> CheckResult {
     let sources = given.map { server in
+      var process = 4000
       let text = lines[server - 1].filter { $0.time >= since }.sorted { $0.time < $1.time }.map { line in
         let time = 36_000 + line.time + offsets[server - 1]
         let (hour, minute) = (Int(time) / 3600, Int(time) / 60 % 60)
         let clock = String(format: "%02d:%02d:%09.6f", hour, minute, time - Double(hour * 3600 + minute * 60))
-        return "2031-03-04 \(clock) \(line.text)\n"
+        let own = "2031-03-04 \(clock) \(line.text)\n"
+        guard let journalZone else { return own }
+        if line.text.contains("etcd Version") { process += 1 }
+        let prefix = String(
+          format: "Mar 04 %02d:%02d:%02d n%d ", hour + journalZone, minute, Int(time) % 60, server)
+        return prefix + (line.text.hasPrefix("@") ? "\(line.text.dropFirst())\n" : "etcd[\(process)]: \(own)")
       }
       return ByteSource(bytes: Array(text.joined().utf8), name: "n\(server).log")
     }

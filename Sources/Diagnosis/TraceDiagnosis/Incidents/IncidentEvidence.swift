@@ -38,7 +38,7 @@ struct IncidentEvidence {
 
     let quotations = quotations(of: problems, for: incident.cause, about: incident.culprits)
     let notes = causes.filter { $0.says.cause == incident.cause }.sorted { $0.id < $1.id }.compactMap(\.fact)
-      .filter { !($0 is Problem) }
+      .filter { !($0 is Problem || $0 is LoggedExit) }
     var events = Array(notes.prefix(1)) + events(of: incident, effects, problems)
     if let shortage = lostQuorum(in: incident) {
       events.insert(shortage, at: 0)
@@ -113,6 +113,7 @@ struct IncidentEvidence {
         $0.lines.first == stop.mainLine || stop.manner == .fatalError && $0.level == .fatal
       }
     }
+    let exit = downs.max { $0.during.begin < $1.during.begin }.flatMap(loggedExit)
     let own = effects.filter { $0.kind == .removed || $0.kind == .lostState }.compactMap(\.fact)
     let cleared = problems.last { $0.cause?.isLatched == true }?.recovery.map { Recovery(lines: [$0]) }
     let period = Interval(incident.interval.begin &- Thresholds.staleReport, incident.interval.end)
@@ -129,8 +130,18 @@ struct IncidentEvidence {
           && !problems.contains { $0.lines.first == campaign.fact.mainLine }
       }?.fact.asList ?? []
     return [any Fact](
-      joining: incident.impact == .noLeader ? campaign : [], own, cleared.asList, Array(changes.suffix(1)),
-      Array(stops.suffix(1)), incident.impact == .noLeader ? [] : campaign, restart.asList)
+      joining: incident.impact == .noLeader ? campaign : [], own, cleared.asList, exit?.asList ?? [],
+      Array(changes.suffix(1)),
+      Array(stops.suffix(exit == nil ? 1 : 0)), incident.impact == .noLeader ? [] : campaign, restart.asList)
+  }
+
+  /// The last end that systemd or the kernel logged during a downtime.
+  private func loggedExit(during down: Claim) -> LoggedExit? {
+    guard let party = down.subject else { return nil }
+    let period = Interval(down.during.begin &- Thresholds.reaction, down.during.end)
+    return seen.exits[party]?.last { period.overlaps(seen.moment($0.position), slack: 0) }.map {
+      LoggedExit($0, of: party)
+    }
   }
 
   private func failover(_ claim: Claim) -> (any Fact)? {

@@ -5,7 +5,8 @@ extension Rule {
     name: "LastError", summary: "why a process ended",
     meaning: """
       A fatal line that names a cause explains the end of its process, and so does the server's removal just before it. An error \
-      that began in the last seconds of the process is the probable cause. Otherwise the cause is the way in which the process \
+      that began in the last seconds of the process is the probable cause, unless systemd or the kernel logged a kill. \
+      Otherwise the cause is the way in which the process \
       ended: a shutdown, a fatal error or a kill.
       """
   ) { seen, ledger in
@@ -21,7 +22,9 @@ extension Rule {
         ?? causes.first { $0.premises.first == down.id }
       let wasAsked = manner?.says.cause == Cause.shutDown
 
-      if case let named = fatal.filter(\.problem.namesFatalCause), !named.isEmpty {
+      if let manner, (manner.fact as? LoggedExit)?.exit.isKill == true {
+        ledger.explain(down, by: manner)
+      } else if case let named = fatal.filter(\.problem.namesFatalCause), !named.isEmpty {
         ledger.explain(down, by: ledger.concludeCause(of: named.mostSpecific))
       } else if let removal = ledger.all(.removed).first(where: {
         $0.subject == party && seen.moment($0.lines.first).overlaps(moment, slack: Thresholds.reaction)

@@ -17,7 +17,7 @@ extension Rule {
     }
     let logs = ledger.all(.logShows)
     for (server, process, next) in seen.detailedProcesses
-    where process.manner == .killed && !process.isCrashLogged {
+    where process.manner == .killed && !process.isCrashLogged && process.exit == nil {
       let party = Party.server(server)
       let line = (next.flatMap { $0.start ?? $0.serving } ?? process.ended)?.stamp.position
       guard let down = downs[line]?.first(where: { $0.subject == party }),
@@ -48,7 +48,7 @@ extension Observations {
   /// What must be assumed to call a process killed; nil if its log proves it.
   func doubtAboutKill(of process: Lifetime, _ server: ServerID) -> Assumption? {
     guard let log = coverage.logs[.server(server)], !process.isShownByPeers else { return .logIsWhole }
-    if process.isCrashLogged || log.isComplete { return nil }
+    if process.isCrashLogged || process.exit != nil || log.isComplete { return nil }
     // A log that begins just before the end may begin in the middle of a shutdown.
     let isCovered =
       process.start != nil

@@ -4,8 +4,8 @@ extension Rule {
   static let processEnded = Rule(
     name: "ProcessEnded", summary: "a server is down from the end of its process to the next sign of life",
     meaning: """
-      A shutdown message, a fatal error or the next start shows that a process ended. The server is down until it starts again, \
-      logs much later, or a peer connects to it. It is still down at the end if the logs end with it, or if peers are refused \
+      A shutdown message, a fatal error, a line of systemd or the kernel, or the next start shows that a process ended. \
+      The server is down until it starts again, logs much later, or a peer connects to it. It is still down at the end if the logs end with it, or if peers are refused \
       until then. Otherwise that is a guess, because the end of a log is not the end of a server.
       """
   ) { seen, ledger in
@@ -34,6 +34,10 @@ extension Rule {
       ProcessEnded(party: report.problem.reporter, seen: seen, reports: reports).add(
         fatal: report, to: &ledger)
     }
+    for party in seen.coverage.writers {
+      guard let exit = seen.exits[party]?.last else { continue }
+      ProcessEnded(party: party, seen: seen, reports: reports).add(last: exit, to: &ledger)
+    }
   }
 }
 
@@ -55,7 +59,12 @@ private struct ProcessEnded {
     guard let server = party.server else { return }
     let restart = next.flatMap { $0.start ?? $0.serving }
     var premises: [Claim] = []
-    if manner != .killed || process.isCrashLogged {
+    if let exit = process.exit,
+      manner == .killed || manner == .shutdown && exit.manner == .stopped && ended.server != server
+        || ended.stamp.position == exit.position && exit.manner == .stopped
+    {
+      premises.append(observe(exit, since: min(seen.time(ended), seen.end), in: &ledger))
+    } else if manner != .killed || process.isCrashLogged {
       let cause = manner == .shutdown ? Cause.shutDown : manner == .killed ? .killed : .fatalError
       let own = [process.serving, ended].compactMap { $0 }.filter {
         $0.server == server && $0.stamp != restart?.stamp
@@ -80,7 +89,8 @@ private struct ProcessEnded {
       }
       if let line = fatal?.problem.lines.last { stop.lines = [line] }
       return addLast(
-        from: min(fatal?.during.end ?? .max, seen.time(shown)), ended.stamp.position, premises, stop,
+        from: min(fatal?.during.end ?? .max, seen.time(shown), seen.end), ended.stamp.position, premises,
+        stop,
         to: &ledger)
     }
     // Without routine lines, a whole process may lie between two fatal errors.
@@ -124,6 +134,22 @@ private struct ProcessEnded {
     addLast(from: last.end, line, [report.observed], nil, to: &ledger)
   }
 
+  /// Adds the end of a process that only systemd or the kernel shows, as in a log without Raft's lines.
+  func add(last exit: ProcessExit, to ledger: inout Ledger) {
+    let time = seen.time(exit.position)
+    let known = ledger.all(.down, about: party, during: Interval(time &- Thresholds.reaction, seen.end))
+    guard known.isEmpty, ledger.current(.removed, about: party).isEmpty else { return }
+    addLast(from: time, exit.position, [observe(exit, since: time, in: &ledger)], nil, to: &ledger)
+  }
+
+  private func observe(_ exit: ProcessExit, since time: Int64, in ledger: inout Ledger) -> Claim {
+    let cause =
+      exit.manner == .stopped ? Cause.shutDown : exit.manner == .outOfMemory ? .outOfMemory : .killed
+    return ledger.observe(
+      Proposition(.suffers, [party], others: [party], cause: cause), during: Interval(time, time),
+      lines: [exit.position], fact: LoggedExit(exit, of: party))
+  }
+
   /// Adds the downtime after the last process that the server's log shows.
   private func addLast(
     from time: Int64, _ line: SourcePosition, _ premises: [Claim], _ stop: ProcessStop?,
@@ -140,8 +166,11 @@ private struct ProcessEnded {
       return
     }
     let refusals = reports.refusals(of: party).filter { $0.current != nil }
-    let isAtEnd = seen.coverage.isNearEnd(max(time, seen.coverage.logs[party]?.last.time ?? time))
-    let isRefused = !refusals.isEmpty && isRefusedWithoutBreak(since: time)
+    // A journal that has the exit would also have the next start.
+    let exit = seen.exits[party]?.last.flatMap { $0.restart == nil ? seen.time($0.position) : nil }
+    let isAtEnd = seen.coverage.isNearEnd(
+      max(time, exit ?? time, seen.coverage.logs[party]?.last.time ?? time))
+    let isRefused = !refusals.isEmpty && (exit != nil || isRefusedWithoutBreak(since: time))
     let isCertain = isRefused || isAtEnd || seen.coverage.logs[party]?.isComplete == true
     let support = refusals.isEmpty ? (isAtEnd ? ledger.clocksAtEnd(of: party, seen) : []) : refusals.support
     ledger.conclude(
@@ -222,7 +251,13 @@ extension Observations {
       last.leader == party.server && self.time(last.start) > time &+ Thresholds.reaction
         ? Coverage.Mark(time: self.time(last.start), line: last.start) : nil
     }
-    return [contact, own, elected, errors.start(of: party, after: time)].compactMap { $0 }.min {
+    // systemd's start counts only if no later end is known.
+    let started = exits[party]?.last?.restart.flatMap { line in
+      evidence.clock.time(of: line).flatMap {
+        $0 > time ? Coverage.Mark(time: min($0, end), line: line) : nil
+      }
+    }
+    return [contact, own, elected, started, errors.start(of: party, after: time)].compactMap { $0 }.min {
       $0.time < $1.time
     }
   }

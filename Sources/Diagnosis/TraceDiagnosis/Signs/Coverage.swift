@@ -70,6 +70,9 @@ struct Coverage {
     }
     let hasTimes = lines.contains { $0.time != nil }
     end = lines.compactMap(\.time).max() ?? 0
+    for exit in files.flatMap(\.exits) where hasTimes && !isReplaced {
+      end = max(end, evidence.clock.time(of: exit.position) ?? end)
+    }
     for record in evidence.group.servers where files.isEmpty && !isReplaced && hasTimes {
       let ends = record.files.compactMap { allFiles[$0]?.last?.time }
       end = ends.reduce(end) { max($0, $1 &+ evidence.clock.shift(of: record.server)) }

@@ -15,6 +15,8 @@ struct Observations {
   private(set) var areVotersStated = false
   /// Whether a later lifetime of the cluster has replaced this one.
   let isReplaced: Bool
+  /// The ends of processes that systemd or the kernel logged, in order.
+  private(set) var exits: [Party: [ProcessExit]] = [:]
 
   var group: GroupRecord { evidence.group }
   var end: Int64 { coverage.end }
@@ -29,6 +31,13 @@ struct Observations {
     coverage = Coverage(evidence, files, allFiles: allFiles, directory, isReplaced: isReplaced)
     errors = ProblemBuilder(groups, evidence, directory, coverage)
     seesAllLogs = files.count >= allFiles.count
+    for exit in files.flatMap(\.exits).sorted(by: { $0.latestTime < $1.latestTime }) where !isReplaced {
+      let writers =
+        exit.server.map { [group.symbols.canonical($0)] } ?? directory.writers(of: exit.position.file)
+      guard writers.count <= 1 else { continue }
+      let turned = exit.relocated(LineNumbers(symbols: group.symbols).turned)
+      exits[writers.first.map(Party.server) ?? .file(exit.position.file), default: []].append(turned)
+    }
     areVotersStated = findWhetherVotersAreStated()
   }
 

@@ -17,14 +17,14 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   /// The servers of the pods or hosts that a collector names; nil unless it names several.
   private var serversOfSources: [LineSource: ServerID]?
 
-  private var errorLog = ErrorLog()
+  private var writers: FileWriters
   /// False for a log that has errors but shows no election, so that there is nothing to guess.
   private let guessesEvents: Bool
 
   private var style: LogStyle { meanings.style }
 
   package var loggedErrors: FileErrors {
-    errorLog.errors(of: file) { LineHeader.timestamp(of: $0).map { symbols.calendar.nanoseconds(of: $0) } }
+    writers.errors(of: file) { LineHeader.timestamp(of: $0).map { symbols.calendar.nanoseconds(of: $0) } }
   }
 
   package init(_ lines: LineReader, symbols: TraceSymbols, names: ServerAliases) {
@@ -32,6 +32,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     self.symbols = symbols
     self.names = names
     file = symbols.file(lines.name)
+    writers = FileWriters(ErrorKnowledge(), symbols)
     let guess = LogGuess(lines)
     meanings = LineMeanings(style: guess.style)
     guessesEvents = guess.isRaftLog || !guess.hasErrors
@@ -53,9 +54,17 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       guard let line = try nextLine() else { return false }
       let before = events.count
       lines.withBytes(of: line) { bytes in
+        let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
+        guard writers.enter(bytes, lines.origin, at: position) == .program else { return }
         if guessesEvents { read(bytes, line, into: &events) }
+        // Without a mapping no format is known, so only the name of a program sets a writer apart.
+        let source = lines.origin.source
+        writers.leave(
+          bytes, hasFormat: source?.program.isEmpty ?? true, showsRaft: events.count > before,
+          server: source.flatMap { serversOfSources?[$0.place] })
         if !tally.tests.isLabOutput,
-          let error = errorLog.candidate(bytes, number: line.number, tag: lines.origin.source?.program)
+          let error = writers.errorLog.candidate(
+            bytes, number: line.number, tag: lines.origin.source?.program)
         {
           keep(error, bytes, line)
         }
@@ -110,7 +119,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     position.time = time(of: LineHeader.timestamp(of: bytes))
     let source = serversOfSources == nil ? nil : lines.origin.source?.place
     let server = source.map { self.server(of: $0) }
-    errorLog.add(bytes, error, at: position, of: server)
+    writers.errorLog.add(bytes, error, at: position, of: server)
   }
 
   /// The time of the latest line, by its own timestamp or else by the collector's.

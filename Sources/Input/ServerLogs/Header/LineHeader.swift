@@ -55,6 +55,12 @@ struct LineHeader: Equatable {
   /// The level that a word names, if it appears where loggers put one.
   private static func level(ofWord word: Range<Int>, in line: Span<UInt8>) -> LogLevel? {
     let (before, after) = (byte(line, word.lowerBound - 1), byte(line, word.upperBound))
+    // A flag of a command, such as `-F` or `--DEBUG`, is no level.
+    if before == "-", byte(line, line.skippingBack(from: word.lowerBound) { $0.is("-") } - 1) == " ",
+      after == " "
+    {
+      return nil
+    }
     guard word.count > 1 else { return level(ofLetterAt: word.lowerBound, in: line) }
     guard let level = LogLevel(named: line.extracting(word)), before != "_", after != "_", after != "." else {
       return nil
@@ -79,7 +85,13 @@ struct LineHeader: Equatable {
     guard let level = LogLevel(letter: line[offset]), offset == 0 || !line[offset - 1].isWordByte else {
       return nil
     }
-    if line.matches(" | ", at: offset + 1) || line.matches("\"s\":\"", at: offset - 5) { return level }
+    if line.matches("\"s\":\"", at: offset - 5) { return level }
+    if line.matches(" | ", at: offset + 1) {
+      // It follows a time or a prefix, and not the word or the bar that precedes a cell of a table.
+      let earlier = line.byte(offset - 2)
+      return byte(line, offset - 1) == " " && (offset < 2 || earlier.isDigit || earlier.isOne(of: "Z:]"))
+        ? level : nil
+    }
     if byte(line, offset - 1) == "[", byte(line, offset + 1) == "]" { return level == .fatal ? nil : level }
     let end = line.endOfDigits(from: offset + 1)
     // In glog, the letter is followed by a date of 4, 6 or 8 digits, a space and the hour.

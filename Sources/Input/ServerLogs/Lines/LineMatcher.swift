@@ -200,7 +200,7 @@ struct LineMatcher {
   }
 
   /// Whether the line has a distinctive shape; a bare `{message}` matches any text.
-  private func isDistinctive(_ outcome: Outcome) -> Bool {
+  func isDistinctive(_ outcome: Outcome) -> Bool {
     switch outcome {
     case .otherShape: false
     case .noRule(let shape), .rule(let shape, _): !mapping.shapes[shape].isBare

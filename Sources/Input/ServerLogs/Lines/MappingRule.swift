@@ -33,13 +33,32 @@ struct MappingRule: Sendable {
   /// The steps that a process logs without exception if it writes such a line.
   let alwaysLogs: LoggedSteps
 
-  var reportsPanic: Bool {
+  /// Whether the line only ends a process, as a line of any program may.
+  var isOnlyAboutEnd: Bool {
+    !events.isEmpty
+      && (events.allSatisfy { $0.name == .stop || $0.name == .crash }
+        || !showsRaft && !isStart && (reportsPanic || reports(.stopRequested)))
+  }
+
+  /// Whether the line shows a step or a state of Raft, which a client of the same program does not log.
+  var showsRaft: Bool {
+    events.contains {
+      switch $0.name {
+      case .troubleReported, .start, .stop, .crash, .serverNamed: false
+      default: true
+      }
+    }
+  }
+
+  var reportsPanic: Bool { reports(.panic) }
+
+  private func reports(_ trouble: TroubleReport.Trouble) -> Bool {
     events.contains { event in
       event.settings.contains { setting in
         guard setting.field == .event(.trouble), case .constant(let value) = setting.source else {
           return false
         }
-        return value == UInt64(TroubleReport.Trouble.panic.rawValue)
+        return value == UInt64(trouble.rawValue)
       }
     }
   }

@@ -34,13 +34,28 @@ extension LineEnvelope {
     return isName(name) && isHost(name) ? LineSource(name: name.copied, kind: .word) : nil
   }
 
-  /// The file named by a heading such as `==> n1.log <==`, which `head` and `tail` print between files.
-  static func heading(_ line: Span<UInt8>) -> LineSource? {
+  /// The section that a line begins: `==> n1.log <==` of `tail` and `minikube logs`, or a container in a cluster's dump.
+  static func heading(_ whole: Span<UInt8>) -> LineSource? {
+    guard whole.byte(0).is("=") || whole.matches("* =") else { return nil }
+    // Older versions of minikube put a bullet first.
+    let line = whole.extracting(
+      (whole[0].is("*") ? 2 : 0)..<whole.skippingBack(from: whole.count, while: { $0 <= UInt8(ascii: " ") }))
+    if line.matches("==== ") { return container(line) }
     let mark = 4
     guard line.count > 2 * mark, line.count <= lengthMaximum, line.matches("==> ", at: 0),
       line.matches(" <==", at: line.count - mark)
     else { return nil }
     return LineSource(name: line.extracting(mark..<line.count - mark).copied, kind: .collector)
+  }
+
+  /// `==== START logs for container etcd of pod kube-system/etcd-n1 ====` of `kubectl cluster-info dump`.
+  private static func container(_ line: Span<UInt8>) -> LineSource? {
+    if line.matches("==== END logs for container ") {
+      return LineSource(name: Array("kubectl".utf8), kind: .text)
+    }
+    let words = line.copied.split(separator: UInt8(ascii: " "))
+    guard line.matches("==== START logs for container "), words.count == 10 else { return nil }
+    return LineSource(name: Array(words[8]), kind: .collector, program: Array(words[5]))
   }
 
   /// The server that a comment in a paste names for the lines after it, as in `# on rabbit@ant` or `## node n2:`.

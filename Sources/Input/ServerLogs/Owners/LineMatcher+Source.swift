@@ -7,6 +7,11 @@ extension LineMatcher {
       || mapping.rules[rule].isStart
   }
 
+  func isOnlyAboutEnd(_ outcome: Outcome) -> Bool {
+    guard case .rule(_, let pattern) = outcome else { return false }
+    return mapping.rules[mapping.patterns[pattern].rule].isOnlyAboutEnd
+  }
+
   /// The source that is named outside the program's own line, which begins at `start`.
   func outerSource(of whole: Span<UInt8>, before start: Int, _ outcome: Outcome, _ origin: LineOrigin)
     -> LineSource?

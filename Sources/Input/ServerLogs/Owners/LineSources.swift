@@ -1,11 +1,14 @@
 /// Tracks the sources of a file's lines, so that logs merged by a collector are still attributed to separate servers.
 ///
 /// In a file with several sources, a line that names no server has no owner if its source is missing or uncertain. A process
-/// succeeds an earlier one of the same program only if its first line is a startup line. Otherwise the two may be different
+/// succeeds an earlier one of the same program only if its first line begins or ends a process, or the earlier one
+/// is known to have ended. Otherwise the two may be different
 /// servers, like the two databases of an OVN node, or Consul and Nomad.
 struct LineSources {
   /// The maximum number of sources that are distinguished; the lines of further ones have no owner.
   static let sourceMaximum = 1000
+  /// The number of replaced processes that are remembered, so that a crash loop does not use up the sources.
+  private static let replacedMaximum = 8
   /// The source that stands for all sources beyond the maximum.
   private static let anyOther = LineSource(name: [], kind: .text)
 
@@ -15,6 +18,8 @@ struct LineSources {
   private var others: [LineSource?: SourceOwner] = [:]
   /// The latest process on each pod or host.
   private var processes: [LineSource: LineSource] = [:]
+  /// The processes on each pod or host that have logged nothing since another followed them.
+  private var replaced: [LineSource: [LineSource]] = [:]
   /// The pods or hosts on which several programs have logged.
   private var sharedPlaces: Set<LineSource> = []
   /// Whether the sources indicate several servers.
@@ -72,8 +77,13 @@ struct LineSources {
     guard source != latest, source?.belongsToProcess(of: latest) != true else { return }
     // Many programs write to a journal, so a program becomes a source only when one of its lines matches a rule.
     if begins == nil, let source, !source.program.isEmpty, others[source] == nil {
-      isUndecided = true
-      return
+      // Until then, a new process counts as the earlier one, and a known program in a new place as a new source.
+      let earlier = processes[source.place]
+      if let earlier, source.mayFollow(earlier), others[earlier] != nil {
+        enter(known: earlier, begins: nil, &owner)
+      }
+      isUndecided = earlier != nil || source.program != latest?.program
+      if isUndecided { return }
     }
     if !hasSeveral {
       // While there is only one source, it also owns the lines that name none.
@@ -94,6 +104,7 @@ struct LineSources {
     others[latest] = owner
     if let known = others.removeValue(forKey: source) {
       owner = known
+      if let source { replaced[source.place]?.removeAll { $0 == source } }
     } else {
       owner = SourceOwner()
       if let source { note(source, &owner) }
@@ -125,6 +136,12 @@ struct LineSources {
     if others.count < Self.sourceMaximum {
       others[earlier] = owner
       others[earlier]?.waiting = WaitingLines()
+    }
+    replaced[source.place, default: []].append(earlier)
+    if replaced[source.place]?.count ?? 0 > Self.replacedMaximum,
+      let oldest = replaced[source.place]?.removeFirst()
+    {
+      others[oldest] = nil
     }
     owner.subject.noteBeginning()
     processes[source.place] = source

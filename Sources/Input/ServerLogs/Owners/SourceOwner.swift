@@ -13,4 +13,7 @@ struct SourceOwner {
   /// The latest line's owner, under the name that it had then.
   var latest: LineOwner?
   var numbering = LineNumbering()
+
+  /// The only server that the source has shown.
+  var server: ServerID? { subject.isSeveral ? nil : subject.server ?? serverOfFile }
 }

@@ -22,7 +22,8 @@ package struct GroupEvidence {
     let clock = CommonClock(group)
     let peers = PeerReports(group, hosts, clock)
     let processes = group.servers.map {
-      ProcessAnalysis($0, lastLine: hosts.lastLines[$0.server], clock, peers)
+      ProcessAnalysis(
+        $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server] ?? [], clock, peers)
     }
     (self.group, self.clock, self.peers) = (group, clock, peers)
     writers = hosts.lastLines.keys

@@ -12,11 +12,23 @@ package struct HostEvidence {
   /// The lines that show a working connection, by the peer.
   let connections: [ServerID: [(reporter: ServerID, stamp: Stamp)]]
 
+  /// The ends of each server's processes that systemd or the kernel logged, in order.
+  private(set) var exits: [ServerID: [ProcessExit]] = [:]
+
   package init(
     _ tracks: [ServerTrack], connections: [ServerID: [(reporter: ServerID, stamp: Stamp)]],
-    _ symbols: TraceSymbols
+    exits: [ProcessExit] = [], _ symbols: TraceSymbols
   ) {
     self.connections = connections
+    var writers: [FileID: Set<ServerID>] = [:]
+    for track in tracks where !exits.isEmpty {
+      writers[track.file, default: []].insert(symbols.canonical(track.server))
+    }
+    for exit in exits {
+      let only = writers[exit.position.file].flatMap { $0.count == 1 ? $0.first : nil }
+      guard let server = exit.server.map(symbols.canonical) ?? only else { continue }
+      self.exits[server, default: []].append(exit.relocated(LineNumbers(symbols: symbols).turned))
+    }
     for track in tracks where !track.isFromDisk {
       guard let line = track.lastLine else { continue }
       let server = symbols.canonical(track.server)

@@ -13,6 +13,8 @@ package struct Lifetime {
   package var isShownByPeers = false
   /// The line at which it stopped Raft after a failure, and kept running.
   package var raftStopped: Sighting?
+  /// What systemd or the kernel logged about its end.
+  package var exit: ProcessExit?
 
   /// It no longer took part in its group by this line.
   var left: Sighting? { raftStopped ?? ended }
@@ -42,13 +44,16 @@ struct ProcessAnalysis {
   private let clock: CommonClock
   private let peers: PeerReports
   private let panics: [Stamp]
+  private let exits: [ProcessExit]
   private(set) var lifetimes: [Lifetime] = []
   /// The restarts, each after the losses of state that it shows.
   private(set) var restarts: [any Fact] = []
 
   /// - Parameter lastLine: the server's last line in any group.
-  init(_ record: ServerRecord, lastLine: Stamp?, _ clock: CommonClock, _ peers: PeerReports) {
-    (self.record, self.clock, self.peers) = (record, clock, peers)
+  init(
+    _ record: ServerRecord, lastLine: Stamp?, exits: [ProcessExit], _ clock: CommonClock, _ peers: PeerReports
+  ) {
+    (self.record, self.clock, self.peers, self.exits) = (record, clock, peers, exits)
     panics = record.troubles.filter { $0.trouble == .panic }.map(\.first)
     var current = Lifetime()
     // `twin` is the first of several milestones that report the same start.
@@ -96,7 +101,9 @@ struct ProcessAnalysis {
         && next.map { panic.isBeforeInLog($0) } ?? true
     }
     // A panic long after the end is that of a process that failed before it could start Raft.
-    let failedStarts = own.filter { lifetime.ended?.stamp.duration(to: $0).value ?? 0 > Self.overlap }
+    lifetime.exit = exit(ofProcessAt: lastRaftLine ?? alive, before: next)
+    let end = lifetime.ended?.stamp ?? lifetime.exit?.stamp
+    let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Self.overlap }
     // A process that is asked to stop much later has outlived the panic, which was that of a second process.
     let request = lifetime.manner == .shutdown ? lifetime.serving?.stamp : nil
     let fatal = own.first { panic in
@@ -129,6 +136,7 @@ struct ProcessAnalysis {
       lifetime.serving = [lifetime.serving, seen?.earliest].compactMap { $0 }.latest ?? lifetime.serving
       lifetime.manner = lifetime.ended == nil ? nil : .killed
       lifetime.isShownByPeers = next == nil
+      if let exit = lifetime.exit { take(exit, into: &lifetime, isDatedByPeers: seen?.latest != nil) }
       // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
       if lifetime.manner != nil, let request = requestToStop(of: lifetime, before: next) {
         (lifetime.manner, lifetime.serving, lifetime.isShownByPeers) = (.shutdown, sighting(request), false)
@@ -139,6 +147,26 @@ struct ProcessAnalysis {
     where lifetimes.last?.ended?.stamp.duration(to: panic).value ?? .max > Self.overlap {
       lifetimes.append(Lifetime(manner: .fatalError, serving: sighting(panic), ended: sighting(panic)))
     }
+  }
+
+  /// What systemd or the kernel logged about the end of the process that wrote a line.
+  private func exit(ofProcessAt line: Stamp?, before next: Stamp?) -> ProcessExit? {
+    guard let line, let exit = exits[exits.partitioningIndex { line.isBeforeInLog($0.stamp) }...].first,
+      let first = exit.firstLine, first.file != line.position.file || first.line <= line.position.line
+    else { return nil }
+    return next.map(exit.stamp.isBeforeInLog) ?? true ? exit : nil
+  }
+
+  /// Ends a process at its exit; peers often date that more exactly than the journal's whole seconds.
+  private func take(_ exit: ProcessExit, into lifetime: inout Lifetime, isDatedByPeers: Bool) {
+    (lifetime.manner, lifetime.isShownByPeers) = (exit.manner == .stopped ? .shutdown : .killed, false)
+    let logged = sighting(exit.stamp)
+    let lead = lifetime.ended?.time.map { (logged.time ?? $0) &- $0 } ?? -1
+    if isDatedByPeers, 0...Self.disablingMaximum ~= lead { return }
+    // The next start may be within the same second.
+    let time = exit.latestTime &- (isDatedByPeers ? 0 : max(lead, 0))
+    lifetime.ended = sighting(Stamp(position: exit.position, time: .known(WallTime(nanoseconds: time))))
+    if lifetime.serving?.time ?? .max > lifetime.ended?.time ?? .max { lifetime.serving = lifetime.ended }
   }
 
   private func requestToStop(of lifetime: Lifetime, before next: Stamp?) -> Stamp? {
@@ -227,6 +255,11 @@ struct ProcessAnalysis {
     }
     restarts.append(restart)
   }
+}
+
+extension ProcessExit {
+  /// The process had ended by the time of this stamp.
+  fileprivate var stamp: Stamp { Stamp(position: position, time: .known(WallTime(nanoseconds: latestTime))) }
 }
 
 extension Stamp {

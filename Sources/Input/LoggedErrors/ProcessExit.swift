@@ -1,0 +1,48 @@
+package import TraceCore
+
+/// The end of a server's process, as systemd or the kernel logged it.
+///
+/// It is no event, so it can change a diagnosis but never a verdict.
+package struct ProcessExit: Hashable, Sendable {
+  package enum Manner: Sendable {
+    /// It ended without a failure, or after it was asked to stop.
+    case stopped
+    /// It exited with a status of failure, or by a signal that a process raises itself.
+    case failed
+    case killed
+    case outOfMemory
+  }
+
+  package var manner: Manner
+  /// The message, without a prefix.
+  package var text: String
+  /// Its time is on the clock of the server's own lines.
+  package var position: SourcePosition
+  /// The end of the second that the line states, or its time if that is exact; in nanoseconds.
+  package var latestTime: Int64
+  /// The first line of the process; nil if it logged none.
+  package var firstLine: SourcePosition?
+  /// Nil if no line had named the server.
+  package var server: ServerID?
+  /// The line at which the next process was started.
+  package var restart: SourcePosition?
+  /// systemd's restart counter.
+  package var restartCount: Int?
+  /// Whether systemd refused a further start, because the starts were too frequent.
+  package var isGivenUp = false
+
+  package init(_ manner: Manner, text: String, at position: SourcePosition, latestTime: Int64) {
+    (self.manner, self.text, self.position, self.latestTime) = (manner, text, position, latestTime)
+  }
+
+  /// Whether something outside the process ended it, so that its own last errors did not.
+  package var isKill: Bool { manner == .killed || manner == .outOfMemory }
+
+  package func relocated(_ move: (SourcePosition) -> SourcePosition) -> ProcessExit {
+    var moved = self
+    (moved.position, moved.firstLine, moved.restart) = (
+      move(position), firstLine.map(move), restart.map(move)
+    )
+    return moved
+  }
+}

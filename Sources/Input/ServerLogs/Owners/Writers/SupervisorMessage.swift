@@ -1,0 +1,97 @@
+/// What systemd or the kernel says about a process.
+///
+/// The wordings are those of systemd's `src/core` and of Linux's `mm/oom_kill.c`.
+struct SupervisorMessage {
+  enum Subject {
+    /// The name of a service, without `.service`.
+    case unit(String)
+    case process(id: [UInt8], command: String)
+  }
+
+  enum Kind {
+    case started, stopping, gaveUp
+    /// The main process ended.
+    case exited(ProcessExit.Manner)
+    /// The unit has no process left, which follows an exit or replaces the line of a clean one.
+    case inactive
+    /// Some process of the unit was killed for lack of memory.
+    case lackedMemory
+    case restartCount(Int)
+  }
+
+  let subject: Subject
+  let kind: Kind
+  let text: String
+
+  private static let kernel = Array("kernel".utf8)
+  private static let writers = [kernel] + ["systemd", "init.scope"].map { Array($0.utf8) }
+
+  /// Whether a tag of the journal is that of systemd or of the kernel.
+  static func isWriter(_ tag: [UInt8]) -> Bool { writers.contains(tag) }
+
+  /// Nil for any other line of theirs.
+  init?(_ line: Span<UInt8>, tag: [UInt8]) {
+    let words = line.extracting(first: 512).decoded.split(whereSeparator: \.isWhitespace)
+    guard words.count > 1,
+      let found = tag == Self.kernel ? Self.kill(words) : Self.job(words) ?? Self.state(words)
+    else { return nil }
+    (subject, kind) = found
+    // The kernel's line may begin with its uptime, and ends with the sizes of the process.
+    text = words.drop { !$0.contains(where: \.isLetter) }.prefix { !$0.hasPrefix("total-vm:") }
+      .joined(separator: " ")
+  }
+
+  /// `Out of memory: Killed process 4711 (etcd) total-vm:…`
+  private static func kill(_ words: [Substring]) -> (Subject, Kind)? {
+    let rest = Array(words.drop { $0 != "Killed" })
+    guard rest.count > 3, rest[1] == "process" else { return nil }
+    let command = String(rest[3].dropFirst().prefix { $0 != ")" })
+    return (.process(id: Array(rest[2].utf8), command: command), .exited(.outOfMemory))
+  }
+
+  /// `Stopping etcd.service - Description...`; a description alone counts if it begins like `etcd - `, or is one word.
+  private static func job(_ words: [Substring]) -> (Subject, Kind)? {
+    let kinds: [Substring: Kind] = [
+      "Starting": .started, "Started": .started, "Stopping": .stopping, "Stopped": .inactive,
+    ]
+    guard let kind = kinds[words[0]], words.count == 2 || words[2] == "-" else { return nil }
+    var name = words[1]
+    while name.last == "." { name.removeLast() }
+    if name.hasSuffix(".service") { return (.unit(String(name.dropLast(".service".count))), kind) }
+    return name.contains(".") ? nil : (.unit(name.lowercased()), kind)
+  }
+
+  /// `etcd.service: Main process exited, code=killed, status=9/KILL`
+  private static func state(_ words: [Substring]) -> (Subject, Kind)? {
+    guard words[0].hasSuffix(".service:") else { return nil }
+    let unit = Subject.unit(String(words[0].dropLast(".service:".count)))
+    let text = words.dropFirst().joined(separator: " ").lowercased()
+    func number(after start: String) -> Int? {
+      text.hasPrefix(start) ? Int(text.dropFirst(start.count).prefix(while: \.isNumber)) : nil
+    }
+    if let status = number(after: "main process exited, code=exited, status=") {
+      // A shell or a JVM exits with 128 plus the number of the signal.
+      return (unit, .exited(status == 0 ? .stopped : manner(ofSignal: status - 128)))
+    }
+    if let signal = number(after: "main process exited, code=killed, status=")
+      ?? number(after: "main process exited, code=dumped, status=")
+    {
+      return (unit, .exited(manner(ofSignal: signal)))
+    }
+    if let count = number(after: "scheduled restart job, restart counter is at ") {
+      return (unit, .restartCount(count))
+    }
+    switch text {
+    case "deactivated successfully.", "succeeded.": return (unit, .inactive)
+    case "start request repeated too quickly.": return (unit, .gaveUp)
+    case "a process of this unit has been killed by the oom killer.", "failed with result 'oom-kill'.":
+      return (unit, .lackedMemory)
+    default: return nil
+    }
+  }
+
+  private static func manner(ofSignal number: Int) -> ProcessExit.Manner {
+    let (interrupt, kill, terminate) = (2, 9, 15)
+    return number == kill ? .killed : number == interrupt || number == terminate ? .stopped : .failed
+  }
+}

@@ -1,0 +1,128 @@
+import RaftTraceChecker
+import Testing
+import TraceFormat
+
+@Suite("Only a server's own lines, and what its supervisor says about it, are its evidence")
+struct MixedFileTests {
+  private struct File: WrittenLogs {
+    let lines: [String]
+
+    func check() throws -> CheckResult {
+      let source = ByteSource(bytes: Array(lines.map { $0 + "\n" }.joined().utf8), name: "all.txt")
+      return try TraceChecker.check(sources: [source], options: CheckOptions())
+    }
+  }
+
+  private static let kill = "systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL"
+  private static let failure = "systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE"
+  private static let healthy = WrittenCluster().then {
+    $0.journalZone = 0
+    $0.idle([1, 2], at: 30)
+  }
+  private static let down = healthy.then {
+    $0.fail([1, 2], toReach: [3], during: 11...30, "connect: connection refused")
+  }
+  private static let etcd = [
+    "2031-03-04 10:00:00.100000 W | etcdserver: failed to save snapshot: no space left on device",
+    "2031-03-04 10:00:01.100000 I | raft: a1a1a1a1a1a1a1a1 became candidate at term 4",
+    "2031-03-04 10:00:01.200000 I | raft: a1a1a1a1a1a1a1a1 became leader at term 4",
+  ]
+  private static let dns = "[ERROR] plugin/errors: 2 a.b. A: read udp 10.2.0.3:5312->10.0.0.9:54: i/o timeout"
+
+  @Test(
+    "Other sections and formats add no claim, before the server's lines or after them",
+    arguments: [
+      (["==> app [9d41be] <==", "panic: out of memory"], ["==> etcd [5b1e07] <=="]),
+      (["* ==> dmesg <==", "[  +0.1] ERROR: read-only file system"], ["* ==> etcd [5b1e07] <=="]),
+      (["==> web.log <==", "2031-03-04 10:00:01 FATAL too many open files"], ["==> db.log <=="]),
+      (
+        ["==== START logs for container web of pod a/web-1 ====", "fatal error: out of memory"],
+        ["==== START logs for container store of pod a/store-1 ===="]
+      ),
+      ([dns, "F0304 10:00:01.300000       1 main.go:9] too many open files"], []),
+      (["| ssh | -- sudo iptables -F | minikube |", "| grade | F | 12 |"], []),
+    ] as [([String], [String])])
+  func sections(other: [String], heading: [String]) throws {
+    let alone = try File(lines: Self.etcd).claims()
+    #expect(alone.contains { $0.contains("DiskFull") })
+    #expect(try File(lines: other + heading + Self.etcd).claims() == alone)
+    #expect(try File(lines: heading + Self.etcd + other).claims() == alone)
+  }
+
+  @Test(
+    "Other units and processes add no claim",
+    arguments: [
+      "web[77]: panic: runtime error: index out of range",
+      #"dockerd[77]: time="2031-03-04T10:00:10Z" level=fatal msg="no space left on device""#,
+      "kernel: Out of memory: Killed process 77 (etcd) total-vm:9kB",
+      "systemd[1]: etcd-backup.service: Main process exited, code=killed, status=9/KILL",
+      "systemd[1]: etcd.service: Control process exited, code=exited, status=1/FAILURE",
+      "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.",
+      "systemd[1]: Stopped etcd backup.", "systemd[1]: Stopped etcd.socket.",
+    ])
+  func otherUnits(_ line: String) throws {
+    #expect(try Self.healthy.then { $0.journal(3, at: 10, line) }.claims() == Self.healthy.claims())
+  }
+
+  @Test(
+    "A journal says how a process ended, in any time zone",
+    arguments: [
+      ([kill], "Killed"), ([failure], "Killed"),
+      (["systemd: etcd.service: main process exited, code=dumped, status=11/SEGV"], "Killed"),
+      (["kernel: [ 12.5] Out of memory: Killed process 4001 (etcd) total-vm:9kB", kill], "OutOfMemory"),
+      ([kill, "systemd[1]: etcd.service: Failed with result 'oom-kill'."], "OutOfMemory"),
+      (["systemd[1]: Stopping etcd.service - A store...", failure], "ShutDown"),
+      (["systemd[1]: etcd.service: Deactivated successfully."], "ShutDown"),
+    ] as [([String], String)], [0, -7])
+  func exits(_ example: (lines: [String], cause: String), zone: Int) throws {
+    let claims = try Self.down.then {
+      $0.journalZone = zone
+      for line in example.lines { $0.journal(3, at: 10, line) }
+    }.claims()
+    #expect(claims.contains { $0.hasSuffix("observed suffers \(example.cause) n3") }, "\(claims)")
+    #expect(claims.contains("ProcessEnded inferred current down n3"), "\(claims)")
+  }
+
+  @Test("A process that goes on logging has not ended")
+  func outlived() throws {
+    let running = Self.healthy.then { $0.idle([3], at: 30) }
+    #expect(try running.then { $0.journal(3, at: 10, Self.kill) }.claims() == running.claims())
+  }
+
+  @Test("A server that was started again is not down", arguments: [true, false])
+  func restarted(logsStart: Bool) throws {
+    let claims = try Self.healthy.then {
+      $0.journal(3, at: 10, Self.kill)
+      $0.journal(3, at: 15, "systemd[1]: Started etcd.service.")
+      if logsStart { $0.start(3, at: 15.1, term: 2) }
+    }.claims()
+    #expect(claims.filter { $0.contains("down") } == ["ProcessEnded inferred down n3"])
+  }
+
+  @Test("A crash loop is one server, also with more processes than sources are kept")
+  func crashLoop() throws {
+    let loop = Self.healthy.then {
+      for second in 10..<1100 {
+        $0.log(3, at: Double(second), "I | etcdmain: etcd Version: 3.3.25")
+        $0.log(3, at: Double(second), "C | etcdmain: open /srv/etcd/.touch: read-only file system")
+      }
+    }
+    let claims = try loop.claims()
+    #expect(claims.contains { $0.hasSuffix("current down n3") })
+    #expect(try claims == loop.then { $0.journalZone = nil }.claims())
+  }
+
+  @Test("The journal's JSON and export forms show an exit too", arguments: [true, false])
+  func forms(isJSON: Bool) throws {
+    let entries = Self.etcd.map { ("etcd", 4001, $0) } + [("systemd", 1, String(Self.kill.dropFirst(12)))]
+    let lines = entries.enumerated().flatMap { i, entry -> [String] in
+      let fields = [
+        ("__REALTIME_TIMESTAMP", "193038480\(i)300000"), ("_HOSTNAME", "n1"), ("SYSLOG_IDENTIFIER", entry.0),
+        ("_PID", "\(entry.1)"), ("MESSAGE", entry.2),
+      ]
+      guard isJSON else { return fields.map { "\($0)=\($1)" } + [""] }
+      return ["{" + fields.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ",") + "}"]
+    }
+    #expect(try File(lines: lines).claims().contains { $0.hasSuffix("observed suffers Killed n1") })
+  }
+}
