@@ -264,6 +264,7 @@ public struct TextLogReader: TraceReader {
     beginFile()
     let prefix = lines.prefix(LineReader.probeLength)
     isFromWebPage = PageText.occurs(in: prefix)
+    writers.expectsSeveral = WrapperDetector.isClusterDump(prefix)
     symbols.calendar.learnDateOrder(from: prefix)
     frames = FrameReading(matcher.mapping, prefix: prefix)
     let survey = OwnerSurvey(of: lines, matcher.mapping, frames)
@@ -340,6 +341,7 @@ public struct TextLogReader: TraceReader {
     } catch {
       guard !line.isTerminated, error.isOfMissingBytes else {
         noteUnread(whole, line, .unparsed)
+        if writers.hasSeveral, writers.isForeign { return }
         throw error.reading(file: lines.name, line: line.number)
       }
       return leaveCut(whole, line, .otherShape)
@@ -382,8 +384,11 @@ public struct TextLogReader: TraceReader {
   private mutating func enter(
     _ source: LineSource?, _ origin: LineOrigin, _ bytes: Span<UInt8>, _ outcome: LineMatcher.Outcome
   ) {
-    // A process that fails as it starts may log nothing else that a rule reads.
-    let follows = source?.process.isEmpty == false && (writers.isSuccessor || matcher.isOnlyAboutEnd(outcome))
+    // A process that fails as it starts may log nothing else that a rule reads, and one that showed nothing can contradict nothing.
+    let follows =
+      source?.process.isEmpty == false
+      && (writers.isSuccessor || matcher.isOnlyAboutEnd(outcome)
+        || !writers.showsRaft && owners.sourceOwner.subject.isUnknown)
     let begins = matcher.begins(outcome).map { $0 || follows }
     owners.enter(source, origin, program: matcher.source(of: outcome, in: bytes), begins: begins)
   }

@@ -83,6 +83,15 @@ struct MixedFileTests {
     #expect(claims.contains("ProcessEnded inferred current down n3"), "\(claims)")
   }
 
+  @Test("The documents of a cluster's dump are neither an export nor a log")
+  func dump() throws {
+    let documents = [
+      "{", #"    "kind": "NodeList","#, #"    "items": [{"message": "Error: out of memory"}]"#, "}",
+      "==== START logs for container etcd of pod a/etcd-1 ====",
+    ]
+    #expect(try File(lines: documents + Self.etcd).claims() == File(lines: Self.etcd).claims())
+  }
+
   @Test("A process that goes on logging has not ended")
   func outlived() throws {
     let running = Self.healthy.then { $0.idle([3], at: 30) }

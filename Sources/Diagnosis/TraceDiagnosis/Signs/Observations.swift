@@ -32,8 +32,10 @@ struct Observations {
     errors = ProblemBuilder(groups, evidence, directory, coverage)
     seesAllLogs = files.count >= allFiles.count
     for exit in files.flatMap(\.exits).sorted(by: { $0.latestTime < $1.latestTime }) where !isReplaced {
+      let named = exit.server.map(group.symbols.canonical)
       let writers =
-        exit.server.map { [group.symbols.canonical($0)] } ?? directory.writers(of: exit.position.file)
+        named.flatMap { coverage.logs[.server($0)] == nil ? nil : [$0] }
+        ?? directory.writers(of: exit.position.file)
       guard writers.count <= 1 else { continue }
       let turned = exit.relocated(LineNumbers(symbols: group.symbols).turned)
       exits[writers.first.map(Party.server) ?? .file(exit.position.file), default: []].append(turned)

@@ -57,10 +57,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         let position = SourcePosition(file: file, line: UInt32(clamping: line.number))
         guard writers.enter(bytes, lines.origin, at: position) == .program else { return }
         if guessesEvents { read(bytes, line, into: &events) }
-        // Without a mapping no format is known, so only the name of a program sets a writer apart.
+        // Without a mapping no format is known, so any pod or host may be a server.
         let source = lines.origin.source
         writers.leave(
-          bytes, hasFormat: source?.program.isEmpty ?? true, showsRaft: events.count > before,
+          bytes, hasFormat: source?.program.isEmpty == true, showsRaft: events.count > before,
           server: source.flatMap { serversOfSources?[$0.place] })
         if !tally.tests.isLabOutput,
           let error = writers.errorLog.candidate(

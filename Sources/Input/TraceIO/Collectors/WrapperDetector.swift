@@ -27,7 +27,7 @@ package struct WrapperDetector {
   func wrapper(of prefix: [UInt8], isOutermost: Bool) -> Wrapper? {
     let sample = Self.firstLines(of: prefix)
     if isOutermost, let mode = JournalEntries.Mode(sample: sample) { return .journal(mode) }
-    guard !prefix.prefix(64).contains(0) else { return nil }
+    guard !prefix.prefix(64).contains(0), !Self.isClusterDump(prefix) else { return nil }
     if isOutermost, let layout = documentLayout(prefix, sample) { return .document(layout) }
     if CloudWatchText.occurs(in: sample), !isClaimed(prefix, .described) { return .cloudWatchText }
     if isOutermost, let header = CSVEntries.Header(prefix.span), !isClaimed(prefix, .described) {
@@ -37,6 +37,12 @@ package struct WrapperDetector {
       return .jsonLines(lines)
     }
     return linePrefix(prefix, sample).map(Wrapper.prefix)
+  }
+
+  /// Whether a file begins like the output of `kubectl cluster-info dump`, whose JSON documents precede the logs.
+  package static func isClusterDump(_ prefix: [UInt8]) -> Bool {
+    prefix.span.byte(0).is("{")
+      && Platform.firstOffset(of: "\"kind\": \"NodeList\"", in: prefix.span.extracting(first: 64)) != nil
   }
 
   /// The first lines that are not empty.

@@ -26,6 +26,8 @@ struct FileWriters {
   private var startedUnit: String?
   /// Whether the log's events have the program's timestamps, and not a collector's.
   var usesOwnTimes = true
+  /// Whether the start of the file shows that it has several writers.
+  var expectsSeveral = false
 
   init(_ known: ErrorKnowledge, _ symbols: TraceSymbols) {
     (self.known, self.symbols, writers) = (known, symbols, [WritingProgram(name: [], tag: [], known)])
@@ -47,10 +49,13 @@ struct FileWriters {
   var isSuccessor: Bool { source.flatMap { writers[current].processes[$0.name]?.isSuccessor } ?? false }
 
   /// Whether the file has several writers besides that of the lines that nothing names.
-  var hasSeveral: Bool { writers.count > 2 }
+  var hasSeveral: Bool { writers.count > 2 || expectsSeveral }
 
   /// Whether nothing shows so far that the latest line's writer is a server.
   var isForeign: Bool { !writers[current].isServer(beside: serverPrograms) }
+
+  /// Whether the latest line's writer has logged a step of Raft before.
+  var showsRaft: Bool { writers[current].showsRaft }
 
   private var serverPrograms: [Program?] { writers.lazy.filter(\.showsRaft).map(\.program) }
 
@@ -169,7 +174,7 @@ struct FileWriters {
     case .process(let id, let command):
       return process.id.isEmpty ? writer.isNamed(by: command) : id == process.id
     case .unit(let unit):
-      return !process.isShared && (writer.isNamed(by: unit) || !hasSeveral && unit == process.unit)
+      return writer.isNamed(by: unit) || !hasSeveral && unit == process.unit
     }
   }
 }

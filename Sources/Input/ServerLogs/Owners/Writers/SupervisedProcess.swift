@@ -13,8 +13,8 @@ struct SupervisedProcess {
   private(set) var id: [UInt8] = []
   /// Whether that process logged its first line after the end of the one before it.
   private(set) var isSuccessor = false
-  /// Whether two processes have logged in turns, so that the name of a unit identifies neither.
-  private(set) var isShared = false
+  /// Whether two processes have logged in turns since the unit was started, so that its name identifies neither.
+  private var isShared = false
   /// The unit that was seen to start the program.
   var unit: String?
   var server: ServerID?
@@ -57,6 +57,10 @@ struct SupervisedProcess {
     _ message: SupervisorMessage, at line: SourcePosition, received: Int64, usesOwnTimes: Bool,
     _ calendar: inout LogCalendar
   ) {
+    if isShared, case .unit = message.subject {
+      if case .started = message.kind { (isShared, formerID, id) = (false, nil, []) }
+      return
+    }
     var position = line
     let time = (usesOwnTimes ? ownTime(received, &calendar) : nil) ?? calendar.placing(received)
     position.time = WallTime(nanoseconds: time)
