@@ -92,6 +92,18 @@ struct MixedFileTests {
     #expect(try File(lines: documents + Self.etcd).claims() == File(lines: Self.etcd).claims())
   }
 
+  @Test("A server that cannot be started again is not down on request")
+  func failedStart() throws {
+    let claims = try Self.down.then {
+      $0.shutDown(3, at: 9.5)
+      $0.journal(3, at: 10, "systemd[1]: Stopped etcd.service.")
+      $0.journal(3, at: 20, "systemd[1]: Starting etcd.service...")
+      $0.journal(3, at: 20.1, "systemd[1]: etcd.service: Main process exited, code=exited, status=203/EXEC")
+    }.claims()
+    #expect(claims.contains { $0.contains("explains FatalError") }, "\(claims)")
+    #expect(!claims.contains { $0.contains("explains ShutDown") })
+  }
+
   @Test("A process that goes on logging has not ended")
   func outlived() throws {
     let running = Self.healthy.then { $0.idle([3], at: 30) }

@@ -56,6 +56,13 @@ struct IncidentEvidence {
         joining: first, Array(events.prefix(2)), rest, Array(events.dropFirst(2)),
         Array(unexplained.prefix(2)))
       : [any Fact](joining: first, Array(unexplained.prefix(1)), events, Array(unexplained.dropFirst()), rest)
+    // If no error names the cause, the line of systemd or the kernel is the best evidence.
+    if first.first?.cause != incident.cause,
+      let place = incident.evidence.firstIndex(where: { $0 is LoggedExit })
+    {
+      let exit = incident.evidence.remove(at: place)
+      incident.evidence.insert(exit, at: 0)
+    }
     let lines = incident.lines.isEmpty ? effects.flatMap(\.lines) : incident.lines
     incident.start =
       lines.filter { $0.time != nil && seen.time($0) >= incident.interval.begin &- Thresholds.staleReport }

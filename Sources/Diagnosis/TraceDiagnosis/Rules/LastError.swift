@@ -22,7 +22,15 @@ extension Rule {
         ?? causes.first { $0.premises.first == down.id }
       let wasAsked = manner?.says.cause == Cause.shutDown
 
-      if let manner, (manner.fact as? LoggedExit)?.exit.isKill == true {
+      if down.isCurrent, fatal.isEmpty, let exit = seen.exits[party]?.last, exit.manner == .failed,
+        exit.firstLine == nil, seen.time(exit.position) > moment.begin
+      {
+        // A later process failed before it could log, which is why the server is still down.
+        let failure = ledger.observe(
+          Proposition(.suffers, [party], others: [party], cause: .fatalError),
+          during: seen.moment(exit.position), lines: [exit.position])
+        ledger.explain(down, by: failure)
+      } else if let manner, (manner.fact as? LoggedExit)?.exit.isKill == true {
         ledger.explain(down, by: manner)
       } else if case let named = fatal.filter(\.problem.namesFatalCause), !named.isEmpty {
         ledger.explain(down, by: ledger.concludeCause(of: named.mostSpecific))

@@ -101,7 +101,10 @@ struct ProcessAnalysis {
         && next.map { panic.isBeforeInLog($0) } ?? true
     }
     // A panic long after the end is that of a process that failed before it could start Raft.
-    lifetime.exit = exit(ofProcessAt: lastRaftLine ?? alive, before: next)
+    // The last event of a process may be one that preceded its start line.
+    let lines: [Stamp?] = [lifetime.start?.stamp, lastRaftLine ?? alive]
+    let lastLine = lines.compactMap { $0 }.max { $0.isBeforeInLog($1) }
+    lifetime.exit = exit(ofProcessAt: lastLine, before: next)
     let end = lifetime.ended?.stamp ?? lifetime.exit?.stamp
     let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Self.overlap }
     // A process that is asked to stop much later has outlived the panic, which was that of a second process.

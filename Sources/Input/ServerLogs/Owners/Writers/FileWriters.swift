@@ -63,6 +63,8 @@ struct FileWriters {
   mutating func enter(_ line: Span<UInt8>, _ collected: LineOrigin, at position: SourcePosition) -> Role {
     if let heading = LineEnvelope.heading(line) {
       section = heading
+      // The section of a container is one of many.
+      if !heading.program.isEmpty || heading.name.last == UInt8(ascii: "]") { expectsSeveral = true }
       return .frame
     }
     let prefix = collected.source == nil ? Self.syslogPrefix(of: line) : nil
