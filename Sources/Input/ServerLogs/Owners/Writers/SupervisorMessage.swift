@@ -41,7 +41,7 @@ struct SupervisorMessage {
       .joined(separator: " ")
   }
 
-  /// `Out of memory: Killed process 4711 (etcd) total-vm:…`
+  /// Reads `Out of memory: Killed process 4711 (etcd) total-vm:…`.
   private static func kill(_ words: [Substring]) -> (Subject, Kind)? {
     let rest = Array(words.drop { $0 != "Killed" })
     guard rest.count > 3, rest[1] == "process" else { return nil }
@@ -61,7 +61,7 @@ struct SupervisorMessage {
     return name.contains(".") ? nil : (.unit(name.lowercased()), kind)
   }
 
-  /// `etcd.service: Main process exited, code=killed, status=9/KILL`
+  /// Reads `etcd.service: Main process exited, code=killed, status=9/KILL`.
   private static func state(_ words: [Substring]) -> (Subject, Kind)? {
     guard words[0].hasSuffix(".service:") else { return nil }
     let unit = Subject.unit(String(words[0].dropLast(".service:".count)))
