@@ -98,6 +98,8 @@ public struct StatisticsCollector {
     exits = errors.values.flatMap(\.exits).sorted {
       ($0.latestTime, $0.position) < ($1.latestTime, $1.position)
     }
+    let identities = LogIdentities(tracks, errors, symbols)
+    recorder.add(identities.addedTracks)
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
     let lastLine = errors.values.compactMap { $0.last?.time }.max().map { WallTime(nanoseconds: $0) }
@@ -131,6 +133,7 @@ public struct StatisticsCollector {
       let places = byGroup[group] ?? []
       var record = record(
         of: places.map { tracks[$0] }, group, processes: processes, period, &hosts, &alignment)
+      record.presumed = identities.presumed
       record.progress = progress[group]?.failures(test)
       // A host's lines in one lifetime say nothing about its state in another.
       let allHosts = hosts

@@ -127,6 +127,8 @@ package struct FileErrors: Sendable {
   package var habits = LogHabits()
   /// The program that wrote the file; nil if its lines do not show that.
   package var program: Program?
+  /// The host or pod from which a collector received all its lines.
+  package var host: String?
   /// The advice in the mapping that read the file.
   package var advice: SystemAdvice?
 

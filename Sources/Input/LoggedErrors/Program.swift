@@ -30,6 +30,10 @@ package final class Program: Sendable {
   package let name: String
   /// Texts in its lines that no unrelated program logs.
   package let signs: [String]
+  /// The built-in mappings that read its logs.
+  package let formats: [String]
+  /// The ports at which its servers reach each other by default.
+  package let peerPorts: [String]
   /// The libraries and the other programs that run in its process, and so write to its log.
   package let parts: [String]
   /// Texts in its lines about a client or a workload, whose failures are not those of the server.
@@ -40,9 +44,11 @@ package final class Program: Sendable {
   private let adviceNames: [String]
 
   private init(_ name: String, _ node: MappingNode) throws(MappingError) {
-    let fields = try node.fields(["signs", "includes", "workloads", "startsSealed", "advice"])
+    let fields = try node.fields(["signs", "formats", "peerPorts", "includes", "workloads", "startsSealed", "advice"])
     self.name = name
     signs = try fields["signs"]?.texts() ?? []
+    formats = try fields["formats"]?.texts() ?? []
+    peerPorts = try fields["peerPorts"]?.texts() ?? []
     parts = try fields["includes"]?.texts() ?? []
     workloads = try fields["workloads"]?.texts().map { Array($0.utf8) } ?? []
     startsSealed = try fields["startsSealed"]?.boolean() ?? false

@@ -84,6 +84,16 @@ public struct ReportContext {
     return !situation.problems.isEmpty || !situation.otherErrors.isEmpty
   }
 
+  /// Whether the input has no Raft events, and its other lines identified it as the logs of known programs.
+  package func isRoutine(_ report: CheckReport) -> Bool {
+    report.events == 0 && diagnosis?.cluster != nil && tally.badLines == 0
+      && !readingOptions.contains { $0.hasPrefix("--input-format") }
+      && inputs.allSatisfy { $0.wasReadToEnd && LogMappings.isBuiltIn($0.format) }
+  }
+
+  /// Whether the input has no Raft events, and yet there is something to say about it.
+  package func isLogWithoutEvents(_ report: CheckReport) -> Bool { hasOnlyErrors(report) || isRoutine(report) }
+
   /// The name of a cause among `failingWarnings` and in SARIF, where it must differ from a warning of the same name.
   package static func failureName(ofCause name: String) -> String { "Incident/\(name)" }
 

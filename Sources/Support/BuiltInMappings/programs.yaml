@@ -1,5 +1,7 @@
 # The programs whose logs raft-trace tells apart, because each has its own errors and its own tools.
 #
+# formats:      the mappings that read its logs, also those with routine lines only
+# peerPorts:    the ports at which its servers reach each other by default
 # signs:        texts in a program's lines, in this case, that no unrelated program logs
 # includes:     the libraries and programs that run in its process; the phrases of causes.yaml name them as their sources
 # workloads:    texts in its lines about a client, a task or a backend, whose full disk or damaged file is not the server's
@@ -7,7 +9,17 @@
 # advice:       its files in Advice, of which the first with an entry for a cause applies
 
 etcd:
+  formats: [etcd]
+  peerPorts: [2380]
   signs:
+    - '"caller":"mvcc/'
+    - '"caller":"traceutil/'
+    - '"caller":"etcdhttp/'
+    - '"caller":"v3compactor/'
+    - '"caller":"fileutil/purge'
+    - '| mvcc: '
+    - '| compactor: '
+    - '| pkg/fileutil: '
     - '"caller":"etcdserver/'
     - '"caller":"rafthttp/'
     - '"caller":"etcdmain/'
@@ -27,6 +39,8 @@ etcd:
   advice: [etcd]
 
 kubeadm:
+  formats: [etcd]
+  peerPorts: [2380]
   signs:
     - '/etc/kubernetes/pki/etcd/peer.crt'
     - '/etc/kubernetes/pki/etcd/peer.key'
@@ -36,6 +50,8 @@ kubeadm:
   advice: [kubeadm, etcd]
 
 k3s:
+  formats: [etcd]
+  peerPorts: [2380]
   signs:
     - ' k3s['
     - '/var/lib/rancher/k3s/'
@@ -46,11 +62,19 @@ k3s:
   advice: [k3s, etcd]
 
 consul:
+  formats: [hashicorp, hashicorp-json]
+  peerPorts: [8300, 8301]
   signs:
+    - ' agent: Synced '
+    - ' agent: Check '
+    - ' agent.http: '
+    - ' agent.dns: '
+    - ' agent.server.'
+    - ' agent.router'
+    - ' agent.leader: '
+    - '"@module":"agent.http"'
+    - '"@message":"Synced '
     - ' agent.server:'
-    - ' agent.server.raft:'
-    - ' agent.server.serf.'
-    - ' agent.server.memberlist.'
     - '"@module":"agent.server'
     - 'agent.anti_entropy'
     - 'Consul agent running!'
@@ -60,11 +84,18 @@ consul:
     - '[ERR] consul: '
     - '[INFO] consul: '
   includes: [hashicorp-raft, memberlist, bbolt]
-  workloads: [' agent.check', ' agent.proxycfg', ' agent.envoy', ' agent: Check ']
+  workloads: [' agent.check', ' agent.proxycfg', ' agent.envoy', ' agent: Check ', '"@message":"Check ']
   advice: [consul]
 
 vault:
+  formats: [hashicorp, hashicorp-json]
+  peerPorts: [8201]
   signs:
+    - ' expiration: revoked lease'
+    - '"@module":"expiration"'
+    - ' core: successful mount'
+    - ' core.autoseal: '
+    - ' rollback: attempting rollback'
     - ' storage.raft:'
     - ' storage.raft.'
     - '"@module":"storage.raft'
@@ -82,7 +113,14 @@ vault:
   advice: [vault]
 
 nomad:
+  formats: [hashicorp, hashicorp-json]
+  peerPorts: [4647, 4648]
   signs:
+    - ' nomad.heartbeat:'
+    - ' nomad.fsm:'
+    - ' nomad.keyring'
+    - ' nomad.deployments_watcher'
+    - ' core.sched:'
     - ' nomad.raft:'
     - '] nomad: '
     - ']  nomad: '
@@ -98,7 +136,13 @@ nomad:
   advice: [nomad]
 
 kafka:
+  formats: [kraft]
+  peerPorts: [9093]
   signs:
+    - '[SnapshotGenerator id='
+    - '[SnapshotEmitter id='
+    - '[NodeToControllerChannelManager '
+    - '(kafka.log.'
     - '[RaftManager id='
     - '[RaftManager nodeId='
     - '[QuorumController id='
@@ -112,7 +156,10 @@ kafka:
   advice: [kafka]
 
 nats:
+  formats: [nats]
+  peerPorts: [6222]
   signs:
+    - ' - cid:'
     - '] RAFT ['
     - ' - rid:'
     - '] JetStream '
@@ -126,7 +173,12 @@ nats:
   advice: [nats]
 
 incus:
+  formats: [incus]
+  peerPorts: [8443]
   signs:
+    - 'Pruning expired images'
+    - 'Expiring log files'
+    - 'Updating instance types'
     - " - Couldn't find the CGroup "
     - 'Instance type not operational'
     - "Cluster member isn't responding"
@@ -139,7 +191,12 @@ incus:
   advice: [incus]
 
 rabbitmq:
+  formats: [rabbitmq]
+  peerPorts: [25672, 4369]
   signs:
+    - '> accepting AMQP connection'
+    - '> closing AMQP connection'
+    - ' rabbitmq-server['
     - 'rabbit on node '
     - "' in vhost '"
     - 'RabbitMQ metadata store'
@@ -151,7 +208,10 @@ rabbitmq:
   advice: [rabbitmq]
 
 ovn:
+  formats: [ovsdb]
+  peerPorts: [6643, 6644]
   signs:
+    - '|ovsdb|'
     - '|raft|'
     - '|raft_rpc|'
     - '|ovsdb_server|'
@@ -159,3 +219,42 @@ ovn:
     - 'ovsdb-server: '
     - ' ovsdb-server['
   advice: [ovn]
+
+mongodb:
+  formats: [mongodb]
+  signs: ['"c":"NETWORK",', '"c":"WTCHKPT",', '"c":"STORAGE",', '"c":"COMMAND",', ' mongod[']
+
+tikv:
+  formats: [tikv]
+  includes: [rocksdb]
+  signs: ['] [gc_manager.rs:', '] [gc_worker.rs:', '] [compaction_filter.rs:', '] [pd.rs:', ' tikv-server[']
+
+cockroachdb:
+  formats: [cockroachdb]
+  includes: [etcd-raft, rocksdb]
+  signs: ['server/status/runtime', 'gossip/gossip.go:', ' kv/kvserver/', ' cockroach[']
+
+scylladb:
+  formats: [scylladb]
+  signs: ['] compaction - ', ' scylla[']
+
+redpanda:
+  formats: [redpanda]
+  signs: ['] storage - ', '] storage-gc - ', ' redpanda[']
+
+kudu:
+  formats: [kudu]
+  signs: [' kudu-tserver[', ' kudu-master[', ' maintenance_manager.cc:']
+
+dgraph:
+  formats: [dgraph]
+  includes: [etcd-raft]
+  signs: [' dgraph[', ' draft.go:']
+
+zeebe:
+  formats: [zeebe]
+  signs: [' io.camunda.zeebe.']
+
+keeper:
+  formats: [nuraft]
+  signs: ['> KeeperTCPHandler: ', '> KeeperDispatcher: ', ' clickhouse-keeper[']

@@ -17,6 +17,8 @@ struct FileSelection {
     ".tla", ".fizz",
   ]
 
+  static func isDocument(_ path: String) -> Bool { otherEndings.contains(where: RotatedName(path).log.hasSuffix) }
+
   init(_ files: [String], below root: String, of tree: InputTree, options: ReadingOptions) {
     let prefixLength = root.utf8.count + (root.hasSuffix("/") ? 0 : 1)
     func name(_ path: String) -> String { String(decoding: path.utf8.dropFirst(prefixLength), as: UTF8.self) }
@@ -80,7 +82,7 @@ struct FileSelection {
   /// Whether an unrecognized file may be a damaged or unknown log, so that the user must see its error.
   private static func needsReport(_ path: String, _ options: ReadingOptions) -> Bool {
     let name = RotatedName(path).log
-    guard !otherEndings.contains(where: name.hasSuffix) else { return false }
+    guard !isDocument(path) else { return false }
     guard let source = try? ByteSource(path: path) else {
       return Platform.status(of: path) != nil
         && [".log", ".ndjson", ".jsonl", ".wal"].contains(where: name.hasSuffix)

@@ -1,4 +1,4 @@
-/// The last resort of format detection: a guess from the wording of a log.
+/// The last resort of format detection: the routine lines of a known program, or a guess from the wording of a log.
 extension FormatTable {
   /// Falls back to a guess for unrecognized files that look like Raft logs, or like any logs with errors.
   ///
@@ -28,29 +28,30 @@ extension FormatTable {
         return .success(format)
       }
     }
+    let guesses = zip(readers, isOpen).map { $1 ? LogGuess($0) : nil }
+    let showsRaft = guesses.contains { $0?.isRaftLog == true }
     return detected.indices.map { i in
-      guard isOpen[i] else { return detected[i] }
-      let guess = LogGuess(readers[i])
+      guard let guess = guesses[i] else { return detected[i] }
+      if !showsRaft, let mapping = RoutineLog(readers[i].prefix(Self.prefixLength))?.mapping {
+        return .success(.mapped(mapping))
+      }
       return guess.isRaftLog || guess.hasErrors ? .success(.mapped(LogGuess.format)) : detected[i]
     }
   }
 
-  /// The format of other files that the same program wrote, for a log that has errors and no line about Raft.
+  /// The format of other files that the same program wrote, for a log that has no line about Raft.
   static func format(ofCompanion lines: LineReader, among known: [InputFormat]) -> InputFormat? {
-    let prefix = lines.prefix(prefixLength)
-    var tried: Set<String> = []
-    return known.first { format in
-      format.mapping.map { tried.insert($0.name).inserted && $0.isFromOwnProgram(prefix) } == true
-    }
+    guard known.contains(where: { $0.mapping != nil }), let log = RoutineLog(lines.prefix(prefixLength)) else { return nil }
+    return known.first { $0.mapping.map(log.fits) == true }
   }
 
-  /// The files that can be read by a guess: the logs of Raft, or if there are none, the logs with errors.
+  /// The files to read if none has a known format: the logs of Raft, or else those of known programs and those with errors.
   func guessable(among paths: [String]) -> [String] {
     guard !hasOwnMappings else { return [] }
     let guesses = paths.compactMap { path in
-      (try? lines(of: ByteSource(path: path))).map { (path, LogGuess($0)) }
+      (try? lines(of: ByteSource(path: path))).map { (path, LogGuess($0), isRoutine: RoutineLog($0.prefix(Self.prefixLength))?.mapping != nil) }
     }
     let ofRaft = guesses.filter(\.1.isRaftLog)
-    return (ofRaft.isEmpty ? guesses.filter(\.1.hasErrors) : ofRaft).map(\.0)
+    return (ofRaft.isEmpty ? guesses.filter { $0.isRoutine || $0.1.hasErrors } : ofRaft).map(\.0)
   }
 }

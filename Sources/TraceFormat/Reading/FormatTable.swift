@@ -77,13 +77,18 @@ public struct FormatTable: Sendable {
     }
   }
 
-  /// The files in a recognized format, and their rotated files.
+  /// The files in a recognized format, their rotated files, and the logs of the same program's quiet servers.
   public func traces(among paths: [String]) -> [String] {
-    let known = paths.filter { path in
-      guard let lines = try? self.lines(of: ByteSource(path: path)) else { return false }
-      return (try? guess(lines)) != nil
-    }
-    let logs = Set((known.isEmpty ? guessable(among: paths) : known).map { RotatedName($0).log })
+    func open(_ path: String) -> LineReader? { try? lines(of: ByteSource(path: path)) }
+    let formats = paths.map { open($0).flatMap { try? guess($0) } }
+    let known = formats.compactMap { $0 }
+    let chosen =
+      known.isEmpty
+      ? guessable(among: paths)
+      : zip(paths, formats).filter { path, format in
+        format != nil || !FileSelection.isDocument(path) && open(path).flatMap { Self.format(ofCompanion: $0, among: known) } != nil
+      }.map(\.0)
+    let logs = Set(chosen.map { RotatedName($0).log })
     return paths.filter { logs.contains(RotatedName($0).log) }
   }
 

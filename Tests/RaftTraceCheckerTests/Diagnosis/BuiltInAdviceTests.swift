@@ -14,7 +14,7 @@ import Testing
   private static let shared = CauseTable.builtIn.causes.filter(\.isProblem)
 
   @Test func everyFileBelongsToAProgramAndLinksToItsDocumentation() {
-    #expect(Set(Self.files.keys) == Set(Program.all.map(\.name)))
+    #expect(Set(Self.files.keys) == Set(Program.all.filter { !$0.advice.isEmpty }.map(\.name)))
     #expect(Self.files.values.allSatisfy { $0.backup != nil })
     for entry in Self.entries {
       #expect(entry.advice.source?.hasPrefix("https://") == true, "\(entry.place)")

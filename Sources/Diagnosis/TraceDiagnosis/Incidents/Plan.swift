@@ -31,6 +31,7 @@ package struct Plan: Sendable {
   /// The page of that program's documentation.
   package var source: String?
   package var steps: [Step] = []
+  var hosts = PartyHosts()
 }
 
 extension Incident {
@@ -39,7 +40,7 @@ extension Incident {
     let template =
       step.subjects.count > 1
       ? step.template.replacing("{subject}", with: "each of {subject}") : step.template
-    return Cause.sentence(template, step.subjects, reporters: reporters, address: address, words)
+    return Cause.sentence(template, plan.hosts.naming(step.subjects, words), reporters: plan.hosts.naming(reporters, words), address: address, words)
       .asSentenceStart
   }
 

@@ -18,8 +18,15 @@ extension Situation {
         window.overlaps(
           Interval($0.interval.begin, $0.isOngoing ? .max : $0.interval.end), slack: $0.clockShift)
       }
+    let hosts = PartyHosts(incidents.flatMap { $0.culprits + $0.reporters }, seen.group, files)
     let planner = Planner(ledger: ledger, seen: seen, files: files)
-    for i in incidents.indices { incidents[i].plan = planner.plan(for: incidents[i]) }
+    for i in incidents.indices {
+      incidents[i].plan = planner.plan(for: incidents[i])
+      incidents[i].plan.hosts = hosts
+    }
+    programs = files.compactMap(\.program?.name).uniqued
+    let times = files.flatMap { [$0.first, $0.last] }.compactMap { $0?.position.time }
+    if period.isUnbounded, let first = times.min(), let last = times.max() { self.period = first...last }
     problems = seen.errors.problems.filter { period.overlaps($0.lines) }
     otherErrors = seen.errors.otherErrors.filter { period.overlaps($0.lines) }
     droppedCount = files.reduce(0) { $0 + $1.droppedCount }

@@ -19,6 +19,10 @@ package struct Situation: Sendable {
   package var survivor: BestSurvivor?
   /// The servers whose logs would show more about the worst incident.
   package var missingLogs: [Party] = []
+  /// The names of the programs that wrote the logs, as far as their lines show them.
+  package var programs: [String] = []
+  /// From the first line of the logs to the last; nil without timestamps, or if the user chose a period.
+  package var period: ClosedRange<WallTime>?
 
   package init() {}
 

@@ -20,6 +20,8 @@ package struct Ledger: Sendable {
 
   /// The servers whose logs may be those of two servers with one ID, so that what a process did may not be theirs.
   private let doubled: Set<Party>
+  /// The files of each server whose log was found by a guess.
+  private var presumed: [Party: [FileID]] = [:]
 
   /// Applies every rule once, in order.
   init(_ seen: Observations) {
@@ -27,6 +29,7 @@ package struct Ledger: Sendable {
     doubled = Set(seen.group.servers.map { Party.server($0.server) }.filter(seen.hasSurplusLog))
     let (symbols, group) = (seen.group.symbols, seen.group.group)
     groupName = symbols.isUnnamed(group) ? nil : symbols[symbols.source(of: group)]
+    for server in seen.group.presumed { presumed[.server(server)] = seen.group.history(of: server)?.files }
     seen.enter(into: &self)
     for rule in Rule.all {
       self.rule = rule
@@ -54,6 +57,16 @@ package struct Ledger: Sendable {
     return isAboutProcess && says.subjects.contains(where: doubled.contains)
   }
 
+  /// Whether a conclusion applies to the server of a log what other logs say about a peer.
+  private func restsOnPresumedLog(_ says: Proposition, _ premises: [Claim]) -> Bool {
+    says.subjects.contains { party in
+      guard let files = presumed[party] else { return false }
+      return premises.contains {
+        $0.rule == nil && $0.says.subjects.contains(party) && !$0.lines.contains { files.contains($0.file) }
+      }
+    }
+  }
+
   /// Adds a conclusion of the current rule.
   ///
   /// It is a guess if it has an assumption, or if any premise is a guess.
@@ -67,6 +80,7 @@ package struct Ledger: Sendable {
     let doubt =
       assumption ?? premises.lazy.compactMap(\.assumption).first
       ?? (isAboutDuplicateServer(says) ? .oneServer : nil)
+ ?? (restsOnPresumedLog(says, premises) ? .isThatPeer : nil)
     let basis: Claim.Basis =
       doubt.map { .guessed(rule, from: ids, assuming: $0) } ?? .inferred(rule, from: ids)
     return append(says, basis, during, extent, lines, fact)

@@ -139,8 +139,10 @@ private struct FailedLinks {
   /// Whether a failure is more than the brief one that any restart causes.
   func isWorthShowing(_ report: Report, among episode: [Report]) -> Bool {
     let problem = report.problem
-    // An error about a client or another service matters only if the logs show nothing about Raft.
-    guard problem.isWithinCluster else { return problem.status != .ended && !seen.showsLeaderOrFollower }
+    // An error about a client or another service matters only if it gives a reason, and the logs show nothing about Raft.
+    guard problem.isWithinCluster else {
+      return problem.effect == .cuts && problem.status != .ended && !seen.showsLeaderOrFollower
+    }
     if seen.incumbent == nil,
       problem.status == .ongoing || problem.status == .lapsed && endsWithoutLeader(problem.reporter)
     {

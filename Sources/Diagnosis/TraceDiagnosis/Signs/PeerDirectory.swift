@@ -15,6 +15,8 @@ struct PeerDirectory {
   /// For a peer that is not a known server: the address that stands for each of its IDs and hosts.
   private var strangers: [String: String] = [:]
   private var hasRemoteAddress = false
+  /// The usual ports of peers, and those of the members and of the errors about the cluster.
+  private var peerPorts: Set<String> = []
 
   /// A directory without servers, for a group without errors.
   init(_ symbols: TraceSymbols) { self.symbols = symbols }
@@ -34,6 +36,8 @@ struct PeerDirectory {
     _ members: [ServerID], files: [(FileID, ServerID)], _ errors: [ErrorGroup], _ symbols: TraceSymbols
   ) {
     self.symbols = symbols
+    let addresses = members.flatMap(symbols.everyName) + errors.filter(Self.isAboutCluster).compactMap(\.address)
+    peerPorts = Set(addresses.compactMap(Self.port) + (errors.isEmpty ? [] : Program.all.flatMap(\.peerPorts)))
     var hosts: [String: Set<ServerID>] = [:]
     for server in members {
       // A file's name counts only if another log calls a peer exactly so.
@@ -63,7 +67,7 @@ struct PeerDirectory {
     for (host, owners) in hosts where servers[host] == nil {
       servers[host] = owners.count == 1 ? owners.first : .some(nil)
     }
-    joinStrangers(errors.filter { $0.match?.cause.effect.isAboutLink == true })
+    joinStrangers(errors.filter { $0.match?.cause.effect.isAboutLink == true && !isAboutOtherService($0) })
   }
 
   /// Gives one name to a peer that some lines call by its ID, and others by its address with or without a port.
@@ -94,6 +98,7 @@ struct PeerDirectory {
 
   /// The other server that an error is about.
   func peer(of error: ErrorGroup) -> Party? {
+    if isAboutOtherService(error) { return error.address.map(Party.address) }
     let own = reporter(of: error).server
     let byAddress = error.address.flatMap(server(named:))
     if let server = byAddress == own
@@ -110,11 +115,44 @@ struct PeerDirectory {
       ?? error.names.first { $0.contains("@") }.map(Party.address)
   }
 
+  /// Whether something shows that a link's other end is a peer: its name, its port, or the words of the error.
   func isWithinCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
-    let text = error.text.lowercased()
-    if text.contains("client endpoint") { return false }
-    if peer?.server != nil { return true }
-    return Self.clusterWords.contains(where: text.contains)
+    guard !error.text.contains("client endpoint") else { return false }
+    return peer?.server != nil || Self.isAboutCluster(error)
+      || error.match?.cause.effect.isNetworkFailure == true && error.address.flatMap(Self.port).map(peerPorts.contains) == true
+  }
+
+  private static func isAboutCluster(_ error: ErrorGroup) -> Bool {
+    // The operating system's "reset by peer" is about any connection.
+    clusterWords.contains(where: error.text.lowercased().replacing("by peer", with: "").contains)
+  }
+
+  /// Whether an attempt to connect failed at a port that no peer uses, even if a server runs on that host.
+  private func isAboutOtherService(_ error: ErrorGroup) -> Bool {
+    guard let effect = error.match?.cause.effect, effect == .refused || effect == .silent,
+      let port = error.address.flatMap(Self.port)
+    else { return false }
+    return !peerPorts.contains(port) && !error.names.contains { servers[$0] != nil }
+  }
+
+  /// The hosts of a server's addresses, and of those in the errors of other servers that name it.
+  static func hosts(of server: ServerID, in errors: [ErrorGroup], _ symbols: TraceSymbols) -> [String] {
+    let names = symbols.everyName(of: server)
+    let naming = errors.filter {
+      $0.match?.cause.effect.isNetworkFailure == true && $0.server.map(symbols.canonical) != server
+        && $0.names.contains(where: names.contains)
+    }
+    return (names + naming.compactMap(\.address)).compactMap(remoteHost).uniqued
+  }
+
+  /// The host of `host:port`; nil for another name, and if only the port tells servers apart.
+  static func remoteHost(of address: String) -> String? {
+    port(of: address) == nil || isOwnHost(address) ? nil : host(of: address)
+  }
+
+  private static func port(of address: String) -> String? {
+    let parts = (address.split(separator: "/").last ?? "").split(separator: ":")
+    return parts.count == 2 && UInt16(parts[1]) != nil ? String(parts[1]) : nil
   }
 
   /// Whether an address leads to the reporter's own host, although other servers have addresses that do not.

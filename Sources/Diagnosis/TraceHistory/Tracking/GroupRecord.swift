@@ -38,6 +38,8 @@ package struct GroupRecord {
   package let withoutLog: [ServerID]
   /// The required steps that did not happen; nil unless the trace is a recording of a test, whose faults are deliberate.
   package var progress: [ProgressFailure]?
+  /// The servers whose logs do not name them, and were found by a guess.
+  package var presumed: Set<ServerID> = []
   private let serverPlaces: [ServerID: Int]
   private let campaignsByServer: [ServerID: [Int]]
   /// The campaigns that are not pre-votes, by term and by their first line.

@@ -93,6 +93,9 @@ package struct TrackRecorder {
     }
   }
 
+  /// Adds the tracks of servers whose logs have no events.
+  package mutating func add(_ quiet: [ServerTrack]) { tracks += quiet }
+
   /// Completes the tracks at the end of the input.
   package mutating func settleStops() {
     for i in tracks.indices { tracks[i].settleStop() }

@@ -24,7 +24,7 @@ public struct ReportText {
   /// It fits on one screen unless the options ask for details.
   public var text: String {
     let fitsScreen =
-      !options.isDetailed && (report.events > 0 || report.isGuess || context.hasOnlyErrors(report))
+      !options.isDetailed && (report.events > 0 || report.isGuess || context.isLogWithoutEvents(report))
     return (fitsScreen ? FirstScreen.page(self) : wholePage).text(options.colour)
   }
 

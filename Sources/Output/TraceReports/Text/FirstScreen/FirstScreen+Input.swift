@@ -34,7 +34,7 @@ extension FirstScreen {
         // The events of a rotated log are attributed to an older file, so a later file may count none.
         let isSequel = context.symbols.isSequel(context.symbols.file(input.file))
         return input.tally.events == 0 && !context.hasOnlyTestResults(report)
-          && !context.hasOnlyErrors(report) && !isSequel && !isCompanion(input) && input.format != "tester"
+          && !context.isLogWithoutEvents(report) && !isSequel && !isCompanion(input) && input.format != "tester"
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }
@@ -128,10 +128,10 @@ extension FirstScreen {
 
   /// Writes what was read and how much could be checked.
   package func writeSummary(to page: inout TextPage) {
-    guard !context.hasOnlyErrors(report) else {
+    guard !context.isLogWithoutEvents(report) else {
       let scope =
         report.isGuess
-        ? "No mapping describes this log, so only its errors were read." : "Only its errors say anything."
+        ? "No mapping describes this log, so only its errors were read." : "To check safety, add lines back to a start or an election."
       return page.flow([TextSpan(reading), TextSpan(scope)])
     }
     guard !report.isGuess else { return page.flow([TextSpan(reading), TextSpan(testResults)]) }
@@ -233,7 +233,7 @@ extension FirstScreen {
       return run(isSmall ? ["view"] : ["minimize", "-o", "small.ndjson"])
         ?? .explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
     }
-    if incident != nil || context.hasOnlyErrors(report) {
+    if incident != nil || context.isLogWithoutEvents(report) {
       return run(["check", "--details"]) ?? .explain(incident?.cause?.name ?? "guess")
     }
     if let warning = diagnosis.warnings.first { return .explain(warning.kind.name) }

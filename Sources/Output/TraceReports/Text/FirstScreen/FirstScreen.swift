@@ -162,19 +162,9 @@ package struct FirstScreen {
     let excerpt = section {
       situation.writeExcerpt(besides: shown + (cluster.answer(.noLeader)?.facts ?? []), to: &$0)
     }
-    let sections =
-      [section(writeState), cause, warnings, list] + (showsLeaders ? leaders : []) + [excerpt, digest]
-    return sections.contains { $0.height > 0 } ? sections : [section(writeQuiet)]
-  }
-
-  /// Says that nothing was found, if there is nothing else to say about the logs of servers.
-  private func writeQuiet(to page: inout TextPage) {
-    guard context.symbols.hasServerLogs, report.verdict == .inconclusive, diagnosis.incidents.isEmpty else {
-      return
-    }
-    let servers = groups.flatMap(\.history.servers).filter { !$0.files.isEmpty }.map(\.id).uniqued
-    page.paragraph(
-      "No incident was found" + (servers.isEmpty ? "." : " in the logs of \(words.few(servers))."))
+    let findings = [section(writeState), cause, warnings, list] + (showsLeaders ? leaders : []) + [excerpt]
+    let isQuiet = findings.allSatisfy { $0.height == 0 } && (digest.height == 0 || !report.isGuess)
+    return (isQuiet ? [section { writeQuiet(cluster.situation ?? Situation(), to: &$0) }] : findings) + [digest]
   }
 
   /// The incidents that get a row; the table of leaders shows routine failovers.

@@ -1,0 +1,185 @@
+package import TraceCore
+
+/// Finds the servers of the logs that never name their own, because they begin after its start.
+///
+/// Other logs know such a server by its ID or address. This runs after the check, so no verdict rests on it.
+package struct LogIdentities {
+  /// The lines of one server.
+  private struct Log {
+    let server: ServerID
+    var tracks: [ServerTrack] = []
+    var files: [FileErrors] = []
+
+    var failures: [LinkFailure] { tracks.flatMap(\.links.failures) }
+    var errors: [ErrorGroup] { files.flatMap(\.groups) }
+    var lastTime: Int64? { files.compactMap { $0.last?.time }.max() }
+
+    /// The times at which its processes ended.
+    var exits: [Int64] {
+      let stops = tracks.flatMap(\.milestones).filter {
+        switch $0.kind {
+        case .stop, .crash: true
+        default: false
+        }
+      }
+      let panics = tracks.flatMap(\.troubles.spells).filter { $0.trouble == .panic }
+      return (stops.map(\.stamp) + panics.map(\.first)).compactMap(\.time.value?.nanoseconds)
+    }
+  }
+
+  /// A server that others fail to reach, and that has no log under that name.
+  private struct Peer {
+    let server: ServerID
+    let hosts: Set<String>
+    let failures: [LinkFailure]
+    /// The servers whose logs mention it, none of which it can be.
+    let reporters: Set<ServerID>
+  }
+
+  private let symbols: TraceSymbols
+  private var logs: [Log] = []
+  private var peers: [Peer] = []
+  /// The servers whose logs were found by a guess.
+  package private(set) var presumed: Set<ServerID> = []
+  /// A track for each identified log that has no events.
+  package private(set) var addedTracks: [ServerTrack] = []
+
+  /// Unites the server of each such log with the peer that it is.
+  package init(_ tracks: [ServerTrack], _ files: [FileID: FileErrors], _ symbols: TraceSymbols) {
+    self.symbols = symbols
+    guard !files.isEmpty, files.count <= Thresholds.clockServers, symbols.lifetimes.later.isEmpty,
+      !symbols.hasGuesses
+    else { return }
+    let byPath = Dictionary(grouping: tracks) { symbols[$0.file] }
+    for (file, errors) in files.sorted(by: { $0.key < $1.key })
+    where (files.count > 1 || errors.host != nil) && !symbols.filesOfSeveralSources.contains(file) {
+      joinAcrossRestart(byPath[symbols[file]] ?? [], errors)
+    }
+    guard tracks.contains(where: { !$0.links.failures.isEmpty }) else { return }
+    findLogs(tracks, byPath, files)
+    guard logs.contains(where: { symbols.isNamedByFile($0.server) }) else { return }
+    findPeers()
+    match(isGuess: false, by: sharesHost)
+    match(isGuess: true, by: endsWithConnections)
+    match(isGuess: true, by: isOnlyOneLeft)
+  }
+
+  /// The lines before a log's first start are those of the server that then starts with stored state.
+  private func joinAcrossRestart(_ tracks: [ServerTrack], _ errors: FileErrors) {
+    let servers = tracks.map { symbols.canonical($0.server) }.uniqued
+    guard servers.count == 2, symbols.isNamedByFile(servers[0]), !symbols.isNamedByGuess(servers[0]),
+      !symbols.isNamedByFile(servers[1]), !errors.groups.contains(where: { $0.match?.cause.effect == .empty }),
+      let named = tracks.first(where: { symbols.canonical($0.server) == servers[1] }),
+      case .start(let state)? = named.milestones.first(where: \.isStart)?.kind,
+      state.currentTerm != .known(.zero), state.lastLogIndex != .known(.zero),
+      let start = named.first?.time.value?.nanoseconds,
+      tracks[0].last?.time.value?.nanoseconds ?? errors.first?.time ?? .max <= start
+    else { return }
+    symbols.unite(servers[0], servers[1])
+  }
+
+  private mutating func findLogs(
+    _ tracks: [ServerTrack], _ byPath: [String: [ServerTrack]], _ files: [FileID: FileErrors]
+  ) {
+    var found: [ServerID: Log] = [:]
+    for track in tracks {
+      let server = symbols.canonical(track.server)
+      found[server, default: Log(server: server)].tracks.append(track)
+    }
+    let names = ServerAliases(symbols: symbols)
+    for file in files.keys { names.addFile(symbols[file]) }
+    for (_, errors) in files.sorted(by: { $0.key < $1.key }) {
+      guard let file = errors.first?.position.file, !symbols.filesOfSeveralSources.contains(file) else { continue }
+      let writers = byPath[symbols[file]]?.map(\.server) ?? [names.serverOfFile(symbols[file])]
+      guard case let servers = writers.map(symbols.canonical).uniqued, servers.count == 1 else { continue }
+      found[servers[0], default: Log(server: servers[0])].files.append(errors)
+    }
+    logs = found.values.sorted { $0.server < $1.server }
+  }
+
+  private mutating func findPeers() {
+    let symbols = symbols
+    let failures = Dictionary(grouping: logs.flatMap(\.failures)) { symbols.canonical($0.peer) }
+    let mentions = logs.map { log in
+      let named = log.tracks.flatMap { $0.troubles.spells.compactMap(\.peer) } + log.failures.map(\.peer)
+      return Set(named.map(symbols.canonical))
+    }
+    let strangers = Set(failures.keys).subtracting(logs.map(\.server)).sorted()
+    guard strangers.count <= Thresholds.clockServers else { return }
+    let errors = logs.flatMap(\.errors)
+    peers = strangers.map { server in
+      Peer(
+        server: server, hosts: Set(PeerDirectory.hosts(of: server, in: errors, symbols)),
+        failures: failures[server] ?? [],
+        reporters: Set(zip(logs, mentions).filter { $0.1.contains(server) }.map(\.0.server)))
+    }
+  }
+
+  /// Unites a log and a peer if each fits only the other.
+  private mutating func match(isGuess: Bool, by fits: (Log, Peer) -> Bool) {
+    let pairs = logs.flatMap { log in
+      peers.filter { !$0.reporters.contains(log.server) && fits(log, $0) }.map { (log: log, peer: $0) }
+    }
+    for (log, peer) in pairs where symbols.isNamedByFile(log.server) && !symbols.isNamedByGuess(log.server) {
+      guard pairs.count(where: { $0.log.server == log.server || $0.peer.server == peer.server }) == 1 else {
+        continue
+      }
+      if log.tracks.isEmpty, let file = log.files.first?.first?.position.file,
+        let other = logs.first(where: { peer.reporters.contains($0.server) })?.tracks.first
+      {
+        addedTracks.append(
+          ServerTrack(group: other.group, server: log.server, file: file, dialect: other.dialect, symbols: symbols))
+      }
+      let name = symbols.name(symbols.displayName(log.server))
+      symbols.unite(log.server, peer.server)
+      symbols.offerDisplayName(name, of: peer.server)
+      if isGuess { presumed.insert(peer.server) }
+      peers.removeAll { $0.server == peer.server }
+    }
+  }
+
+  /// Whether the peer's address has the log's host, by the name of its file or source, or the local end of a connection.
+  private func sharesHost(_ log: Log, _ peer: Peer) -> Bool {
+    let localEnds = log.errors.compactMap { error in
+      error.text.firstRange(of: "->").flatMap { error.text[..<$0.lowerBound].split(separator: " ").last }
+    }
+    let names =
+      [symbols.displayName(log.server)] + log.files.compactMap(\.host)
+      + localEnds.map { PeerDirectory.host(of: String($0)) }
+    // The same host may run a reporter, and then further servers.
+    let isShared = peer.reporters.flatMap(symbols.everyName).map(PeerDirectory.host).contains(where: peer.hosts.contains)
+    return !isShared && peer.hosts.contains { host in
+      names.contains(host)
+        || names.contains(
+          PeerDirectory.isIP(host) ? "ip-" + host.replacing(".", with: "-") : String(host.prefix { $0 != "." }))
+    }
+  }
+
+  /// Whether a process of the log ended just when others lost their connections to the peer.
+  private func endsWithConnections(_ log: Log, _ peer: Peer) -> Bool {
+    let losses = peer.failures.filter { $0.symptom == .closed }.compactMap(\.first.time.value?.nanoseconds)
+    let exits = log.exits.sorted()
+    return losses.contains { loss in
+      exits[exits.partitioningIndex { $0 >= loss &- Thresholds.reaction }...].first
+        .map { $0 <= loss &+ Thresholds.reaction } == true
+    }
+  }
+
+  /// Whether all other logs miss the peer, and this one neither ends before they begin nor goes on as if nothing had happened.
+  private func isOnlyOneLeft(_ log: Log, _ peer: Peer) -> Bool {
+    let others = logs.filter { $0.server != log.server }
+    guard peer.reporters.count > 1, others.allSatisfy({ peer.reporters.contains($0.server) }),
+      let last = log.lastTime, others.flatMap(\.files).contains(where: { $0.first?.time ?? .max <= last })
+    else { return false }
+    return !log.exits.isEmpty
+      || peer.failures.allSatisfy {
+        $0.symptom != .refused || $0.first.time.value?.nanoseconds ?? .min >= last &- Thresholds.reaction
+      }
+  }
+}
+
+extension Assumption {
+  static let isThatPeer = Assumption(
+    "the log that names no server is that of the peer that the others miss",
+    confirm: "Compare its host with the list of members, or add its log back to its start.")
+}

@@ -1,0 +1,72 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("Logs that begin long after their servers started", .serialized)
+struct WindowTests {
+  /// The first screen for a folder of logs, on one line.
+  private func screen(_ logs: [String: [String]]) throws -> String {
+    let files = logs.map { "cat > logs/\($0.key).log <<'END'\n\($0.value.joined(separator: "\n"))\nEND\n" }
+    let outcome = try Sandbox().run("mkdir logs\n\(files.joined())raft-trace check logs")
+    #expect(outcome.status == 2, "\(outcome)")
+    return outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  private func compaction(at time: String) -> String {
+    #"{"level":"info","ts":"2026-03-01T\#(time).100Z","caller":"mvcc/index.go:214","msg":"compact tree index","revision":5}"#
+  }
+
+  /// The log of an etcd server that loses a peer at noon.
+  private func reporter(_ number: Int, missing host: String) -> [String] {
+    func warning(_ second: Int, _ message: String, _ error: String) -> String {
+      #"{"level":"warn","ts":"2026-03-01T12:00:\#(second).100Z","caller":"rafthttp/stream.go:421","msg":"\#(message)","#
+        + #""local-member-id":"1abae318bc58932\#(number)","remote-peer-id":"5783384be9eeae8f","error":"\#(error)"}"#
+    }
+    return [compaction(at: "10:00:00"), warning(10, "lost TCP streaming connection with remote peer", "unexpected EOF")]
+      + stride(from: 15, to: 60, by: 5).map {
+        warning($0, "prober detected unhealthy status", "dial tcp \(host):2380: connect: connection refused")
+      }
+  }
+
+  @Test func aQuietDayHasItsProgramAndPeriod() throws {
+    let lines = [compaction(at: "01:00:00"), compaction(at: "23:00:00")]
+    let text = try screen(["n1": lines, "n2": [compaction(at: "02:00:00")]])
+    #expect(text.contains("No incident was found in these etcd logs, from 2026-03-01 01:00:00 to 2026-03-01 23:00:00."))
+  }
+
+  @Test(arguments: [
+    ("consul", "2026-03-01T10:00:00.100Z [INFO]  agent: Synced check: check=web"),
+    ("vault", "2026-03-01T10:00:00.100Z [INFO]  expiration: revoked lease: lease_id=a"),
+    ("nomad", "Mar 01 10:00:00 n1 nomad[812]:     2026-03-01T10:00:00.100Z [INFO]  agent: reloading"),
+    ("rabbitmq", "2026-03-01 10:00:00.100000+00:00 [info] <0.9.0> accepting AMQP connection <0.9.0>"),
+    ("mongodb", #"{"t":{"$date":"2026-03-01T10:00:00.100+00:00"},"s":"I","c":"NETWORK","msg":"Connection ended"}"#),
+  ])
+  func routineLinesShowTheProgram(program: String, line: String) throws {
+    #expect(try screen(["n1": [line]]).contains("No incident was found in this \(program) log"))
+  }
+
+  @Test(arguments: ["n1.etcd.svc", "10.0.0.1"])
+  func aSilentLogIsThatOfTheMissingPeer(host: String) throws {
+    let text = try screen([
+      "n1": [compaction(at: "11:55:00")], "n2": reporter(2, missing: host), "n3": reporter(3, missing: host),
+    ])
+    #expect(text.contains(/n1 is (probably )?(down|unreachable)/) && !text.contains("state of n1"))
+    #expect(host != "10.0.0.1" || text.contains("n1 is probably") && !text.contains("Start n1"))
+  }
+
+  @Test func aLogThatGoesOnIsNotThatOfARefusingPeer() throws {
+    let text = try screen([
+      "n1": [compaction(at: "12:00:50")], "n2": reporter(2, missing: "10.0.0.4"), "n3": reporter(3, missing: "10.0.0.4"),
+    ])
+    #expect(!text.contains("n1 is") && text.contains("Start 10.0.0.4") && !text.contains("Start 10.0.0.4:"))
+  }
+
+  @Test(arguments: [
+    #"2026-03-01T10:00:0#.100Z [WARN]  agent: Check socket connection failed: check=service:node-exporter error="dial tcp 10.0.0.1:9100: connect: connection refused""#,
+    #"2026-03-01T10:00:0#.100Z [ERROR] agent.http: Request error: error="dial tcp 10.0.0.1:9090: i/o timeout""#,
+    #"{"level":"warn","ts":"2026-03-01T10:00:0#.100Z","caller":"embed/config_logging.go:188","msg":"rejected connection on client endpoint","remote-addr":"127.0.0.1:51000","error":"EOF"}"#,
+  ])
+  func clientsAndServicesAreNoPeers(line: String) throws {
+    let text = try screen(["n1": (0..<9).map { line.replacing("#", with: String($0)) }])
+    #expect(text.contains("No incident was found") && !text.contains("To confirm") && text.contains("9 such lines"))
+  }
+}
