@@ -21,7 +21,10 @@ struct WindowTests {
       #"{"level":"warn","ts":"2026-03-01T12:00:\#(second).100Z","caller":"rafthttp/stream.go:421","msg":"\#(message)","#
         + #""local-member-id":"1abae318bc58932\#(number)","remote-peer-id":"5783384be9eeae8f","error":"\#(error)"}"#
     }
-    return [compaction(at: "10:00:00"), warning(10, "lost TCP streaming connection with remote peer", "unexpected EOF")]
+    return [
+      compaction(at: "10:00:00"),
+      warning(10, "lost TCP streaming connection with remote peer", "unexpected EOF"),
+    ]
       + stride(from: 15, to: 60, by: 5).map {
         warning($0, "prober detected unhealthy status", "dial tcp \(host):2380: connect: connection refused")
       }
@@ -30,7 +33,9 @@ struct WindowTests {
   @Test func aQuietDayHasItsProgramAndPeriod() throws {
     let lines = [compaction(at: "01:00:00"), compaction(at: "23:00:00")]
     let text = try screen(["n1": lines, "n2": [compaction(at: "02:00:00")]])
-    #expect(text.contains("No incident was found in these etcd logs, from 2026-03-01 01:00:00 to 2026-03-01 23:00:00."))
+    #expect(
+      text.contains(
+        "No incident was found in these etcd logs, from 2026-03-01 01:00:00 to 2026-03-01 23:00:00."))
   }
 
   @Test(arguments: [
@@ -38,7 +43,10 @@ struct WindowTests {
     ("vault", "2026-03-01T10:00:00.100Z [INFO]  expiration: revoked lease: lease_id=a"),
     ("nomad", "Mar 01 10:00:00 n1 nomad[812]:     2026-03-01T10:00:00.100Z [INFO]  agent: reloading"),
     ("rabbitmq", "2026-03-01 10:00:00.100000+00:00 [info] <0.9.0> accepting AMQP connection <0.9.0>"),
-    ("mongodb", #"{"t":{"$date":"2026-03-01T10:00:00.100+00:00"},"s":"I","c":"NETWORK","msg":"Connection ended"}"#),
+    (
+      "mongodb",
+      #"{"t":{"$date":"2026-03-01T10:00:00.100+00:00"},"s":"I","c":"NETWORK","msg":"Connection ended"}"#
+    ),
   ])
   func routineLinesShowTheProgram(program: String, line: String) throws {
     #expect(try screen(["n1": [line]]).contains("No incident was found in this \(program) log"))
@@ -55,7 +63,8 @@ struct WindowTests {
 
   @Test func aLogThatGoesOnIsNotThatOfARefusingPeer() throws {
     let text = try screen([
-      "n1": [compaction(at: "12:00:50")], "n2": reporter(2, missing: "10.0.0.4"), "n3": reporter(3, missing: "10.0.0.4"),
+      "n1": [compaction(at: "12:00:50")], "n2": reporter(2, missing: "10.0.0.4"),
+      "n3": reporter(3, missing: "10.0.0.4"),
     ])
     #expect(!text.contains("n1 is") && text.contains("Start 10.0.0.4") && !text.contains("Start 10.0.0.4:"))
   }
@@ -67,6 +76,7 @@ struct WindowTests {
   ])
   func clientsAndServicesAreNoPeers(line: String) throws {
     let text = try screen(["n1": (0..<9).map { line.replacing("#", with: String($0)) }])
-    #expect(text.contains("No incident was found") && !text.contains("To confirm") && text.contains("9 such lines"))
+    #expect(
+      text.contains("No incident was found") && !text.contains("To confirm") && text.contains("9 such lines"))
   }
 }

@@ -44,7 +44,9 @@ package final class Program: Sendable {
   private let adviceNames: [String]
 
   private init(_ name: String, _ node: MappingNode) throws(MappingError) {
-    let fields = try node.fields(["signs", "formats", "peerPorts", "includes", "workloads", "startsSealed", "advice"])
+    let fields = try node.fields([
+      "signs", "formats", "peerPorts", "includes", "workloads", "startsSealed", "advice",
+    ])
     self.name = name
     signs = try fields["signs"]?.texts() ?? []
     formats = try fields["formats"]?.texts() ?? []

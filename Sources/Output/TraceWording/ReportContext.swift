@@ -92,7 +92,9 @@ public struct ReportContext {
   }
 
   /// Whether the input has no Raft events, and yet there is something to say about it.
-  package func isLogWithoutEvents(_ report: CheckReport) -> Bool { hasOnlyErrors(report) || isRoutine(report) }
+  package func isLogWithoutEvents(_ report: CheckReport) -> Bool {
+    hasOnlyErrors(report) || isRoutine(report)
+  }
 
   /// The name of a cause among `failingWarnings` and in SARIF, where it must differ from a warning of the same name.
   package static func failureName(ofCause name: String) -> String { "Incident/\(name)" }

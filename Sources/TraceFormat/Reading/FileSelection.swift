@@ -17,7 +17,9 @@ struct FileSelection {
     ".tla", ".fizz",
   ]
 
-  static func isDocument(_ path: String) -> Bool { otherEndings.contains(where: RotatedName(path).log.hasSuffix) }
+  static func isDocument(_ path: String) -> Bool {
+    otherEndings.contains(where: RotatedName(path).log.hasSuffix)
+  }
 
   init(_ files: [String], below root: String, of tree: InputTree, options: ReadingOptions) {
     let prefixLength = root.utf8.count + (root.hasSuffix("/") ? 0 : 1)

@@ -41,7 +41,8 @@ extension FormatTable {
 
   /// The format of other files that the same program wrote, for a log that has no line about Raft.
   static func format(ofCompanion lines: LineReader, among known: [InputFormat]) -> InputFormat? {
-    guard known.contains(where: { $0.mapping != nil }), let log = RoutineLog(lines.prefix(prefixLength)) else { return nil }
+    guard known.contains(where: { $0.mapping != nil }), let log = RoutineLog(lines.prefix(prefixLength))
+    else { return nil }
     return known.first { $0.mapping.map(log.fits) == true }
   }
 
@@ -49,7 +50,9 @@ extension FormatTable {
   func guessable(among paths: [String]) -> [String] {
     guard !hasOwnMappings else { return [] }
     let guesses = paths.compactMap { path in
-      (try? lines(of: ByteSource(path: path))).map { (path, LogGuess($0), isRoutine: RoutineLog($0.prefix(Self.prefixLength))?.mapping != nil) }
+      (try? lines(of: ByteSource(path: path))).map {
+        (path, LogGuess($0), isRoutine: RoutineLog($0.prefix(Self.prefixLength))?.mapping != nil)
+      }
     }
     let ofRaft = guesses.filter(\.1.isRaftLog)
     return (ofRaft.isEmpty ? guesses.filter { $0.isRoutine || $0.1.hasErrors } : ofRaft).map(\.0)

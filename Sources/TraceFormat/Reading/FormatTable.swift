@@ -86,7 +86,9 @@ public struct FormatTable: Sendable {
       known.isEmpty
       ? guessable(among: paths)
       : zip(paths, formats).filter { path, format in
-        format != nil || !FileSelection.isDocument(path) && open(path).flatMap { Self.format(ofCompanion: $0, among: known) } != nil
+        format != nil
+          || !FileSelection.isDocument(path)
+            && open(path).flatMap { Self.format(ofCompanion: $0, among: known) } != nil
       }.map(\.0)
     let logs = Set(chosen.map { RotatedName($0).log })
     return paths.filter { logs.contains(RotatedName($0).log) }

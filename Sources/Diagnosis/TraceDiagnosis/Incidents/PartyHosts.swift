@@ -11,9 +11,11 @@ struct PartyHosts: Sendable {
     let errors = files.flatMap(\.groups)
     for party in Set(parties + group.participants.map(Party.server)) {
       if case .address(let address) = party { hosts[party] = PeerDirectory.remoteHost(of: address) }
+      if case .file(let file) = party { hosts[party] = files.first { $0.first?.position.file == file }?.host }
       guard let server = party.server else { continue }
       let logs = group.history(of: server)?.files ?? []
-      let own = files.filter { $0.first.map { logs.contains($0.position.file) } == true }.compactMap(\.host).uniqued
+      let own = files.filter { $0.first.map { logs.contains($0.position.file) } == true }.compactMap(\.host)
+        .uniqued
       let found = own.isEmpty ? PeerDirectory.hosts(of: server, in: errors, group.symbols) : own
       if found.count == 1 { hosts[party] = found[0] }
     }
@@ -22,12 +24,12 @@ struct PartyHosts: Sendable {
     hosts = hosts.filter { _, host in all.count { $0 == host } == 1 }
   }
 
-  /// Replaces by its host each party that a report calls by an ID, or by an address with a port.
+  /// Replaces by its host each party that a report calls by its file, by an ID, or by an address with a port.
   func naming(_ parties: [Party], _ words: any Wording) -> [Party] {
     parties.map { party in
       let name = words.name(party)
       let isID = name.count >= 8 && name.allSatisfy { $0.isHexDigit || $0 == "-" }
-      return (isID || name.contains(":") ? hosts[party] : nil).map(Party.address) ?? party
+      return (isID || name.contains(":") || party.server == nil ? hosts[party] : nil).map(Party.address) ?? party
     }
   }
 }

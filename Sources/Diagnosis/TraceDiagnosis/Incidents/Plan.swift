@@ -40,8 +40,11 @@ extension Incident {
     let template =
       step.subjects.count > 1
       ? step.template.replacing("{subject}", with: "each of {subject}") : step.template
-    return Cause.sentence(template, plan.hosts.naming(step.subjects, words), reporters: plan.hosts.naming(reporters, words), address: address, words)
-      .asSentenceStart
+    return Cause.sentence(
+      template, plan.hosts.naming(step.subjects, words), reporters: plan.hosts.naming(reporters, words),
+      address: address, words
+    )
+    .asSentenceStart
   }
 
   /// The plan as paragraphs with their labels: how to confirm the cause, and how to repair it.

@@ -26,6 +26,13 @@ package struct Situation: Sendable {
 
   package init() {}
 
+  /// The failed connections whose other ends nothing shows to be peers, once for each reporter and cause.
+  package var outsideProblems: [Problem] {
+    Dictionary(grouping: problems.filter { !$0.isWithinCluster }, by: \.reporter).values
+      .flatMap { Dictionary(grouping: $0, by: \.cause).values }
+      .compactMap(ProblemBuilder.merged).sorted { $0.lines[0] < $1.lines[0] }
+  }
+
   /// Takes the facts about elections in a short excerpt, and shows two of them with an incident that has no cause.
   package mutating func add(excerpt facts: [any Fact]) {
     excerptFacts = facts

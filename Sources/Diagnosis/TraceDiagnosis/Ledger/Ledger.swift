@@ -80,7 +80,7 @@ package struct Ledger: Sendable {
     let doubt =
       assumption ?? premises.lazy.compactMap(\.assumption).first
       ?? (isAboutDuplicateServer(says) ? .oneServer : nil)
- ?? (restsOnPresumedLog(says, premises) ? .isThatPeer : nil)
+      ?? (restsOnPresumedLog(says, premises) ? .isThatPeer : nil)
     let basis: Claim.Basis =
       doubt.map { .guessed(rule, from: ids, assuming: $0) } ?? .inferred(rule, from: ids)
     return append(says, basis, during, extent, lines, fact)

@@ -68,7 +68,8 @@ package struct LogIdentities {
   private func joinAcrossRestart(_ tracks: [ServerTrack], _ errors: FileErrors) {
     let servers = tracks.map { symbols.canonical($0.server) }.uniqued
     guard servers.count == 2, symbols.isNamedByFile(servers[0]), !symbols.isNamedByGuess(servers[0]),
-      !symbols.isNamedByFile(servers[1]), !errors.groups.contains(where: { $0.match?.cause.effect == .empty }),
+      !symbols.isNamedByFile(servers[1]),
+      !errors.groups.contains(where: { $0.match?.cause.effect == .empty }),
       let named = tracks.first(where: { symbols.canonical($0.server) == servers[1] }),
       case .start(let state)? = named.milestones.first(where: \.isStart)?.kind,
       state.currentTerm != .known(.zero), state.lastLogIndex != .known(.zero),
@@ -89,7 +90,9 @@ package struct LogIdentities {
     let names = ServerAliases(symbols: symbols)
     for file in files.keys { names.addFile(symbols[file]) }
     for (_, errors) in files.sorted(by: { $0.key < $1.key }) {
-      guard let file = errors.first?.position.file, !symbols.filesOfSeveralSources.contains(file) else { continue }
+      guard let file = errors.first?.position.file, !symbols.filesOfSeveralSources.contains(file) else {
+        continue
+      }
       let writers = byPath[symbols[file]]?.map(\.server) ?? [names.serverOfFile(symbols[file])]
       guard case let servers = writers.map(symbols.canonical).uniqued, servers.count == 1 else { continue }
       found[servers[0], default: Log(server: servers[0])].files.append(errors)
@@ -128,7 +131,8 @@ package struct LogIdentities {
         let other = logs.first(where: { peer.reporters.contains($0.server) })?.tracks.first
       {
         addedTracks.append(
-          ServerTrack(group: other.group, server: log.server, file: file, dialect: other.dialect, symbols: symbols))
+          ServerTrack(
+            group: other.group, server: log.server, file: file, dialect: other.dialect, symbols: symbols))
       }
       let name = symbols.name(symbols.displayName(log.server))
       symbols.unite(log.server, peer.server)
@@ -147,12 +151,15 @@ package struct LogIdentities {
       [symbols.displayName(log.server)] + log.files.compactMap(\.host)
       + localEnds.map { PeerDirectory.host(of: String($0)) }
     // The same host may run a reporter, and then further servers.
-    let isShared = peer.reporters.flatMap(symbols.everyName).map(PeerDirectory.host).contains(where: peer.hosts.contains)
-    return !isShared && peer.hosts.contains { host in
-      names.contains(host)
-        || names.contains(
-          PeerDirectory.isIP(host) ? "ip-" + host.replacing(".", with: "-") : String(host.prefix { $0 != "." }))
-    }
+    let isShared = peer.reporters.flatMap(symbols.everyName).map(PeerDirectory.host).contains(
+      where: peer.hosts.contains)
+    return !isShared
+      && peer.hosts.contains { host in
+        names.contains(host)
+          || names.contains(
+            PeerDirectory.isIP(host)
+              ? "ip-" + host.replacing(".", with: "-") : String(host.prefix { $0 != "." }))
+      }
   }
 
   /// Whether a process of the log ended just when others lost their connections to the peer.

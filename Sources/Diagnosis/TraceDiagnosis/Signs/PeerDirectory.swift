@@ -36,8 +36,10 @@ struct PeerDirectory {
     _ members: [ServerID], files: [(FileID, ServerID)], _ errors: [ErrorGroup], _ symbols: TraceSymbols
   ) {
     self.symbols = symbols
-    let addresses = members.flatMap(symbols.everyName) + errors.filter(Self.isAboutCluster).compactMap(\.address)
-    peerPorts = Set(addresses.compactMap(Self.port) + (errors.isEmpty ? [] : Program.all.flatMap(\.peerPorts)))
+    let addresses =
+      members.flatMap(symbols.everyName) + errors.filter(Self.isAboutCluster).compactMap(\.address)
+    peerPorts = Set(
+      addresses.compactMap(Self.port) + (errors.isEmpty ? [] : Program.all.flatMap(\.peerPorts)))
     var hosts: [String: Set<ServerID>] = [:]
     for server in members {
       // A file's name counts only if another log calls a peer exactly so.
@@ -119,7 +121,8 @@ struct PeerDirectory {
   func isWithinCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
     guard !error.text.contains("client endpoint") else { return false }
     return peer?.server != nil || Self.isAboutCluster(error)
-      || error.match?.cause.effect.isNetworkFailure == true && error.address.flatMap(Self.port).map(peerPorts.contains) == true
+      || error.match?.cause.effect.isNetworkFailure == true
+        && error.address.flatMap(Self.port).map(peerPorts.contains) == true
   }
 
   private static func isAboutCluster(_ error: ErrorGroup) -> Bool {

@@ -30,6 +30,8 @@ package struct InconclusiveReason {
       self.init("onlyTestResults", "the log has only the tester's results")
     } else if context.hasOnlyErrors(report) {
       self.init("onlyErrors", "no Raft events to check")
+    } else if context.isRoutine(report) {
+      self.init("noEvents", "no Raft events to check")
     } else if report.isGuess {
       self.init("guess", CheckReport.guessReason)
     } else if let limit = report.properties.lazy.compactMap(\.gaveUp).first {

@@ -34,7 +34,8 @@ extension FirstScreen {
         // The events of a rotated log are attributed to an older file, so a later file may count none.
         let isSequel = context.symbols.isSequel(context.symbols.file(input.file))
         return input.tally.events == 0 && !context.hasOnlyTestResults(report)
-          && !context.isLogWithoutEvents(report) && !isSequel && !isCompanion(input) && input.format != "tester"
+          && !context.isLogWithoutEvents(report) && !isSequel && !isCompanion(input)
+          && input.format != "tester"
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }
@@ -131,7 +132,8 @@ extension FirstScreen {
     guard !context.isLogWithoutEvents(report) else {
       let scope =
         report.isGuess
-        ? "No mapping describes this log, so only its errors were read." : "To check safety, add lines back to a start or an election."
+        ? "No mapping describes this log, so only its errors were read."
+        : "To check safety, add lines back to a start or an election."
       return page.flow([TextSpan(reading), TextSpan(scope)])
     }
     guard !report.isGuess else { return page.flow([TextSpan(reading), TextSpan(testResults)]) }

@@ -18,7 +18,8 @@ extension FirstScreen {
       return ", from " + ends.uniqued.joined(separator: " to ")
     }
     let isUneventful =
-      context.isRoutine(report) && report.reservation == nil && situation.problems.allSatisfy { !$0.isWithinCluster }
+      context.isRoutine(report) && report.reservation == nil
+      && situation.problems.allSatisfy { !$0.isWithinCluster }
     page.paragraph(
       "No incident was found in \(logs)\(period ?? "")."
         + (isUneventful ? " Nothing was recognized as an election, a restart or a failed peer." : ""))

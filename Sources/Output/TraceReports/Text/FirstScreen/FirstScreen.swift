@@ -164,7 +164,9 @@ package struct FirstScreen {
     }
     let findings = [section(writeState), cause, warnings, list] + (showsLeaders ? leaders : []) + [excerpt]
     let isQuiet = findings.allSatisfy { $0.height == 0 } && (digest.height == 0 || !report.isGuess)
-    return (isQuiet ? [section { writeQuiet(cluster.situation ?? Situation(), to: &$0) }] : findings) + [digest]
+    return (isQuiet ? [section { writeQuiet(cluster.situation ?? Situation(), to: &$0) }] : findings) + [
+      digest
+    ]
   }
 
   /// The incidents that get a row; the table of leaders shows routine failovers.

@@ -118,7 +118,8 @@ struct IncidentSections {
   ///
   /// - Parameter shown: the lines that the screen has explained already.
   func writeDigest(besides shown: [SourcePosition], to page: inout TextPage) {
-    let explained = situation.problems.filter { limits.errors == .max || !$0.isWithinCluster && situation.incidents.isEmpty && group.history.leaderships.isEmpty }
+    let isQuiet = situation.incidents.isEmpty && group.history.leaderships.isEmpty
+    let explained = limits.errors == .max ? situation.problems : isQuiet ? situation.outsideProblems : []
     let all = (situation.otherErrors + explained).filter { !$0.lines.contains(where: shown.contains) }
     guard !all.isEmpty, limits.errors > 0 else { return }
     let last = all.max { Self.precedes($0.lines.last, $1.lines.last) }
@@ -126,7 +127,10 @@ struct IncidentSections {
     let rest = all.count - chosen.count
     let title =
       limits.errors == .max
-      ? "Warnings and errors" : situation.otherErrors.isEmpty ? "Errors of connections to clients or other services" : shown.isEmpty ? "Errors without a known cause" : "Other errors"
+      ? "Warnings and errors"
+      : situation.otherErrors.isEmpty
+        ? "Errors that name no known peer"
+        : shown.isEmpty ? "Errors without a known cause" : "Other errors"
     page.paragraph(
       rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
     write(chosen, to: &page)
