@@ -61,6 +61,22 @@ struct WindowTests {
     #expect(host != "10.0.0.1" || text.contains("n1 is probably") && !text.contains("Start n1"))
   }
 
+  @Test(arguments: [("10:00:01", true), ("23:00:00", false)])
+  func oneSlowRequestMattersOnlyAtTheEnd(end: String, matters: Bool) throws {
+    let slow =
+      #"{"level":"warn","ts":"2026-03-01T10:00:00.100Z","caller":"etcdserver/util.go:170","msg":"apply request took too long","took":"148ms"}"#
+    #expect(try screen(["n1": [slow, compaction(at: end)]]).contains("slow requests") == matters)
+  }
+
+  @Test func anExitShowsWhichLogIsThatOfTheLostPeer() throws {
+    let killed = [
+      "Mar 01 11:55:00 n1 etcd[812]: " + compaction(at: "11:55:00"),
+      "Mar 01 12:00:10 n1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL",
+    ]
+    let text = try screen(["n1": killed, "n2": reporter(2, missing: "10.0.0.1"), "n3": [compaction(at: "11:55:00")]])
+    #expect(text.contains(/n1 is (probably )?down/) && !text.contains("unreachable"))
+  }
+
   @Test func aLogThatGoesOnIsNotThatOfARefusingPeer() throws {
     let text = try screen([
       "n1": [compaction(at: "12:00:50")], "n2": reporter(2, missing: "10.0.0.4"),
