@@ -73,7 +73,9 @@ struct WindowTests {
       "Mar 01 11:55:00 n1 etcd[812]: " + compaction(at: "11:55:00"),
       "Mar 01 12:00:10 n1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL",
     ]
-    let text = try screen(["n1": killed, "n2": reporter(2, missing: "10.0.0.1"), "n3": [compaction(at: "11:55:00")]])
+    let text = try screen([
+      "n1": killed, "n2": reporter(2, missing: "10.0.0.1"), "n3": [compaction(at: "11:55:00")],
+    ])
     #expect(text.contains(/n1 is (probably )?down/) && !text.contains("unreachable"))
   }
 

@@ -3,6 +3,12 @@ extension TextLogReader: ErrorKeepingReader {
   package var loggedErrors: FileErrors {
     var errors = writers.errors(of: file, time: time(ofError:))
     errors.hasUnreadLines = tally.unreadElectionLines.count > 0
+    if let source = owners.sourceOwner.source ?? lines.origin.source, source.kind == .collector,
+      !source.name.isEmpty,
+      lines.isUnwrapped, !owners.namesServersBySource
+    {
+      errors.host = String(decoding: source.name, as: UTF8.self)
+    }
     return errors
   }
 

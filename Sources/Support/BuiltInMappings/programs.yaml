@@ -212,6 +212,9 @@ ovn:
   peerPorts: [6643, 6644]
   signs:
     - '|ovsdb|'
+    - ':6643: connect'
+    - ':6644: connect'
+    - ' raft-connections:'
     - '|raft|'
     - '|raft_rpc|'
     - '|ovsdb_server|'

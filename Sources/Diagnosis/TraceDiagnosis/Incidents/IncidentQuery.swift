@@ -179,7 +179,8 @@ struct IncidentQuery {
       + Dictionary(grouping: others, by: \.problem.cause).values.filter { own in
         // A few slow requests matter only if the logs show neither a leader nor a long time without them.
         let isRecent = own.contains { seen.coverage.isNearEnd($0.during.end, within: Thresholds.silence) }
-        return own[0].problem.effect != .slows || !hasLeader && isRecent || own[0].problem.cause?.measure == .disk
+        return own[0].problem.effect != .slows || !hasLeader && isRecent
+          || own[0].problem.cause?.measure == .disk
           || own.reduce(0) { $0 + $1.problem.count } >= Thresholds.manyRepetitions
       }.map { $0.map(\.observed) }
     return claims.sorted { $0[0].id < $1[0].id }.map { own in

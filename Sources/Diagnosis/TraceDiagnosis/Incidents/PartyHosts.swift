@@ -29,7 +29,8 @@ struct PartyHosts: Sendable {
     parties.map { party in
       let name = words.name(party)
       let isID = name.count >= 8 && name.allSatisfy { $0.isHexDigit || $0 == "-" }
-      return (isID || name.contains(":") || party.server == nil ? hosts[party] : nil).map(Party.address) ?? party
+      return (isID || name.contains(":") || party.server == nil ? hosts[party] : nil).map(Party.address)
+        ?? party
     }
   }
 }

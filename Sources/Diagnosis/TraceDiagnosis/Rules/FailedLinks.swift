@@ -142,7 +142,7 @@ private struct FailedLinks {
     // An error about a client or another service matters only if it gives a reason, and the logs show nothing about Raft.
     guard problem.isWithinCluster else {
       return problem.effect == .cuts && problem.status != .ended && !seen.showsLeaderOrFollower
- && seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
+        && seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
     }
     if seen.incumbent == nil,
       problem.status == .ongoing || problem.status == .lapsed && endsWithoutLeader(problem.reporter)

@@ -181,7 +181,9 @@ struct ErrorLog {
     if linesSeen > Self.thoroughLineCount { signs.read(bytes) }
     var match = filter.match(
       message.searchable, level: candidate.hasNoLevel ? .warning : candidate.level, of: signs.program)
-    if match?.cause.effect == .stops, candidate.level(for: match) < .fatal, signs.isAboutWorkload(bytes) {
+    if let effect = match?.cause.effect, effect == .stops || effect.isAboutLink,
+      candidate.level(for: match) < .fatal, signs.isAboutWorkload(bytes)
+    {
       match = nil
     }
     guard candidate.level > .routine || match != nil && match?.cause.effect != .harmless,
