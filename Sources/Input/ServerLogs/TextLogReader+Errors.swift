@@ -7,7 +7,9 @@ extension TextLogReader: ErrorKeepingReader {
       !source.name.isEmpty,
       lines.isUnwrapped, !owners.namesServersBySource
     {
-      errors.host = String(decoding: source.name, as: UTF8.self)
+      let host = String(decoding: source.name, as: UTF8.self)
+      Redaction.learn(peer: host)
+      errors.host = host
     }
     return errors
   }

@@ -24,6 +24,7 @@ package struct LogIdentities {
       }
       let panics = tracks.flatMap(\.troubles.spells).filter { $0.trouble == .panic }
       return (stops.map(\.stamp) + panics.map(\.first)).compactMap(\.time.value?.nanoseconds)
+        + files.flatMap(\.exits).map(\.latestTime)
     }
   }
 
@@ -127,12 +128,13 @@ package struct LogIdentities {
       guard pairs.count(where: { $0.log.server == log.server || $0.peer.server == peer.server }) == 1 else {
         continue
       }
-      if log.tracks.isEmpty, let file = log.files.first?.first?.position.file,
+      if log.tracks.isEmpty, let last = log.files.last?.last?.position, let time = last.time,
         let other = logs.first(where: { peer.reporters.contains($0.server) })?.tracks.first
       {
-        addedTracks.append(
-          ServerTrack(
-            group: other.group, server: log.server, file: file, dialect: other.dialect, symbols: symbols))
+        var track = ServerTrack(
+          group: other.group, server: log.server, file: last.file, dialect: other.dialect, symbols: symbols)
+        track.noteLastLine(Stamp(position: LineNumbers(symbols: symbols).turned(last), time: .known(time)))
+        addedTracks.append(track)
       }
       let name = symbols.name(symbols.displayName(log.server))
       symbols.unite(log.server, peer.server)

@@ -86,6 +86,9 @@ package struct ServerTrack {
   /// Whether a line shows a role, a term or a leader; the lines of a process outside of its groups do not.
   package var showsRaft: Bool { firstTerm != nil || segments.contains { $0.role != nil || $0.leader != nil } }
 
+  /// Records the last line of a log without events.
+  package mutating func noteLastLine(_ stamp: Stamp) { lastTrouble = stamp }
+
   /// Continues under another name of the same server.
   mutating func rename(to name: ServerID) {
     if leader == server { segments[segments.count - 1].leader = name }

@@ -181,7 +181,8 @@ struct ErrorLog {
     if linesSeen > Self.thoroughLineCount { signs.read(bytes) }
     var match = filter.match(
       message.searchable, level: candidate.hasNoLevel ? .warning : candidate.level, of: signs.program)
-    if let effect = match?.cause.effect, effect == .stops || effect.isAboutLink,
+    let isAboutLink = match?.cause.effect.isAboutLink == true
+    if match?.cause.effect == .stops || isAboutLink,
       candidate.level(for: match) < .fatal, signs.isAboutWorkload(bytes)
     {
       match = nil
@@ -197,7 +198,7 @@ struct ErrorLog {
       // The quoted request may also have the sender's address.
       (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? peer)
     }
-    if let address, let match, match.cause.effect.isAboutLink || match.side == .mirrored {
+    if let address, isAboutLink || match?.side == .mirrored {
       Redaction.learn(peer: address)
     }
     let duration = Self.duration(in: text, match)
