@@ -32,7 +32,7 @@ extension FormatTable {
     let showsRaft = guesses.contains { $0?.isRaftLog == true }
     return detected.indices.map { i in
       guard let guess = guesses[i] else { return detected[i] }
-      if !showsRaft, let mapping = RoutineLog(readers[i].prefix(Self.prefixLength))?.mapping {
+      if !showsRaft, let mapping = RoutineLog(readers[i])?.mapping {
         return .success(.mapped(mapping))
       }
       return guess.isRaftLog || guess.hasErrors ? .success(.mapped(LogGuess.format)) : detected[i]
@@ -41,7 +41,7 @@ extension FormatTable {
 
   /// The format of other files that the same program wrote, for a log that has no line about Raft.
   static func format(ofCompanion lines: LineReader, among known: [InputFormat]) -> InputFormat? {
-    guard known.contains(where: { $0.mapping != nil }), let log = RoutineLog(lines.prefix(prefixLength))
+    guard known.contains(where: { $0.mapping != nil }), let log = RoutineLog(lines)
     else { return nil }
     return known.first { $0.mapping.map(log.fits) == true }
   }
@@ -51,10 +51,13 @@ extension FormatTable {
     guard !hasOwnMappings else { return [] }
     let guesses = paths.compactMap { path in
       (try? lines(of: ByteSource(path: path))).map {
-        (path, LogGuess($0), isRoutine: RoutineLog($0.prefix(Self.prefixLength))?.mapping != nil)
+        (path, LogGuess($0), isRoutine: RoutineLog($0)?.mapping != nil)
       }
     }
     let ofRaft = guesses.filter(\.1.isRaftLog)
-    return (ofRaft.isEmpty ? guesses.filter { $0.isRoutine || $0.1.hasErrors } : ofRaft).map(\.0)
+    guard ofRaft.isEmpty else { return ofRaft.map(\.0) }
+    let others = guesses.filter { $0.isRoutine || $0.1.hasErrors }.map(\.0)
+    let logs = others.filter { !FileSelection.isDocument($0) }
+    return logs.isEmpty ? others : logs
   }
 }

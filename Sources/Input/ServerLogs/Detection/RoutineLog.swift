@@ -4,14 +4,20 @@ package struct RoutineLog {
   private let prefix: [UInt8]
 
   /// Nil unless the first bytes of a file have log lines with the signs of one program.
-  package init?(_ prefix: [UInt8]) {
+  package init?(_ lines: LineReader) {
+    let prefix = lines.prefix(LineReader.probeLength)
     guard !BinaryContent.begins(prefix[...]) else { return nil }
     var signs = ProgramSigns(among: Program.all)
-    let lines = prefix.nonEmptyLines
+    var (count, dated) = (0, 0)
+    lines.preview().forEachLine { line, origin in
+      if !line.isEmpty { count += 1 }
+      if origin.time != nil || LineHeader.timestamp(of: line) != nil { dated += 1 }
+      signs.read(line)
+      if let tag = origin.source?.program { signs.read(tag: tag) }
+      return true
+    }
     // Documents and configuration files have the same words, but few timestamps.
-    let dated = lines.count { LineHeader.timestamp(of: $0.span) != nil }
-    for line in lines { signs.read(line.span) }
-    guard let program = signs.program, dated * 2 > lines.count || LogEvidence.hasErrors(prefix) else {
+    guard let program = signs.program, dated * 2 > count || LogEvidence.hasErrors(prefix) else {
       return nil
     }
     (self.program, self.prefix) = (program, prefix)
