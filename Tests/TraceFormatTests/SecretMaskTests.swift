@@ -64,6 +64,23 @@ struct SecretMaskTests {
     #expect(shown[0] != shown[1] && shown.allSatisfy { $0.hasPrefix("token=[masked]") })
   }
 
+  @Test(
+    "A secret is masked if an earlier line announces it",
+    arguments: [
+      ["{amqp_params_network,", #"    <<"bob">>,"#, #"    <<"«example»">>,<<"/">>,"#],
+      [#"{amqp_params_direct,<<"bob">>,"#, #"10:00:00 [error] <0.6.0>     <<"«example»">>,<<"/">>,"#],
+      ["<<0,98,111,", "10:00:00 [error] <0.6.0>     98,0,«112,119»,", "    «49,50»>>,"],
+      ["jetstream {", "  cipher: aes", #"  key: "«example»""#, "}", "key: orders"],
+    ])
+  func severalLines(_ lines: [String]) {
+    var quoted = QuotedLines()
+    for line in lines {
+      let bytes = Array(line.filter { !"«»".contains($0) }.utf8)
+      let shown = String(decoding: quoted.quotation(of: bytes.span), as: UTF8.self)
+      #expect(shown == line.replacing(/«[^»]*»/, with: "[masked]"))
+    }
+  }
+
   @Test("All lines of a private key are masked, even if its first line is not quoted")
   func privateKey() {
     var quoted = QuotedLines()

@@ -57,6 +57,13 @@ struct SecretShapeTests {
 
   private static let secrets = #"""
     // etcd
+    {"variable-name":"ETCD_DISCOVERY_PASSWORD","variable-value":"«‹a12›»"}
+    {"variable-name": "ETCD_ROOT_PASSWORD", "variable-value": "«‹a12›»"}
+    --discovery https://discovery.etcd.io/«‹x32›» --name a
+    "discovery-url":"https://etcd.example/v2/keys/_etcd/registry/«‹uuid›»"
+    GET /v2/keys/discovery/«‹x40›»/_config/size
+    request "ID:7 Method:\"PUT\" Path:\"/1/db\" Val:\"«two words»\" PrevValue:\"«old»\" " took too long
+    {ID:7 Method:PUT Path:/1/db Val:«‹a12›» Dir:false PrevValue: PrevIndex:0}
     ETCDCTL_USER=root:«‹a12›» etcdctl endpoint health
     ETCDCTL_USER: root:«‹a12›»
     etcdctl user add backup:«‹a12›»
@@ -85,6 +92,9 @@ struct SecretShapeTests {
     {"name":"VAULT_TOKEN","value":"«‹uuid›»"}
     .dockerconfigjson: «‹={"auths":{"r":{"password":"example"}}}›»
     // Consul and Nomad
+    Request GET /v1/acl/info/«‹uuid›» from=10.0.0.1
+    url=/v1/acl/destroy/«chosen-word»?dc=east
+    next=%2Fv1%2Facl%2Fclone%2F«‹uuid›»
     tokens { initial_management = "«‹uuid›»" }
     acl { tokens { agent = "«‹a8›»" dns = "«‹uuid›»" } enabled = true } datacenter = "east"
     {"acl":{"tokens":{"default":"«‹uuid›»","replication":"«‹uuid›»"},"down_policy":"deny"}}
@@ -128,12 +138,25 @@ struct SecretShapeTests {
     KAFKA_CLIENT_PASSWORDS=«‹a8›,‹a8›»
     rpk security user create bob -p «‹a12›»
     // NATS
+    jetstream { store_dir: /data, key: «‹a8›», prev_key: "«old words»" } key: orders
+    {"jetstream":{"cipher":"aes","ek":"«word»"}}
     nats-server --pass «‹a12›» --auth «‹a8›»
     CONNECT {"user":"a","pass":"«‹a12›»","auth_token":"«‹a12›»","sig":"«‹a86›»"}
     users = [{user: a, pass: «‹a12›»}]
     nats-route://route:«‹a12›»@10.0.0.1:6222
     loaded «SU‹U56›» and «SX‹U56›»
     // RabbitMQ
+    {amqp_params_network,<<"bob">>,<<"«‹a12›»">>,<<"/">>,"mq",5672}
+    {amqp_params_direct,<<"bob"/utf8>>,{plaintext,<<"«‹a12›»">>},<<"/">>}
+    {amqp_params_network,\n    <<"bob">>,\n    {encrypted,<<"«‹a12›»">>},<<"/">>}
+    {amqp_params_network,"bob",<<«112,195,164»>>,<<"/">>}
+    {'connection.start_ok',[],<<"PLAIN">>,<<0,98,111,98,0,«112,119,49»>>,<<"en_US">>}
+    <<98,111,98,0,98,111,98,0,«112,119»,...>>
+    <<0,10,5,80,76,65,73,78,0,0,0,5,0,98,0,«112,119,2,101,110»>>
+    <<8,80,65,83,83,87,79,82,68,83,0,0,0,2,«112,119»>>
+    // OVSDB
+    "options":["map",[["psk","«‹a12›»"],["remote_ip","10.0.0.2"],["db_password", "«a b»"]]]
+    options={psk="«‹a12›»", remote_ip="10.0.0.2"}
     rabbitmqctl add_user bob «‹a12›»
     rabbitmqctl -n rabbit@a change_password "bob" "«two words»"
     RABBITMQ_ERLANG_COOKIE=«‹U20›»
@@ -168,6 +191,14 @@ struct SecretShapeTests {
     <name>ssl.server.keystore.password</name><value>«‹a12›»</value>
     ZEEBE_CLIENT_SECRET=«‹a32›»
     // Any program
+    mysql -h db -P3306 -uroot -p«‹a8›!x» app
+    mysqldump -p'«two words»' app
+    ["/usr/bin/mariadb","-p«‹a12›»","app"]
+    redis-cli -h cache -p 6379 -a «‹a12›» ping
+    ["redis-cli","-a","«‹a12›»","ping"]
+    jdbc:oracle:thin:app/«‹a12›»@//db:1521/orders
+    jdbc:oracle:oci:app/"«p@ss»"@db
+    Authorization: Digest username="bob", realm="r", nonce="‹x16›", uri="/", response="«‹x32›»", qop=auth
     redis://u:«2024/‹a10›»@db/0
     https://admin:«2024/secret»@etcd:2379/health
     dial root:«‹a12›»@10.0.0.1:4000
@@ -228,6 +259,16 @@ struct SecretShapeTests {
     rabbitmqctl add_user --help
     etcdctl member add n4 --peer-urls=http://10.0.0.4:2380
     vault login failed
+    {"variable-name":"ETCD_NAME","variable-value":"n1"}
+    https://discovery.etcd.io/new?size=3
+    Method:"PUT" Path:"/0/version" Val:"3.5.0"
+    /v1/acl/policy/‹uuid› /v1/acl/info/<hidden> /v1/acl/list
+    {amqp_params_direct,<<"bob">>,none,<<"/">>}
+    <<0,0,0,1>> <<10,0,0,1>> <0.61.0>
+    "columns":["password","name","role"]
+    mysql -p orders
+    jdbc:oracle:thin:@//db:1521/orders
+    response="not found"
     mkdir -p /var/lib/mongo
     the peer is identified by ‹uuid›
     """#

@@ -30,6 +30,10 @@ package struct ScannedText {
     }
   }
 
+  func isWord(_ letters: StaticString, _ word: Range<Int>) -> Bool {
+    word.count == letters.utf8CodeUnitCount && has(letters: letters, at: word.lowerBound)
+  }
+
   /// Whether a range contains one of the lowercase words in any case.
   func mentions(_ words: [StaticString], in range: Range<Int>) -> Bool {
     words.contains { word in
@@ -112,7 +116,8 @@ package struct ScannedText {
       let isArgument = isFlag && closed != nil && !has(oneOf: "-", at: quoteEnd(at: start) ?? start)
       let isTuple =
         has(oneOf: "{", at: name.lowerBound - 1)
-        || closed != nil && has(">>,", at: next - 2) && isFirstOfTuple(name)
+        || closed != nil && has(">>,", at: next - 2) && isFirst(name, after: "{")
+        || closed != nil && isFirst(name, after: "[") && isLastOfList(at: start)
       // A table of AMQP has the type between the name and the value.
       let typed = has("longstr,", at: start) ? start + 8 : start
       return isArgument || isTuple ? (typed, .explicit) : nil
@@ -125,10 +130,16 @@ package struct ScannedText {
     }
   }
 
-  private func isFirstOfTuple(_ name: Range<Int>) -> Bool {
+  /// Whether a string ends a list, as the value in OVSDB's `["name","value"]` does.
+  private func isLastOfList(at start: Int) -> Bool {
+    guard let value = quotedValue(at: start) else { return false }
+    return quoteEnd(at: value.upperBound).map { has("]", at: endOfSpaces(from: $0)) } ?? true
+  }
+
+  private func isFirst(_ name: Range<Int>, after bracket: StaticString) -> Bool {
     var start = name.lowerBound
-    while has(oneOf: "<\\\"", at: start - 1) { start -= 1 }
-    return has("{", at: start - 1)
+    while has(oneOf: "<\\\"'", at: start - 1) { start -= 1 }
+    return has(bracket, at: start - 1)
   }
 
   /// The content of the string that begins at an offset; nil if none does.

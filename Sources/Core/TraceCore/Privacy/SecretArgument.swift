@@ -5,9 +5,14 @@ struct SecretArgument {
   /// The number of arguments between that word and the secret.
   private let skipped: Int
   private let field: SecretField
+  /// Whether the secret follows the flag without a space.
+  private let isAttached: Bool
 
-  private init(_ word: StaticString, skipping skipped: Int = 0, _ field: SecretField = .password) {
-    (self.word, self.skipped, self.field) = (word, skipped, field)
+  private init(
+    _ word: StaticString, skipping skipped: Int = 0, _ field: SecretField = .password,
+    isAttached: Bool = false
+  ) {
+    (self.word, self.skipped, self.field, self.isAttached) = (word, skipped, field, isAttached)
   }
 
   private static let programs: [(names: [StaticString], arguments: [SecretArgument])] = [
@@ -24,6 +29,14 @@ struct SecretArgument {
         "rabbitmqadmin", "rpk",
       ], [.init("-p")]
     ),
+    (
+      [
+        "mysql", "mysqldump", "mysqladmin", "mysqlcheck", "mysqlimport", "mysqlshow", "mysqlbinlog",
+        "mysqlpump",
+        "mysqlsh", "mariadb", "mariadb-dump", "mariadb-admin",
+      ], [.init("-p", isAttached: true)]
+    ),
+    (["redis-cli", "redis-benchmark", "valkey-cli", "keydb-cli"], [.init("-a")]),
     (["etcdctl"], [.init("add", .login)]),
     (["k3s", "rke2"], [.init("-t", .token)]),
     (["vault", "bao"], [.init("login", .random), .init("unwrap", .random), .init("revoke", .random)]),
@@ -45,8 +58,15 @@ struct SecretArgument {
   }
 
   func secret(after word: Range<Int>, in text: ScannedText) -> Range<Int>? {
+    if isAttached {
+      guard text.has(self.word, at: word.lowerBound) else { return nil }
+      let start = word.lowerBound + self.word.utf8CodeUnitCount
+      return text.quotedValue(at: start) ?? text.bareValue(at: start)
+    }
     guard text.isWord(self.word, word) else { return nil }
-    var (value, end) = (word, word.upperBound)
+    // In a list of arguments, the word has quotation marks of its own.
+    let closed = text.has(oneOf: "\"'", at: word.lowerBound - 1) ? text.quoteEnd(at: word.upperBound) : nil
+    var (value, end) = (word, closed ?? word.upperBound)
     for _ in 0...skipped {
       let start = text.end(from: end) { text.has(oneOf: " ,(", at: $0) }
       guard start > end, !text.has("-", at: start) else { return nil }
@@ -60,11 +80,5 @@ struct SecretArgument {
       !bytes.contains(where: \.isLetter) && (bytes.count < 4 || bytes.contains(UInt8(ascii: ":")))
     return isNumber || text.has("/", at: value.lowerBound)
       ? nil : field.secret(in: value, of: text, mayBeProse: false)
-  }
-}
-
-extension ScannedText {
-  fileprivate func isWord(_ letters: StaticString, _ word: Range<Int>) -> Bool {
-    word.count == letters.utf8CodeUnitCount && has(letters: letters, at: word.lowerBound)
   }
 }

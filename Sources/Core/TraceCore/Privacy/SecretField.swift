@@ -24,7 +24,7 @@ enum SecretField {
       (
         """
         password passwords passwd passphrase passwordhash saltedhash requirepass masterauth storepass keypass bindpass \
-        defaultpass hsmpin
+        defaultpass hsmpin jetstreamkey jetstreamoldkey rediscliauth
         """, .password
       ),
       (

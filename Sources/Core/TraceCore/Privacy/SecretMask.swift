@@ -8,14 +8,22 @@ package struct SecretMask {
   private let text: ScannedText
   /// The end of the latest block such as `tokens { … }`.
   private var blockEnd = 0
+  /// The end of the latest `jetstream { … }` of NATS, in which `key` is a password.
+  private var jetStreamEnd = 0
+  private var positions: SecretPosition
   /// The arguments that are secret after the latest program that the text names.
   private var arguments: [SecretArgument] = []
   /// Whether the text has named a login module of JAAS, whose options `user_NAME` hold passwords.
   private var hasLoginModule = false
   private lazy var mentionsKeys = text.mentions(
     ["key", "unseal", "encrypt", "secret", "token"], in: 0..<text.count)
+  private lazy var hasHTTPDigest = text.mentions(
+    ["nonce=", "realm=", "digest username="], in: 0..<text.count)
 
-  private init(_ bytes: [UInt8]) { text = ScannedText(bytes) }
+  private init(_ bytes: [UInt8]) {
+    text = ScannedText(bytes)
+    positions = SecretPosition(text: text)
+  }
 
   /// The text without its secrets; nil if it has none.
   ///
@@ -53,10 +61,12 @@ package struct SecretMask {
   /// The ranges of the secrets that begin in a word, or that follow it as its value.
   private mutating func secrets(at word: Range<Int>) -> [Range<Int>] {
     noteContext(word)
+    if let secret = positions.secret(at: word) { return [secret] }
+    if case let parts = ErlangSecret(text: text).password(at: word), !parts.isEmpty { return parts }
     if let secret = TokenShape.token(in: word, of: text) ?? TokenShape.passwordHash(
       afterScheme: word, of: text)
       ?? privateKey(after: word) ?? URLPassword(text: text).password(after: word)
-      ?? credentials(afterScheme: word) ?? plainResponse(at: word)
+      ?? credentials(afterScheme: word)
       ?? arguments.lazy.compactMap({ [text] in $0.secret(after: word, in: text) }).first
     {
       return [secret]
@@ -84,13 +94,21 @@ package struct SecretMask {
   private mutating func noteContext(_ word: Range<Int>) {
     if let known = SecretArgument.all(ofProgram: word, in: text) { arguments = known }
     if text.has("LoginModule", at: word.upperBound - 11) { hasLoginModule = true }
+    if word.lowerBound >= jetStreamEnd, text.isWord("jetstream", word) {
+      jetStreamEnd = endOfBlock(named: word)
+    }
     guard word.lowerBound >= blockEnd, text[word.upperBound - 1].lowercased == UInt8(ascii: "s"),
       SecretField.isBlock(word, in: text)
     else { return }
+    blockEnd = endOfBlock(named: word)
+  }
+
+  /// Returns 0 if no block follows the word.
+  private func endOfBlock(named word: Range<Int>) -> Int {
     let start = text.end(from: word.upperBound) { text.has(oneOf: "\\\"' :=>[", at: $0) }
-    guard text.has("{", at: start) || text.has("map[", at: start) else { return }
+    guard text.has("{", at: start) || text.has("map[", at: start) else { return 0 }
     var depth = 0
-    blockEnd = text.end(from: start) {
+    return text.end(from: start) {
       if text.has(oneOf: "{[", at: $0) { depth += 1 }
       guard text.has(oneOf: "}]", at: $0) else { return true }
       depth -= 1
@@ -114,7 +132,11 @@ package struct SecretMask {
   // MARK: Fields
 
   /// Classifies a name that is secret only because of the text before it.
-  private func fieldInContext(_ name: Range<Int>, isQuoted: Bool) -> SecretField? {
+  private mutating func fieldInContext(_ name: Range<Int>, isQuoted: Bool) -> SecretField? {
+    if name.lowerBound < jetStreamEnd, ["key", "ek", "prev_key", "prev_ek"].contains(text.lowercased(name)) {
+      return .password
+    }
+    if text.isWord("response", name) || text.isWord("rspauth", name), hasHTTPDigest { return .token }
     // In a file of JAAS, each option has a line of its own.
     let isUser =
       text.has("user_", at: name.lowerBound)
@@ -128,8 +150,10 @@ package struct SecretMask {
   private func valueOfPair(named name: Range<Int>) -> (offset: Int, separator: ScannedText.Separator)? {
     let tagEnd = text.has("</name>", at: name.upperBound) ? name.upperBound + 7 : name.upperBound
     let label = text.end(from: tagEnd) { text.has(oneOf: "\\\"', <", at: $0) }
-    guard text.has(letters: "value", at: label) else { return nil }
-    return text.valueStart(ofName: label..<label + 5)
+    // etcd logs its environment as `variable-name` and `variable-value`.
+    let start = text.has("variable-", at: label) ? label + 9 : label
+    guard text.has(letters: "value", at: start) else { return nil }
+    return text.valueStart(ofName: label..<start + 5)
   }
 
   /// The secret in "using token …", "the password is …" or a table; only its form distinguishes it from a word.
@@ -176,6 +200,12 @@ package struct SecretMask {
     switch field {
     case .authorization:
       let scheme = value.lowerBound..<text.endOfWord(from: value.lowerBound)
+      // The fields of a digest are examined one by one.
+      if quoted == nil, text.isWord("digest", scheme),
+        text.has("=", at: text.endOfWord(from: scheme.upperBound + 1))
+      {
+        return []
+      }
       if Self.schemes.contains(text.lowercased(scheme)), text.has(oneOf: " ", at: scheme.upperBound) {
         return [text.bareValue(at: scheme.upperBound + 1).clamped(to: scheme.upperBound..<limit)]
       }
@@ -221,14 +251,6 @@ package struct SecretMask {
       text.bytes[value].dropFirst().contains(where: { $0.isDigit || $0.isCapital })
     else { return nil }
     return value.lowerBound..<end
-  }
-
-  /// The password in a response of SASL PLAIN, which Erlang prints as `<<0,"user",0,"password">>`.
-  private func plainResponse(at word: Range<Int>) -> Range<Int>? {
-    guard text.has("<<0,", at: word.lowerBound - 2), let user = text.quotedValue(at: word.upperBound + 1),
-      let end = text.quoteEnd(at: user.upperBound), text.has(",0,", at: end)
-    else { return nil }
-    return text.quotedValue(at: end + 3)
   }
 
   /// What follows `-----BEGIN … PRIVATE KEY-----`, up to the end mark.

@@ -8,7 +8,19 @@ struct URLPassword {
     guard text.has(":", at: word.upperBound) else { return nil }
     if text.has("://", at: word.upperBound) { return password(at: word.upperBound + 3, scheme: word) }
     if text.has(":\\/\\/", at: word.upperBound) { return password(at: word.upperBound + 5, scheme: word) }
+    if text.has(letters: "jdbc:oracle:", at: word.lowerBound - 12) {
+      return oraclePassword(afterDriver: word)
+    }
     return password(afterUser: word)
+  }
+
+  /// The password in `jdbc:oracle:thin:user/password@host`.
+  private func oraclePassword(afterDriver word: Range<Int>) -> Range<Int>? {
+    let slash = text.end(from: word.upperBound + 1) { !text.has(oneOf: "/@: ", at: $0) }
+    guard text.has("/", at: slash) else { return nil }
+    if let quoted = text.quotedValue(at: slash + 1) { return quoted }
+    let end = text.end(from: slash) { !text.has(oneOf: " \"", at: $0) && !text.has("jdbc:", at: $0) }
+    return text.bytes[slash..<end].lastIndex(of: UInt8(ascii: "@")).map { slash + 1..<$0 }
   }
 
   /// The password in `scheme://user:password@host`, or the token in `scheme://token@host`.

@@ -1,4 +1,4 @@
-/// Prepares the lines of one file for quoting, and masks private keys that span several lines.
+/// Prepares the lines of one file for quoting, and masks the secrets that span several lines.
 package struct QuotedLines {
   /// How many more lines can belong to a key whose first line was seen.
   private var keyLinesLeft = 0
@@ -6,10 +6,19 @@ package struct QuotedLines {
   /// A key of 8,192 bits has about 100 lines.
   private static let keyLineMaximum = 128
 
+  /// The latest lines, from the beginning of a term or a block in which a later line may hold a secret.
+  private var context: [UInt8] = []
+  private static let contextMaximum = 2048
+  private static let openings: [StaticString] = [
+    "amqp_params_", "<<0,", "connection.start_ok", "jetstream {", "jetstream: {", "jetstream = {",
+    "\"jetstream\": {",
+  ]
+
   package init() {}
 
   /// Records a line that is not quoted.
   package mutating func skip(_ line: Span<UInt8>) {
+    extendContext(line)
     keyLinesLeft = max(keyLinesLeft - 1, 0)
     guard Platform.firstOffset(of: "PRIVATE KEY", in: line) != nil else { return }
     let isOpen =
@@ -18,9 +27,24 @@ package struct QuotedLines {
     keyLinesLeft = isOpen ? Self.keyLineMaximum : 0
   }
 
+  private mutating func extendContext(_ line: Span<UInt8>) {
+    var opening = -1
+    for text in Self.openings { opening = max(opening, Platform.firstOffset(of: text, in: line) ?? -1) }
+    if opening >= 0 { context = [] } else if context.isEmpty { return }
+    context += line.copied[max(opening, 0)...] + [UInt8(ascii: "\n")]
+    if context.count > Self.contextMaximum { context = [] }
+  }
+
+  private func maskedInContext(_ line: [UInt8]) -> [UInt8] {
+    guard case let start = context.count, start > 0 else { return line }
+    let ranges = SecretMask.ranges(in: context + line).filter { $0.lowerBound >= start }
+    return ScannedText(line).applying(
+      ranges.map { ($0.lowerBound - start..<$0.upperBound - start, SecretMask.mark) })
+  }
+
   package mutating func quotation(of line: Span<UInt8>) -> [UInt8] {
+    let text = ScannedText(maskedInContext(line.copied))
     skip(line)
-    let text = ScannedText(line.copied)
     guard keyLinesLeft > 0, Platform.firstOffset(of: "-----BEGIN", in: line) == nil else {
       return Redaction.quotation(text.bytes)
     }
