@@ -149,6 +149,9 @@ struct RecoveryTests {
     let (text, status) = try report("raft-trace check n?.log", in: sandbox)
     #expect(status == 2)
     #expect(text.contains("or the logs are from two lifetimes of the cluster"), "\(text)")
+    #expect(
+      try report("raft-trace convert n?.log -o t.ndjson && raft-trace check t.ndjson", in: sandbox).status
+        == 2)
   }
 
   @Test(

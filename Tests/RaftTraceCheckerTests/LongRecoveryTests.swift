@@ -43,6 +43,34 @@ struct LongRecoveryTests {
     #expect(try check([later[0], earlier[1] + later[1], earlier[2] + later[2]]).verdict == .inconclusive)
   }
 
+  @Test("Warnings do not use up the look-ahead, and come out as they went in")
+  func warnings() {
+    let symbols = TraceSymbols()
+    symbols.noteServerLogs()
+    let (server, peer, file) = (symbols.server("a"), symbols.server("b"), symbols.file("a.log"))
+    let all = (1...2 * LifetimeStage<DirectSource>.heldMaximum).map { i in
+      let report = TroubleReport(
+        i % 2 == 0 ? .slowApply : .peerUnreachable, peer: i % 3 == 0 ? .unknown : .known(peer),
+        duration: .known(i == 5 ? .max : UInt64(i)))
+      return TraceEvent(
+        server: server, position: SourcePosition(file: file, line: UInt32(i)),
+        kind: i % 100 == 1 ? .roleChanged(.follower) : .troubleReported(report),
+        time: i % 7 == 0 ? .unknown : .known(WallTime(nanoseconds: Int64(i) * 1_000_003)))
+    }
+    var stage = LifetimeStage<DirectSource>(symbols: symbols)
+    var released: [TraceEvent] = []
+    for start in stride(from: 0, to: all.count, by: 256) {
+      var events = Array(all[start..<start + 256])
+      _ = stage.add(&events, from: 0, in: DirectSource(dialect: SourceDialect()))
+      _ = stage.next(into: &released)
+    }
+    #expect(released.count == 0)
+    stage.finish()
+    while stage.next(into: &released) != nil {}
+    let isUnchanged = released == all
+    #expect(isUnchanged)
+  }
+
   @Test("A survivor whose log is read last still proves the violation")
   func lateSurvivor() throws {
     let first = (1...3).map { lifetime(of: $0, leader: { _ in 1 }, terms: terms) }

@@ -2,7 +2,7 @@ public import TraceCore
 
 /// The history, the warnings and the answers of `raft-trace stats`, for each group of a trace.
 ///
-/// Unlike a verdict, these results compare the timestamps of different servers.
+/// Unlike a proof, these results compare the timestamps of different servers.
 public struct StatisticsReport: Sendable {
   /// One Raft instance with its answers and the timeline of its servers.
   public struct Group: Sendable {

@@ -9,6 +9,10 @@ extension InputDoubts {
       if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }
       return
     }
+    if !mapping.isFromKnownSystem { logsOfUnknownSystems = [file.name] }
+    if let errors = (source.reader as? any ErrorKeepingReader)?.loggedErrors {
+      logEnds = [errors.first?.position, errors.last?.position].compactMap { $0 }
+    }
     let dialect = input.options.overriding(mapping.dialect)
     // Backward steps in progress or time always count; other doubts count only if no line may be missing.
     let isWhole = dialect.coverage == .whole || dialect.isComplete && mapping.isFromKnownSystem

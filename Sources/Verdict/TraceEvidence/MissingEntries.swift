@@ -85,6 +85,8 @@ package struct MissingEntries {
 
   /// The first leader that lacked each term's entries, ordered by group and term.
   ///
+  /// Logs of separate periods are not compared.
+  ///
   /// - Parameter hasLed: whether a server, by its canonical name, won a term of a group.
   package func all(_ symbols: TraceSymbols, hasLed: (GroupID, ServerID, Term) -> Bool) -> [AbandonedEntries] {
     // Histories do not say to which of several groups a write went.
@@ -97,11 +99,15 @@ package struct MissingEntries {
       let key = TermOfGroup(group: GroupID(UInt32(candidacy.group)), term: log.end.term)
       let leader = symbols.canonical(candidacy.server)
       guard let held = longest[key], held.index > log.end.index, hasLed(key.group, leader, candidacy.term),
+        case let holder = symbols.canonical(held.server)
+      else { return nil }
+      let periods = symbols.lifetimes.periods.first { $0.groups.contains(key.group) }
+      guard periods?.gap(in: [ServerLine(holder, held.at), ServerLine(leader, log.at.position)]) == nil,
         reported.insert(key).inserted
       else { return nil }
       return AbandonedEntries(
         group: key.group, leader: leader, term: candidacy.term, elected: log,
-        holder: symbols.canonical(held.server),
+        holder: holder,
         held: (held.index, held.at), wereCommitted: held.commit ?? .zero > log.end.index,
         acknowledged: isOneGroup ? writes(before: log.at) : nil)
     }

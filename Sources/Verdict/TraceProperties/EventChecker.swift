@@ -77,8 +77,11 @@ package struct EventChecker {
     let lifetimes = usesStage ? stage.lifetimes : symbols.lifetimes
     var report = joined.findings()
     excuses = joined.excuses
+    report.withdraw(across: lifetimes.periods, symbols)
     if report.verdict == .violates, proven != nil || !lifetimes.groupsDecidedLate.isEmpty {
-      report.keep(provenBy: proven?.findings() ?? report, lifetimes, symbols)
+      var narrower = proven?.findings() ?? report
+      narrower.withdraw(across: lifetimes.periods, symbols)
+      report.keep(provenBy: narrower, lifetimes, symbols)
     }
     for violation in report.violations where lifetimes.groupsWithAssumedSurvivor.contains(violation.group) {
       excuses[violation] = .clusterRecreated

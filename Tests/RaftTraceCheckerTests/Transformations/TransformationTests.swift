@@ -45,7 +45,8 @@ struct TransformationTests {
     }
   }
 
-  @Test("Clocks that are minutes apart change nothing", arguments: TraceSource.all)
+  @Test(
+    "Clocks that are minutes apart change nothing, or put a violation in doubt", arguments: TraceSource.all)
   func clocks(_ source: TraceSource) throws {
     var trace = try source.read()
     let expected = trace.check()
@@ -58,6 +59,11 @@ struct TransformationTests {
       }
     }
     let report = trace.check()
+    if case .undecidedRestart(let restart, _)? = report.reservation, case .unseen = restart.kind {
+      #expect(expected.verdict != .conforms && report.verdict != .conforms)
+      #expect(Set(report.violations).isSubset(of: expected.violations))
+      return
+    }
     #expect(statuses(report) == statuses(expected))
     #expect(report.properties.map(\.facts) == expected.properties.map(\.facts))
     #expect(report.violations == expected.violations)

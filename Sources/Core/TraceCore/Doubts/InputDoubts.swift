@@ -6,6 +6,10 @@ package struct InputDoubts: Sendable {
   package var separateScopes: [String] = []
   /// The positions in server logs at which the order is in doubt, by the number of each log's first file.
   package var placesOfLogs: [Int: [OrderDoubts.Place]] = [:]
+  /// The first and the last line of each server log, which show its period even if they are no events.
+  package var logEnds: [SourcePosition] = []
+  /// The paths of the logs that a user's mapping has read, which may be those of a test.
+  package var logsOfUnknownSystems: Set<String> = []
 
   package init() {}
 
@@ -18,6 +22,8 @@ package struct InputDoubts: Sendable {
       unread.append(entry)
     }
     if !other.separateScopes.isEmpty { separateScopes = other.separateScopes }
+    logEnds += other.logEnds
+    logsOfUnknownSystems.formUnion(other.logsOfUnknownSystems)
     placesOfLogs.merge(other.placesOfLogs) { $1 }
   }
 }

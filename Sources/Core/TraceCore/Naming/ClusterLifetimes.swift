@@ -7,6 +7,7 @@ package struct ClusterLifetimes: Sendable {
   package var later: [ClusterLifetime] = []
   package var undecided: [UndecidedRestart] = []
   package var survivors: [Survivor] = []
+  package var periods: [LogPeriods] = []
   /// The servers that have lines in a lifetime, and none in its successor.
   package var formerServers: Set<ServerID> = []
   /// The groups in which a member is assumed to have kept its state, as in a trace that does not come from server logs.
@@ -22,6 +23,7 @@ package struct ClusterLifetimes: Sendable {
     later += other.later
     undecided += other.undecided
     survivors += other.survivors
+    periods += other.periods
     formerServers.formUnion(other.formerServers)
     groupsWithAssumedSurvivor.formUnion(other.groupsWithAssumedSurvivor)
     groupsDecidedLate.formUnion(other.groupsDecidedLate)
@@ -110,12 +112,14 @@ package struct ClusterLifetime: Hashable, Sendable {
 
 /// Restarts without the earlier state that may be lost disks, or the beginning of a new lifetime.
 package struct UndecidedRestart: Hashable, Sendable {
-  package enum Kind: Sendable {
+  package enum Kind: Hashable, Sendable {
     case wipe
     /// The servers recovered older state.
     case rollback
     /// The servers start with state that is or may be empty, and then contradict lines that may be from an earlier lifetime.
     case start
+    /// No log covers the time in which the servers may have restarted; `restarts` has the first line after it.
+    case unseen(LogPeriods.Gap)
   }
 
   package var group: GroupID

@@ -103,9 +103,21 @@ package struct InconclusiveReason {
     let line = symbols.located(first.position)
     let (place, name) = (Place(file: symbols[line.file], line: Int(line.line)), words.name(first.server))
     let violated = property.map { "\($0.rawValue) is violated" } ?? "a rule of Raft is broken"
+    let readings = "either \(violated), or the logs are from two lifetimes of the cluster"
+    if case .unseen(let gap) = restart.kind {
+      let length = Int64(clamping: Int128(gap.later.times.lowerBound) - Int128(gap.earlier.times.upperBound))
+      let earlier = words.name(gap.earlier.last.server)
+      self.init(
+        "undecidedLifetime", readings, at: place,
+        detail: "begins a log of \(name), \(DurationWords.rough(length)) after a log of \(earlier) ends. "
+          + "If the cluster was re-created or restored in between, the two cannot be compared. "
+          + "If they are of one lifetime, perhaps with a wrong clock, \(violated). "
+          + "To decide, add the later lines of \(earlier), or correct the timestamps.")
+      return
+    }
     guard restart.kind != .start else {
       self.init(
-        "undecidedLifetime", "either \(violated), or the logs are from two lifetimes of the cluster",
+        "undecidedLifetime", readings,
         at: place,
         detail:
           "shows \(name) starting, possibly with empty state, and no line connects the election that follows with its rival. "

@@ -11,6 +11,9 @@ struct GroupDecision {
   private let removed: Set<ServerID>
   /// By span, the lowest span that lines connect with it.
   private var components: [Int] = []
+  /// The spans of each cluster.
+  private var clusters: [[Int]] = []
+  private var links: [Survivor] = []
 
   /// The first and the last lifetime of a cluster.
   private struct Ends {
@@ -34,7 +37,7 @@ struct GroupDecision {
       return
     }
     let separate = SeparateClusters(spans, symbols)
-    components = separate.components
+    (components, clusters) = (separate.components, separate.clusters.map(\.spans))
     if separate.needsServerLogs, symbols.hasServerLogs { symbols.recordServerLogs() }
     let isSourceTaken = separate.clusters.contains { $0.loggedGroup == source }
     var count = 1
@@ -68,6 +71,16 @@ struct GroupDecision {
     }
   }
 
+  /// The periods of the clusters whose logs leave a gap; they are known only when all logs have ended.
+  func periods(_ division: PeriodDivision) -> [LogPeriods] {
+    clusters.compactMap { own in
+      let periods = division.periods(of: own.map { spans[$0] }, links: links)
+      guard !periods.isEmpty else { return nil }
+      symbols.recordServerLogs()
+      return LogPeriods(periods, of: Set(own.map { placements[$0].group }), survivors: lifetimes.survivors)
+    }
+  }
+
   /// Places the spans of one cluster, whose first lifetime has this group.
   private mutating func place(_ numbers: [Int], in group: GroupID) -> Ends {
     let epochs = EpochDivision(numbers, of: spans, symbols).epochs
@@ -93,6 +106,7 @@ struct GroupDecision {
       add(succession, origin, from: groups[predecessor], to: groups[i], hasNewIdentity: false)
     }
     lifetimes.survivors += proof.survivors
+    links += proof.links
     if proof.hasAssumedSurvivor { lifetimes.groupsWithAssumedSurvivor.formUnion(groups) }
     if symbols.hasServerLogs {
       for resets in division.undecided {

@@ -7,6 +7,8 @@ import TraceCore
 struct LifetimeProof {
   private(set) var classes: EpochClasses
   private(set) var survivors: [Survivor] = []
+  /// The survivors whose logs fit a reset closely enough to belong with it, even if their periods differ.
+  private(set) var links: [Survivor] = []
   private(set) var hasAssumedSurvivor = false
   /// The epochs of a server that was a standalone cluster until it joined this one.
   private(set) var standalone: Set<Int> = []
@@ -86,6 +88,7 @@ struct LifetimeProof {
       if let found {
         let restarts = classes.peers(of: reset).filter { classes.isOpenReset($0) }
         survivors += restarts.map { Survivor(restart: classes.epochs[$0].beginning, line: found.line) }
+        links += restarts.flatMap(search.links)
         classes.unite(reset, found.epoch)
       } else {
         hasAssumedSurvivor = true

@@ -29,20 +29,24 @@ package struct DirectSource: EventSource {
 ///
 /// Whether a restart begins a lifetime depends on later lines and on other files, so events wait here until the input ends or
 /// `heldMaximum` of them have gathered. After that, they wait again only when a server appears or restarts.
+/// Warnings without state do not count; they wait in a compact form, up to `packedByteMaximum`.
 package struct LifetimeStage<Batch: EventSource> {
   private struct Held {
     var events: [TraceEvent]
     /// For each event, the number of its span; -1 for a client's event, and empty if the source is not surveyed.
     var spans: [Int32]
+    var warnings: PackedWarnings
     var batch: Batch
   }
 
   package static var heldMaximum: Int { 1 << 14 }
+  private static var packedByteMaximum: Int { 1 << 24 }
 
   private let symbols: TraceSymbols
   private var survey: LifetimeSurvey
   private var waiting: [Held] = []
   private var waitingCount = 0
+  private var packedByteCount = 0
   /// The batches that have their lifetimes, the next one last.
   private var ready: [Held] = []
   private var spans: [Int32] = []
@@ -72,6 +76,7 @@ package struct LifetimeStage<Batch: EventSource> {
   package mutating func add(_ events: inout [TraceEvent], from start: Int, in batch: Batch) -> Bool {
     spans.removeAll(keepingCapacity: true)
     if surveys(batch.dialect) {
+      survey.doubts.add(batch.doubts)
       for i in start..<events.count {
         let isFromServer = !symbols.areClients(events[i].server)
         spans.append(
@@ -82,10 +87,13 @@ package struct LifetimeStage<Batch: EventSource> {
       place(&events, from: start, spans)
       return true
     }
-    waiting.append(Held(events: Array(events[start...]), spans: spans, batch: batch))
-    waitingCount += max(events.count - start, 1)
+    var (held, heldSpans) = (Array(events[start...]), spans)
+    let warnings = PackedWarnings(from: &held, &heldSpans)
+    waiting.append(Held(events: held, spans: heldSpans, warnings: warnings, batch: batch))
+    waitingCount += held.count
+    packedByteCount += warnings.byteCount + MemoryLayout<Held>.stride
     events.removeSubrange(start...)
-    if waitingCount >= Self.heldMaximum {
+    if waitingCount >= Self.heldMaximum || packedByteCount >= Self.packedByteMaximum {
       survey.decide(isFinal: false)
       release()
     }
@@ -97,24 +105,21 @@ package struct LifetimeStage<Batch: EventSource> {
     survey.decide(isFinal: true)
     lifetimes = survey.lifetimes
     release()
-    survey = LifetimeSurvey(symbols: symbols)
+    survey.keepOnlyPlacements()
   }
 
   /// Appends the events of the next batch that has its lifetimes.
   package mutating func next(into events: inout [TraceEvent]) -> Batch? {
-    guard let held = ready.popLast() else { return nil }
+    guard var held = ready.popLast() else { return nil }
+    held.warnings.restore(to: &held.events, &held.spans)
+    place(&held.events, from: 0, held.spans)
     events += held.events
     return held.batch
   }
 
   private mutating func release() {
-    var all = waiting
-    (waiting, waitingCount) = ([], 0)
-    for i in all.indices {
-      let spans = all[i].spans
-      place(&all[i].events, from: 0, spans)
-    }
-    ready = all.reversed() + ready
+    ready = waiting.reversed() + ready
+    (waiting, waitingCount, packedByteCount) = ([], 0, 0)
   }
 
   private func place(_ events: inout [TraceEvent], from start: Int, _ spans: [Int32]) {

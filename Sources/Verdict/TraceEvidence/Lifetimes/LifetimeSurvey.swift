@@ -37,8 +37,12 @@ package struct LifetimeSurvey {
 
   /// The number of spans so far that begin with a restart without the server's earlier state, or with a forced recovery.
   package private(set) var resetCount = 0
+  var doubts = InputDoubts()
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// Frees the spans, because no event follows.
+  mutating func keepOnlyPlacements() { (spans, current, latest, groups) = ([], [:], nil, [:]) }
 
   /// Whether `decide()` is needed before the events so far can be placed.
   package var needsDecision: Bool { !undecidedGroups.isEmpty }
@@ -133,6 +137,7 @@ package struct LifetimeSurvey {
   ///
   /// - Parameter isFinal: whether no event follows, so that groups which have no new span are decided again too.
   package mutating func decide(isFinal: Bool) {
+    let division = PeriodDivision(doubts: doubts, symbols: symbols)
     for id in isFinal ? groups.keys.sorted() : undecidedGroups.sorted() {
       guard var group = groups[id] else { continue }
       let own = group.spans.map { spans[$0] }
@@ -160,6 +165,7 @@ package struct LifetimeSurvey {
         group.isDecidedLate = true
       }
       group.lifetimes = decision.lifetimes
+      if isFinal, symbols.hasServerLogs { group.lifetimes?.periods = decision.periods(division) }
       groups[id] = group
     }
     undecidedGroups = []

@@ -107,8 +107,13 @@ struct ServerEpoch {
     }
   }
 
-  /// The time of the first line at which it hears from a peer; the outer optional is nil if there is no such line.
-  func firstContact(with peer: ServerID, _ symbols: TraceSymbols) -> Int64?? {
-    spans.lazy.flatMap(\.contacts).first { symbols.canonical($0.peer) == peer }.map(\.line.time)
+  /// The first line at which it hears from a peer.
+  func firstContact(with peer: ServerID, _ symbols: TraceSymbols) -> ServerSpan.Line? {
+    spans.lazy.flatMap(\.contacts).first { symbols.canonical($0.peer) == peer }?.line
+  }
+
+  /// The first line at which it fails to reach a peer.
+  func firstFailure(toReach peer: ServerID, _ symbols: TraceSymbols) -> ServerSpan.Line? {
+    spans.lazy.flatMap(\.failures).first { symbols.canonical($0.peer) == peer }?.line
   }
 }

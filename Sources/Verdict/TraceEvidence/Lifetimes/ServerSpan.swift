@@ -58,6 +58,10 @@ struct ServerSpan {
   let first: Line
   /// The last line that the process certainly wrote; a diagnostic without a peer may come from the start of the next one.
   private(set) var last: Line
+  private var earliest: Line
+  private var latest: Line
+  /// The lines with the lowest and the highest timestamp.
+  var extremes: [Line] { [earliest, latest] }
   private var count: UInt32 = 0
   /// Whether any line is more than a diagnostic, a start or an end.
   private(set) var hasSteps = false
@@ -99,6 +103,8 @@ struct ServerSpan {
   private(set) var peers: [ServerID] = []
   /// The first line at which it heard from each peer.
   private(set) var contacts: [(peer: ServerID, line: Line)] = []
+  /// The first line at which it failed to reach each peer.
+  private(set) var failures: [(peer: ServerID, line: Line)] = []
   /// The configuration that it showed last.
   private(set) var configuration: ConfigurationID?
   /// The first line with a commit index beyond the log, which a leader sends only if it remembers the lost entries.
@@ -124,7 +130,7 @@ struct ServerSpan {
   init(_ event: borrowing TraceEvent, key: HistoryKey, dialect: SourceDialect, beginning: Beginning) {
     (self.key, self.dialect, self.beginning, loggedGroup) = (key, dialect, beginning, event.group)
     first = Line(event, order: 0)
-    last = first
+    (last, earliest, latest) = (first, first, first)
   }
 
   /// Whether the source records what is on disk, so that its starts are never those of a new lifetime.
@@ -140,6 +146,10 @@ struct ServerSpan {
     count &+= 1
     let line = Line(event, order: count)
     if let time = line.time, let before = last.time, before &- time > 1_000_000_000 { hasSteadyClock = false }
+    if let time = line.time {
+      if time < earliest.time ?? .max { earliest = line }
+      if time >= latest.time ?? .min { latest = line }
+    }
     switch event.kind {
     case .troubleReported(let report):
       consider(report, in: event.observation.currentTerm.value, line)
@@ -168,6 +178,9 @@ struct ServerSpan {
     case .memberRemoved: if !report.peer.isKnown, !report.index.isKnown { isRemoved = true }
     case .memberAdded: if !report.peer.isKnown, !report.index.isKnown { isAdded = true }
     case .misdirected: extra.misdirection = line
+    case .peerUnreachable:
+      guard let peer = report.peer.value, !failures.contains(where: { $0.peer == peer }) else { break }
+      failures.append((peer, line))
     case .stopRequested: hasStopped = true
     case .leaderAssumed:
       guard let leader = report.peer.value else { break }

@@ -2,8 +2,8 @@ import TraceCore
 
 /// Looks for the evidence that a cluster continued across one server's reset, so that the reset is a lost disk.
 ///
-/// No rule compares the timestamps of two servers. Two rules compare durations that each server's own clock measures from a
-/// common event, so a shifted clock changes nothing.
+/// Each rule needs lines that connect the survivor with the time after the reset; a late timestamp is no evidence (law 3). Two
+/// rules reject such lines unless durations fit them, each measured by one server's own clock from a common event.
 struct SurvivorSearch {
   let classes: EpochClasses
   let hasAllLogs: Bool
@@ -21,12 +21,49 @@ struct SurvivorSearch {
     for other in candidates(before, reset)
     where !later.isConfiguration || later.servers.contains(epochs[other].server) {
       if let line = laterElection(in: other, before, reset) ?? secondVote(in: other, before, reset)
-        ?? laterLine(in: other, before, reset)
+        ?? continuedLeadership(in: other, before, reset) ?? awaitedRestart(in: other, before, reset)
+        ?? laterLine(in: other, reset)
       {
         return (other, line)
       }
     }
     return nil
+  }
+
+  /// The survivors whose lines fit both sides of a reset with one offset between the clocks, however large.
+  ///
+  /// A log of another lifetime may show the same leaders by chance, but hardly with the same votes at the same intervals.
+  func links(of reset: Int) -> [Survivor] {
+    guard let before = epochs[reset].previous else { return [] }
+    return candidates(before, reset).compactMap { other in
+      var line = awaitedRestart(in: other, before, reset)
+      if line == nil, epochs[other].isLast, confirm([other], [before, reset]),
+        confirm([before, reset], [other]),
+        hasOneOffset(other, [before, reset])
+      {
+        line = laterElection(in: other, before, reset) ?? secondVote(in: other, before, reset)
+      }
+      return line.map { Survivor(restart: epochs[reset].beginning, line: $0) }
+    }
+  }
+
+  /// Whether the epochs of one server show all the votes and wins that other epochs attribute to it.
+  private func confirm(_ own: [Int], _ others: [Int]) -> Bool {
+    others.flatMap { epochs[$0].elections.keys }.allSatisfy { election in
+      election.term == nil || (election.voter ?? election.leader) != epochs[own[0]].server
+        || own.contains { epochs[$0].elections[election] != nil }
+    }
+  }
+
+  /// The nanoseconds by which the lines of two servers about one election may be out of order.
+  private static let loggingDelay: Int64 = 100_000_000
+
+  /// Whether the elections bound the offset between two servers' clocks from both sides, without a contradiction.
+  private func hasOneOffset(_ other: Int, _ sides: [Int]) -> Bool {
+    guard let lead = sides.compactMap({ Self.clockLead(of: epochs[other], over: epochs[$0]) }).min(),
+      let lag = sides.compactMap({ Self.clockLead(of: epochs[$0], over: epochs[other]) }).min()
+    else { return false }
+    return lead &+ lag >= -Self.loggingDelay
   }
 
   /// The epochs of other servers that are not known to belong to a third lifetime.
@@ -79,35 +116,38 @@ struct SurvivorSearch {
     }.min { $0.order < $1.order }?.line
   }
 
-  /// A line of a server that never lost its state, which is shown to come after the reset.
-  private func laterLine(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
-    let survivor = epochs[other]
-    guard survivor.isLast, survivor.hasSteadyClock, epochs[before].hasSteadyClock,
-      let resetTime = epochs[reset].first.position.time.map({ $0.nanoseconds &+ $0.uncertainty }),
-      epochs[before].lastSpan.precedes(epochs[reset].spans[0])
-    else { return isLaterInOrder(survivor, before, reset) ? survivor.last : nil }
-    let contact = epochs[reset].firstContact(with: survivor.server, classes.symbols)
-    // A member that is stopped without further contact may just be the last one that an operator wipes.
-    guard contact != nil || !survivor.lastSpan.hasStopped else { return nil }
-    if classes.areUnited(other, before), let lead = Self.clockLead(of: survivor, over: epochs[before]),
-      let end = survivor.last.position.time?.nanoseconds, end &- lead > resetTime
-    {
-      return survivor.last
-    }
-    if let contactTime = contact ?? nil, !classes.conflict(other, before),
-      let restart = restart(of: survivor, between: resetTime, and: contactTime, epochs[before])
-    {
-      return restart
-    }
-    return isLaterInOrder(survivor, before, reset) ? survivor.last : nil
+  /// Whether a server never lost its state, and the clocks can measure the time up to the reset.
+  private func isTimed(_ other: Int, _ before: Int, _ reset: Int) -> Bool {
+    epochs[other].isLast && epochs[other].hasSteadyClock && epochs[before].hasSteadyClock
+      && epochs[before].lastSpan.precedes(epochs[reset].spans[0])
   }
 
-  /// Whether a source that orders all its lines has lines of the server both before and after the reset.
-  private func isLaterInOrder(_ survivor: ServerEpoch, _ before: Int, _ reset: Int) -> Bool {
-    let start = epochs[reset].first.position
-    return survivor.isLast && survivor.lastSpan.dialect.isOrdered
-      && survivor.first.position.file == start.file
-      && survivor.first.position < start && start < survivor.last.position
+  /// The last line of a server whose leader from before the reset the wiped server follows again, without an election.
+  private func continuedLeadership(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
+    let (survivor, wiped) = (epochs[other], epochs[reset])
+    guard classes.areUnited(other, before), let first = wiped.elections.values.map(\.order).min(),
+      wiped.elections.allSatisfy({ election, sighting in
+        sighting.order > first
+          || election.voter == nil && election.leader != wiped.server && survivor.elections[election] != nil
+      }),
+      // A member that is stopped without further contact may just be the last one that an operator wipes.
+      wiped.firstContact(with: survivor.server, classes.symbols) != nil || !survivor.lastSpan.hasStopped
+    else { return nil }
+    // If the log ends before the reset, the same server may have won the same term of a new lifetime.
+    guard isTimed(other, before, reset), let lead = Self.clockLead(of: survivor, over: epochs[before]),
+      let start = wiped.first.position.time, let end = survivor.last.position.time,
+      end.nanoseconds &- lead > start.nanoseconds &+ start.uncertainty
+    else { return nil }
+    return survivor.last
+  }
+
+  /// The last line of a server that has lines before and after the reset, in a source that orders all its lines.
+  private func laterLine(in other: Int, _ reset: Int) -> ServerLine? {
+    let (survivor, start) = (epochs[other], epochs[reset].first.position)
+    guard survivor.isLast, survivor.lastSpan.dialect.isOrdered, survivor.first.position.file == start.file,
+      survivor.first.position < start, start < survivor.last.position
+    else { return nil }
+    return survivor.last
   }
 
   /// The most by which a server's clock can be ahead of another's; nil if no election bounds it.
@@ -124,18 +164,23 @@ struct SurvivorSearch {
     }.min()
   }
 
-  /// The restart, with its state, of a founder that a wiped founder reached only afterwards.
+  /// The restart, with its state, of a founder that a wiped founder first fails to reach and then hears from.
   ///
-  /// Followers of some programs log no election, so both durations count from the servers' first starts.
-  private func restart(
-    of survivor: ServerEpoch, between resetTime: Int64, and contactTime: Int64, _ before: ServerEpoch
-  ) -> ServerLine? {
-    guard survivor.previous == nil, before.previous == nil, survivor.beginsEmpty, before.beginsEmpty,
-      let own = survivor.first.position.time?.nanoseconds, let other = before.first.position.time?.nanoseconds
+  /// Followers of some programs log no election, so both durations count from the servers' first starts. A server that logs
+  /// elections must show one from after the reset instead.
+  private func awaitedRestart(in epoch: Int, _ before: Int, _ reset: Int) -> ServerLine? {
+    let (survivor, founder) = (epochs[epoch], epochs[before])
+    guard survivor.previous == nil, founder.previous == nil, survivor.beginsEmpty, founder.beginsEmpty,
+      survivor.elections.keys.allSatisfy({ $0.term == nil || $0.leader == survivor.server }),
+      !classes.conflict(epoch, before), isTimed(epoch, before, reset),
+      let failure = epochs[reset].firstFailure(toReach: survivor.server, classes.symbols)?.time,
+      let contact = epochs[reset].firstContact(with: survivor.server, classes.symbols)?.time,
+      let own = survivor.first.position.time?.nanoseconds,
+      let other = founder.first.position.time?.nanoseconds
     else { return nil }
     return survivor.spans.dropFirst().first { span in
       span.hasStarted
-        && span.first.time.map { resetTime < $0 &- own &+ other && $0 &- own &+ other <= contactTime } == true
+        && span.first.time.map { failure < $0 &- own &+ other && $0 &- own &+ other <= contact } == true
     }.map { ServerLine(survivor.server, $0.position(of: $0.first)) }
   }
 

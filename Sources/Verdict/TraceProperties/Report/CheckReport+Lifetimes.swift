@@ -1,6 +1,29 @@
 import TraceCore
 
 extension CheckReport {
+  /// Withdraws the findings that compare logs of separate periods; the check is inconclusive if no other remains.
+  mutating func withdraw(across periods: [LogPeriods], _ symbols: TraceSymbols) {
+    var first: Reservation?
+    func spansGap(_ witnesses: [Witness], _ scope: GroupID, _ property: PropertyName?) -> Bool {
+      let group = symbols.group(ofScope: scope)
+      let lines = witnesses.map { ServerLine(symbols.canonical($0.server), $0.position) }
+      guard let gap = periods.first(where: { $0.groups.contains(group) })?.gap(in: lines) else {
+        return false
+      }
+      let restart = UndecidedRestart(
+        group: group, restarts: [gap.later.first], kind: .unseen(gap), withoutLog: [],
+        withShortLog: gap.earlier.servers)
+      first = first ?? .undecidedRestart(restart, violates: property)
+      return true
+    }
+    withdraw(forWantOf: ServerNames.clusterNeed) { spansGap($0.witnesses, $0.group, $0.property) }
+    conformance?.withdraw(
+      refutations: { spansGap($0.causes + [$0.witness], $0.group, nil) }, deviations: { _ in false })
+    guard let first else { return }
+    reservation = first
+    decide()
+  }
+
   /// Turns the result of comparing all events of each lifetime into the result of comparing only those of one scope.
   ///
   /// A property that only the wider comparison violates is not observable. If that depends on a restart that may or may not have
