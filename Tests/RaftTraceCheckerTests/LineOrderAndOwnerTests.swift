@@ -150,6 +150,21 @@ struct LineOrderAndOwnerTests {
     #expect(result.verdict != .violates && !result.report.orderDoubts.isEmpty)
   }
 
+  @Test func `A step that is in another part of the file is not called missing`() throws {
+    func line(_ time: String, _ message: String) -> String {
+      #"{"level":"info","ts":"2031-03-07T10:\#(time).250000Z","msg":"\#(message)"}"#
+    }
+    let lines = [
+      line("12:00", "a1 became follower at term 2"),
+      line("13:01", "raft.node: a1 elected leader b2 at term 3"),
+      line("14:00", "a1 became follower at term 4"),
+    ]
+    #expect(try check(["n1.log": lines]).diagnosis.warnings.contains { $0.name == .missingStep })
+    let result = try check(["n1.log": lines + [line("13:00", "a1 became follower at term 3")]])
+    #expect(result.report.serversInParts.count == 1)
+    #expect(result.diagnosis.warnings.allSatisfy { $0.name != .missingStep })
+  }
+
   @Test func `Lines of one instant prove no order in a log that is out of order`() throws {
     func line(_ second: Int, _ message: String) -> String {
       "raft2031/03/07 10:00:\(second) INFO: a1 \(message)"

@@ -47,6 +47,11 @@ struct RepeatedLineTests {
     try expect(log(1...1) + routine() + lines + second, events: 9, copies: 6)
   }
 
+  @Test func `A selection of the lines, appended to them`() throws {
+    try expect(
+      log(1...1) + routine() + log(2...9) + log(1...1) + log(4...4) + log(7...7), events: 9, copies: 3)
+  }
+
   @Test func `A second server that begins with the same lines keeps them`() throws {
     let start = [line(0, "opening the store"), line(0, "listening")]
     try expect(start + log(1...4) + start + log(1...4, of: "b2"), events: 8, copies: 0)

@@ -109,6 +109,8 @@ public struct Diagnosis: Sendable {
   private static func missingSteps(_ report: CheckReport) -> [ClusterWarning] {
     var warnings: [ClusterWarning] = []
     for line in report.conformance?.partial?.unexplained ?? [] {
+      // The step may be in another part of a log that is out of order.
+      guard !report.serversInParts.contains(line.server) else { continue }
       // The properties assume that no restart is missing, so they report these lines as violations.
       let isViolation = report.violations.contains {
         $0.firstUnexplained == line.position || $0.group == line.group && line.missingStep?.step == .restart

@@ -106,7 +106,9 @@ public final class LineReader {
       _ = try nextLine()
       copies.unwrapping?.filteredCopyCount += 1
     }
-    return try nextLine()
+    let line = try nextLine()
+    if line == nil { copies = nil }
+    return line
   }
 
   /// Passes on the unread line at a cursor, and moves only the cursor; false at the end, or if the line is too long.

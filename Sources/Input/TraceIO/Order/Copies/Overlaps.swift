@@ -113,7 +113,7 @@ struct Overlaps {
         guard hasSteppedBack ? time <= latest : time < latest else { return nil }
         hasSteppedBack = true
         if let start = positions[line.fingerprint].map({ $0 - offset }), start >= 0 {
-          return Place(position: start, mark: marks.partitioningIndex { $0.position >= start })
+          return place(at: start)
         }
       }
       searched = max(searched, position + offset + 1)
@@ -129,11 +129,16 @@ struct Overlaps {
   {
     var (place, count, isDistinctive) = (start, 0, false)
     for line in lines {
-      let agreement = compare(line, at: &place)
+      var agreement = compare(line, at: &place)
+      // A copy may be filtered, as by `grep`.
+      if agreement == .different, line.time != nil, let later = positions[line.fingerprint],
+        later > place.position
+      {
+        place = self.place(at: later)
+        agreement = compare(line, at: &place)
+      }
       if agreement == .different {
-        let skipsAhead = line.time != nil && positions[line.fingerprint] ?? 0 > place.position
-        guard end != nil || place.mark == marks.count || line.time ?? .min > latest || skipsAhead && count > 2
-        else { return false }
+        guard end != nil || place.mark == marks.count || line.time ?? .min > latest else { return false }
         break
       }
       guard agreement == .equal, let time = line.time else { continue }
@@ -143,6 +148,10 @@ struct Overlaps {
       if !isLate && time.stepBack(from: latest) > .second || time % 1_000_000 != 0 { isDistinctive = true }
     }
     return count >= (end != nil ? 1 : isDistinctive ? 2 : isLate ? Self.convincingCount : 8)
+  }
+
+  private func place(at position: Int) -> Place {
+    Place(position: position, mark: marks.partitioningIndex { $0.position >= position })
   }
 
   private mutating func thinMarks() {
