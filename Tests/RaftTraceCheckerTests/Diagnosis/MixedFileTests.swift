@@ -39,6 +39,7 @@ struct MixedFileTests {
         ["==== START logs for container web of pod a/web-1 ====", "fatal error: out of memory"],
         ["==== START logs for container store of pod a/store-1 ===="]
       ),
+      (["INFO[0001] Building the cluster", "FATA[0395] too many open files"], []),
       ([dns, "F0304 10:00:01.300000       1 main.go:9] too many open files"], []),
       (["| ssh | -- sudo iptables -F | minikube |", "| grade | F | 12 |"], []),
     ] as [([String], [String])])
@@ -67,8 +68,11 @@ struct MixedFileTests {
   @Test(
     "A journal says how a process ended, in any time zone",
     arguments: [
-      ([kill], "Killed"), ([failure], "Killed"),
-      (["systemd: etcd.service: main process exited, code=dumped, status=11/SEGV"], "Killed"),
+      ([kill], "Killed"), ([failure], "FatalError"),
+      (["systemd: etcd.service: main process exited, code=dumped, status=11/SEGV"], "FatalError"),
+      (["systemd[1]: Stopping etcd.service...", kill], "ShutDown"),
+      (["systemd[1]: Stopping A store...", failure, "systemd[1]: Stopped A store."], "ShutDown"),
+      (["systemd[1]: Stopping A proxy...", kill, "systemd[1]: Stopped A store."], "Killed"),
       (["kernel: [ 12.5] Out of memory: Killed process 4001 (etcd) total-vm:9kB", kill], "OutOfMemory"),
       ([kill, "systemd[1]: etcd.service: Failed with result 'oom-kill'."], "OutOfMemory"),
       (["systemd[1]: Stopping etcd.service - A store...", failure], "ShutDown"),
@@ -102,6 +106,29 @@ struct MixedFileTests {
     }.claims()
     #expect(claims.contains { $0.contains("explains FatalError") }, "\(claims)")
     #expect(!claims.contains { $0.contains("explains ShutDown") })
+  }
+
+  @Test("A start is recognized by the description of its unit")
+  func description() throws {
+    let claims = try Self.healthy.then {
+      $0.journal(3, at: 10, Self.kill)
+      $0.journal(3, at: 15, "systemd[1]: etcd.service: Scheduled restart job, restart counter is at 1.")
+      $0.journal(3, at: 15.1, "systemd[1]: Stopped A store.")
+      $0.journal(3, at: 15.2, "systemd[1]: Started A store.")
+    }.claims()
+    #expect(claims.filter { $0.contains("down") } == ["ProcessEnded inferred down n3"])
+  }
+
+  @Test("Beside a quiet server, another known program is no server")
+  func quietNeighbor() throws {
+    let own = (1...3).map {
+      "Mar 04 10:0\($0):00 n1 etcd[4001]: 2031-03-04 10:0\($0):00.100000 I | etcdserver: compacted 7"
+    }
+    let other = [
+      "Mar 04 10:04:00 n1 consul[77]: 2031-03-04T10:04:00.100Z [INFO]  agent: Synced node info",
+      "Mar 04 10:04:01 n1 " + Self.kill.replacing("etcd", with: "consul"),
+    ]
+    #expect(try File(lines: own + other).claims() == File(lines: own).claims())
   }
 
   @Test("A process that goes on logging has not ended")

@@ -59,10 +59,7 @@ private struct ProcessEnded {
     guard let server = party.server else { return }
     let restart = next.flatMap { $0.start ?? $0.serving }
     var premises: [Claim] = []
-    if let exit = process.exit,
-      manner == .killed || manner == .shutdown && exit.manner == .stopped && ended.server != server
-        || ended.stamp.position == exit.position && exit.manner == .stopped
-    {
+    if let exit = process.exit, manner != .shutdown || exit.manner == .stopped {
       premises.append(observe(exit, since: min(seen.time(ended), seen.end), in: &ledger))
     } else if manner != .killed || process.isCrashLogged {
       let cause = manner == .shutdown ? Cause.shutDown : manner == .killed ? .killed : .fatalError
@@ -143,8 +140,13 @@ private struct ProcessEnded {
   }
 
   private func observe(_ exit: ProcessExit, since time: Int64, in ledger: inout Ledger) -> Claim {
-    let cause =
-      exit.manner == .stopped ? Cause.shutDown : exit.manner == .outOfMemory ? .outOfMemory : .killed
+    let cause: Cause? =
+      switch exit.manner {
+      case .stopped: Cause.shutDown
+      case .failed: Cause.fatalError
+      case .killed: Cause.killed
+      case .outOfMemory: Cause.outOfMemory
+      }
     return ledger.observe(
       Proposition(.suffers, [party], others: [party], cause: cause), during: Interval(time, time),
       lines: [exit.position], fact: LoggedExit(exit, of: party))
@@ -212,7 +214,7 @@ private struct ProcessEnded {
   )
     -> Bool
   {
-    process.manner == .fatalError && !seen.group.symbols.isUnnamed(seen.group.group)
+    process.manner == .fatalError && process.exit == nil && !seen.group.symbols.isUnnamed(seen.group.group)
       && reports.refusals(of: .server(server)).isEmpty
       && !reports.contains { $0.problem.level == .fatal && $0.problem.reporter == .server(server) }
   }

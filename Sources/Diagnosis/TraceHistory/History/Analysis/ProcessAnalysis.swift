@@ -13,7 +13,7 @@ package struct Lifetime {
   package var isShownByPeers = false
   /// The line at which it stopped Raft after a failure, and kept running.
   package var raftStopped: Sighting?
-  /// What systemd or the kernel logged about its end.
+  /// What systemd or the kernel logged about its end, unless its own lines show that.
   package var exit: ProcessExit?
 
   /// It no longer took part in its group by this line.
@@ -104,8 +104,8 @@ struct ProcessAnalysis {
     // The last event of a process may be one that preceded its start line.
     let lines: [Stamp?] = [lifetime.start?.stamp, lastRaftLine ?? alive]
     let lastLine = lines.compactMap { $0 }.max { $0.isBeforeInLog($1) }
-    lifetime.exit = exit(ofProcessAt: lastLine, before: next)
-    let end = lifetime.ended?.stamp ?? lifetime.exit?.stamp
+    let logged = exit(ofProcessAt: lastLine, before: next)
+    let end = lifetime.ended?.stamp ?? logged?.stamp
     let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Self.overlap }
     // A process that is asked to stop much later has outlived the panic, which was that of a second process.
     let request = lifetime.manner == .shutdown ? lifetime.serving?.stamp : nil
@@ -139,7 +139,7 @@ struct ProcessAnalysis {
       lifetime.serving = [lifetime.serving, seen?.earliest].compactMap { $0 }.latest ?? lifetime.serving
       lifetime.manner = lifetime.ended == nil ? nil : .killed
       lifetime.isShownByPeers = next == nil
-      if let exit = lifetime.exit { take(exit, into: &lifetime, isDatedByPeers: seen?.latest != nil) }
+      if let logged { take(logged, into: &lifetime, isDatedByPeers: seen?.latest != nil) }
       // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
       if lifetime.manner != nil, let request = requestToStop(of: lifetime, before: next) {
         (lifetime.manner, lifetime.serving, lifetime.isShownByPeers) = (.shutdown, sighting(request), false)
@@ -162,7 +162,8 @@ struct ProcessAnalysis {
 
   /// Ends a process at its exit; peers often date that more exactly than the journal's whole seconds.
   private func take(_ exit: ProcessExit, into lifetime: inout Lifetime, isDatedByPeers: Bool) {
-    (lifetime.manner, lifetime.isShownByPeers) = (exit.manner == .stopped ? .shutdown : .killed, false)
+    lifetime.manner = exit.isKill ? .killed : exit.manner == .stopped ? .shutdown : .fatalError
+    (lifetime.exit, lifetime.isShownByPeers) = (exit, false)
     let logged = sighting(exit.stamp)
     let lead = lifetime.ended?.time.map { (logged.time ?? $0) &- $0 } ?? -1
     if isDatedByPeers, 0...Self.disablingMaximum ~= lead { return }

@@ -24,6 +24,7 @@ struct FileWriters {
   private var section: LineSource?
   /// The unit that systemd has started since the latest line of a program.
   private var startedUnit: String?
+  private var descriptions = UnitDescriptions()
   /// Whether the log's events have the program's timestamps, and not a collector's.
   var usesOwnTimes = true
   /// Whether the start of the file shows that it has several writers.
@@ -57,7 +58,18 @@ struct FileWriters {
   /// Whether the latest line's writer has logged a step of Raft before.
   var showsRaft: Bool { writers[current].showsRaft }
 
-  private var serverPrograms: [Program?] { writers.lazy.filter(\.showsRaft).map(\.program) }
+  /// The programs that have logged a step of Raft, or else the one of the mapping with the most lines in its format.
+  private var serverPrograms: [Program?] {
+    let shown = writers.filter(\.showsRaft)
+    guard shown.isEmpty else { return shown.map(\.program) }
+    let candidates = writers.filter { writer in
+      guard let program = writer.program, writer.mayBeServer else { return false }
+      return known.programs?.contains(program) ?? true
+    }
+    let best = candidates.max { ($0.formattedCount, $0.lineCount) < ($1.formattedCount, $1.lineCount) }
+    guard let best else { return [] }
+    return [best.program]
+  }
 
   /// Begins a line.
   mutating func enter(_ line: Span<UInt8>, _ collected: LineOrigin, at position: SourcePosition) -> Role {
@@ -70,7 +82,10 @@ struct FileWriters {
     let prefix = collected.source == nil ? Self.syslogPrefix(of: line) : nil
     let (origin, text) = (prefix?.origin ?? collected, line.extracting(droppingFirst: prefix?.end ?? 0))
     if let named = origin.source, SupervisorMessage.isWriter(named.program) {
-      if let time = origin.time, let message = SupervisorMessage(text, tag: named.program) {
+      guard let time = origin.time else { return .frame }
+      if let message = descriptions.resolve(
+        SupervisorMessage(text, tag: named.program), on: named.name, at: time)
+      {
         pass(message, on: named.name, at: position, received: time)
       }
       return .frame
@@ -159,7 +174,7 @@ struct FileWriters {
   private mutating func pass(
     _ message: SupervisorMessage, on host: [UInt8], at position: SourcePosition, received: Int64
   ) {
-    if case .started = message.kind, case .unit(let unit) = message.subject { startedUnit = unit }
+    if case .started = message.kind { startedUnit = message.subject.name }
     for i in writers.indices where isAbout(writers[i], on: host, message.subject) {
       // The timestamps of other programs must not affect how the server's are read.
       var calendar = symbols.calendar
@@ -175,6 +190,10 @@ struct FileWriters {
     switch subject {
     case .process(let id, let command):
       return process.id.isEmpty ? writer.isNamed(by: command) : id == process.id
+    case .description(let text):
+      // `Etcd Server` and `etcd - a store` have the program's name.
+      let name = text.lowercased().split(separator: " ").prefix { $0 != "-" }.joined(separator: "-")
+      return writer.isNamed(by: name) || !hasSeveral && text == process.unit
     case .unit(let unit):
       return writer.isNamed(by: unit) || !hasSeveral && unit == process.unit
     }
@@ -189,6 +208,7 @@ extension FileErrors {
     (lineCount, droppedCount) = (lineCount + other.lineCount, droppedCount + other.droppedCount)
     first = [first, other.first].compactMap { $0 }.min { $0.position < $1.position }
     last = [last, other.last].compactMap { $0 }.max { $0.position < $1.position }
-    (hasRoutineLines, program) = (hasRoutineLines || other.hasRoutineLines, program ?? other.program)
+    hasRoutineLines = hasRoutineLines || other.hasRoutineLines
+    if program.map({ other.program?.parts.contains($0.name) == true }) ?? true { program = other.program }
   }
 }

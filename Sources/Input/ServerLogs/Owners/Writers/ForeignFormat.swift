@@ -4,6 +4,8 @@ enum ForeignFormat: String {
   case kubernetes
   /// `[ERROR] plugin/errors: `.
   case coreDNS
+  /// logrus on a terminal, as installers use it: `FATA[0395] `.
+  case logrus
 
   @inline(__always)
   init?(_ line: Span<UInt8>) {
@@ -11,6 +13,8 @@ enum ForeignFormat: String {
       self = .kubernetes
     } else if line.byte(0).is("["), line.matches("] plugin/", at: line.skipping(from: 1, while: \.isLetter)) {
       self = .coreDNS
+    } else if line.byte(4).is("["), line.byte(9).is("]"), line[0].isCapital, line.endOfDigits(from: 5) == 9 {
+      self = .logrus
     } else {
       return nil
     }

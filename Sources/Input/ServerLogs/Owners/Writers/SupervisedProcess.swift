@@ -3,7 +3,7 @@ struct SupervisedProcess {
   private static let exitMaximum = 1024
   private static let second: Int64 = 1_000_000_000
   /// The journal may receive the lines about one end this far apart and in any order, in nanoseconds.
-  private static let delayMaximum = 2 * second
+  static let delayMaximum = 2 * second
   /// Time zones differ by multiples of this, in nanoseconds.
   private static let zoneStep = 900 * second
 
@@ -57,7 +57,7 @@ struct SupervisedProcess {
     _ message: SupervisorMessage, at line: SourcePosition, received: Int64, usesOwnTimes: Bool,
     _ calendar: inout LogCalendar
   ) {
-    if isShared, case .unit = message.subject {
+    if isShared, message.subject.name != nil {
       if case .started = message.kind { (isShared, formerID, id) = (false, nil, []) }
       return
     }
@@ -74,6 +74,9 @@ struct SupervisedProcess {
       if isDown { exits[last].restart = position }
       isStopping = false
     case .stopping: (isStopping, restartCount) = (true, nil)
+    case .failed: break
+    case .wasStopping:
+      if isDown, isRecent(endTime), exits[last].manner != .outOfMemory { exits[last].manner = .stopped }
     case .gaveUp: if isDown { exits[last].isGivenUp = true }
     case .restartCount(let count):
       restartCount = count
@@ -88,8 +91,8 @@ struct SupervisedProcess {
       }
     case .exited(.killed) where isDown && exits[last].manner == .outOfMemory: break
     case .exited(.killed) where isRecent(shortageTime): manner = .outOfMemory
-    // Some programs exit with status 1 when they are asked to stop.
-    case .exited(let stated): manner = isStopping && stated == .failed ? .stopped : stated
+    // Some programs exit with status 1 when they are asked to stop, and systemd kills those that take too long.
+    case .exited(let stated): manner = isStopping ? .stopped : stated
     }
     guard let manner else { return }
     let latest = received % Self.second == 0 ? (time / Self.second + 1) &* Self.second &- 1 : time

@@ -6,6 +6,16 @@ struct SupervisorMessage {
     /// The name of a service, without `.service`.
     case unit(String)
     case process(id: [UInt8], command: String)
+    /// The description of a unit, which many systems log in place of its name.
+    case description(String)
+
+    /// Nil for a process.
+    var name: String? {
+      switch self {
+      case .unit(let name), .description(let name): name
+      case .process: nil
+      }
+    }
   }
 
   enum Kind {
@@ -17,10 +27,14 @@ struct SupervisorMessage {
     /// Some process of the unit was killed for lack of memory.
     case lackedMemory
     case restartCount(Int)
+    /// The unit has failed, which adds nothing to the exit before it.
+    case failed
+    /// The latest exit followed a request to stop.
+    case wasStopping
   }
 
-  let subject: Subject
-  let kind: Kind
+  var subject: Subject
+  var kind: Kind
   let text: String
 
   private static let kernel = Array("kernel".utf8)
@@ -49,16 +63,18 @@ struct SupervisorMessage {
     return (.process(id: Array(rest[2].utf8), command: command), .exited(.outOfMemory))
   }
 
-  /// `Stopping etcd.service - Description...`; a description alone counts if it begins like `etcd - `, or is one word.
+  /// Reads `Stopping etcd.service - Description...`, in which either part may be missing.
   private static func job(_ words: [Substring]) -> (Subject, Kind)? {
     let kinds: [Substring: Kind] = [
       "Starting": .started, "Started": .started, "Stopping": .stopping, "Stopped": .inactive,
     ]
-    guard let kind = kinds[words[0]], words.count == 2 || words[2] == "-" else { return nil }
-    var name = words[1]
-    while name.last == "." { name.removeLast() }
-    if name.hasSuffix(".service") { return (.unit(String(name.dropLast(".service".count))), kind) }
-    return name.contains(".") ? nil : (.unit(name.lowercased()), kind)
+    let hasFailed = words.starts(with: ["Failed", "to", "start"] as [Substring])
+    guard let kind = hasFailed ? Kind.failed : kinds[words[0]] else { return nil }
+    var text = words.dropFirst(hasFailed ? 3 : 1).joined(separator: " ")
+    while text.last == "." { text.removeLast() }
+    let name = text.prefix { $0 != " " }
+    guard name.hasSuffix(".service") else { return (.description(text), kind) }
+    return (.unit(String(name.dropLast(".service".count))), kind)
   }
 
   /// Reads `etcd.service: Main process exited, code=killed, status=9/KILL`.
@@ -86,6 +102,7 @@ struct SupervisorMessage {
     case "start request repeated too quickly.": return (unit, .gaveUp)
     case "a process of this unit has been killed by the oom killer.", "failed with result 'oom-kill'.":
       return (unit, .lackedMemory)
+    case _ where text.hasPrefix("failed with result "): return (unit, .failed)
     default: return nil
     }
   }

@@ -16,7 +16,7 @@ struct WritingProgram {
   /// The known program that has its name.
   private let namesake: Program?
   private(set) var lineCount = 0
-  private var formattedCount = 0
+  private(set) var formattedCount = 0
 
   init(name: [UInt8], tag: [UInt8], _ known: ErrorKnowledge) {
     var signs = ProgramSigns(among: Program.all)
@@ -32,6 +32,8 @@ struct WritingProgram {
   }
 
   var program: Program? { signs.program ?? namesake }
+  /// Whether it has the name of a known program, or mostly the format of the server's lines.
+  var mayBeServer: Bool { namesake != nil || 2 * formattedCount > lineCount }
   var isSampled: Bool { lineCount >= Self.sampleCount }
 
   /// - Parameter hasFormat: whether the line has the format of the server's lines.
@@ -43,16 +45,15 @@ struct WritingProgram {
     if hasFormat { formattedCount += 1 }
   }
 
-  /// Whether it is a server, given the programs of those that have logged a step of Raft.
+  /// Whether it is a server, given the programs of the known servers.
   func isServer(beside servers: [Program?]) -> Bool {
     if showsRaft { return true }
-    guard namesake != nil || 2 * formattedCount > lineCount else { return false }
+    guard mayBeServer else { return false }
     guard let program else { return servers.contains(nil) || name.isEmpty && !servers.isEmpty }
-    return servers.isEmpty
-      || servers.contains { other in
-        other.map { $0 == program || $0.parts.contains(program.name) || program.parts.contains($0.name) }
-          ?? true
-      }
+    return servers.contains { other in
+      other.map { $0 == program || $0.parts.contains(program.name) || program.parts.contains($0.name) }
+        ?? true
+    }
   }
 
   /// Whether a unit has the name of the program, as `nats`, `nats-server` and `nats@1` do, and `nats-backup` does not.
