@@ -45,6 +45,7 @@ REMARKS = [
     r"copy the same FILE to each host",  # the lab's hosts share a folder
     # What the site fills in.
     rf"it shows the ID, NAME and peer URL of {SERVER}",
+    r"FILE, NEW_DIR and all backups must be outside (?:DATA_DIR|/var/lib/etcd)",
     r"NAME and URL are that member's own",
     r"MEMBERS is NAME=URL of every member, joined by commas(?:; etcd.yaml may list only some)?",
     r"MEMBERS and NEW_WORD are the same on all hosts",
@@ -155,7 +156,7 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"on {WHO}, move (?:etcd.yaml|all files) out of /etc/kubernetes/manifests, "
     r"and wait until `crictl ps` shows no etcd(?: or API server)?": stop,
     rf"on {WHO}, move the manifests back": start,
-    r"move etcd.yaml back with the printed values in its `[\w-]+` and `[\w-]+`": start_with_printed_settings,
+    r"add or replace `\S+` and `\S+` in etcd.yaml with the printed values, and move it back": start_with_printed_settings,
     rf"on {WHO}, empty /var/lib/etcd": empty_data,
     # A command that fails ends the trial.
     r"when that has succeeded on all hosts, empty each (?:DATA_DIR|/var/lib/etcd)": empty_data,

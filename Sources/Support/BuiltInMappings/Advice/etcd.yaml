@@ -47,7 +47,7 @@ advice:
         requires: quorumLost
         details:
           - These steps are not for members with a `--wal-dir`. Stop the clients and all members.
-          - FILE is the newest snapshot or intact member/snap/db, and never that of a member that started empty. Copy the same FILE to each host.
+          - FILE is the newest snapshot or intact member/snap/db, and never that of a member that started empty. Copy the same FILE to each host. FILE, NEW_DIR and all backups must be outside DATA_DIR.
           - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
           - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
           - When that has succeeded on all hosts, empty each DATA_DIR. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.

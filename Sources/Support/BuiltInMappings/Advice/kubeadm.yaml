@@ -42,14 +42,14 @@ advice:
           - On {subject}, move etcd.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
           - Run `etcdctl member list` on a healthy node. It shows the ID, NAME and peer URL of {subject}.
           - On that node, run `etcdctl member remove ID` and `etcdctl member add NAME --peer-urls=URL`.
-          - On {subject}, empty /var/lib/etcd, and move etcd.yaml back with the printed values in its `--initial-cluster` and `--initial-cluster-state`.
+          - On {subject}, empty /var/lib/etcd, add or replace `--initial-cluster` and `--initial-cluster-state` in etcd.yaml with the printed values, and move it back.
       - &restore
         step: Rebuild all members with a snapshot restore, which loses the writes after the snapshot.
         destructive: true
         requires: quorumLost
         details:
           - On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd or API server.
-          - FILE is the newest snapshot or intact member/snap/db, and never that of a member that started empty. Copy the same FILE to each host.
+          - FILE is the newest snapshot or intact member/snap/db, and never that of a member that started empty. Copy the same FILE to each host. FILE, NEW_DIR and all backups must be outside /var/lib/etcd.
           - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
           - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas; etcd.yaml may list only some. MEMBERS and NEW_WORD are the same on all hosts.
           - When that has succeeded on all hosts, empty each /var/lib/etcd. On each host, run `mv NEW_DIR/member /var/lib/etcd`.

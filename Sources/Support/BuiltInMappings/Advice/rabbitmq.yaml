@@ -111,6 +111,7 @@ advice:
       - step: To replace {subject} with an empty node, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
         destructive: true
         requires: quorumWithoutSubject
+      - When it has joined again, run `rabbitmq-queues grow NODE all`.
   EmptyDataDirectory:
     source: https://www.rabbitmq.com/docs/clustering#resetting-nodes
     confirm: On {subject}, look for an older data directory with `ls -l DIR` (usually /var/lib/rabbitmq/mnesia). Each name has its own.
@@ -119,6 +120,7 @@ advice:
       - step: To replace {subject} if its data is gone, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
         destructive: true
         requires: quorumWithoutSubject
+      - When it has joined again, run `rabbitmq-queues grow NODE all`.
 
   # Identities and versions
 
