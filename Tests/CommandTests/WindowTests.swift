@@ -40,6 +40,7 @@ struct WindowTests {
 
   @Test(arguments: [
     ("consul", "2026-03-01T10:00:00.100Z [INFO]  agent: Synced check: check=web"),
+    ("incus", #"time="2026-03-01T10:00:00Z" level=info msg="Pruning expired backups""#),
     ("vault", "2026-03-01T10:00:00.100Z [INFO]  expiration: revoked lease: lease_id=a"),
     ("nomad", "Mar 01 10:00:00 n1 nomad[812]:     2026-03-01T10:00:00.100Z [INFO]  agent: reloading"),
     ("rabbitmq", "2026-03-01 10:00:00.100000+00:00 [info] <0.9.0> accepting AMQP connection <0.9.0>"),
@@ -79,6 +80,34 @@ struct WindowTests {
     #expect(text.contains(/n1 is (probably )?down/) && !text.contains("unreachable"))
   }
 
+  @Test func otherProgramsMayFillTheStartOfAJournal() throws {
+    let outcome = try Sandbox().run(
+      """
+      seq -f '%09000g' 32 | sed 's/^/Mar 01 09:00:00 h1 sshd[70]: Accepted key /' > in
+      echo 'Mar 01 10:00:00 h1 etcd[812]: \(compaction(at: "10:00:00"))' >> in
+      raft-trace check in
+      """)
+    #expect(outcome.output.contains("No incident was found in this etcd log"), "\(outcome)")
+  }
+
+  @Test func aFileWithoutAServerIsNotCalledQuiet() throws {
+    let text = try screen([
+      "all": [
+        "==> etcd [abc] <==", "", "==> kube-apiserver [def] <==",
+        "F0506 08:10:30.123456       1 instance.go:290] Error creating leases: open /x: no space left on device",
+      ]
+    ])
+    #expect(!text.contains("No incident") && !text.contains("Print the server"))
+  }
+
+  @Test func aLeaderIsOneServerInItsOwnLogAndInOthers() throws {
+    let text = try screen([
+      "n1": ["[23] 2026/03/01 17:48:27.466812 [INF] JetStream cluster new metadata leader: n2/test"],
+      "n2": ["[25] 2026/03/01 17:48:27.465990 [INF] Self is new JetStream cluster metadata leader"],
+    ])
+    #expect(text.contains("the only leader shown is n2"), "\(text)")
+  }
+
   @Test func aLogThatGoesOnIsNotThatOfARefusingPeer() throws {
     let text = try screen([
       "n1": [compaction(at: "12:00:50")], "n2": reporter(2, missing: "10.0.0.4"),
@@ -89,7 +118,7 @@ struct WindowTests {
 
   @Test(arguments: [
     #"2026-03-01T10:00:0#.100Z [WARN]  agent: Check socket connection failed: check=service:node-exporter error="dial tcp 10.0.0.1:9100: connect: connection refused""#,
-    #"2026-03-01T10:00:0#.100Z [ERROR] agent.http: Request error: error="dial tcp 10.0.0.1:9090: i/o timeout""#,
+    #"2026-03-01T10:00:0#.100Z [ERROR] agent.http: Request error: error="dial tcp 10.0.0.1:9093: i/o timeout""#,
     #"{"level":"warn","ts":"2026-03-01T10:00:0#.100Z","caller":"embed/config_logging.go:188","msg":"rejected connection on client endpoint","remote-addr":"127.0.0.1:51000","error":"EOF"}"#,
   ])
   func clientsAndServicesAreNoPeers(line: String) throws {

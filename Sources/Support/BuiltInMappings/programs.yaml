@@ -176,7 +176,8 @@ incus:
   formats: [incus]
   peerPorts: [8443]
   signs:
-    - 'Pruning expired images'
+    - 'msg="Pruning expired '
+    - 'msg="Updating images"'
     - 'Expiring log files'
     - 'Updating instance types'
     - " - Couldn't find the CGroup "

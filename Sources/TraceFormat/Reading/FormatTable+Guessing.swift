@@ -23,7 +23,7 @@ extension FormatTable {
           return .success(.tester)
         }
         guard isOpen[i], case .failure = detected[i],
-          let format = Self.format(ofCompanion: readers[i], among: known)
+          let format = self.format(ofCompanion: readers[i], among: known)
         else { return detected[i] }
         return .success(format)
       }
@@ -32,17 +32,18 @@ extension FormatTable {
     let showsRaft = guesses.contains { $0?.isRaftLog == true }
     return detected.indices.map { i in
       guard let guess = guesses[i] else { return detected[i] }
-      if !showsRaft, let mapping = RoutineLog(readers[i])?.mapping {
+      if !showsRaft, let mapping = routineLog(readers[i])?.mapping {
         return .success(.mapped(mapping))
       }
       return guess.isRaftLog || guess.hasErrors ? .success(.mapped(LogGuess.format)) : detected[i]
     }
   }
 
+  private func routineLog(_ lines: LineReader) -> RoutineLog? { RoutineLog(lines) { try? reopened(lines) } }
+
   /// The format of other files that the same program wrote, for a log that has no line about Raft.
-  static func format(ofCompanion lines: LineReader, among known: [InputFormat]) -> InputFormat? {
-    guard known.contains(where: { $0.mapping != nil }), let log = RoutineLog(lines)
-    else { return nil }
+  func format(ofCompanion lines: LineReader, among known: [InputFormat]) -> InputFormat? {
+    guard known.contains(where: { $0.mapping != nil }), let log = routineLog(lines) else { return nil }
     return known.first { $0.mapping.map(log.fits) == true }
   }
 
@@ -51,7 +52,7 @@ extension FormatTable {
     guard !hasOwnMappings else { return [] }
     let guesses = paths.compactMap { path in
       (try? lines(of: ByteSource(path: path))).map {
-        (path, LogGuess($0), isRoutine: RoutineLog($0)?.mapping != nil)
+        (path, LogGuess($0), isRoutine: routineLog($0)?.mapping != nil)
       }
     }
     let ofRaft = guesses.filter(\.1.isRaftLog)

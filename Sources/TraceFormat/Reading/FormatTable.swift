@@ -61,12 +61,8 @@ public struct FormatTable: Sendable {
       return try guess(prefix, file: lines.name)
     } catch {
       if let fault = lines.faultBehind { throw fault }
-      guard prefix.count >= Self.prefixLength, !BinaryContent.begins(prefix[...]),
-        !InputPath.isPipe(lines.name),
-        let source = try? ByteSource(path: lines.name)
-      else { throw error }
-      try ByteSource(path: lines.name).requireBoundedExpansion()
-      let raftLines = RaftWords.lines(of: self.lines(of: source), lengthMaximum: Self.prefixLength)
+      guard let whole = try reopened(lines) else { throw error }
+      let raftLines = RaftWords.lines(of: whole, lengthMaximum: Self.prefixLength)
       guard !raftLines.isEmpty else { throw error }
       do throws(ReadingError) {
         return try guess(raftLines, file: lines.name)
@@ -75,6 +71,17 @@ public struct FormatTable: Sendable {
         throw ForeignInput(prefix, lines: prefix.split(separator: UInt8(ascii: "\n"))) == nil ? later : error
       }
     }
+  }
+
+  /// A second reader for a search beyond the first bytes; nil if there is no more text, or it cannot be read twice.
+  func reopened(_ lines: LineReader) throws(ReadingError) -> LineReader? {
+    let prefix = lines.prefix(Self.prefixLength)
+    guard prefix.count >= Self.prefixLength, !BinaryContent.begins(prefix[...]),
+      !InputPath.isPipe(lines.name),
+      let source = try? ByteSource(path: lines.name)
+    else { return nil }
+    try ByteSource(path: lines.name).requireBoundedExpansion()
+    return self.lines(of: source)
   }
 
   /// The files in a recognized format, their rotated files, and the logs of the same program's quiet servers.
@@ -88,7 +95,7 @@ public struct FormatTable: Sendable {
       : zip(paths, formats).filter { path, format in
         format != nil
           || !FileSelection.isDocument(path)
-            && open(path).flatMap { Self.format(ofCompanion: $0, among: known) } != nil
+            && open(path).flatMap { self.format(ofCompanion: $0, among: known) } != nil
       }.map(\.0)
     let logs = Set(chosen.map { RotatedName($0).log })
     return paths.filter { logs.contains(RotatedName($0).log) }

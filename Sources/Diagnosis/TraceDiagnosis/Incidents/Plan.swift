@@ -41,7 +41,8 @@ extension Incident {
       step.subjects.count > 1
       ? step.template.replacing("{subject}", with: "each of {subject}") : step.template
     return Cause.sentence(
-      template, plan.hosts.naming(step.subjects, words), reporters: plan.hosts.naming(reporters, words),
+      step.subjects.isEmpty ? template.replacing("{subject}", with: "the other server") : template,
+      plan.hosts.naming(step.subjects, words), reporters: plan.hosts.naming(reporters, words),
       address: address, words
     )
     .asSentenceStart

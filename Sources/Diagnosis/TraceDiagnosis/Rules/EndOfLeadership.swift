@@ -94,7 +94,11 @@ extension Observations {
       let mayBeOne =
         end.successor == nil || servers.contains { group.symbols[$0].hasPrefix(FileServers.prefix) }
         || Set(names).count < names.count
-      return mayBeOne ? .successorIsAnother : nil
+      // Without terms, only a start line shows that a log's server has no further name.
+      let lacksName =
+        end.leadership.term == nil && servers.contains { group.history(of: $0) == nil }
+        && servers.contains { group.history(of: $0)?.milestones.contains(where: \.isStart) == false }
+      return mayBeOne || lacksName ? .successorIsAnother : nil
     case .removed where group.history(of: end.server) == nil: return .logIsWhole
     default: return nil
     }

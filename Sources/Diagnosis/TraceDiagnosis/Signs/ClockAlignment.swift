@@ -17,7 +17,7 @@ package struct ClockAlignment {
     let servers = tracks.lazy.filter { !$0.isFromDisk }.map { symbols.canonical($0.server) }
     guard Set(servers).count <= Thresholds.clockServers else { return }
     let errors = files.flatMap(\.groups)
-    if !errors.isEmpty { addConnections(errors, PeerDirectory(tracks, errors, symbols), symbols) }
+    if !errors.isEmpty { addConnections(errors, PeerDirectory(tracks, files, symbols), symbols) }
     for track in tracks where !track.isFromDisk { add(track, symbols) }
     clocks = Self.clocks(from: relations)
   }

@@ -56,6 +56,38 @@ package struct LogIdentities {
     where (files.count > 1 || errors.host != nil) && !symbols.filesOfSeveralSources.contains(file) {
       joinAcrossRestart(byPath[symbols[file]] ?? [], errors)
     }
+    matchFailedPeers(tracks, byPath, files)
+    joinLeaders(tracks, byPath, files)
+    presumed = Set(presumed.map(symbols.canonical))
+  }
+
+  /// A leader that other logs call exactly like a log's host or file is the server of that log.
+  private func joinLeaders(
+    _ tracks: [ServerTrack], _ byPath: [String: [ServerTrack]], _ files: [FileID: FileErrors]
+  ) {
+    func leaders(_ tracks: [ServerTrack]) -> Set<ServerID> {
+      Set(tracks.flatMap { $0.segments.compactMap(\.leader) }.map(symbols.canonical))
+    }
+    let writers = (tracks + addedTracks).map { symbols.canonical($0.server) }
+    for leader in leaders(tracks).subtracting(writers).sorted()
+    where symbols[leader].contains(where: \.isLetter) {
+      let namesakes = files.filter { file, errors in
+        let stem = symbols[file].split(separator: "/").last?.prefix { $0 != "." }
+        return errors.host == symbols[leader] || stem == symbols[leader][...]
+      }
+      let own = namesakes.keys.flatMap { byPath[symbols[$0]] ?? [] }
+      let servers = own.map { symbols.canonical($0.server) }.uniqued
+      // A start line would have given the server's name.
+      guard servers.count == 1, !leaders(own).contains(leader),
+        !own.flatMap(\.milestones).contains(where: \.isStart)
+      else { continue }
+      symbols.unite(servers[0], leader)
+    }
+  }
+
+  private mutating func matchFailedPeers(
+    _ tracks: [ServerTrack], _ byPath: [String: [ServerTrack]], _ files: [FileID: FileErrors]
+  ) {
     guard tracks.contains(where: { !$0.links.failures.isEmpty }) else { return }
     findLogs(tracks, byPath, files)
     guard logs.contains(where: { symbols.isNamedByFile($0.server) }) else { return }

@@ -27,7 +27,7 @@ struct Observations {
     isReplaced = evidence.group.symbols.lifetimes.isReplaced(evidence.group.group)
     let groups = files.flatMap(\.groups)
     let directory =
-      files.isEmpty ? PeerDirectory(evidence.group.symbols) : PeerDirectory(evidence.group, groups)
+      files.isEmpty ? PeerDirectory(evidence.group.symbols) : PeerDirectory(evidence.group, files)
     coverage = Coverage(evidence, files, allFiles: allFiles, directory, isReplaced: isReplaced)
     errors = ProblemBuilder(groups, evidence, directory, coverage)
     seesAllLogs = files.count >= allFiles.count

@@ -15,31 +15,32 @@ struct PeerDirectory {
   /// For a peer that is not a known server: the address that stands for each of its IDs and hosts.
   private var strangers: [String: String] = [:]
   private var hasRemoteAddress = false
-  /// The usual ports of peers, and those of the members and of the errors about the cluster.
+  /// The usual ports of the programs' peers, and those of the members and of the errors about the cluster.
   private var peerPorts: Set<String> = []
 
   /// A directory without servers, for a group without errors.
   init(_ symbols: TraceSymbols) { self.symbols = symbols }
 
-  init(_ group: GroupRecord, _ errors: [ErrorGroup]) {
+  init(_ group: GroupRecord, _ logs: [FileErrors]) {
     let files = group.servers.flatMap { record in record.files.map { ($0, record.server) } }
-    self.init(group.participants, files: files, errors, group.symbols)
+    self.init(group.participants, files: files, logs, group.symbols)
   }
 
   /// A directory of the servers that have lines in any group.
-  init(_ tracks: [ServerTrack], _ errors: [ErrorGroup], _ symbols: TraceSymbols) {
+  init(_ tracks: [ServerTrack], _ logs: [FileErrors], _ symbols: TraceSymbols) {
     let writers = tracks.map { symbols.canonical($0.server) }
-    self.init(writers.uniqued, files: Array(zip(tracks.map(\.file), writers)), errors, symbols)
+    self.init(writers.uniqued, files: Array(zip(tracks.map(\.file), writers)), logs, symbols)
   }
 
   private init(
-    _ members: [ServerID], files: [(FileID, ServerID)], _ errors: [ErrorGroup], _ symbols: TraceSymbols
+    _ members: [ServerID], files: [(FileID, ServerID)], _ logs: [FileErrors], _ symbols: TraceSymbols
   ) {
     self.symbols = symbols
+    let (errors, programs) = (logs.flatMap(\.groups), logs.compactMap(\.program))
     let addresses =
       members.flatMap(symbols.everyName) + errors.filter(Self.isAboutCluster).compactMap(\.address)
     peerPorts = Set(
-      addresses.compactMap(Self.port) + (errors.isEmpty ? [] : Program.all.flatMap(\.peerPorts)))
+      addresses.compactMap(Self.port) + programs.flatMap(\.peerPorts))
     var hosts: [String: Set<ServerID>] = [:]
     for server in members {
       // A file's name counts only if another log calls a peer exactly so.

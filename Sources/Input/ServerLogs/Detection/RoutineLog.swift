@@ -1,26 +1,52 @@
 /// A log without a line about Raft, whose other lines show which program wrote it.
 package struct RoutineLog {
+  /// The lines with the signs of programs.
+  private struct Sample {
+    private static let lineMaximum = 200
+
+    var signs = ProgramSigns(among: Program.all)
+    var text: [UInt8] = []
+    /// Whether most lines have timestamps, unlike those of a document or a configuration file.
+    var isDated = false
+    /// Whether a collector names a program, or several lines with signs have a time and a level.
+    var hasOwnLines = false
+
+    init(_ lines: LineReader) {
+      var (count, dated, signed, logged) = (0, 0, 0, 0)
+      lines.forEachLine { line, origin in
+        let hasTime = origin.time != nil || LineHeader.timestamp(of: line) != nil
+        if !line.isEmpty { count += 1 }
+        if hasTime { dated += 1 }
+        let hasTag = origin.source.map { signs.read(tag: $0.program) } ?? false
+        guard signs.read(line) || hasTag else { return true }
+        signed += 1
+        if hasTime, LineHeader(line) != nil { logged += 1 }
+        if hasTag || logged > 2 { hasOwnLines = true }
+        text += line.extracting(first: ErrorMessage.lengthMaximum).copied + [UInt8(ascii: "\n")]
+        return signed < Self.lineMaximum
+      }
+      isDated = dated * 2 > count
+    }
+  }
+
   private let program: Program
   private let prefix: [UInt8]
 
-  /// Nil unless the first bytes of a file have log lines with the signs of one program.
-  package init?(_ lines: LineReader) {
+  /// Nil unless a file has log lines with the signs of one program.
+  ///
+  /// - Parameter whole: opens the file again, if the lines of other programs fill its first bytes.
+  package init?(_ lines: LineReader, whole: () -> LineReader?) {
     let prefix = lines.prefix(LineReader.probeLength)
     guard !BinaryContent.begins(prefix[...]) else { return nil }
-    var signs = ProgramSigns(among: Program.all)
-    var (count, dated) = (0, 0)
-    lines.preview().forEachLine { line, origin in
-      if !line.isEmpty { count += 1 }
-      if origin.time != nil || LineHeader.timestamp(of: line) != nil { dated += 1 }
-      signs.read(line)
-      if let tag = origin.source?.program { signs.read(tag: tag) }
-      return true
-    }
-    // Documents and configuration files have the same words, but few timestamps.
-    guard let program = signs.program, dated * 2 > count || LogEvidence.hasErrors(prefix) else {
+    let first = Sample(lines.preview())
+    if let program = first.signs.program, first.isDated || first.hasOwnLines || LogEvidence.hasErrors(prefix)
+    {
+      (self.program, self.prefix) = (program, prefix)
+    } else if let later = whole().map(Sample.init), later.hasOwnLines, let program = later.signs.program {
+      (self.program, self.prefix) = (program, later.text)
+    } else {
       return nil
     }
-    (self.program, self.prefix) = (program, prefix)
   }
 
   /// Whether its program writes the format of a mapping.

@@ -25,21 +25,25 @@ struct ProgramSigns {
   }
 
   /// Reads the name under which a collector, such as the journal, received a line.
-  mutating func read(tag: [UInt8]) {
+  @discardableResult
+  mutating func read(tag: [UInt8]) -> Bool {
     let prefix = Array(" ".utf8) + tag + "[".utf8
-    read(prefix.span)
+    return read(prefix.span)
   }
 
-  mutating func read(_ line: Span<UInt8>) {
-    guard candidates.count > 1 else { return }
+  /// Returns whether the line has a sign that tells the candidates apart.
+  @discardableResult
+  mutating func read(_ line: Span<UInt8>) -> Bool {
+    guard candidates.count > 1 else { return false }
     var shown: Set<Program> = []
     Self.search.search(line.extracting(first: ErrorMessage.lengthMaximum)) { number in
       shown.insert(Self.signs[number].0)
       return false
     }
     shown.formIntersection(candidates)
-    guard !shown.isEmpty else { return }
+    guard !shown.isEmpty else { return false }
     for program in shown { counts[program, default: 0] += 1 }
     program = Program.likeliest(of: counts)
+    return true
   }
 }

@@ -10,6 +10,9 @@ extension FirstScreen {
     guard report.isGuess else { return nil }
     guard report.events == 0 else { return GuessNotice.text }
     if context.hasOnlyErrors(report) { return nil }
+    guard context.inputs.contains(where: \.tally.tests.isLabOutput) || !testResults.isEmpty else {
+      return "No line shows a Raft server's role or errors. Pass the logs of the servers themselves."
+    }
     return
       "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
   }

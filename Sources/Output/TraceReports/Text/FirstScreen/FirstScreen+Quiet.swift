@@ -5,7 +5,9 @@ import TraceFormat
 extension FirstScreen {
   /// Says which program wrote the logs, which period they cover, and that nothing was found.
   func writeQuiet(_ situation: Situation, to page: inout TextPage) {
-    guard context.symbols.hasServerLogs, report.verdict == .inconclusive, diagnosis.incidents.isEmpty else {
+    guard context.symbols.hasServerLogs, report.verdict == .inconclusive, diagnosis.incidents.isEmpty,
+      !report.isGuess || report.events > 0
+    else {
       return
     }
     let programs =
