@@ -104,7 +104,7 @@ struct ProcessAnalysis {
     // The last event of a process may be one that preceded its start line.
     let lines: [Stamp?] = [lifetime.start?.stamp, lastRaftLine ?? alive]
     let lastLine = lines.compactMap { $0 }.max { $0.isBeforeInLog($1) }
-    let logged = exit(ofProcessAt: lastLine, before: next)
+    let logged = loggedExit(ofProcessAt: lastLine, before: next)
     let end = lifetime.ended?.stamp ?? logged?.stamp
     let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Self.overlap }
     // A process that is asked to stop much later has outlived the panic, which was that of a second process.
@@ -153,7 +153,7 @@ struct ProcessAnalysis {
   }
 
   /// What systemd or the kernel logged about the end of the process that wrote a line.
-  private func exit(ofProcessAt line: Stamp?, before next: Stamp?) -> ProcessExit? {
+  private func loggedExit(ofProcessAt line: Stamp?, before next: Stamp?) -> ProcessExit? {
     guard let line, let exit = exits[exits.partitioningIndex { line.isBeforeInLog($0.stamp) }...].first,
       let first = exit.firstLine, first.file != line.position.file || first.line <= line.position.line
     else { return nil }
