@@ -26,6 +26,7 @@ struct LogPeriodTests {
       ("RealClusters/dqlite/", ["s1-clean", "s2-kill9-leader"]),
       ("RealClusters/pysyncobj/", ["s1-clean", "s2-kill9-leader"]),
       ("Recoveries/etcd-", ["wipe-all", "restore", "third-not-restarted"]),
+      ("Recoveries/etcd-", ["force-new-cluster", "wipe-all"]),
     ])
   func pairings(prefix: String, names: [String]) throws {
     let runs = try names.map { try logs(prefix + $0) }
@@ -70,6 +71,24 @@ struct LogPeriodTests {
       #expect(
         report.verdict == verdict || verdict == .violates && report.doubtsPeriods, "\(input), \(seconds)")
     }
+  }
+
+  @Test("A leader that refuses the candidacy of its wiped voter is a survivor")
+  func refusedCandidacy() throws {
+    func log(_ messages: [String]) -> String {
+      messages.enumerated().map { line($1, day: 1 + $0) }.joined()
+    }
+    let blank = "newRaft 2 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"
+    let wiped = log([
+      blank, "2 [logterm: 1, index: 3, vote: 0] cast MsgVote for 1 [logterm: 1, index: 3] at term 2",
+      "raft.node: 2 elected leader 1 at term 2", blank, "2 became candidate at term 2",
+      "2 received MsgVoteResp from 3 at term 2", "2 became leader at term 2",
+    ])
+    let leader = log(["1 received MsgVoteResp from 2 at term 2", "1 became leader at term 2"])
+    let refusal = line(
+      "1 [logterm: 2, index: 9, vote: 1] rejected MsgVote from 2 [logterm: 1, index: 3] at term 2", day: 5)
+    #expect(try check([leader, wiped]).verdict == .inconclusive)
+    #expect(try check([leader + refusal, wiped]).verdict == .violates)
   }
 
   @Test("A late timestamp does not make a survivor of a log that ends before the wipe")

@@ -10,13 +10,16 @@ struct Clock {
     let reports = group.troubles([.clockDifference])
     var offsets: [ClockOffset] = []
     var areBounded = false
+    let hasGap = group.symbols.lifetimes.periods.contains { $0.groups.contains(group.group) }
     for (i, first) in group.servers.enumerated() where !group.offsets.isEmpty {
       for second in group.servers[(i + 1)...] {
         let bounds = group.offsets.bounds(from: first.server, to: second.server)
         guard bounds.isConsistent, let lower = bounds.lower, let upper = bounds.upper else { continue }
         areBounded = true
         guard lower > Self.minimum || upper < -Self.minimum else { continue }
-        offsets.append(ClockOffset(server: second.server, reference: first.server, bounds: lower...upper))
+        offsets.append(
+          ClockOffset(
+            server: second.server, reference: first.server, bounds: lower...upper, isInDoubt: hasGap))
       }
     }
     guard areBounded || !reports.isEmpty else { return .notObservable(.clock, [.clocks]) }

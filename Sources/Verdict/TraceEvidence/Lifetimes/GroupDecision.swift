@@ -14,6 +14,8 @@ struct GroupDecision {
   /// The spans of each cluster.
   private var clusters: [[Int]] = []
   private var links: [Survivor] = []
+  /// The pairs of lines that the division into lifetimes takes to be of one period.
+  private var premises: [Survivor] = []
 
   /// The first and the last lifetime of a cluster.
   private struct Ends {
@@ -77,7 +79,7 @@ struct GroupDecision {
       let periods = division.periods(of: own.map { spans[$0] }, links: links)
       guard !periods.isEmpty else { return nil }
       symbols.recordServerLogs()
-      return LogPeriods(periods, of: Set(own.map { placements[$0].group }), survivors: lifetimes.survivors)
+      return LogPeriods(periods, of: Set(own.map { placements[$0].group }), survivors: premises)
     }
   }
 
@@ -107,6 +109,7 @@ struct GroupDecision {
     }
     lifetimes.survivors += proof.survivors
     links += proof.links
+    premises += proof.survivors + proof.matchedResets
     if proof.hasAssumedSurvivor { lifetimes.groupsWithAssumedSurvivor.formUnion(groups) }
     if symbols.hasServerLogs {
       for resets in division.undecided {

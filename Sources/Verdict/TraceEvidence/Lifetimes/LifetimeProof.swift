@@ -39,6 +39,14 @@ struct LifetimeProof {
     if !classes.openResets.contains(where: beginsLifetime) { uniteRest() }
   }
 
+  /// The resets that are taken to lead into the same lifetime, each with the first of its class.
+  var matchedResets: [Survivor] {
+    classes.roots.flatMap { root -> [Survivor] in
+      let resets = classes.peers(of: root).map { classes.epochs[$0] }.filter { $0.reset?.isShown == true }
+      return resets.dropFirst().map { Survivor(restart: $0.beginning, line: resets[0].beginning) }
+    }
+  }
+
   /// Whether an epoch knows no peer and no other server knows it as a candidate, in a cluster that has further servers.
   ///
   /// A standalone server elects itself at each start, and the lines that show its configuration may be missing.
@@ -88,7 +96,7 @@ struct LifetimeProof {
       if let found {
         let restarts = classes.peers(of: reset).filter { classes.isOpenReset($0) }
         survivors += restarts.map { Survivor(restart: classes.epochs[$0].beginning, line: found.line) }
-        links += restarts.flatMap(search.links)
+        links += restarts.flatMap(search.links) + classes.epochs[found.epoch].resumptions
         classes.unite(reset, found.epoch)
       } else {
         hasAssumedSurvivor = true

@@ -71,12 +71,14 @@ struct PeriodDivision {
     }
     let events = timed(spans.flatMap { span in span.extremes.map(span.position(of:)) })
     let all = events + timed(ends)
-    let beginning = spans.first(where: \.hasRun)?.beginning ?? .unseen
+    let start = spans.first(where: \.hasRun)
+    let beginning = start?.beginning ?? .unseen
+    let showsState = beginning == .recovered || beginning == .silent && start?.configuration != nil
     guard !events.isEmpty, let first = (beginning == .unseen ? all : events).min(by: { $0.time < $1.time }),
       let last = (spans.last?.hasStopped == true ? events : all).max(by: { $0.time < $1.time })
     else { return nil }
     return Log(
       first: first.line, last: last.line, times: first.time...last.time,
-      mayBeginEmpty: beginning != .unseen && beginning != .recovered)
+      mayBeginEmpty: beginning != .unseen && !showsState)
   }
 }

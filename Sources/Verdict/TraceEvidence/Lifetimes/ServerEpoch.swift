@@ -75,6 +75,19 @@ struct ServerEpoch {
     beginsEmpty || spans.lazy.compactMap(\.firstTerm).first.map { $0 < term } == true
   }
 
+  /// The restarts in another file that recover the term in which the file before ends, each with that file's last line.
+  var resumptions: [Survivor] {
+    zip(spans, spans.dropFirst()).compactMap { earlier, later -> Survivor? in
+      guard earlier.key.file != later.key.file, later.beginning == .recovered,
+        let term = later.recoveredTerm,
+        term == max(earlier.highestTerm, earlier.elections.keys.compactMap(\.term).max() ?? .zero)
+      else { return nil }
+      return Survivor(
+        restart: ServerLine(server, later.position(of: later.first)),
+        line: ServerLine(server, earlier.position(of: earlier.last)))
+    }
+  }
+
   var hasSteadyClock: Bool { spans.allSatisfy(\.hasSteadyClock) }
 
   mutating func append(_ span: ServerSpan, number: Int) {

@@ -58,7 +58,7 @@ struct ServerSpan {
   let first: Line
   /// The last line that the process certainly wrote; a diagnostic without a peer may come from the start of the next one.
   private(set) var last: Line
-  private var earliest: Line
+  private var earliest: Line { extras.first?.earliest ?? first }
   private var latest: Line
   /// The lines with the lowest and the highest timestamp.
   var extremes: [Line] { [earliest, latest] }
@@ -104,7 +104,7 @@ struct ServerSpan {
   /// The first line at which it heard from each peer.
   private(set) var contacts: [(peer: ServerID, line: Line)] = []
   /// The first line at which it failed to reach each peer.
-  private(set) var failures: [(peer: ServerID, line: Line)] = []
+  var failures: [(peer: ServerID, line: Line)] { extras.first?.failures ?? [] }
   /// The configuration that it showed last.
   private(set) var configuration: ConfigurationID?
   /// The first line with a commit index beyond the log, which a leader sends only if it remembers the lost entries.
@@ -118,6 +118,8 @@ struct ServerSpan {
     var recoveredIndex: LogIndex?
     var commitBeyondLog: Line?
     var misdirection: Line?
+    var earliest: Line?
+    var failures: [(peer: ServerID, line: Line)] = []
   }
 
   /// At most one element.
@@ -130,7 +132,7 @@ struct ServerSpan {
   init(_ event: borrowing TraceEvent, key: HistoryKey, dialect: SourceDialect, beginning: Beginning) {
     (self.key, self.dialect, self.beginning, loggedGroup) = (key, dialect, beginning, event.group)
     first = Line(event, order: 0)
-    (last, earliest, latest) = (first, first, first)
+    (last, latest) = (first, first)
   }
 
   /// Whether the source records what is on disk, so that its starts are never those of a new lifetime.
@@ -147,7 +149,7 @@ struct ServerSpan {
     let line = Line(event, order: count)
     if let time = line.time, let before = last.time, before &- time > 1_000_000_000 { hasSteadyClock = false }
     if let time = line.time {
-      if time < earliest.time ?? .max { earliest = line }
+      if time < earliest.time ?? .max { extra.earliest = line }
       if time >= latest.time ?? .min { latest = line }
     }
     switch event.kind {
@@ -180,7 +182,7 @@ struct ServerSpan {
     case .misdirected: extra.misdirection = line
     case .peerUnreachable:
       guard let peer = report.peer.value, !failures.contains(where: { $0.peer == peer }) else { break }
-      failures.append((peer, line))
+      extra.failures.append((peer, line))
     case .stopRequested: hasStopped = true
     case .leaderAssumed:
       guard let leader = report.peer.value else { break }

@@ -21,6 +21,7 @@ struct SurvivorSearch {
     for other in candidates(before, reset)
     where !later.isConfiguration || later.servers.contains(epochs[other].server) {
       if let line = laterElection(in: other, before, reset) ?? secondVote(in: other, before, reset)
+        ?? laterCandidacy(in: other, before, reset)
         ?? continuedLeadership(in: other, before, reset) ?? awaitedRestart(in: other, before, reset)
         ?? laterLine(in: other, reset)
       {
@@ -114,6 +115,24 @@ struct SurvivorSearch {
       guard isWon(ordered[0].key, inClassOf: before) else { return nil }
       return ordered.dropFirst().first { isWon($0.key, inClassOf: reset) }?.value
     }.min { $0.order < $1.order }?.line
+  }
+
+  /// The line at which a server of the earlier lifetime answers a candidacy that the wiped server had only after the reset.
+  private func laterCandidacy(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
+    let wiped = epochs[reset]
+    guard classes.areUnited(other, before), let first = wiped.spans.compactMap(\.firstCandidacy).min() else {
+      return nil
+    }
+    let earlier = epochs[...before].filter { $0.server == wiped.server }
+    return epochs[other].elections.filter { answer, _ in
+      guard answer.voter == epochs[other].server, answer.leader == wiped.server, let term = answer.term,
+        term >= first
+      else { return false }
+      // A candidate votes for itself (Raft §5.2).
+      return earlier.allSatisfy { epoch in
+        epoch.elections.keys.contains { $0.term == term && $0.voter == wiped.server && !$0.isRefusal }
+      }
+    }.values.min { $0.order < $1.order }?.line
   }
 
   /// Whether a server never lost its state, and the clocks can measure the time up to the reset.

@@ -78,6 +78,10 @@ package struct FirstScreen {
     }
     let ending = [section(writeSummary), section(writeNext)]
     guard let story else {
+      if case .undecidedRestart(let restart, _)? = report.reservation, case .unseen = restart.kind {
+        // Logs of separate periods may have no common history.
+        return [verdict] + ending
+      }
       if isUndecided { return [verdict, warnings] + leaders + ending }
       return [verdict] + (mixesRuns ? [] : health) + ending
     }
