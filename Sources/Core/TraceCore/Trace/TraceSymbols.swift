@@ -33,6 +33,7 @@ public final class TraceSymbols {
     var doubtful: [(ServerID, ServerID)] = []
     var groups = GroupTables()
     var testNotes = TestNotes()
+    var runKind: RunKind?
   }
 
   package let gate = ChangeGate()
@@ -63,6 +64,8 @@ public final class TraceSymbols {
 
   /// The text of commands and client values, by their digests.
   package var payloadTexts: PayloadTexts
+  /// The behavior from which the events of each group were derived, if the input holds the states of a model.
+  package var behaviors: [GroupID: CheckedBehavior] = [:]
   /// The lifetimes of the input's clusters.
   package var lifetimes = ClusterLifetimes()
   /// Which servers have events in which file.

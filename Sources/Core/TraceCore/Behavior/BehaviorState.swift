@@ -1,0 +1,48 @@
+/// One state of a model checker's behavior, and the step that led to it.
+package struct BehaviorState: Equatable, Sendable {
+  /// A step's name in the specification, and the place of its definition.
+  package struct Action: Hashable, Sendable {
+    package var name: String
+    package var arguments: [String]
+    package var module: String?
+    package var line: Int?
+
+    package init(_ name: String, arguments: [String] = [], module: String? = nil, line: Int? = nil) {
+      (self.name, self.arguments, self.module, self.line) = (name, arguments, module, line)
+    }
+  }
+
+  /// A server's variables; one is unknown only if the specification lacks it, or if it is not understood.
+  package struct Server: Equatable, Sendable {
+    package var id: ServerID
+    package var observation: Observation
+    /// The entries that have not been compacted.
+    package var log: [LogEntry]?
+    package var volatile: VolatileState?
+
+    package init(
+      _ id: ServerID, _ observation: Observation, log: [LogEntry]? = nil, volatile: VolatileState? = nil
+    ) {
+      (self.id, self.observation, self.log, self.volatile) = (id, observation, log, volatile)
+    }
+  }
+
+  /// The number that the model checker printed.
+  package var number: Int
+  /// The position of the state, and of each event of its step.
+  package var position: SourcePosition
+  package var action: Action?
+  package var servers: [Server] = []
+  /// The term, if the specification has one for all servers.
+  package var globalTerm: Term?
+  /// The events of the step, with the messages that it is known to send and receive.
+  package var events: [TraceEvent] = []
+  /// The names of the variables that the step changes.
+  package var changedVariables: [String] = []
+
+  package init(number: Int, position: SourcePosition, action: Action? = nil) {
+    (self.number, self.position, self.action) = (number, position, action)
+  }
+
+  package subscript(id: ServerID) -> Server? { servers.first { $0.id == id } }
+}
