@@ -55,6 +55,7 @@ struct CollectedLine: Sendable {
     var escaped = "\""
     for scalar in text.unicodeScalars {
       switch scalar {
+      case "\t": escaped += "\\t"
       case "\"", "\\": escaped += "\\\(scalar)"
       case "\n": escaped += "\\n"
       case "\u{1b}": escaped += "\\u001b"
