@@ -20,7 +20,11 @@ struct RealFirstScreenTests {
     let name = cluster.name
     let result = try TraceChecker.check(paths: cluster.logs)
     #expect(ReportText(result).text.split(separator: "\n", omittingEmptySubsequences: false).count <= 25)
-    if name.contains("/s1") { #expect(result.diagnosis.warnings.map(\.name) == []) }
+    if name.contains("/s1") {
+      // That run ends with n1 stopped and its peers refused, and dqlite logs no shutdown.
+      let expected: [WarningKind] = name == "dqlite/s1q-default-level" ? [.serverUnavailable] : []
+      #expect(result.diagnosis.warnings.map(\.kind) == expected)
+    }
 
     let actions = try actions(in: cluster.folder)
     let sentences = Sentences(symbols: result.symbols)
