@@ -34,7 +34,7 @@ extension Explore {
   func explore(_ model: TutorialModel) throws {
     try explore(
       model, named: "FizzBee's tutorial, \(self.model.rawValue)", tutorial.words(model) + bounds.limits,
-      words: \.description, sketch: StateSketch.init(tutorial:)
+      words: \.description, effect: TutorialWords(model).effect, sketch: StateSketch.init(tutorial:)
     ) { steps in
       let symbols = TraceSymbols()
       let trace = model.trace(of: steps.map(\.action), symbols: symbols)

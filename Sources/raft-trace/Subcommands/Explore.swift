@@ -134,13 +134,19 @@ struct Explore: Subcommand {
 
   func explore<System: TransitionSystem>(
     _ system: System, named name: String, _ bounds: [String], words: @escaping (System.Action) -> String,
+    effect: ((System.Action, _ before: System.State) -> String)? = nil,
     sketch: @escaping (System.State) -> StateSketch, makeTrace: Tracing<System>
   ) throws {
     let names = try only.map { try Self.property($0, of: system) }
     let fold = try layout.fold(ofServers: sketch(system.initialState).serverNames)
     let restricted = RestrictedSystem(system) { names.isEmpty || names.contains($0.name) }
     let exploration = explore(restricted)
-    let report = ExplorationReport(exploration, of: restricted, model: name, bounds: bounds, words: words)
+    var report = ExplorationReport(exploration, of: restricted, model: name, bounds: bounds, words: words)
+    for (i, property) in exploration.properties.enumerated() {
+      guard let effect, let path = property.counterexample else { continue }
+      let states = [path.initialState] + path.steps.map(\.after)
+      report.properties[i].counterexample?.steps = zip(path.steps, states).map { effect($0.action, $1) }
+    }
     let shortest = exploration.broken.compactMap(\.counterexample).min { $0.steps.count < $1.steps.count }
     var output: CounterexampleOutput?
     if let shortest, let counterexample {

@@ -1,4 +1,5 @@
 public import RaftTraceChecker
+import TraceFormat
 
 /// The report as Markdown for an issue: the verdict, its proof, a sequence diagram, and the rest in a collapsed section.
 ///
@@ -22,6 +23,9 @@ public struct ReportMarkdown {
 
   /// The document, ended by a newline.
   public var text: String {
+    if let account = BehaviorAccount(report, context: context) {
+      return (self.lines(of: account) + picture + folded(whole)).joined(separator: "\n") + "\n"
+    }
     let violations = ReportedViolation.all(in: report)
     var lines = violations.first.map(proof) ?? []
     let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
@@ -30,9 +34,32 @@ public struct ReportMarkdown {
     }
     lines += diagnosis.statistics?.clusters.flatMap(words.markdown(situationOf:)) ?? []
     lines += words.markdown(diagnosis.warnings) + deviations
-    if let diagram { lines += MarkdownText.block(diagram.mermaid(), language: "mermaid") + [""] }
+    lines += picture
     lines += report.verdict == .violates ? folded(whole) : whole
     return (heading(violations.first) + lines).joined(separator: "\n") + "\n"
+  }
+
+  private var picture: [String] {
+    diagram.map { MarkdownText.block($0.mermaid(), language: "mermaid") + [""] } ?? []
+  }
+
+  private func lines(of account: BehaviorAccount) -> [String] {
+    let verdict = report.verdict.rawValue.uppercased() + (account.violation.map { " \($0.name)" } ?? "")
+    let rows = account.steps.compactMap { account.words[$0] }.map { state in
+      let number =
+        state.number == account.wrongStep?.state ? "**\(state.number) (wrong)**" : "\(state.number)"
+      let cells = [account.words.label(of: state) ?? "", account.words.effect(of: state)]
+      return "| \(number) | \(cells.map(MarkdownText.escaped).joined(separator: " | ")) |"
+    }
+    var blocks = [
+      "**\(verdict)** – \(MarkdownText.escaped(account.headline))", MarkdownText.escaped(account.opening),
+    ]
+    if !rows.isEmpty {
+      blocks.append((["| state | action | effect |", "|--:|---|---|"] + rows).joined(separator: "\n"))
+    }
+    blocks += (account.findings + account.asides).map { "**\($0.label)** \(MarkdownText.escaped($0.text))" }
+    blocks += [account.ending, account.coverage()].map(MarkdownText.escaped)
+    return blocks.filter { !$0.isEmpty }.flatMap { [$0, ""] }
   }
 
   private func heading(_ violation: ReportedViolation?) -> [String] {

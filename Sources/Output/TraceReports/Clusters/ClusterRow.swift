@@ -30,6 +30,8 @@ package struct ClusterRow: Sendable {
   /// The line of JSON, if it was asked for.
   package private(set) var json = ""
 
+  private(set) var isModel = false
+
   package static let schema = "raft-trace/cluster/1"
 
   /// A cluster of which nothing could be read.
@@ -59,6 +61,7 @@ package struct ClusterRow: Sendable {
       let (name, sentence) = Self.headline(of: result, context)
       (finding, summary) = (name, sentence + Self.omissions(of: result, context))
     }
+    isModel = result.symbols.runKind == .model
     let tone = Assessment(result.report, context: context, words: StatisticsSentences(context)).tone
     switch standing {
     case .violates: word = TextSpan("VIOLATES", .violated)
@@ -83,6 +86,13 @@ package struct ClusterRow: Sendable {
   }
 
   private static func headline(of result: CheckResult, _ context: ReportContext) -> (String?, String) {
+    if let account = BehaviorAccount(result.report, context: context) {
+      if case .property(let violation)? = account.violation {
+        return (violation.property.rawValue, account.summary)
+      }
+      let rule = account.wrongStep?.fault.kind ?? account.violation?.rule
+      if rule != nil || result.deviations.isEmpty { return (rule, account.summary) }
+    }
     let sentences = Sentences(symbols: result.symbols)
     switch result.diagnosis.story?.subject {
     case .violation(let violation): return (violation.property.rawValue, sentences.sentence(violation.clash))

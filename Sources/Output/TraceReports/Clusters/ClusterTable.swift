@@ -25,6 +25,12 @@ package struct ClusterTable {
     self.folder = String(folder)
   }
 
+  /// What a row stands for; a file that could not be read has no kind.
+  private var noun: String {
+    rows.contains(where: \.isModel) && rows.allSatisfy { $0.isModel || $0.standing == .error }
+      ? "behavior" : "cluster"
+  }
+
   package var text: String {
     if options.isDetailed { return page(rowCount: rows.count, linesPerRow: .max).text(options.colour) }
     let count = min(rows.count, options.heightMaximum)
@@ -64,7 +70,7 @@ package struct ClusterTable {
       ($0.standing, $0.word.tone == .held ? 1 : 0) < ($1.standing, $1.word.tone == .held ? 1 : 0)
     }
     let place = VisibleText.keepingEnd(of: VisibleText.escaped(folder), width: options.width / 2)
-    let total = Numerals.count(rows.count, "cluster") + (folder.isEmpty ? "" : " in \(place)")
+    let total = Numerals.count(rows.count, noun) + (folder.isEmpty ? "" : " in \(place)")
     page.flow(
       [worst?.word ?? TextSpan("CONFORMS"), TextSpan("– \(total): " + Self.counts(of: rows))], hanging: 4)
   }
@@ -87,7 +93,7 @@ package struct ClusterTable {
     }
     let events = shown.map { $0.events.map(Numerals.grouped) ?? "–" }
     let verdictWidth = shown.map(\.word.text.count).reduce("verdict".count, max)
-    let nameWidth = names.map(\.count).filter { $0 <= limit }.reduce("cluster".count, max)
+    let nameWidth = names.map(\.count).filter { $0 <= limit }.reduce(noun.count, max)
     let eventsWidth = events.map(\.count).reduce("events".count, max)
     let column = min(2 + verdictWidth + 2 + nameWidth + 2 + eventsWidth + 2, options.width - 16)
     func cells(_ verdict: TextSpan, _ name: String, _ events: String, _ tone: TextTone) -> [TextSpan] {
@@ -99,7 +105,7 @@ package struct ClusterTable {
       ]
     }
     page.row(
-      cells(TextSpan("verdict", .heading), "cluster", "events", .heading), column: column,
+      cells(TextSpan("verdict", .heading), noun, "events", .heading), column: column,
       [TextSpan("finding", .heading)])
     for (row, (name, count)) in zip(shown, zip(names, events)) {
       let tone: TextTone = row.standing == .violates ? .heading : .undecided

@@ -34,6 +34,9 @@ public struct ReportJSON {
     writeConformance(to: &writer)
     writeViolations(to: &writer)
     DiagnosisJSON(context).write(context.diagnosis(of: report), to: &writer)
+    if let account = BehaviorAccount(report, context: context) {
+      writer.object("behavior", BehaviorJSON(account: account, symbols: context.symbols).write(to:))
+    }
     if !report.deviations.isEmpty {
       writer.objects("deviations", report.deviations) { write($1, to: &$0) }
     }
@@ -46,6 +49,7 @@ public struct ReportJSON {
     if let reason = InconclusiveReason(report, context: context) {
       writer.object("inconclusive") { reason.write(to: &$0) }
     }
+    writer.member("kind", context.symbols.runKind?.rawValue)
     if report.isGuess { writer.member("guess", true) }
     writer.member("events", report.events)
     writer.member("servers", report.servers.map { names[$0] })

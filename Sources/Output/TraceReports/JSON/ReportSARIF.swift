@@ -32,6 +32,9 @@ public struct ReportSARIF {
     run.notes = report.properties.filter { $0.status == .notObservable }.map {
       "\($0.name.rawValue) is not observable: \($0.whyUndecided)"
     }
+    if let account = BehaviorAccount(report, context: context) {
+      run.notes += [account.opening, account.coverage()].filter { !$0.isEmpty }
+    }
     return run.document(version: version) { members in
       members.object("properties") { properties in
         properties.member("verdict", report.verdict.rawValue)
@@ -43,7 +46,7 @@ public struct ReportSARIF {
   /// The rules and results, which no longer need the symbols.
   package var run: SARIFRun {
     var results = inconclusiveReason.map { [result(of: $0)] } ?? []
-    results += ReportedViolation.all(in: report).map { result(of: $0) }
+    results += violations
     results += warnings.map { result(of: $0) }
     results += incidents.compactMap { result(of: $0) }
     results += DeviationSentences.all(in: report, sentences).map { result(of: $0) }
@@ -54,6 +57,22 @@ public struct ReportSARIF {
       }
     }
     return SARIFRun(rules: usedRules, results: results, wasRead: context.unfinishedCount == 0)
+  }
+
+  /// In a behavior, the wrong step comes first, and replaces the result that has its rule and its line.
+  private var violations: [SARIFResult] {
+    let all = ReportedViolation.all(in: report).map { result(of: $0) }
+    guard let account = BehaviorAccount(report, context: context), let step = account.wrongStep,
+      let state = account.words[step.state], let violation = account.violation
+    else { return all }
+    let wrong = SARIFResult(
+      rule: violation.rule, level: .error,
+      message: "\(account.headline). \(account.opening) \(account.words.cause(step))",
+      locations: [location(state.position)],
+      proof: account.steps.compactMap { account.words[$0] }.map {
+        (location($0.position), account.sentence($0))
+      })
+    return [wrong] + all.filter { $0.rule != wrong.rule || $0.locations != wrong.locations }
   }
 
   private var usedRules: [SARIFRun.Rule] {

@@ -56,6 +56,15 @@ public struct ReportJUnit {
     var cases = [conclusiveness, reading] + report.properties.map(property)
     if let conformance = report.conformance { cases.append(replay(conformance)) }
     cases += [warnings, incidents]
+    if let account = BehaviorAccount(report, context: context) {
+      if let i = cases.firstIndex(where: { $0.name == account.violation?.rule }) {
+        cases[i].outcome = (
+          "failure", account.summary, account.lines + [""] + (cases[i].outcome?.lines ?? [])
+        )
+      } else {
+        cases[0].output = account.lines
+      }
+    }
     return Self.suite(named: name, cases)
   }
 

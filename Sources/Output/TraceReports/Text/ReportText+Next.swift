@@ -28,7 +28,7 @@ extension ReportText {
   }
 
   /// A command on the same input; none if the input includes standard input, which cannot be read again.
-  private func onInput(_ words: [String]) -> [ShellCommand] {
+  func onInput(_ words: [String]) -> [ShellCommand] {
     let files = context.inputs.map(\.file)
     return files.contains(where: InputPath.isFromStandardInput)
       ? [] : [ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)]

@@ -23,6 +23,9 @@ public struct ReportText {
   ///
   /// It fits on one screen unless the options ask for details.
   public var text: String {
+    if let account = BehaviorAccount(report, context: context) {
+      return BehaviorScreen(whole: self, account: account).page.text(options.colour)
+    }
     let fitsScreen =
       !options.isDetailed && (report.events > 0 || report.isGuess || context.isLogWithoutEvents(report))
     return (fitsScreen ? FirstScreen.page(self) : wholePage).text(options.colour)

@@ -24,7 +24,11 @@ package struct InconclusiveReason {
   /// Returns nil if the verdict is not inconclusive.
   package init?(_ report: CheckReport, context: ReportContext) {
     guard report.verdict == .inconclusive else { return nil }
-    if let reservation = report.reservation {
+    if let parts = context.behaviors.map(\.value.missingParts).first(where: { !$0.isEmpty }) {
+      self.init(
+        "missingVariables", "no variable was recognized as \(VisibleText.escaped(Numerals.list(parts, "or")))"
+      )
+    } else if let reservation = report.reservation {
       self.init(reservation, context.symbols)
     } else if context.hasOnlyTestResults(report) {
       self.init("onlyTestResults", "the log has only the tester's results")

@@ -18,7 +18,7 @@ struct SteppableTutorial: SteppableModel {
       + "A call reaches the other node at once."
   }
 
-  static func name(_ server: Int) -> String { "Node\(server)" }
+  static func name(_ server: Int) -> String { TutorialWords.name(server) }
 
   func actions(in state: TutorialState) -> [TutorialStep] {
     var actions: [TutorialStep] = []
@@ -136,18 +136,7 @@ struct SteppableTutorial: SteppableModel {
   }
 
   func sentence(_ action: TutorialStep, in state: TutorialState) -> String {
-    switch action {
-    case .begin(let action, let server): return "\(Self.name(server)) starts \(action.name)"
-    case .resume(let thread, _):
-      let subject = "\(Self.name(thread.server))'s \(thread.action.name)"
-      guard let last = system.sourceLines(of: action, in: state).last else {
-        return "\(subject) passes a condition or ends"
-      }
-      return "\(subject) runs “\(last.text)”"
-        + (last.server == thread.server ? "" : " at \(Self.name(last.server))")
-    case .end(let thread): return "\(Self.name(thread.server))'s \(thread.action.name) is abandoned"
-    case .crash(let server): return "\(Self.name(server)) crashes and restarts"
-    }
+    TutorialWords(system).sentence(action, in: state)
   }
 
   func messages(sentBy action: TutorialStep, from before: TutorialState, to after: TutorialState) -> [(
@@ -155,15 +144,7 @@ struct SteppableTutorial: SteppableModel {
   )] {
     (system.perform(action, in: before)?.occurrences ?? []).compactMap { occurrence in
       guard case .sent(let message) = occurrence.kind else { return nil }
-      let (peer, term) = (Self.name(message.destination), message.term.map { " with term \($0)" } ?? "")
-      let phrase =
-        switch message.content {
-        case .requestVote: "calls RequestVote on \(peer)\(term)"
-        case .appendEntries, .bareAppendEntries: "calls AppendEntries on \(peer)\(term)"
-        case .requestVoteAnswer(let value), .appendEntriesAnswer(let value, _):
-          "returns \(value ? "True" : "False") to \(peer)"
-        }
-      return (message.source, phrase)
+      return (message.source, TutorialWords.phrase(sending: message))
     }
   }
 

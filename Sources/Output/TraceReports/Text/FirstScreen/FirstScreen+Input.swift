@@ -35,7 +35,7 @@ extension FirstScreen {
         let isSequel = context.symbols.isSequel(context.symbols.file(input.file))
         return input.tally.events == 0 && !context.hasOnlyTestResults(report)
           && !context.isLogWithoutEvents(report) && !isSequel && !isCompanion(input)
-          && input.format != "tester"
+          && input.format != "tester" && context.symbols.behaviors.isEmpty
           ? "\(shortName(input)) has no Raft events." : nil
       }
     }
@@ -111,19 +111,8 @@ extension FirstScreen {
   private func response(to stated: StatedVerdict) -> String {
     switch stated.kind {
     case .liveness: return "This check covers safety only."
-    case .other:
+    case .invariant, .other:
       return report.verdict == .violates ? "" : "This check found no safety violation that explains it."
-    case .invariant(let name):
-      guard let property = PropertyName(specificationName: name) else {
-        return "This check has no property of that name."
-      }
-      switch report.properties.first(where: { $0.name == property })?.status {
-      case .violated?: return "This check confirms it."
-      case .held?:
-        return "This check does not confirm it: \(property.rawValue) holds for the events that it can see."
-      case .notObservable?: return "This check cannot see it: \(property.rawValue) is not observable."
-      case nil: return "\(property.rawValue) was not checked."
-      }
     }
   }
 
@@ -243,25 +232,4 @@ extension FirstScreen {
     return run(areLogs ? ["stats"] : ["view"])
       ?? ShellCommand(["raft-trace", "explain"])
   }
-}
-
-extension PropertyName {
-  /// The property that an invariant of a TLA+ or FizzBee specification is named after; nil if there is none.
-  fileprivate init?(specificationName name: String) {
-    let letters = name.lowercased().filter(\.isLetter)
-    let stem = letters.hasSuffix("inv") ? String(letters.dropLast(3)) : letters
-    guard
-      let property = Self.allCases.first(where: { $0.rawValue.lowercased() == stem }) ?? Self.synonyms[stem]
-    else {
-      return nil
-    }
-    self = property
-  }
-
-  private static let synonyms: [String: PropertyName] = [
-    "atmostoneleaderperterm": .electionSafety, "oneleaderperterm": .electionSafety,
-    "morethanoneleader": .electionSafety, "commitindexmonotonic": .commitMonotonic,
-    "monotoniccommitindex": .commitMonotonic, "monotonicterm": .termMonotonic,
-    "leaderhasallackedvalues": .leaderCompleteness, "nologdivergence": .stateMachineSafety,
-  ]
 }

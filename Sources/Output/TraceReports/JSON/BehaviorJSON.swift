@@ -1,0 +1,63 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Writes the members of `behavior` in a JSON report.
+struct BehaviorJSON {
+  let account: BehaviorAccount
+  let symbols: TraceSymbols
+
+  func write(to writer: inout JSONWriter) {
+    let behavior = account.behavior
+    writer.member("group", symbols[account.group])
+    writer.member("checker", behavior.checker)
+    writer.member("origin", behavior.origin.rawValue)
+    writer.member("states", account.stateCount)
+    if let failure = behavior.failure {
+      writer.object("failure") {
+        $0.member("kind", failure.kind.rawValue)
+        $0.member("name", failure.name)
+      }
+    }
+    if case .loop(let first, _) = behavior.ending { writer.member("loopsTo", first) }
+    if behavior.ending == .stuttering { writer.member("stutters", true) }
+    if let step = account.wrongStep {
+      writer.object("wrongStep") { write(step, to: &$0) }
+      writer.member("explainsFailure", account.story.explainsFailure)
+    }
+    writer.objects("steps", account.steps) { write(state: $1, to: &$0) }
+    writer.member("dependencies", account.story.dependencies)
+    writer.objects("otherWrongSteps", account.story.unrelated) { write($1, to: &$0) }
+    writer.objects("usedVariables", behavior.usedVariables.sorted { $0.key < $1.key }) {
+      $0.member("part", $1.key)
+      $0.member("variable", $1.value)
+    }
+    writer.member("unusedVariables", behavior.unusedVariables)
+    writer.member("missingParts", behavior.missingParts)
+    writer.member("mappingDraft", behavior.mappingDraft)
+  }
+
+  private func write(_ step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
+    write(state: step.state, to: &writer)
+    writer.member("server", UniqueNames(symbols)[step.server])
+    writer.member("rule", step.fault.kind)
+    writer.member("says", account.words.headline(step))
+    writer.member("cause", account.words.cause(step))
+  }
+
+  private func write(state number: Int, to writer: inout JSONWriter) {
+    writer.member("state", number)
+    guard let state = account.words[number] else { return }
+    if let action = state.action {
+      writer.object("action") {
+        $0.member("name", action.name)
+        $0.member("arguments", action.arguments)
+        $0.member("module", action.module)
+        $0.member("line", action.line)
+      }
+    }
+    writer.member("effect", account.words.effect(of: state))
+    let position = symbols.located(state.position)
+    writer.member("file", symbols[position.file])
+    writer.member("line", Int(position.line))
+  }
+}

@@ -1,0 +1,181 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The text report for the author of a specification: which action is wrong, and where it is defined.
+struct BehaviorScreen {
+  let whole: ReportText
+  let account: BehaviorAccount
+
+  /// The fewest steps to which the table shrinks to fit the screen.
+  private static let stepMinimum = 4
+  /// A behavior with more states is easier to understand after minimization.
+  private static let drawableStates = 12
+
+  var page: TextPage {
+    guard !whole.options.isDetailed else { return joined(details) }
+    var (count, isBrief) = (min(account.steps.count, whole.options.heightMaximum), false)
+    var page = joined(summary(steps: count, isBrief: isBrief))
+    while page.height > whole.options.heightMaximum, !isBrief || count > Self.stepMinimum {
+      if isBrief { count -= 1 } else { isBrief = true }
+      page = joined(summary(steps: count, isBrief: isBrief))
+    }
+    return whole.options.showsDerivations ? joined([page] + derivation) : page
+  }
+
+  private func summary(steps count: Int, isBrief: Bool) -> [TextPage] {
+    let explanation = section { page in
+      write(account.findings(isBrief: isBrief), to: &page)
+      write(account.ending, to: &page)
+      let asides = account.asides
+      guard isBrief, asides.count > 0, account.wrongStep != nil || asides.count > 1 else {
+        return write(asides, to: &page)
+      }
+      page.paragraph("--details lists \(Numerals.count(asides.count, "other departure")) from Raft.")
+    }
+    let end = section { page in
+      page.paragraph(account.coverage(variableMaximum: isBrief ? 4 : 12))
+      writeNext(to: &page)
+    }
+    return beginning(.standard) + (needsMapping ? [] : [table(chosenSteps(count)), explanation]) + [end]
+  }
+
+  private var details: [TextPage] {
+    let explanation = section { page in
+      write(account.findings + account.asides, to: &page)
+      write(account.ending, to: &page)
+    }
+    let end = section { page in
+      whole.writeInputs(to: &page)
+      whole.writeProperties(to: &page)
+      whole.writeReplay(to: &page)
+      writeNext(to: &page)
+    }
+    let steps = table(account.behavior.states.map(\.number))
+    return beginning(.unlimited) + [steps, explanation] + proofs + [section(writeVariables), end]
+  }
+
+  private var derivation: [TextPage] {
+    guard account.wrongStep != nil else {
+      return [
+        section { $0.paragraph("Each effect is the difference between two states.") },
+        section(writeVariables),
+      ]
+    }
+    let steps = section { page in
+      page.paragraph("The violation depends on these steps:", .heading)
+      let places = LinePlaces(whole.context.symbols)
+      page.append(table(account.story.dependencies) { places.location($0, isNamed: true) })
+    }
+    return [steps] + proofs + [section(writeVariables)]
+  }
+
+  private var needsMapping: Bool {
+    whole.report.verdict == .inconclusive && account.behavior.mappingDraft != nil
+  }
+
+  /// The verdict, the model checker's verdict, and the mapping to fill in.
+  private func beginning(_ limits: ScreenLimits) -> [TextPage] {
+    let verdict = section { page in
+      let word: [TextSpan] =
+        switch whole.report.verdict {
+        case .violates:
+          [TextSpan("VIOLATES", .violated), TextSpan(account.violation?.name ?? "Raft", .heading)]
+        case .conforms: [TextSpan("CONFORMS", account.behavior.failure == nil ? .held : .heading)]
+        case .inconclusive: [TextSpan("INCONCLUSIVE", .undecided)]
+        }
+      page.flow(word + [TextSpan("– \(account.headline)")], hanging: 4)
+      FirstScreen(whole, limits: limits).writeUnread(to: &page)
+    }
+    let mapping = section { page in
+      guard needsMapping, let draft = account.behavior.mappingDraft else { return }
+      page.paragraph("Complete this mapping, and save it as spec.yaml:")
+      page.blank()
+      // A line of YAML must be neither wrapped nor cut.
+      page.append(
+        TextPage(width: .max) {
+          for line in draft.split(separator: "\n") { $0.line([TextSpan("  \(line)")]) }
+        })
+    }
+    return [verdict, section { write(account.opening, to: &$0) }, mapping]
+  }
+
+  /// The steps that fit: the wrong one, the last, the one that completes the violation, the evidence, and then the latest.
+  private func chosenSteps(_ count: Int) -> [Int] {
+    let all = account.steps
+    let first = [account.wrongStep?.state, all.last, account.story.outcome?.state].compactMap { $0 }
+    let ranked: [Int] = first + (account.wrongStep?.evidence ?? []).reversed() + all.reversed()
+    return ranked.uniqued.filter(all.contains).prefix(count).sorted()
+  }
+
+  private func table(_ states: [Int], location: ((SourcePosition) -> String)? = nil) -> TextPage {
+    section(
+      StepTable(words: account.words, states: states, marked: account.wrongStep?.state, location: location)
+        .write)
+  }
+
+  /// Each violation with the states that prove it.
+  private var proofs: [TextPage] {
+    // A vote and its reply prove the same violation in one state.
+    var seen: Set<[String]> = []
+    let distinct = ReportedViolation.all(in: whole.report).filter {
+      seen.insert([$0.sentence(by: whole.sentences), $0.position.map(account.place) ?? ""]).inserted
+    }
+    return distinct.map { violation in
+      section { page in
+        write([("Violates \(violation.name):", violation.sentence(by: whole.sentences) + ".")], to: &page)
+        for witness in violation.witnesses {
+          let (place, line) = (
+            account.place(of: witness.position), whole.sentences.location(witness.position)
+          )
+          page.flow(
+            [TextSpan("In \(place), \(whole.sentences.sentence(witness)).")]
+              + (place == line ? [] : [.location(line)]),
+            indent: 2, hanging: 4)
+        }
+      }
+    }
+  }
+
+  private func writeVariables(to page: inout TextPage) {
+    let used = account.behavior.usedVariables.sorted { $0.key < $1.key }.map {
+      $0 == $1 ? $1 : "\($1) as \($0)"
+    }
+    for (label, names) in [("Variables used:", used), ("Not used:", account.behavior.unusedVariables)]
+    where !names.isEmpty {
+      page.flow([TextSpan(label, .heading)] + TextSpan.list(names), hanging: 2)
+    }
+  }
+
+  private func writeNext(to page: inout TextPage) {
+    let isLong = account.behavior.origin == .printed && account.behavior.states.count > Self.drawableStates
+    let files = whole.context.inputs.map(\.file)
+    let command =
+      needsMapping
+      ? ShellCommand(["raft-trace", "check", "--mapping", "spec.yaml"], files: files)
+      : whole.onInput(account.violation != nil && isLong ? ["minimize", "-o", "small.ndjson"] : ["view"])
+        .first
+        ?? .explain(account.violation?.rule ?? ConformanceDescription.name)
+    page.next { command.lines(width: $0, fileMaximum: whole.options.fileMaximum) }
+  }
+
+  private func write(_ findings: [(label: String, text: String)], to page: inout TextPage) {
+    for (label, text) in findings { page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2) }
+  }
+
+  private func write(_ text: String, to page: inout TextPage) {
+    if !text.isEmpty { page.paragraph(text) }
+  }
+
+  private func section(_ write: (inout TextPage) -> Void) -> TextPage {
+    TextPage(width: whole.options.width, write)
+  }
+
+  private func joined(_ sections: [TextPage]) -> TextPage {
+    section { page in
+      for section in sections where section.height > 0 {
+        if page.height > 0 { page.blank() }
+        page.append(section)
+      }
+    }
+  }
+}

@@ -1,0 +1,226 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// What every form of the report says about a model checker's behavior.
+package struct BehaviorAccount {
+  package let group: GroupID
+  package let words: BehaviorSentences
+  package let story: BehaviorStory
+  private let report: CheckReport
+  private let context: ReportContext
+  /// The finding whose name follows VIOLATES.
+  package let violation: ReportedViolation?
+
+  /// Nil unless the input is the states of a model.
+  package init?(_ report: CheckReport, context: ReportContext) {
+    let behaviors = context.behaviors
+    guard let first = behaviors.first else { return nil }
+    let diagnosis = context.diagnosis(of: report)
+    violation =
+      switch diagnosis.story?.subject {
+      case .violation(let violation): .property(violation)
+      case .refutation(let refutation): .step(refutation)
+      case nil: ReportedViolation.all(in: report).first
+      }
+    let group = violation?.group ?? (behaviors.first { !$0.value.missingParts.isEmpty } ?? first).key
+    guard let behavior = context.symbols.behaviors[group] else { return nil }
+    (self.group, self.report, self.context) = (group, report, context)
+    words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
+    story = (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
+  }
+
+  package var behavior: CheckedBehavior { words.behavior }
+
+  package var wrongStep: BehaviorStory.WrongStep? { report.verdict == .violates ? story.wrongStep : nil }
+
+  /// The clause after the verdict.
+  package var headline: String {
+    if let wrongStep { return words.headline(wrongStep) }
+    if let violation { return violation.headline(by: words.sentences) }
+    if let reason = InconclusiveReason(report, context: context) { return reason.clause }
+    let scope = report.isRestricted ? "the chosen properties" : "Raft's safety"
+    return "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
+  }
+
+  /// The model checker's verdict, and how the check relates to it.
+  package var opening: String {
+    let count = context.behaviors.count
+    let choice = count > 1 ? "Of \(count) behaviors, this is \(words.sentences.name(group))." : nil
+    return Self.paragraph([choice, words.origin, words.statedFailure, relation])
+  }
+
+  private var relation: String? {
+    if let wrongStep {
+      let place = "The first wrong step leads to state \(wrongStep.state)."
+      guard behavior.failure != nil else { return place }
+      if wrongStep.state == words.finalState?.number { return "The wrong step is the last one." }
+      return story.explainsFailure ? place : "\(place) The failure may have another cause."
+    }
+    if let position = violation?.position { return "The violation is in \(place(of: position))." }
+    guard report.verdict == .conforms, let failure = behavior.failure else { return nil }
+    if [.temporalProperty, .deadlock].contains(failure.kind) { return "This check covers safety only." }
+    guard let name = failure.name else { return nil }
+    guard let property = PropertyName(specificationName: name) else {
+      return "This check does not evaluate \(VisibleText.escaped(name))."
+    }
+    return report.properties.contains { $0.name == property && $0.status == .held }
+      ? "This check does not confirm it: \(property.rawValue) holds for the variables that were read."
+      : "This check could not test \(property.rawValue)."
+  }
+
+  /// The states whose steps tell the story, and without a wrong step those of a loop and the last restarts.
+  package var steps: [Int] {
+    let numbers = behavior.states.dropFirst().map(\.number)
+    var steps = Set(story.steps)
+    if wrongStep == nil {
+      if case .loop(let first, _) = behavior.ending { steps.formUnion(numbers.filter { $0 >= first }) }
+      if steps.count < 2 || behavior.ending == .stuttering { steps.formUnion(numbers.suffix(4)) }
+      let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .start } }
+      steps.formUnion(restarts.suffix(2).map(\.number))
+    }
+    return steps.sorted()
+  }
+
+  /// The labelled sentences that follow the steps.
+  package var findings: [(label: String, text: String)] { findings(isBrief: false) }
+
+  package func findings(isBrief: Bool) -> [(label: String, text: String)] {
+    guard let wrongStep else { return [] }
+    var findings = [
+      (label: "Cause:", text: words.cause(wrongStep)), (label: "Rule:", text: words.rule(wrongStep)),
+    ]
+    if let outcome = story.outcome,
+      outcome.state > wrongStep.state
+        || Self.guarantees.contains(outcome.violation.property) && wrongStep.fault.rule != nil
+    {
+      let clash = isBrief ? "" : ": " + words.sentences.sentence(outcome.violation.clash)
+      findings.append(
+        ("Result:", "State \(outcome.state) violates \(outcome.violation.property.rawValue)\(clash)."))
+    }
+    let told = [
+      violation?.name, wrongStep.fault.kind,
+      findings.count > 2 ? story.outcome?.violation.property.rawValue : nil,
+    ]
+    let others = report.violations.filter { $0.group == group }.map(\.property.rawValue).uniqued
+    if case let rest = others.filter({ !told.contains($0) }), !rest.isEmpty {
+      findings.append(("Also violated:", rest.joined(separator: ", ")))
+    }
+    return findings
+  }
+
+  /// What the last step did and what it leaves, unless a wrong step explains the failure; and a loop or stuttering.
+  package var ending: String {
+    guard wrongStep == nil else { return words.continuation ?? "" }
+    return Self.paragraph([words.continuation ?? words.lastStep, words.finalRoles])
+  }
+
+  /// The other wrong steps, and the harmless deviations from the paper.
+  package var asides: [(label: String, text: String)] {
+    let wrong = story.unrelated.map {
+      ("Also wrong:", "In \(place(ofState: $0.state)), \(words.headline($0)).")
+    }
+    let harmless = report.deviations.compactMap { deviation in
+      deviation.lines.first.map {
+        let fault = "\(words.sentences.name($0.server)) \(deviation.rule.fault)"
+        return (
+          "Deviation:", "In \(place(of: $0.position)), \(fault). That alone is safe. [\(deviation.rule.name)]"
+        )
+      }
+    }
+    return wrong + harmless
+  }
+
+  /// The number of states that were read, including those of FizzBee that lie within one step.
+  package var stateCount: Int {
+    let count = behavior.states.count + behavior.droppedStates
+    return behavior.origin == .printed ? max(count, behavior.states.last?.number ?? 0) : count
+  }
+
+  /// What was read, and what the verdict does not cover.
+  package func coverage(variableMaximum: Int = .max) -> String {
+    let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
+    let rest = unused.count > variableMaximum ? " and \(unused.count - variableMaximum) more" : ""
+    let open = report.properties.filter { $0.status == .notObservable }.map(\.name)
+    let main = open.filter(Self.guarantees.contains).map(\.rawValue)
+    let other = main.isEmpty ? "" : "other "
+    let others = Numerals.count(open.count - main.count, "\(other)property", "\(other)properties")
+    return Self.paragraph([
+      "Read \(Numerals.count(stateCount, "state")) (--details).",
+      behavior.droppedStates == 0
+        ? nil : "The search for the wrong step omits \(Numerals.grouped(behavior.droppedStates)) of them.",
+      unused.isEmpty ? nil : "Not used: \(unused.prefix(variableMaximum).joined(separator: ", "))\(rest).",
+      open.isEmpty || report.verdict == .violates
+        ? nil
+        : "Could not check \(Numerals.list(main + (open.count > main.count ? [others] : []), "or")).",
+    ])
+  }
+
+  /// The properties of Figure 3.
+  private static let guarantees: [PropertyName] = [
+    .electionSafety, .leaderAppendOnly, .logMatching, .leaderCompleteness, .stateMachineSafety,
+  ]
+
+  /// The result on one line, for a table of many runs.
+  package var summary: String {
+    if let wrongStep { return "\(place(ofState: wrongStep.state)): \(headline)" }
+    guard report.verdict == .conforms, let stated = words.statedFailure else { return headline }
+    return String(stated.dropLast())
+  }
+
+  /// A step on one line: `State 14, Restart(n1): n1 restarts.`.
+  package func sentence(_ state: BehaviorState) -> String {
+    "State \(state.number)\(words.label(of: state).map { ", \($0)" } ?? ""): \(words.effect(of: state))."
+  }
+
+  /// The whole account as unwrapped lines.
+  package var lines: [String] {
+    let steps = steps.compactMap { words[$0] }.map(sentence)
+    let remarks = (findings + asides).map { "\($0.label) \($0.text)" }
+    return ([opening] + steps + remarks + [ending, coverage()]).filter { !$0.isEmpty }
+  }
+
+  /// The state at a position, with its action; `file:line` if the position is in no state of this behavior.
+  package func place(of position: SourcePosition) -> String {
+    behavior.states.first { $0.position == position }.map { place(ofState: $0.number) }
+      ?? words.sentences.location(position)
+  }
+
+  private func place(ofState number: Int) -> String {
+    "state \(number)"
+      + (words[number].flatMap(words.action).map { " (\(VisibleText.escaped($0.name)))" } ?? "")
+  }
+
+  private static func paragraph(_ sentences: [String?]) -> String {
+    sentences.compactMap { $0 }.joined(separator: " ")
+  }
+}
+
+extension ReportContext {
+  /// The behaviors in the order of their groups; none if the input is to be reported as a test or a cluster.
+  var behaviors: [(key: GroupID, value: CheckedBehavior)] {
+    guard symbols.runKind ?? .model == .model else { return [] }
+    return symbols.behaviors.filter { !$0.value.states.isEmpty || !$0.value.missingParts.isEmpty }
+      .sorted { $0.key < $1.key }
+  }
+}
+
+extension PropertyName {
+  /// The property that an invariant of a TLA+ or FizzBee specification is named after; nil if there is none.
+  fileprivate init?(specificationName name: String) {
+    let letters = name.lowercased().filter(\.isLetter)
+    let stem = letters.hasSuffix("inv") ? String(letters.dropLast(3)) : letters
+    guard
+      let property = Self.allCases.first(where: { $0.rawValue.lowercased() == stem }) ?? Self.synonyms[stem]
+    else {
+      return nil
+    }
+    self = property
+  }
+
+  private static let synonyms: [String: PropertyName] = [
+    "atmostoneleaderperterm": .electionSafety, "oneleaderperterm": .electionSafety,
+    "morethanoneleader": .electionSafety, "commitindexmonotonic": .commitMonotonic,
+    "monotoniccommitindex": .commitMonotonic, "monotonicterm": .termMonotonic,
+    "leaderhasallackedvalues": .leaderCompleteness, "nologdivergence": .stateMachineSafety,
+  ]
+}

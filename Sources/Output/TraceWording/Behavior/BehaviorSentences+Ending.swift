@@ -1,0 +1,76 @@
+import TraceFormat
+
+/// The sentences about how a behavior ends.
+extension BehaviorSentences {
+  /// The model checker's own verdict; nil if the input has none.
+  package var statedFailure: String? {
+    guard let failure = behavior.failure, behavior.origin != .rerun else { return nil }
+    let checker = VisibleText.escaped(behavior.checker ?? "The model checker")
+    let name = failure.name.map { VisibleText.escaped($0) }
+    let place = finalState.map { "in state \($0.number)" } ?? "in a state"
+    return switch failure.kind {
+    case .invariant: "\(checker) stopped \(place), where \(name ?? "an invariant") fails."
+    case .actionProperty:
+      "\(checker) stopped \(place), after a step that violates \(name ?? "an action property")."
+    case .temporalProperty: "\(checker) found that this behavior violates \(name ?? "a temporal property")."
+    case .deadlock: "\(checker) found a deadlock \(place): no action is enabled."
+    case .assertion: "\(checker) stopped \(place), because \(name ?? "an assertion") fails."
+    case .error: "\(checker) stopped \(place) with an error."
+    }
+  }
+
+  /// How the states relate to those that the model checker printed; nil if they are the same.
+  package var origin: String? {
+    switch behavior.origin {
+    case .printed: nil
+    case .rerun:
+      "minimize built this run from the steps of a counterexample. No model checker has checked it."
+    case .excerpt: "This is an excerpt, which omits some states of the behavior."
+    }
+  }
+
+  /// The state in which the behavior ends, if it was kept.
+  var finalState: BehaviorState? { behavior.states.last }
+
+  /// The loop or the stuttering that follows the last state.
+  package var continuation: String? {
+    guard let last = finalState?.number else { return nil }
+    switch behavior.ending {
+    case .finite: return nil
+    case .stuttering: return "After state \(last), the behavior stutters: nothing happens any more."
+    case .loop(let first, let action):
+      let step = action.flatMap { namesActions ? Self.label($0) : nil } ?? "the next step"
+      return "After state \(last), \(step) leads back to state \(first), and this loop repeats forever."
+    }
+  }
+
+  /// Where the last step is defined, and which variables it changes.
+  var lastStep: String? {
+    guard let last = finalState, behavior.states.count > 1, !last.changedVariables.isEmpty else { return nil }
+    let names = Numerals.list(last.changedVariables.map { VisibleText.escaped($0) }, "and")
+    return "The last step\(definedAction(of: last.number).map { ", \($0)," } ?? "") changes \(names)."
+  }
+
+  /// Who leads in the last state, or else who campaigns; nil if a role is unknown.
+  var finalRoles: String? {
+    guard let last = finalState, !last.servers.isEmpty, last.servers.allSatisfy(\.observation.role.isKnown)
+    else { return nil }
+    let leaders = last.servers.filter { $0.observation.role == .known(.leader) }.map {
+      "\(sentences.name($0.id)) leads" + ($0.observation.currentTerm.value.map { " term \($0)" } ?? "")
+    }
+    guard leaders.isEmpty else { return "In state \(last.number), \(Numerals.list(leaders, "and"))." }
+    let neverLeads =
+      behavior.origin != .excerpt && behavior.droppedStates == 0
+      && behavior.states.allSatisfy {
+        $0.servers.allSatisfy { $0.observation.role.value ?? .leader != .leader }
+      }
+    let absence = neverLeads ? "No server ever leads." : "No server leads in state \(last.number)."
+    let candidates = last.servers.filter { $0.observation.role == .known(.candidate) }.map { server in
+      let votes = server.volatile?.votesGranted.value.map { " with \(Numerals.count($0.count, "vote"))" }
+      return sentences.name(server.id) + sentences.phrase(server.observation.currentTerm, after: "in")
+        + (votes ?? "")
+    }
+    return candidates.isEmpty
+      ? absence : "\(absence) Still campaigning: \(candidates.joined(separator: ", "))."
+  }
+}

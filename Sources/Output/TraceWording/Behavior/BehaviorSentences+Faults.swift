@@ -1,0 +1,122 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// The sentences about a step that Raft does not allow.
+extension BehaviorSentences {
+  /// What the server did wrong, without a full stop.
+  package func headline(_ step: BehaviorStory.WrongStep) -> String { words(for: step).headline }
+
+  /// The sentence that blames the action, with the place of its definition.
+  package func cause(_ step: BehaviorStory.WrongStep) -> String { words(for: step).cause }
+
+  /// The rule that the step breaks, as a sentence with its reference.
+  package func rule(_ step: BehaviorStory.WrongStep) -> String {
+    var rule = (ConformanceDescription.sentence, ConformanceDescription.reference)
+    switch step.fault {
+    case .voteMiscounted: return "A candidate counts only the votes of its current term (Raft §5.2)."
+    case .committedWithLaterTerm:
+      return
+        "A server in a later term rejects the entries of an old leader, which cannot count it (Raft §5.1, §5.3)."
+    case .voteForgotten(_, _, true):
+      return "A server keeps its vote across restarts (Raft Figure 2, persistent state)."
+    case .violated(let violation):
+      let property = TraceChecker.description(of: violation.property)
+      rule = (property.sentence, property.reference)
+    default: if let broken = step.fault.rule { rule = (broken.sentence, broken.reference) }
+    }
+    // A variable, such as matchIndex, keeps its spelling.
+    let isVariable = rule.0.prefix { $0 != " " }.contains(where: \.isUppercase)
+    return "\(isVariable ? rule.0 : rule.0.prefix(1).uppercased() + rule.0.dropFirst()) (\(rule.1))."
+  }
+
+  /// The action that led to a state, with its place: `Restart (module Raft, line 12)`.
+  func definedAction(of number: Int) -> String? {
+    self[number].flatMap(action(of:)).map { action in
+      VisibleText.escaped(action.name) + (Self.definition(of: action).map { " (\($0))" } ?? "")
+    }
+  }
+
+  private func words(for step: BehaviorStory.WrongStep) -> (headline: String, cause: String) {
+    let server = name(step.server)
+    let action = definedAction(of: step.state) ?? "The step to state \(step.state)"
+    switch step.fault {
+    case .secondVote(let first, let second, let term):
+      let (first, second) = (
+        sentences.name(first, from: step.server), sentences.name(second, from: step.server)
+      )
+      return (
+        "\(server) voted twice in term \(term)",
+        "\(action) let \(server) vote for \(second), although it had voted for \(first) in that term."
+      )
+    case .voteForgotten(let candidate, let term, let inRestart):
+      return (
+        inRestart
+          ? "\(server) forgot its vote when it restarted" : "\(server) forgot its vote in term \(term)",
+        "\(action) cleared \(server)'s vote for \(sentences.name(candidate, from: step.server)), although \(server) stayed in term \(term)."
+      )
+    case .voteForStaleLog(let candidate, let theirs, let own):
+      return (
+        "\(server) voted for a candidate with a less up-to-date log",
+        "\(action) let \(server) vote for \(name(candidate)), whose log \(end(theirs)), although \(server)'s log \(end(own))."
+      )
+    case .voteMiscounted(let voter, let voteTerm?, let term):
+      return (
+        "\(server) counted a vote of \(voteTerm < term ? "an earlier" : "another") term",
+        "\(action) counted \(name(voter))'s vote of term \(voteTerm) for the election of term \(term)."
+      )
+    case .voteMiscounted(let voter, nil, let term):
+      return (
+        "\(server) counted a vote that it was not given",
+        "\(action) counted \(name(voter)), which had not voted for \(server) in term \(term)."
+      )
+    case .electedWithStaleLog(let voter, let own, let theirs):
+      return (
+        "\(server) was elected by a voter with a more up-to-date log",
+        "\(action) elected \(server), whose log \(end(own)), with the vote of \(name(voter)), whose log \(end(theirs))."
+      )
+    case .electedWithoutQuorum(let term, let supporters, let voters):
+      return (
+        "\(server) became leader without the votes of a quorum",
+        "\(action) made \(server) leader of term \(term) with \(supporters.count) of \(voters) votes."
+      )
+    case .committedWithoutQuorum(let entry, let holders, let voters):
+      return (
+        "\(server) committed an entry that no quorum had",
+        "\(action) committed \(phrase(entry)), which had reached only \(holders.count) of \(voters) voters (\(sentences.names(holders)))."
+      )
+    case .committedWithLaterTerm(let entry, let term, let helper, let helperTerm):
+      return (
+        "\(server) committed with the help of a server in a later term",
+        "\(action) let \(server), the leader of term \(term), commit entry \(entry.index) by counting \(name(helper)), which was already in term \(helperTerm)."
+      )
+    case .committedOldTerm(let entry, let term):
+      return (
+        "\(server) committed an entry of an earlier term",
+        "\(action) let \(server), the leader of term \(term), commit \(phrase(entry))."
+      )
+    case .refuted(let refutation):
+      let contrast = refutation.nearMisses.first.flatMap { miss in
+        let found = sentences.finding(miss, isForFormula: false).map { ", and the step has \($0)" }
+        return sentences.expectation(miss).map { " Raft requires \($0)\(found ?? "")." }
+      }
+      let place = definedAction(of: step.state) ?? "the step to state \(step.state)"
+      return (
+        refutation.nearMisses.first.map { "\(server) \($0.rule.fault)" } ?? sentences.fault(refutation),
+        "In \(place), \(sentences.wrongStep(of: refutation)).\(contrast ?? "")"
+      )
+    case .violated(let violation):
+      return (
+        sentences.sentence(violation.clash),
+        "\(action) violates \(violation.property.rawValue). The fault is in this step, or in one that enabled it."
+      )
+    }
+  }
+
+  private func name(_ server: ServerID) -> String { sentences.name(server) }
+
+  private func phrase(_ entry: LogPosition) -> String { "entry \(entry.index) of term \(entry.term)" }
+
+  private func end(_ log: LogPosition) -> String {
+    log.index == .zero ? "was empty" : "ended with \(phrase(log))"
+  }
+}

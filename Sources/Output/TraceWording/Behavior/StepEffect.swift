@@ -1,0 +1,235 @@
+import TraceFormat
+
+/// Says what one step of a behavior did, by comparing its two states.
+struct StepEffect {
+  /// Something that a server does; the verb is in the plural, and takes an "s" in the singular.
+  private struct Deed: Hashable {
+    let verb: String
+    let rest: String
+
+    init(_ verb: String, _ rest: String = "") { (self.verb, self.rest) = (verb, rest) }
+  }
+
+  /// Nil in an excerpt that lacks this state; the step's events then stand in for the comparison.
+  let before: BehaviorState?
+  let after: BehaviorState
+  let sentences: Sentences
+
+  var text: String {
+    let ids = (after.servers.map(\.id) + after.events.map(\.server)).uniqued
+    // An atomic election is told from its winner.
+    let ordered = (ids.filter { after[$0]?.observation.role == .known(.leader) } + ids).uniqued
+    let all = ordered.map { (server: $0, deeds: deeds(of: $0)) }.filter { !$0.deeds.isEmpty }
+    let clauses = all.map(\.deeds).uniqued.map { deeds in
+      let servers = all.filter { $0.deeds == deeds }.map(\.server)
+      let words = deeds.map {
+        $0.verb + (servers.count == 1 ? "s" : "") + ($0.rest.isEmpty ? "" : " \($0.rest)")
+      }
+      return "\(sentences.names(servers)) \(Numerals.list(words, "and"))"
+    }
+    return clauses.isEmpty ? withoutServer : clauses.joined(separator: "; ")
+  }
+
+  private var withoutServer: String {
+    for event in after.events {
+      switch event.kind {
+      case .messageDropped(let message): return "\(owned(message)) is dropped"
+      case .messageDuplicated(let message): return "\(owned(message)) is duplicated"
+      default: continue
+      }
+    }
+    let names = after.changedVariables.map { VisibleText.escaped($0) }
+    return names.isEmpty ? "Raft's state stays the same" : "The step changes \(Numerals.list(names, "and"))"
+  }
+
+  private func deeds(of id: ServerID) -> [Deed] {
+    let kinds = after.events.filter { $0.server == id }.map(\.kind)
+    let received = kinds.compactMap { kind -> Message? in
+      if case .messageReceived(let message) = kind { message } else { nil }
+    }
+    let sent = kinds.compactMap { kind -> Message? in
+      if case .messageSent(let message) = kind { message } else { nil }
+    }
+    var deeds: [Deed]
+    if let old = before?[id], let new = after[id] {
+      deeds =
+        kinds.contains(.start)
+        ? restart(old, new) : election(old, new, received.first) + log(old, new) + progress(old, new)
+    } else {
+      deeds = kinds.compactMap { deed($0, of: id) }.uniqued
+    }
+    if !kinds.contains(.start), kinds.contains(.crash) || kinds.contains(.stop) { return [Deed("stop")] }
+    let answers = sent.compactMap(answer)
+    deeds += deeds.isEmpty ? answers : answers.filter { $0.verb == "vote" && !deeds.contains($0) }
+    // The message explains why the server undoes something.
+    if let message = received.first, deeds.contains(where: { ["lower", "remove"].contains($0.verb) }) {
+      deeds.insert(Deed("receive", owned(message)), at: 0)
+    }
+    guard deeds.isEmpty else { return deeds }
+    if let message = sent.first { return [request(message, among: sent)] }
+    return received.prefix(1).map { Deed("receive", owned($0)) }
+  }
+
+  private func term(of id: ServerID) -> Observed<Term> {
+    Observed(after[id]?.observation.currentTerm.value ?? after.globalTerm)
+  }
+
+  private func vote(of voter: ServerID, for candidate: ServerID, in term: Observed<Term>) -> Deed {
+    Deed("vote", "for \(sentences.name(candidate, from: voter))" + sentences.phrase(term, after: "in"))
+  }
+
+  private func deed(becoming role: Role, _ id: ServerID) -> Deed {
+    switch role {
+    case .leader: Deed("become", "leader" + sentences.phrase(term(of: id), after: "of"))
+    case .candidate: Deed("campaign", term(of: id).value.map { "in term \($0)" } ?? "")
+    case .follower, .preCandidate, .learner:
+      Deed("become", role.word + sentences.phrase(term(of: id), after: "in"))
+    }
+  }
+
+  private func restart(_ old: BehaviorState.Server, _ new: BehaviorState.Server) -> [Deed] {
+    let (was, now) = (old.observation, new.observation)
+    var lost: [String] = []
+    if let term = was.currentTerm.value, now.currentTerm.value ?? term < term { lost.append("term \(term)") }
+    if case .known(let candidate?) = was.votedFor, now.votedFor == .known(nil) {
+      lost.append("the vote for \(sentences.name(candidate, from: new.id))")
+    }
+    if let last = was.lastLogIndex.value, let kept = now.lastLogIndex.value, kept < last {
+      lost.append(Numerals.entries(from: kept.next, to: last))
+    }
+    return [Deed("restart")] + (lost.isEmpty ? [] : [Deed("lose", Numerals.list(lost, "and"))])
+  }
+
+  private func election(_ old: BehaviorState.Server, _ new: BehaviorState.Server, _ received: Message?)
+    -> [Deed]
+  {
+    let (was, now, id) = (old.observation, new.observation, new.id)
+    let isNewTerm = was.currentTerm != now.currentTerm
+    var deeds: [Deed] = []
+    if let role = now.role.value, was.role != now.role || isNewTerm && [.candidate, .leader].contains(role) {
+      deeds.append(deed(becoming: role, id))
+    }
+    if case .known(let candidate?) = now.votedFor, isNewTerm || was.votedFor != now.votedFor {
+      if candidate != id || deeds.isEmpty { deeds = [vote(of: id, for: candidate, in: term(of: id))] }
+    } else if case .known(let candidate?) = was.votedFor, now.votedFor == .known(nil), !isNewTerm {
+      deeds.append(Deed("forget", "the vote for \(sentences.name(candidate, from: id))"))
+    }
+    if deeds.isEmpty, isNewTerm, let term = now.currentTerm.value {
+      deeds.append(Deed(was.currentTerm.value ?? term > term ? "return" : "move", "to term \(term)"))
+    }
+    guard !isNewTerm, let counted = old.volatile?.votesGranted.value,
+      let voters = new.volatile?.votesGranted.value?.filter({ !counted.contains($0) }),
+      let voter = voters.first
+    else { return deeds }
+    let whose = voter == id ? "its own vote" : "\(sentences.name(voter))'s vote"
+    let votes = voters.count == 1 ? whose : "the votes of \(sentences.names(voters))"
+    let origin =
+      received.map { $0.term == now.currentTerm ? "" : sentences.phrase($0.term, after: "of") } ?? ""
+    let current = deeds.isEmpty ? sentences.phrase(now.currentTerm, after: "in") : ""
+    return [Deed("count", votes + origin + current)] + deeds
+  }
+
+  private func log(_ old: BehaviorState.Server, _ new: BehaviorState.Server) -> [Deed] {
+    let (was, now) = (old.observation, new.observation)
+    var deeds: [Deed] = []
+    if was.snapshotIndex != now.snapshotIndex, let index = now.snapshotIndex.value, index > .zero {
+      deeds.append(Deed("store", "a snapshot up to entry \(index)"))
+    }
+    if let earlier = old.log, let later = new.log, earlier != later {
+      let (had, has) = (Set(earlier), Set(later))
+      let removed = earlier.filter { !has.contains($0) && $0.index > now.snapshotIndex.value ?? .zero }
+      deeds += [deed("remove", removed), deed("append", later.filter { !had.contains($0) })].compactMap { $0 }
+    }
+    if let from = was.commitIndex.value, let to = now.commitIndex.value, from != to {
+      let entries = (new.log ?? []).filter { $0.index > from && $0.index <= to }
+      deeds.append(
+        (entries.last?.index == to ? deed("commit", entries) : nil)
+          ?? Deed(to < from ? "lower" : "raise", "the commit index from \(from) to \(to)"))
+    } else {
+      for event in after.events where event.server == new.id {
+        if case .committed = event.kind, let deed = deed(event.kind, of: new.id) { deeds.append(deed) }
+      }
+    }
+    if was.configuration != now.configuration, let members = now.configuration.value {
+      deeds.append(Deed("adopt", "the configuration \(sentences.phrase(members))"))
+    }
+    if deeds.isEmpty, was.durableIndex != now.durableIndex, let index = now.durableIndex.value {
+      deeds.append(Deed("persist", "the log up to entry \(index)"))
+    }
+    return deeds
+  }
+
+  private func progress(_ old: BehaviorState.Server, _ new: BehaviorState.Server) -> [Deed] {
+    (new.volatile?.progress ?? []).compactMap { now in
+      guard now.follower != new.id, let match = now.matchIndex.value,
+        let was = old.volatile?.progress.first(where: { $0.follower == now.follower })?.matchIndex.value,
+        was < match
+      else { return nil }
+      return Deed("record", "that \(sentences.name(now.follower)) has entry \(match)")
+    }
+  }
+
+  private func deed(_ verb: String, _ entries: [LogEntry]) -> Deed? {
+    guard let first = entries.first, let last = entries.last else { return nil }
+    let term = first.term == last.term ? sentences.phrase(last.term, after: "of") : ""
+    return Deed(verb, Numerals.entries(from: first.index, to: last.index) + term)
+  }
+
+  private func deed(_ kind: EventKind, of id: ServerID) -> Deed? {
+    switch kind {
+    case .start: Deed("restart")
+    case .roleChanged(let role): deed(becoming: role, id)
+    case .voteDecided(let decision)
+    where decision.isGranted && !decision.isPreVote && decision.candidate != id:
+      vote(of: id, for: decision.candidate, in: decision.term.or(term(of: id)))
+    case .entriesAppended(let batch): deed("append", batch.entries)
+    case .logTruncated(let index): Deed("remove", "the entries from \(index) on")
+    case .committed(let advance): deed("commit", [LogEntry(index: advance.index, term: advance.entryTerm)])
+    default: nil
+    }
+  }
+
+  private func answer(_ message: Message) -> Deed? {
+    guard let peer = message.destination.value else { return nil }
+    switch message.body {
+    case .requestVoteResponse(let response):
+      let vote = vote(of: message.source, for: peer, in: message.term)
+      let was = before?[message.source]?.observation
+      let isRepeated = was?.votedFor == .known(peer) && was?.currentTerm == message.term
+      let grant = isRepeated ? Deed("repeat", "its vote \(vote.rest)") : vote
+      return response.voteGranted.value.map { $0 ? grant : Deed("refuse", "to vote \(vote.rest)") }
+    case .appendEntriesResponse(let response):
+      return response.success.value.map {
+        Deed($0 ? "accept" : "reject", "\(sentences.name(peer))'s AppendEntries")
+      }
+    default: return nil
+    }
+  }
+
+  private func request(_ message: Message, among sent: [Message]) -> Deed {
+    let alike = sent.filter { $0.body == message.body }.compactMap(\.destination.value).uniqued
+    let names = alike.map { sentences.name($0, from: message.source) }
+    let peers = names.isEmpty ? "the others" : Numerals.list(names, "and")
+    switch message.body {
+    case .requestVoteRequest:
+      return Deed("ask", "\(peers) for a vote" + sentences.phrase(message.term, after: "in"))
+    case .appendEntriesRequest(let request):
+      let entries = deed("send", request.entries.entries)?.rest
+      let commit = request.leaderCommit.value.map { $0 == .zero ? "" : " with commit index \($0)" } ?? ""
+      return Deed("send", "\(peers) \(entries ?? "AppendEntries")\(commit)")
+    default: return Deed("send", "\(peers) \(message.body.isResponse ? "a " : "")\(message.body.type.title)")
+    }
+  }
+
+  /// A message with its sender: `n1's RequestVote of term 2`.
+  private func owned(_ message: Message) -> String {
+    let noun: String? =
+      switch message.body {
+      case .requestVoteResponse(let response): response.voteGranted.word("vote", "refusal")
+      case .appendEntriesResponse(let response): response.success.word("acknowledgement", "rejection")
+      default: nil
+      }
+    return "\(sentences.name(message.source))'s \(noun ?? message.body.type.title)"
+      + sentences.phrase(message.term, after: "of")
+  }
+}
