@@ -39,7 +39,17 @@ class Options:
     @staticmethod
     def parse(text: str) -> Options:
         parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False, exit_on_error=False)
-        for name in ("--input-format", "--format", "--mapping", "--dialect", "--since", "--until", "--max-groups", "--max-terms"):
+        for name in (
+            "--input-format",
+            "--format",
+            "--kind",
+            "--mapping",
+            "--dialect",
+            "--since",
+            "--until",
+            "--max-groups",
+            "--max-terms",
+        ):
             parser.add_argument(name, dest=name, action="append", default=[])
         try:
             words = shlex.split(text)

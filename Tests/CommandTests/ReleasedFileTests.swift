@@ -10,6 +10,8 @@ struct ReleasedFileTests {
       ("minimized", "minimized.ndjson"), ("simulated", "simulated.ndjson"),
       ("converted-states", "converted-states.itf.json"), ("converted-wipe", "converted-wipe.ndjson"),
       ("minimized-wipe", "minimized-wipe.ndjson"), ("converted-restore", "converted-restore.ndjson"),
+      ("converted-behavior", "converted-behavior.ndjson"),
+      ("minimized-behavior", "minimized-behavior.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
     ])
   func sameVerdict(name: String, arguments: String) throws {

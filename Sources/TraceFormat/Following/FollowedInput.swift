@@ -216,7 +216,7 @@ package struct FollowedInput {
       fail(log, ReadingError(file: log.name, kind: .unreadable(reason: reason)))
       return false
     }
-    input.open(log.open(as: format, like: probe, file: input.files.count), format)
+    input.open(log.open(as: format, like: probe, file: input.files.count), format, like: probe)
     // The file is not read until it is resumed.
     input.sources[input.files.count - 1].hasEnded = true
     notices.append(.opened(log.name, format: format.name))

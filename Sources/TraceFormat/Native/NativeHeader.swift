@@ -3,7 +3,7 @@ struct NativeHeader: Hashable {
   /// The value of the key `format`.
   static let format: StaticString = "raft-trace"
   /// The latest version that is read.
-  static let version: UInt64 = 4
+  static let version: UInt64 = 5
   /// The version that is written unless the trace needs a later one, so that older programs can read it.
   private static let firstVersion: UInt64 = 1
   /// The offset of the version's digit in a header that `write` made.
@@ -12,6 +12,8 @@ struct NativeHeader: Hashable {
   var dialect = SourceDialect()
   /// The display name of the program that wrote the trace.
   var producer: String?
+  /// Nil if a reader is to infer it.
+  var kind: RunKind?
 
   init(dialect: SourceDialect = SourceDialect(), producer: String? = nil) {
     self.dialect = dialect
@@ -33,6 +35,7 @@ struct NativeHeader: Hashable {
       switch key {
       case .format, .version: try scanner.skipValue(line)
       case .dialect: dialect = try Self.dialect(&scanner, line)
+      case .kind: kind = try scanner.word(of: Self.kinds, line)
       case .producer: producer = try scanner.string(line).text(in: line)
       }
     }
@@ -44,6 +47,7 @@ struct NativeHeader: Hashable {
     json.member("format", verbatim: "\(Self.format)")
     json.member("version", Self.firstVersion)
     writeDialect(to: &json)
+    json.member("kind", verbatim: kind?.rawValue)
     json.member("producer", verbatim: producer)
     json.endObject()
     json.newline()
@@ -149,6 +153,7 @@ struct NativeHeader: Hashable {
     }
   }
 
+  private static let kinds = NativeVocabulary<RunKind>("a kind of run", of: RunKind.allCases)
   private static let durabilities = NativeVocabulary(
     "a value of durability", SourceDialect.Durability.allCases.map { ($0.rawValue, $0) })
   private static let configurationUses = NativeVocabulary(

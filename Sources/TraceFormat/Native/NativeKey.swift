@@ -63,7 +63,7 @@ enum ConfigurationKey: UInt8, NativeKey {
 }
 
 enum HeaderKey: UInt8, NativeKey {
-  case format, version, dialect, producer
+  case format, version, dialect, producer, kind
 
   static var title: String { "a key of the header" }
 }
@@ -73,6 +73,31 @@ enum DirectiveKey: UInt8, NativeKey {
   case directive, source, dialect, server, other, name, file, reason, at, state
 
   static var title: String { "a key of a directive" }
+}
+
+enum BehaviorKey: UInt8, NativeKey {
+  case directive, group, checker, failure, property, stutters, loopsTo, action, origin, droppedStates
+  case usedVariables, unusedVariables, missingParts, mappingDraft
+
+  static var title: String { "a key of a behavior" }
+}
+
+enum StateKey: UInt8, NativeKey {
+  case directive, number, at, action, globalTerm, changedVariables, servers, events
+
+  static var title: String { "a key of a state" }
+}
+
+enum StateServerKey: UInt8, NativeKey {
+  case server, after, entries, volatile
+
+  static var title: String { "a key of a state's server" }
+}
+
+enum ActionKey: UInt8, NativeKey {
+  case name, arguments, module, line
+
+  static var title: String { "a key of an action" }
 }
 
 /// The keys of the header's dialect.

@@ -6,7 +6,7 @@ extension NativeTraceReader {
   }
 
   /// The string under a key of the first line, if any.
-  private static func text(of key: StaticString, _ prefix: Span<UInt8>) -> String? {
+  static func text(of key: StaticString, _ prefix: Span<UInt8>) -> String? {
     do throws(ReadingError) {
       guard var scanner = try NativeHeader.value(of: key, prefix) else { return nil }
       return try scanner.string(prefix).text(in: prefix)

@@ -19,6 +19,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
 
   private let lines: LineReader
   private var parser: NativeEventParser
+  private var behaviors: NativeBehaviorParser
   /// Only blank lines were seen so far.
   private var isAtFirstLine = true
   /// The pod or process that wrote the header, if a collector names it.
@@ -42,6 +43,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     self.symbols = symbols
     self.lines = lines
     directives = DirectiveInterpreter(symbols: symbols)
+    behaviors = NativeBehaviorParser(symbols: symbols, file: symbols.file(lines.name))
     parser = NativeEventParser(symbols: symbols, file: symbols.file(lines.name))
   }
 
@@ -108,6 +110,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     } catch {
       // Directives are rare, so a line is tried as one only after it has failed as an event.
       if NativeDirective.isDirective(line) {
+        if try behaviors.read(line, number: number) { return tally.linesWithoutEvents += 1 }
         return pending = .directive(try NativeDirective(line), line: number)
       }
       guard NativeHeader.isHeader(line) else { throw error }

@@ -33,7 +33,12 @@ public struct NativeTraceWriter {
     self.symbols = symbols
     file = fileName.map { symbols.file($0) }
     recorder = DirectiveRecorder(symbols: symbols, headerDialect: dialect)
-    NativeHeader(dialect: dialect, producer: producer).write(to: &json)
+    var header = NativeHeader(dialect: dialect, producer: producer)
+    if symbols.runKind != RunKind(impliedBy: dialect) || !symbols.behaviors.isEmpty {
+      header.kind = symbols.runKind
+    }
+    header.write(to: &json)
+    if header.kind != nil { require(version: 5) }
     if dialect.coverage != .unknown { require(version: 2) }
   }
 
@@ -59,6 +64,16 @@ public struct NativeTraceWriter {
 
   public mutating func write(_ event: TraceEvent) {
     recorder.note(event)
+    writeObject(of: event)
+    endLine()
+  }
+
+  mutating func endLine() {
+    json.newline()
+    line &+= 1
+  }
+
+  mutating func writeObject(of event: TraceEvent) {
     json.beginObject()
     json.member("event", verbatim: event.kind.name.rawValue)
     write("server", event.server)
@@ -75,8 +90,6 @@ public struct NativeTraceWriter {
     if !event.alwaysLogs.isEmpty { write(event.alwaysLogs) }
     if event.rpc != nil || event.position.caller != nil { writeRecorderKeys(event) }
     json.endObject()
-    json.newline()
-    line &+= 1
   }
 
   /// Writes the events of a batch, with the directives that make a check of the output agree with a check of the input.
@@ -87,12 +100,13 @@ public struct NativeTraceWriter {
     for (source, note) in batch.notes { write(note, ofSource: source) }
   }
 
-  /// Ends a trace that was written in batches with the display names that no event gives.
+  /// Ends a trace that was written in batches with the display names that no event gives, and a model's states.
   public mutating func finish() {
     guard expectsBatches else { return }
     expectsBatches = false
     writeDisplayNames()
     writeTestNotes()
+    writeRun()
   }
 
   package mutating func write(

@@ -68,6 +68,16 @@ struct ForeignInput {
         "an HTML page", "download the raw log; a link that requires a login returns such a page")
     }
     if first.hasPrefix("<?xml") || first.hasPrefix("<svg") { return ForeignInput("an XML document") }
+    if first.hasPrefix("strict digraph diskgraph") {
+      return ForeignInput(
+        "a state graph of TLC",
+        "the graph holds many behaviors, so pass TLC's output or the file of `-dumpTrace json`, which hold one"
+      )
+    }
+    if first.hasPrefix("digraph ") || first.hasPrefix("strict digraph ") {
+      return ForeignInput(
+        "a Graphviz graph", "pass the trace or the model checker's output that it was drawn from")
+    }
     if any("# HELP ", "# TYPE ") || lines.count > 1 && lines.allSatisfy(isMetric) {
       return ForeignInput(
         "Prometheus metrics", "metrics do not show individual elections, so pass the servers' logs")

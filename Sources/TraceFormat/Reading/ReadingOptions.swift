@@ -14,6 +14,8 @@ public struct ReadingOptions: Sendable {
   public var assumesWholeLogs = false
   /// A check stops reading a file at the first group or term past this limit, and reports that as an error.
   public var sizeLimit = SizeLimit()
+  /// The kind of the run; nil infers it from the files.
+  package var kind: RunKind?
 
   private var overrides: [(parameter: String, value: String)] = []
 

@@ -41,6 +41,8 @@ public struct TraceInput {
   private var stage: LifetimeStage<Batch>?
   private var hasDecided = false
   private var latestFile = 0
+  /// The kind of run that the files show.
+  private var kind: RunKind?
 
   /// The reading state of the file at the same index in `files`.
   struct Source {
@@ -174,14 +176,18 @@ public struct TraceInput {
     return only
   }
 
-  mutating func open(_ lines: LineReader, _ format: InputFormat) {
+  /// - Parameter probe: a copy of the beginning, for a file that is still being written.
+  mutating func open(_ lines: LineReader, _ format: InputFormat, like probe: LineReader? = nil) {
     files.append(File(name: lines.name, format: format))
     if format.mapping != nil { symbols.noteServerLogs() }
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
     if lines.unwrapping.isReversed, format.mapping == nil { symbols.noteTurned(symbols.file(lines.name)) }
-    sources.append(Source(lines: lines, reader: format.reader(lines, symbols: symbols, aliases: aliases)))
+    let reader = format.reader(lines, symbols: symbols, aliases: aliases)
+    kind = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)?.joined(with: kind) ?? kind
+    symbols.runKind = options.kind ?? kind ?? .cluster
+    sources.append(Source(lines: lines, reader: reader))
   }
 
   /// Whether any file held a line that could not be read.

@@ -1,6 +1,8 @@
 import ArgumentParser
 import TraceFormat
 
+extension RunKind: ExpressibleByArgument {}
+
 /// What to read, shared by all commands that read traces.
 struct InputOptions: ParsableArguments {
   @Argument(
@@ -11,6 +13,10 @@ struct InputOptions: ParsableArguments {
 
   @Option(name: .customLong("input-format"), help: formatHelp("The input's format, if it is not detected."))
   var format: String?
+
+  @Option(
+    help: "What produced the input, which decides how it is explained. (default: inferred from the input)")
+  var kind: RunKind?
 
   @Option(help: mappingHelp, completion: .file())
   var mapping: [String] = []
@@ -62,7 +68,9 @@ struct InputOptions: ParsableArguments {
 
   /// The options that say how the files are to be read, as they were given.
   var readingOptions: [String] {
-    (format.map { ["--input-format", $0] } ?? []) + mapping.flatMap { ["--mapping", $0] }
+    let kind: [String] = kind.map { ["--kind", $0.rawValue] } ?? []
+    let format: [String] = format.map { ["--input-format", $0] } ?? []
+    return format + kind + mapping.flatMap { ["--mapping", $0] }
       + dialect.flatMap { ["--dialect", $0] } + flags
   }
 
@@ -84,6 +92,7 @@ struct InputOptions: ParsableArguments {
     let table = try Self.formatTable(mappings: mapping)
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
+    options.kind = kind
     options.assumesWholeLogs = complete
     if let maxGroups { options.sizeLimit.groups = Int(clamping: maxGroups) }
     if let maxTerms { options.sizeLimit.terms = Int(clamping: maxTerms) }

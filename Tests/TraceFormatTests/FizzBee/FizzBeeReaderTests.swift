@@ -47,6 +47,23 @@ struct FizzBeeReaderTests {
     return path
   }()
 
+  @Test("A step has the number of its last state, and the action of its thread or the function that it calls")
+  func actions() throws {
+    let json = Self.election.json.replacing(
+      #""Labels":null,"Messages":["#, with: #""Labels":["Vote.call"],"Messages":["#)
+    let states = try #require(FizzBeeReading(json).symbols.behaviors.values.first).states
+    #expect(states.map(\.number) == [1, 4, 6, 7, 9, 10])
+    #expect(
+      states.map(\.action?.name) == [
+        "Init", "Server#0.Timeout", "Server#1.Vote", "Server#0.Timeout", "Server#0.Submit",
+        "crash-role Server#0",
+      ])
+    let console = Self.election.console.replacing("failed", with: "failed. Transition Invariant: Grows")
+    #expect(
+      FizzBeeReading(console).symbols.behaviors.values.first?.failure == .init(.actionProperty, name: "Grows")
+    )
+  }
+
   @Test("Each form of a path gives the same events")
   func forms() throws {
     let reading = FizzBeeReading(Self.election.json)

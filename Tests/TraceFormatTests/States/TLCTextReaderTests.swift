@@ -33,13 +33,13 @@ struct TLCTextReaderTests {
     #expect(reading.errors.isEmpty)
   }
 
-  @Test("An action's name ends before its parameters")
+  @Test("A header has the action, its arguments and its definition")
   func header() throws {
     func header(_ text: String) -> TLCHeader? { TLCHeader(Array(text.utf8).span) }
     let full = try #require(header("State 3: <Vote(n1,\"a b\") line 2, col 1 to line 3, col 4 of module M>"))
-    #expect(full.action == "Vote" && full.number == 3)
+    #expect(full.action == .init("Vote", arguments: ["n1", "a b"], module: "M", line: 2) && full.number == 3)
     let tool = try #require(header("12: <Next line 2, col 1 to line 3, col 4 of module M>"))
-    #expect(tool.action == "Next")
+    #expect(tool.action == .init("Next", module: "M", line: 2))
     #expect(header("State 1: <Initial predicate>")?.isInitial == true)
     #expect(header("STATE_4 ==")?.number == 4)
     #expect(header("State 5: Stuttering") == nil)
@@ -96,8 +96,8 @@ struct TLCTextReaderTests {
     "A variable of the wrong shape is named",
     arguments: [
       (
-        "currentTerm = (n1 :> 0 @@ n2 :> 0)", "currentTerm = 7",
-        #"the variable "currentTerm" holding the number 7"#
+        "currentTerm = (n1 :> 0 @@ n2 :> 0)", "currentTerm = TRUE",
+        #"the variable "currentTerm" holding TRUE"#
       ),
       (
         "currentTerm = (n1 :> 0 @@ n2 :> 0)", "currentTerm = (n1 :> 0 @@ n2 :> -1)",

@@ -6,6 +6,7 @@ import SwiftProtobuf
 /// Nodes are numbered by position, and form a path only if each link leads to the next node. A run without a failure writes its
 /// whole state graph, which is not a trace. The file counts as one line, and states are cited by number.
 struct FizzBeeBundle: FizzBeePath {
+  private(set) var failure: CheckedBehavior.Failure?
   private let name: String
   private let file: FileID
   /// The states, in JSON.
@@ -50,6 +51,8 @@ struct FizzBeeBundle: FizzBeePath {
     var link = FizzBeeLink(
       name: from.name, state: node.state, position: position, isAction: from.type == "action",
       thread: FizzBeeThread.moved(from: threads, to: node.threads))
+    if node.failsInvariant { failure = .init(.invariant) }
+    link.findFunction(in: threads, labels: from.labels)
     link.crossesCall = !from.labels.isEmpty || !from.messages.isEmpty
     threads = node.threads
     return link

@@ -3,6 +3,7 @@
 /// A block is a line of six dashes, the link's name, a line of two dashes, the global variables in JSON, and a line for each
 /// instance of a role.
 struct FizzBeeConsole: FizzBeePath {
+  private(set) var failure: CheckedBehavior.Failure?
   private let lines: LineReader
   private let file: FileID
   /// Whether the line of dashes before the next block is consumed.
@@ -126,6 +127,13 @@ struct FizzBeeConsole: FizzBeePath {
     for word in ["PASSED", "FAILED", "DEADLOCK"] where line.starts(with: word.utf8) {
       outcome = String(decoding: line, as: UTF8.self)
     }
+    let words = String(decoding: line, as: UTF8.self).split(separator: " ")
+    if words.first == "DEADLOCK" { failure = .init(.deadlock) }
+    if words.starts(with: ["FAILED:", "Liveness"]) { failure = .init(.temporalProperty) }
+    guard outcome?.hasPrefix("FAILED") == true, let label = words.dropLast().firstIndex(of: "Invariant:")
+    else { return }
+    let kind = failure?.kind ?? (words.contains("Transition") ? .actionProperty : .invariant)
+    failure = .init(kind, name: String(words[label + 1]))
   }
 
   private func nextLine(_ tally: inout ReadingTally) throws(ReadingError) -> Line? {

@@ -1,5 +1,6 @@
 /// Reads the path in `error-graph.json`: an array of links, each with the state that it leads to.
 struct FizzBeeGraph: FizzBeePath {
+  private(set) var failure: CheckedBehavior.Failure?
   private let document: StateDocument
   private let file: FileID
   /// Positioned before the next element.
@@ -45,6 +46,8 @@ struct FizzBeeGraph: FizzBeePath {
       position: SourcePosition(file: file, line: UInt32(clamping: line), state: stateCount),
       isAction: element.type == "action",
       thread: FizzBeeThread.moved(from: threads, to: node.threads))
+    if node.failsInvariant { failure = .init(.invariant) }
+    link.findFunction(in: threads, labels: element.labels)
     link.crossesCall = element.crossesCall
     threads = node.threads
     return link
@@ -56,6 +59,7 @@ struct FizzBeeGraph: FizzBeePath {
     var name = ""
     var type = ""
     var crossesCall = false
+    var labels: [String] = []
 
     init(_ scanner: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) {
       try scanner.enterObject(bytes)
@@ -67,6 +71,7 @@ struct FizzBeeGraph: FizzBeePath {
         case "Messages", "Labels":
           if case .sequence(let values) = try SpecValue.scan(&scanner, bytes), !values.isEmpty {
             crossesCall = true
+            labels += values.compactMap(\.name)
           }
         default: try scanner.skipValue(bytes)
         }

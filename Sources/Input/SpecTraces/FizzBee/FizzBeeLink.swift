@@ -8,6 +8,12 @@ struct FizzBeeLink {
   var crossesCall = false
   /// The thread that moved, if known.
   var thread: String?
+  /// The function that the thread was in or calls, if it is known and is not the thread's action.
+  var function: String?
+  /// The action that the link begins or continues, such as `Node#0.ElectionTimeout`, if known.
+  var origin: String?
+  /// The place in the path, from 1.
+  var number = 0
   var state: FizzBeeState
   /// Where the state begins in its file.
   var position: SourcePosition
@@ -21,6 +27,16 @@ struct FizzBeeLink {
     self.thread = thread
     beginsAction = isAction || Self.isAction(name)
   }
+
+  /// Finds `function` in the threads before the link, or in its labels, such as `RequestVote.call`.
+  mutating func findFunction(in threads: [FizzBeeThread], labels: [String]) {
+    let frame = threads.first { String($0.id) == thread }?.stack.dropFirst().last?.prefix { $0 != " " }
+    let call = labels.first { $0.hasSuffix(".call") }?.dropLast(".call".count)
+    function = (frame ?? call)?.split(separator: ".").last.map(String.init)
+  }
+
+  /// Whether the link is a choice within the statement that the previous link began.
+  var isChoice: Bool { name.hasPrefix("For:") || name.hasPrefix("Any:") }
 
   var crashesRole: Bool { name.hasPrefix("crash-role") }
 

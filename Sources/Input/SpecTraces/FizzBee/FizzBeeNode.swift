@@ -2,6 +2,7 @@
 struct FizzBeeNode {
   var state = FizzBeeState()
   var threads: [FizzBeeThread] = []
+  var failsInvariant = false
 
   init(_ scanner: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) {
     try scanner.enterObject(bytes)
@@ -9,6 +10,9 @@ struct FizzBeeNode {
       switch key.text(in: bytes) {
       case "roles": state.roles = try Self.elements(&scanner, bytes, Self.role)
       case "state": state.globals = FizzBeeState.fields(of: try SpecValue.scan(&scanner, bytes))
+      case "failedInvariants":
+        let failed = try SpecValue.scan(&scanner, bytes).pairs ?? []
+        failsInvariant = failed.contains { $0.value.elements?.isEmpty == false }
       case "threads": threads = try Self.elements(&scanner, bytes, FizzBeeThread.init)
       default: try scanner.skipValue(bytes)
       }

@@ -24,6 +24,9 @@ public struct FizzBeeReader: TraceReader {
 
 /// One of the forms in which FizzBee writes the path to a failure.
 protocol FizzBeePath {
+  /// The failure that the file has reported so far.
+  var failure: CheckedBehavior.Failure? { get }
+
   /// The next link; nil at the end.
   mutating func next(_ tally: inout ReadingTally) throws(ReadingError) -> FizzBeeLink?
 }
@@ -32,6 +35,11 @@ private struct FizzBeeSource: StateSource {
   private let termNames: [SpecWord]
   private var path: any FizzBeePath
   private var steps = FizzBeeSteps()
+  private var stutters = false
+
+  var outcome: CheckerOutcome {
+    CheckerOutcome(checker: "FizzBee", failure: path.failure, ending: stutters ? .stuttering : .finite)
+  }
 
   init(_ lines: LineReader, file: FileID, _ mapping: SpecMapping, _ tally: inout ReadingTally)
     throws(ReadingError)
@@ -54,14 +62,18 @@ private struct FizzBeeSource: StateSource {
 
   mutating func nextStates(_ tally: inout ReadingTally) throws(ReadingError) -> [SpecState]? {
     guard let link = try path.next(&tally) else { return nil }
+    stutters = link.name == "stutter"
     return steps.add(link).map { [state(after: $0)] } ?? []
   }
 
   mutating func finish() -> SpecState? { steps.finish().map { state(after: $0) } }
 
   private func state(after step: FizzBeeLink) -> SpecState {
-    SpecState(
+    var state = SpecState(
       variables: step.state.variables(termNames: termNames), action: step.action, position: step.position)
+    state.number = step.number
+    if step.number > 1 { state.definition = BehaviorState.Action(step.origin ?? step.action) }
+    return state
   }
 }
 

@@ -13,27 +13,41 @@ struct FizzBeeSteps {
     var fields: Set<String>
   }
 
-  private var latest: FizzBeeState?
+  private var latest: FizzBeeLink?
   /// The step that further links may still extend.
   private var pending: Step?
   /// Whether a call or a return lies between the pending step and the next link.
   private var callIsBetween = false
+  /// The action that began each thread.
+  private var origins: [String: String] = [:]
 
   /// Takes a link and returns the step that it ends, if any.
   mutating func add(_ link: FizzBeeLink) -> FizzBeeLink? {
-    let before = latest
-    latest = link.state
+    var link = link
+    link.number = (latest?.number ?? 0) + 1
+    if link.beginsAction || link.isChoice {
+      link.origin = link.isChoice ? latest?.origin : link.name
+      if let thread = link.thread { origins[thread] = link.origin }
+    } else if link.name.hasPrefix("thread-") {
+      link.origin = link.thread.flatMap { origins[$0] }
+    }
+    let before = latest?.state
+    latest = link
     callIsBetween = callIsBetween || link.crossesCall
     guard let before else {
       pending = Step(link: link, server: nil, fields: [])
       return nil
     }
-    let step = Self.step(link, from: before)
+    var step = Self.step(link, from: before)
+    if let server = step.server, let function = link.function, link.origin?.hasPrefix(server + ".") == false {
+      step.link.origin = "\(server).\(function)"
+    }
     guard !step.fields.isEmpty || link.crashesRole else { return nil }
     defer { callIsBetween = false }
     if let first = pending, !callIsBetween, Self.continues(first, step) {
       pending?.link.state = link.state
       pending?.link.position = link.position
+      pending?.link.number = link.number
       pending?.link.thread = link.thread ?? first.link.thread
       pending?.fields.formUnion(step.fields)
       return nil

@@ -4,6 +4,9 @@ protocol StateSource {
   init(_ lines: LineReader, file: FileID, _ mapping: SpecMapping, _ tally: inout ReadingTally)
     throws(ReadingError)
 
+  /// What the file has said so far about the behavior.
+  var outcome: CheckerOutcome { get }
+
   /// The next states, of which there may be none yet; nil at the end of the behavior.
   mutating func nextStates(_ tally: inout ReadingTally) throws(ReadingError) -> [SpecState]?
 
@@ -27,12 +30,14 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
   private let lines: LineReader
   private let file: FileID
   private let mapping: SpecMapping
+  private let symbols: TraceSymbols
   private var source: Source?
   private var hasEnded = false
 
   init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
     self.lines = lines
     self.mapping = mapping
+    self.symbols = symbols
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
   }
@@ -61,6 +66,7 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
 
   private mutating func finish(_ events: inout [TraceEvent]) throws(ReadingError) {
     hasEnded = true
+    defer { source?.outcome.record(for: interpreter.group, in: symbols) }
     if let state = source?.finish() { try interpreter.append(state, of: lines.name, to: &events) }
   }
 }

@@ -33,10 +33,21 @@ public struct SpecState: Sendable {
   public var parameters: [SpecValue] = []
   /// Where the state begins in its file.
   public var position: SourcePosition
+  /// The number that the model checker printed, if it prints numbers.
+  package var number: Int?
+  /// The action that led here with its arguments, and where it is defined.
+  package var definition: BehaviorState.Action?
 
   public init(variables: [String: SpecValue], action: String? = nil, position: SourcePosition) {
     self.variables = variables
     self.action = action
     self.position = position
+  }
+
+  /// The state whose variables are the fields of a record.
+  init(record: SpecValue, number: Int, position: SourcePosition) {
+    self.init(variables: [:], position: position)
+    self.number = number
+    for pair in record.pairs ?? [] { if let name = pair.key.name { variables[name] = pair.value } }
   }
 }

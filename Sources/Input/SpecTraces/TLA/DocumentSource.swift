@@ -3,6 +3,8 @@ protocol StateScanner {
   /// Positions the scanner before the first state.
   init(_ bytes: Span<UInt8>, file: FileID) throws(JSONError)
 
+  var outcome: CheckerOutcome { get }
+
   /// The next states of the behavior; nil at its end.
   mutating func nextStates(_ document: StateDocument) throws(JSONError) -> [SpecState]?
 }
@@ -11,6 +13,8 @@ protocol StateScanner {
 struct DocumentSource<Scanner: StateScanner>: StateSource {
   private let document: StateDocument
   private var scanner: Scanner
+
+  var outcome: CheckerOutcome { scanner.outcome }
 
   init(_ lines: LineReader, file: FileID, _: SpecMapping, _ tally: inout ReadingTally) throws(ReadingError) {
     let document = try StateDocument(lines, tally: &tally)

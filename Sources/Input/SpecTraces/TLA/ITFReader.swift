@@ -1,15 +1,20 @@
-/// Reads traces in the Informal Trace Format of Apalache and Quint.
+/// Reads traces in the Informal Trace Format of Apalache and Quint, and Quint's console output.
 ///
 /// Apalache ADR 015. Actions are not part of the format; Quint writes them into a variable `mbt::actionTaken`.
 public struct ITFReader: TraceReader {
   public var tally: ReadingTally { reader.tally }
   public var dialect: SourceDialect { reader.dialect }
 
-  private var reader: BehaviorReader<DocumentSource<ITFScanner>>
+  private var reader: any TraceReader
 
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
-    reader = BehaviorReader(lines, mapping: mapping, symbols: symbols)
+    let prefix = lines.prefix(LineReader.probeLength)
+    if QuintConsole.recognizes(prefix.span) {
+      reader = BehaviorReader<QuintConsole>(lines, mapping: mapping, symbols: symbols)
+    } else {
+      reader = BehaviorReader<DocumentSource<ITFScanner>>(lines, mapping: mapping, symbols: symbols)
+    }
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -18,6 +23,9 @@ public struct ITFReader: TraceReader {
 }
 
 private struct ITFScanner: StateScanner {
+  private(set) var outcome = CheckerOutcome()
+  /// The index of the state that follows the last one.
+  private var loop: UInt32?
   private let file: FileID
   private var scanner = JSONScanner()
   private var stateCount: UInt32 = 0
@@ -25,19 +33,34 @@ private struct ITFScanner: StateScanner {
   init(_ bytes: Span<UInt8>, file: FileID) throws(JSONError) {
     self.file = file
     try scanner.enterObject(bytes)
+    guard try findStates(bytes) else { throw JSONError(.key, at: scanner.position, in: bytes) }
+    try scanner.enterArray(bytes)
+  }
+
+  /// Reads the document's members up to its states; false if it ends first.
+  private mutating func findStates(_ bytes: Span<UInt8>) throws(JSONError) -> Bool {
     while let key = try scanner.nextKey(bytes) {
-      if key.equals("states", in: bytes) {
-        try scanner.enterArray(bytes)
-        return
+      switch key.text(in: bytes) {
+      case "states": return true
+      case "loop": loop = try SpecValue.scan(&scanner, bytes).integer.flatMap { UInt32(exactly: $0) }
+      case "#meta":
+        let meta = try SpecValue.scan(&scanner, bytes)
+        let description = meta["description"]?.name ?? ""
+        outcome.checker = ["Quint", "Apalache"].first { description.hasPrefix("Created by " + $0) }
+        if meta["status"] == .text("violation") { outcome.failure = .init(.invariant) }
+      default: try scanner.skipValue(bytes)
       }
-      try scanner.skipValue(bytes)
     }
-    throw JSONError(.key, at: scanner.position, in: bytes)
+    return false
   }
 
   mutating func nextStates(_ document: StateDocument) throws(JSONError) -> [SpecState]? {
     let bytes = document.bytes.span
-    guard try scanner.nextElement(bytes) else { return nil }
+    guard try scanner.nextElement(bytes) else {
+      _ = try findStates(bytes)
+      if let loop, loop < stateCount { outcome.close(from: Int(stateCount) - 1, to: Int(loop), by: nil) }
+      return nil
+    }
     _ = try scanner.kind(bytes)
     stateCount += 1
     let position = SourcePosition(
@@ -49,6 +72,9 @@ private struct ITFScanner: StateScanner {
       let value = try SpecValue.scan(&scanner, bytes)
       if !name.hasPrefix("#") { variables[name] = value }
     }
-    return [SpecState(variables: variables, position: position)]
+    var state = SpecState(variables: variables, position: position)
+    state.number = Int(stateCount) - 1
+    state.takeQuintAction()
+    return [state]
   }
 }

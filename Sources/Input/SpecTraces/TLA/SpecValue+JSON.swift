@@ -47,7 +47,7 @@ extension SpecValue {
     return marked(name, mark.value) ?? .function(pairs)
   }
 
-  private static func marked(_ mark: String, _ value: SpecValue) -> SpecValue? {
+  static func marked(_ mark: String, _ value: SpecValue) -> SpecValue? {
     switch (mark, value) {
     case ("#set", .sequence(let values)): return .set(values)
     case ("#tup", .sequence(let values)): return .sequence(values)
@@ -65,8 +65,22 @@ extension SpecValue {
   private static func key(_ text: String) -> SpecValue {
     switch text.utf8.first {
     case UInt8(ascii: "["), UInt8(ascii: "<"), UInt8(ascii: "{"), UInt8(ascii: "("), UInt8(ascii: "\""):
-      (try? TLAValueScanner.value(Array(text.utf8).span)) ?? .text(text)
-    default: .text(text)
+      (try? TLAValueScanner.value(Array(text.utf8).span))?.withoutSets ?? .text(text)
+    default: Int64(text).flatMap { String($0) == text ? SpecValue.integer($0) : nil } ?? .text(text)
     }
+  }
+
+  /// The value as TLC's JSON has it outside a key, so that an entry in a message equals the same entry in a log.
+  private var withoutSets: SpecValue {
+    switch self {
+    case .set(let values), .sequence(let values): .sequence(values.map(\.withoutSets))
+    case .function(let pairs): .function(pairs.map { Pair($0.key.withoutSets, $0.value.withoutSets) })
+    case .null, .boolean, .integer, .text: self
+    }
+  }
+
+  /// A case of a sum type, as ITF writes it.
+  static func tagged(_ tag: SpecValue, _ value: SpecValue) -> SpecValue {
+    .function([Pair(.text("tag"), tag), Pair(.text("value"), value)])
   }
 }

@@ -1,4 +1,4 @@
-/// A JSON document with a behavior, held in memory with its line offsets.
+/// A document with a behavior, held in memory with its line offsets.
 ///
 /// TLC, Apalache and Quint write one document, on one line or many, so it cannot be read line by line.
 struct StateDocument {
@@ -29,6 +29,20 @@ struct StateDocument {
   /// The number of the line that an offset lies in.
   func line(at offset: Int) -> Int {
     max(lineStarts.partitioningIndex { $0 > offset }, 1)
+  }
+
+  /// The offsets after a text, in the lines that begin with it.
+  func offsets(after text: StaticString) -> [Int] {
+    lineStarts.filter { bytes.span.matches(text, at: $0) }.map { $0 + text.utf8CodeUnitCount }
+  }
+
+  /// The text from an offset to the end of its line.
+  func text(from offset: Int) -> String {
+    String(decoding: bytes[offset...].prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
+  }
+
+  func reading(_ error: TLASyntaxError) -> ReadingError {
+    ReadingError(file: name, line: line(at: error.offset), kind: error.kind)
   }
 
   /// Converts a JSON error to a `ReadingError` with its line and column.

@@ -22,11 +22,11 @@ package enum StateFormatRecognition {
       || search.keys.contains("state") && search.firstStepIsNumbered
   }
 
-  /// Whether the bytes begin a document in the Informal Trace Format.
+  /// Whether the bytes begin a document in the Informal Trace Format, or Quint's console output.
   package static func isITF(_ prefix: Span<UInt8>) -> Bool {
     let search = KeySearch(prefix)
     return search.keys.contains("states") && (search.keys.contains("vars") || search.keys.contains("#meta"))
-      || search.keys.contains("#meta") && search.keys.contains("vars")
+      || search.keys.contains("#meta") && search.keys.contains("vars") || QuintConsole.recognizes(prefix)
   }
 }
 

@@ -2,25 +2,27 @@
 /// writes.
 ///
 /// The first defines `trace == <<state, …>>`, without the names of the steps; the second `CounterExample == [action |-> {<<<<1, state>>,
-/// [name |-> …], <<2, state>>>>, …}, state |-> {<<1, state>>, …}]`. It also reads the Toolbox's export of an error trace.
+/// [name |-> …], <<2, state>>>>, …}, state |-> {<<1, state>>, …}]`. It also reads the Toolbox's export of an error trace, and
+/// Apalache's `violation.tla`.
 public struct TLAModuleReader: TraceReader {
-  public private(set) var tally = ReadingTally()
-  public var dialect: SourceDialect { interpreter.dialect }
+  public var tally: ReadingTally { reader.tally }
+  public var dialect: SourceDialect { reader.dialect }
 
-  private let lines: LineReader
-  private let file: FileID
-  private var interpreter: StateInterpreter
-  private var hasEnded = false
+  private var reader: any TraceReader
 
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
-    self.lines = lines
-    file = symbols.file(lines.name)
-    interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
+    let prefix = lines.prefix(LineReader.probeLength)
+    if ApalacheModule.recognizes(prefix.span) {
+      reader = BehaviorReader<ApalacheModule>(lines, mapping: mapping, symbols: symbols)
+    } else {
+      reader = BehaviorReader<TLCModule>(lines, mapping: mapping, symbols: symbols)
+    }
   }
 
   /// Whether the bytes begin a module in which TLC leaves a counterexample.
   package static func recognizes(_ prefix: Span<UInt8>) -> Bool {
+    if ApalacheModule.recognizes(prefix) { return true }
     guard prefix.matches("---- MODULE ") else { return isExport(prefix) }
     let text = prefix.extracting(first: 4096).decoded
     return text.contains("\nCounterExample ==") || text.contains("_TETrace") || isExport(prefix)
@@ -34,25 +36,27 @@ public struct TLAModuleReader: TraceReader {
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    if hasEnded { return false }
-    hasEnded = true
-    let countBefore = events.count
-    defer { tally.events += events.count - countBefore }
-    let document = try StateDocument(lines, tally: &tally)
-    do throws(ReadingError) {
-      for state in try states(document) { try interpreter.append(state, of: lines.name, to: &events) }
-    } catch {
-      tally.badLines += 1
-      throw error
-    }
-    return false
+    try reader.read(into: &events)
+  }
+}
+
+private struct TLCModule: StateSource {
+  private(set) var outcome = CheckerOutcome(checker: "TLC")
+  private let file: FileID
+  private var unread: [SpecState]?
+
+  init(_ lines: LineReader, file: FileID, _: SpecMapping, _ tally: inout ReadingTally) throws(ReadingError) {
+    self.file = file
+    unread = try states(StateDocument(lines, tally: &tally))
   }
 
-  private func states(_ document: StateDocument) throws(ReadingError) -> [SpecState] {
+  mutating func nextStates(_: inout ReadingTally) throws(ReadingError) -> [SpecState]? { unread.take() }
+
+  private mutating func states(_ document: StateDocument) throws(ReadingError) -> [SpecState] {
     let bytes = document.bytes.span
     guard let start = Self.definition(in: bytes) ?? ToolboxExport.start(in: bytes) else {
       throw ReadingError(
-        file: lines.name,
+        file: document.name,
         kind: .malformed(found: "no counterexample", expected: "trace == <<…>> or CounterExample == […]"))
     }
     var scanner = TLAValueScanner(position: start)
@@ -60,13 +64,13 @@ public struct TLAModuleReader: TraceReader {
     do {
       value = try scanner.value(bytes)
     } catch {
-      throw ReadingError(file: lines.name, line: document.line(at: error.offset), kind: error.kind)
+      throw document.reading(error)
     }
     var states = numbered(value, line: document.line(at: start))
     let offsets = ToolboxExport.stateOffsets(in: bytes, from: start)
     for k in states.indices {
       guard let step = states[k].variables.removeValue(forKey: ToolboxExport.actionField) else { continue }
-      if k > 0 { states[k].action = step["name"]?.name }
+      if k > 0 { (states[k].action, states[k].definition) = (step["name"]?.name, .init(record: step)) }
       guard offsets.count >= states.count else { continue }
       states[k].position = SourcePosition(file: file, line: UInt32(clamping: document.line(at: offsets[k])))
     }
@@ -90,14 +94,17 @@ public struct TLAModuleReader: TraceReader {
   }
 
   /// The states in order, each with the step that leads to it if steps are given.
-  private func numbered(_ value: SpecValue, line: Int) -> [SpecState] {
+  private mutating func numbered(_ value: SpecValue, line: Int) -> [SpecState] {
     if case .sequence(let states) = value {
       return states.enumerated().compactMap { state($1, number: $0 + 1, action: nil, line) }
     }
     var states: [Int64: SpecState] = [:]
     for step in value["action"]?.elements ?? [] {
       guard case .sequence(let parts) = step, parts.count == 3 else { continue }
-      for (part, action) in [(parts[0], nil), (parts[2], parts[1])] {
+      let ends = [parts[0], parts[2]].map { Int(UInt32(clamping: $0.elements?.first?.integer ?? 0)) }
+      let goesBack = ends[1] <= ends[0]
+      if goesBack { outcome.close(from: ends[0], to: ends[1], by: .init(record: parts[1])) }
+      for (part, action) in [(parts[0], nil), (parts[2], goesBack ? nil : parts[1])] {
         guard case .sequence(let pair) = part, pair.count == 2, case .integer(let number) = pair[0] else {
           continue
         }
@@ -118,11 +125,11 @@ public struct TLAModuleReader: TraceReader {
   }
 
   private func state(_ value: SpecValue, number: Int, action: SpecValue?, _ line: Int) -> SpecState? {
-    guard case .function(let pairs) = value else { return nil }
-    var variables: [String: SpecValue] = [:]
-    for pair in pairs { if let name = pair.key.name { variables[name] = pair.value } }
-    return SpecState(
-      variables: variables, action: action?["name"]?.name,
-      position: SourcePosition(file: file, line: UInt32(clamping: line), state: UInt32(clamping: number)))
+    guard case .function = value else { return nil }
+    let position = SourcePosition(file: file, line: UInt32(clamping: line), state: UInt32(clamping: number))
+    var state = SpecState(record: value, number: Int(position.state), position: position)
+    state.definition = action.flatMap { BehaviorState.Action(record: $0) }
+    state.action = state.definition?.name
+    return state
   }
 }

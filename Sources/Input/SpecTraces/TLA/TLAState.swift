@@ -1,9 +1,12 @@
 /// A state as TLC prints it: `/\ x = 1` for each variable, or `x = 1` for a single one.
 enum TLAState {
-  static func variables(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> [String: SpecValue] {
-    var scanner = TLAValueScanner()
+  /// Reads up to the end of the bytes, a comment or the end of a module.
+  static func variables(_ bytes: Span<UInt8>, from offset: Int = 0) throws(TLASyntaxError) -> [String:
+    SpecValue]
+  {
+    var scanner = TLAValueScanner(position: offset)
     var variables: [String: SpecValue] = [:]
-    while !scanner.isAtEnd(bytes) {
+    while !scanner.isAtEnd(bytes), !scanner.take("(*", bytes), !scanner.take("====", bytes) {
       let start = scanner.position
       guard scanner.take(#"/\"#, bytes) || variables.isEmpty else {
         throw TLASyntaxError(#"/\ and the next variable"#, at: start, in: bytes)

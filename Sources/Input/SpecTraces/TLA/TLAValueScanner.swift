@@ -1,4 +1,4 @@
-/// Scans values of TLA+ in the syntax in which TLC prints them.
+/// Scans values of TLA+ in the syntax in which TLC and Apalache print them.
 ///
 /// Specifying Systems §15; `tlc2.value` in TLC. Numbers, strings, model values, TRUE and FALSE, `<<…>>`, `{…}`,
 /// `[f |-> v]`, `(k :> v @@ …)`, `a..b`. What TLC prints without evaluating (sets of functions, unions) becomes text.
@@ -9,7 +9,7 @@ struct TLAValueScanner {
   static let intervalMaximum: Int64 = 10_000
 
   private(set) var position: Int
-  private var depth = 0
+  var depth = 0
 
   init(position: Int = 0) { self.position = position }
 
@@ -46,8 +46,29 @@ struct TLAValueScanner {
     return bytes.extracting(start..<position).decoded
   }
 
-  /// Consumes a value, including an interval `a..b`.
+  /// Consumes a value, including a function `k :> v @@ …`.
   mutating func value(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
+    let first = try pair(from: try operand(bytes), bytes)
+    guard case .function(var pairs) = first else { return first }
+    while take("@@", bytes) {
+      guard case .function(let more) = try pair(from: try operand(bytes), bytes) else {
+        throw TLASyntaxError(":>", at: position, in: bytes)
+      }
+      pairs += more
+    }
+    return .function(pairs)
+  }
+
+  /// The function `key :> v` if `:>` follows, and otherwise the key itself.
+  private mutating func pair(from key: SpecValue, _ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
+    guard take(":>", bytes) else { return key }
+    try enter(bytes, at: position)
+    defer { depth -= 1 }
+    return .function([SpecValue.Pair(key, try pair(from: try operand(bytes), bytes))])
+  }
+
+  /// Consumes a simple value or an interval `a..b`.
+  private mutating func operand(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
     let first = try simpleValue(bytes)
     guard case .integer(let low) = first, take("..", bytes) else { return first }
     let start = position
@@ -71,7 +92,7 @@ struct TLAValueScanner {
       position += 1
       return .set(try list(bytes, end: "}"))
     case UInt8(ascii: "["): return try record(bytes)
-    case UInt8(ascii: "("): return try function(bytes)
+    case UInt8(ascii: "("): return try parenthesized(bytes)
     case UInt8(ascii: "-"): return try negative(bytes)
     default: return try word(bytes)
     }
@@ -93,9 +114,14 @@ struct TLAValueScanner {
     switch word {
     case "TRUE": return .boolean(true)
     case "FALSE": return .boolean(false)
+    case "SetAsFun" where take("(", bytes), "Variant" where take("(", bytes):
+      guard let value = ApalacheModule.value(of: word, try list(bytes, end: ")")) else {
+        throw TLASyntaxError("SetAsFun of pairs, or Variant of a tag and a value", at: start, in: bytes)
+      }
+      return value
     case "SUBSET", "UNION", "DOMAIN":
       try enter(bytes, at: start)
-      let operand = try value(bytes)
+      let operand = try self.operand(bytes)
       depth -= 1
       return .text("\(word) \(String(decoding: operand.canonical, as: UTF8.self))")
     default:
@@ -106,13 +132,13 @@ struct TLAValueScanner {
     }
   }
 
-  private mutating func list(
-    _ bytes: Span<UInt8>, end: StaticString
+  mutating func list(
+    _ bytes: Span<UInt8>, end: StaticString, isQuint: Bool = false
   ) throws(TLASyntaxError) -> [SpecValue] {
     try enter(bytes, at: position)
     var values: [SpecValue] = []
     if !take(end, bytes) {
-      repeat { values.append(try value(bytes)) } while take(",", bytes)
+      repeat { values.append(try isQuint ? quintValue(bytes) : value(bytes)) } while take(",", bytes)
       guard take(end, bytes) else { throw TLASyntaxError("a comma or \(end)", at: position, in: bytes) }
     }
     depth -= 1
@@ -130,12 +156,13 @@ struct TLAValueScanner {
       let before = position
       guard let field = try fieldName(bytes), take("|->", bytes) else {
         if take(":>", bytes) { throw TLASyntaxError("|->", at: position - 2, in: bytes) }
+        let isEmptyFunction = take(#"\in"#, bytes) && take("{}", bytes)
         position = pairs.isEmpty ? start : before
         guard pairs.isEmpty, let end = endOfBrackets(bytes, from: start) else {
           throw TLASyntaxError("a field and |->", at: before, in: bytes)
         }
         position = end
-        return .text(bytes.extracting(start..<end).decoded)
+        return isEmptyFunction ? .function([]) : .text(bytes.extracting(start..<end).decoded)
       }
       pairs.append(SpecValue.Pair(.text(field), try value(bytes)))
     } while take(",", bytes)
@@ -149,24 +176,15 @@ struct TLAValueScanner {
     return name(bytes)
   }
 
-  private mutating func function(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
+  private mutating func parenthesized(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
     let start = position
     position += 1
     try enter(bytes, at: start)
     defer { depth -= 1 }
-    let first = try value(bytes)
-    guard take(":>", bytes) else {
-      guard take(")", bytes) else { throw TLASyntaxError(":> or )", at: position, in: bytes) }
-      return first
-    }
-    var pairs = [SpecValue.Pair(first, try value(bytes))]
-    while take("@@", bytes) {
-      let key = try value(bytes)
-      guard take(":>", bytes) else { throw TLASyntaxError(":>", at: position, in: bytes) }
-      pairs.append(SpecValue.Pair(key, try value(bytes)))
-    }
-    guard take(")", bytes) else { throw TLASyntaxError("@@ or )", at: position, in: bytes) }
-    return .function(pairs)
+    let value = try value(bytes)
+    if take(")", bytes) { return value }
+    let expected = if case .function = value { "@@ or )" } else { ":> or )" }
+    throw TLASyntaxError(expected, at: position, in: bytes)
   }
 
   private mutating func string(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> String {
@@ -198,7 +216,7 @@ struct TLAValueScanner {
     }
   }
 
-  private mutating func enter(_ bytes: Span<UInt8>, at start: Int) throws(TLASyntaxError) {
+  mutating func enter(_ bytes: Span<UInt8>, at start: Int) throws(TLASyntaxError) {
     guard depth < Self.depthMaximum else {
       throw TLASyntaxError("at most \(Self.depthMaximum) levels of brackets", at: start, in: bytes)
     }

@@ -4,7 +4,7 @@
 struct TLCHeader: Equatable {
   var number: Int
   /// Nil if the line names no action, as for the first state.
-  var action: String?
+  var action: BehaviorState.Action?
   var isInitial = false
 
   /// Nil for any other line.
@@ -14,6 +14,11 @@ struct TLCHeader: Equatable {
       let words = text.dropFirst(6).split(whereSeparator: \.isWhitespace)
       guard words.count == 2, words[1] == "==", let number = Int(words[0]) else { return nil }
       self.number = number
+      return
+    }
+    if text.hasSuffix(" is violated by the initial state:") {
+      number = 1
+      isInitial = true
       return
     }
     let rest = text.hasPrefix("State ") || text.hasPrefix("STATE ") ? text.dropFirst(6) : Substring(text)
@@ -33,9 +38,9 @@ struct TLCHeader: Equatable {
     take(line.decoded.dropFirst(4))
   }
 
-  /// Takes the action's name from the label after `<`, in which parameters and a location in the module may follow it.
+  /// Takes the action from the label after `<`.
   private mutating func take(_ label: Substring) {
     isInitial = label.hasPrefix("Initial pred")
-    if !isInitial { action = String(label.prefix { $0 != " " && $0 != "(" && $0 != ">" }) }
+    if !isInitial { action = BehaviorState.Action(label: label) }
   }
 }

@@ -20,6 +20,7 @@ public struct TLCJSONReader: TraceReader {
 }
 
 private struct TLCJSONScanner: StateScanner {
+  private(set) var outcome = CheckerOutcome(checker: "TLC")
   private let file: FileID
   /// Positioned before the next element of `steps` or `states`.
   private var scanner: JSONScanner
@@ -74,16 +75,19 @@ private struct TLCJSONScanner: StateScanner {
     try next(bytes)
     let from = try numberedState(document, bytes)
     try next(bytes)
-    let action = try SpecValue.scan(&scanner, bytes)
+    let action = BehaviorState.Action(record: try SpecValue.scan(&scanner, bytes), isJSON: true)
     try next(bytes)
     var to = try numberedState(document, bytes)
     guard try !scanner.nextElement(bytes) else {
       throw JSONError(.commaOrArrayEnd, at: scanner.position, in: bytes)
     }
     let isFirst = lastNumber == 0
-    guard to.number > max(lastNumber, from.number) else { return isFirst ? [from.state] : nil }
+    guard to.number > max(lastNumber, from.number) else {
+      outcome.close(from: from.state.number ?? 0, to: to.state.number ?? 0, by: action)
+      return isFirst ? [from.state] : nil
+    }
     lastNumber = to.number
-    to.state.action = action["name"]?.name
+    (to.state.action, to.state.definition) = (action?.name, action)
     return isFirst ? [from.state, to.state] : [to.state]
   }
 
@@ -111,6 +115,8 @@ private struct TLCJSONScanner: StateScanner {
     }
     let position = SourcePosition(
       file: file, line: UInt32(clamping: line), state: UInt32(clamping: number))
-    return (number, SpecState(variables: variables, position: position))
+    var state = SpecState(variables: variables, position: position)
+    state.number = Int(position.state)
+    return (number, state)
   }
 }

@@ -13,7 +13,11 @@ public struct TLCTextReader: TraceReader {
 
   private let lines: LineReader
   private let file: FileID
+  private let symbols: TraceSymbols
   private var interpreter: StateInterpreter
+  private var outcome = CheckerOutcome(checker: "TLC")
+  /// The failure whose behavior comes next.
+  private var nextFailure: CheckedBehavior.Failure?
   /// The header of the state whose lines come next, and its line.
   private var header: (TLCHeader, line: Int)?
   /// The action from the comment that precedes a state in a file of `-simulate`.
@@ -28,17 +32,9 @@ public struct TLCTextReader: TraceReader {
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
     self.lines = lines
+    self.symbols = symbols
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
-  }
-
-  /// The number of each state, by the line of its header.
-  package static func stateNumbers(in lines: LineReader) throws(ReadingError) -> [Int: Int] {
-    var numbers: [Int: Int] = [:]
-    while let line = try lines.next() {
-      numbers[line.number] = lines.withBytes(of: line) { TLCHeader($0) }?.number
-    }
-    return numbers
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -80,6 +76,7 @@ public struct TLCTextReader: TraceReader {
     case .state(var new):
       let isWhole = header != nil && !text.isEmpty
       try finishState(&events)
+      if new.isInitial { noteRemark(line) }
       new.action = new.action ?? announced?.action
       announced = nil
       header = (new, line.number)
@@ -97,12 +94,23 @@ public struct TLCTextReader: TraceReader {
       return false
     case .other:
       announced = lines.withBytes(of: line) { TLCHeader(comment: $0) } ?? announced
-      lines.withBytes(of: line) { tally.noteRemark($0, line: line.number) }
+      defer { noteRemark(line) }
       tally.linesWithoutEvents += 1
       guard header != nil, !text.isEmpty else { return false }
       try finishState(&events)
       return true
     }
+  }
+
+  private mutating func noteRemark(_ line: LineReader.Line) {
+    lines.withBytes(of: line) { tally.noteRemark($0, line: line.number) }
+    switch TLCRemark(lines.withBytes(of: line) { $0.decoded }) {
+    case .failure(let failure): nextFailure = failure
+    case .stuttering: outcome.close(from: lastNumber, to: lastNumber, by: nil)
+    case .loop(let number, let action): outcome.close(from: lastNumber, to: number, by: action)
+    case nil: return
+    }
+    outcome.record(for: interpreter.group, in: symbols)
   }
 
   /// Emits the events of the gathered state; a header without values is only a remark of TLC.
@@ -116,6 +124,7 @@ public struct TLCTextReader: TraceReader {
       text.removeAll(keepingCapacity: true)
     }
     let isNewBehavior = header.isInitial || header.number <= max(lastNumber, 1)
+    if isNewBehavior || lastNumber == 0 { (outcome.failure, outcome.ending) = (nextFailure.take(), .finite) }
     if isNewBehavior {
       interpreter.beginBehavior()
       variables = [:]
@@ -127,10 +136,12 @@ public struct TLCTextReader: TraceReader {
     lastNumber = header.number
     do {
       variables.merge(try changedVariables(after: line)) { $1 }
-      let state = SpecState(
-        variables: variables, action: header.action,
+      var state = SpecState(
+        variables: variables, action: header.action?.name,
         position: SourcePosition(file: file, line: UInt32(clamping: line)))
+      (state.number, state.definition) = (header.number, header.action)
       try interpreter.append(state, of: lines.name, to: &events)
+      outcome.record(for: interpreter.group, in: symbols)
     } catch {
       interpreter.forgetState()
       variables = [:]
