@@ -1,14 +1,4 @@
 extension Message {
-  /// How well the message explains a step that only adopts its term; higher is better, and a pre-vote cannot.
-  var fitAsTerm: Int {
-    switch body {
-    case .requestVoteRequest: 3
-    case .requestVoteResponse, .appendEntriesResponse, .installSnapshotResponse: 2
-    case .appendEntriesRequest, .installSnapshotRequest, .timeoutNow, .readIndexRequest, .readIndexResponse: 1
-    case .preVoteRequest, .preVoteResponse: 0
-    }
-  }
-
   /// How well a request explains a follower's step: 2 if it causes the log's change, 1 if it may, 0 if not.
   func fit(changing old: SpecLog?, into new: SpecLog?) -> Int {
     guard case .appendEntriesRequest(let request) = body else { return 0 }

@@ -17,7 +17,7 @@ struct SpecCommitHistory {
   ].map { SpecWord($0) }
   private static let commitTermFields = ["commitTerm", "committedTerm", "cterm"].map { SpecWord($0) }
 
-  private let variable: String
+  let variable: String
   /// The elements of earlier states, each read with the index first.
   private var seen: Set<LogPosition> = []
   /// The entries that are committed.

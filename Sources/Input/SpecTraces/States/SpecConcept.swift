@@ -53,3 +53,19 @@ public enum SpecMessageField: String, CaseIterable, Sendable {
   case lastIncludedIndex
   case lastIncludedTerm
 }
+
+extension SpecConcept {
+  /// Whether a value has the right type for the concept; names like `state` and `log` are used for other things too.
+  func mayHold(_ value: SpecValue?) -> Bool {
+    guard let value else { return false }
+    return switch self {
+    case .role: value.caseName != nil
+    case .log: value.pairs != nil
+    case .votedFor: value.boolean == nil
+    case .commitIndex, .lastApplied: value.isNumber || value["index"] != nil
+    case .snapshotIndex, .snapshotTerm, .logOffset, .currentTerm: value.isNumber
+    case .leader, .configuration, .votesGranted, .votesResponded, .nextIndex, .matchIndex, .messages, .action:
+      true
+    }
+  }
+}

@@ -2,229 +2,200 @@
 ///
 /// There is either one function from servers per concept, or one variable that holds a record per server.
 struct SpecLayout {
-  /// The location of a per-server value.
-  enum Place {
-    /// A function from servers.
-    case variable([String])
-    /// A field of the servers' records.
-    case field(String)
-  }
-
-  private(set) var places: [SpecConcept: Place] = [:]
-  /// The path of the variable that holds a record per server; empty if there is none.
-  private(set) var container: [String] = []
+  /// The concepts that have a value for each server.
+  var places: [SpecConcept: SpecPlace] = [:]
+  /// The variables that have a concept's name, but values that are not understood.
+  private(set) var unread: [SpecConcept: SpecPlace] = [:]
+  /// Every variable or field that has a value for each server.
+  private(set) var columns: [SpecPlace] = []
   /// Names of the servers, in the order of the state.
-  private(set) var servers: [String] = []
-  /// The path of the variable with the messages in flight; nil if there is none.
-  private(set) var messages: [String]?
+  let servers: [String]
+  /// The messages in flight.
+  private(set) var messages: SpecPlace?
+  /// The term, if there is one for all servers.
+  private(set) var globalTerm: SpecPlace?
+  /// The number of entries, if a log is a record that states it.
+  private(set) var logLength: SpecPlace?
   /// Whether all servers are members, because no variable describes membership.
   private(set) var allServersAreMembers = true
+  /// Whether variables that are not interpreted determine which entries are on disk.
+  private(set) var modelsDisk = false
+  /// The place whose keys are the servers.
+  private let anchor: SpecPlace
 
-  /// A variable, or a field of one that is a record.
-  struct Candidate {
-    let path: [String]
-    let value: SpecValue
-    let word: SpecWord
-
-    /// Whether the name matches the variable, or the field qualified by its variable.
-    func isCalled(_ name: SpecWord) -> Bool {
-      word == name || word.withoutVariableLetter == name
-        || path.count > 1 && SpecWord(path.joined(separator: ".")) == name
-    }
-  }
-
-  /// Locates the concepts in a state; throws if no variable looks like the servers' terms.
+  /// Locates the concepts in a state; throws if no variable looks like the servers' terms or roles.
   init(_ state: SpecState, _ vocabulary: SpecVocabulary) throws(StateError) {
-    let candidates = Self.candidates(in: state)
-    try findTerms(candidates, vocabulary)
-    findRest(candidates, vocabulary)
-    messages = Self.first(vocabulary.variables[.messages] ?? [], in: candidates)?.path
-    let isKnown = [SpecConcept.role, .votedFor, .log].contains { places[$0] != nil }
-    try checkNames(candidates, vocabulary.mapping)
-    guard isKnown else { throw Self.unrecognized(candidates) }
-    noteMembers(candidates)
+    let all = SpecPlace.all(in: state)
+    let terms = Self.terms(among: all, state, vocabulary)
+    guard let anchor = terms ?? Self.roles(among: all, state, vocabulary) else {
+      throw Self.unrecognized(state)
+    }
+    self.anchor = anchor
+    servers = anchor.serverNames(in: state)
+    places[.currentTerm] = terms
+    findColumns(among: all, state)
+    if terms == nil { try findGlobalTerm(among: all, state, vocabulary) }
+    findByName(state, vocabulary)
+    findRoles(state, vocabulary)
+    findPartsOfLog(state, vocabulary)
+    messages = all.first(called: vocabulary.variables[.messages])
+    try checkNames(among: all, state, vocabulary.mapping)
+    guard messages != nil || [SpecConcept.role, .votedFor, .log].contains(where: { places[$0] != nil })
+    else { throw Self.unrecognized(state) }
+    allServersAreMembers = !(all + columns).contains {
+      $0.mentions(["config", "member", "learner", "quorum", "cluster", "peers", "observer", "joint"])
+    }
+    modelsDisk = unusedColumns.contains { $0.mentions(["durable", "persist", "fsync", "flush", "stable"]) }
   }
 
   /// The step name that a variable of the state holds; it is looked up in every state, because the first may have none.
   static func action(in state: SpecState, _ vocabulary: SpecVocabulary) -> String? {
-    let words = vocabulary.variables[.action] ?? []
-    for (name, value) in state.variables.sorted(by: { $0.key < $1.key }) where words.contains(SpecWord(name))
-    {
-      return value.name ?? value.variant?.tag
-    }
-    return nil
+    actionVariable(in: state, vocabulary).flatMap { state.variables[$0]?.caseName }
+  }
+
+  static func actionVariable(in state: SpecState, _ vocabulary: SpecVocabulary) -> String? {
+    state.variables.keys.filter { vocabulary.variables[.action]?.contains(SpecWord($0)) == true }.min()
   }
 
   /// The value of a concept for a server.
   func value(_ concept: SpecConcept, of server: String, in state: SpecState) -> SpecValue? {
-    switch places[concept] {
-    case nil: nil
-    case .variable(let path): Self.member(server, of: Self.value(at: path, in: state))
-    case .field(let name): Self.member(server, of: Self.value(at: container, in: state))?[name]
-    }
-  }
-
-  /// The name of the variable that holds a concept, for an error.
-  func variableName(of concept: SpecConcept) -> String {
-    switch places[concept] {
-    case nil: concept.rawValue
-    case .variable(let path): path.joined(separator: ".")
-    case .field(let name): (container + [name]).joined(separator: ".")
-    }
-  }
-
-  static func value(at path: [String], in state: SpecState) -> SpecValue? {
-    guard let first = path.first, var value = state.variables[first] else { return nil }
-    for name in path.dropFirst() {
-      guard let next = value[name] else { return nil }
-      value = next
-    }
-    return value
+    places[concept]?.value(of: server, in: state)
   }
 
   /// The names of the servers in a state, which may gain or lose some.
-  func serverNames(in state: SpecState) -> [String] {
-    let path = container.isEmpty ? termPath : container
-    return (Self.value(at: path, in: state)?.pairs ?? []).compactMap { $0.key.serverName }
+  func serverNames(in state: SpecState) -> [String] { anchor.serverNames(in: state) }
+
+  var unusedColumns: [SpecPlace] {
+    columns.filter { column in column != messages && !places.values.contains { column.contains($0) } }
   }
 
-  private var termPath: [String] {
-    if case .variable(let path) = places[.currentTerm] { return path }
-    return []
-  }
-
-  private static func member(_ server: String, of value: SpecValue?) -> SpecValue? {
-    value?.pairs?.first { $0.key.serverName == server }?.value
-  }
-
-  private static func candidates(in state: SpecState) -> [Candidate] {
-    var candidates: [Candidate] = []
-    let variables = state.variables.sorted { $0.key < $1.key }
-    for (name, value) in variables {
-      candidates.append(Candidate(path: [name], value: value, word: SpecWord(name)))
-    }
-    for (name, value) in variables {
-      guard case .function(let pairs) = value else { continue }
-      for pair in pairs {
-        guard case .text(let field) = pair.key else { break }
-        candidates.append(Candidate(path: [name, field], value: pair.value, word: SpecWord(field)))
-      }
-    }
-    return candidates
-  }
+  /// Stops reading a concept whose values are not understood.
+  mutating func abandon(_ concept: SpecConcept) { unread[concept] = places.removeValue(forKey: concept) }
 
   /// Locates the terms: first as a top-level function, then in per-server records, then as a nested function.
-  private mutating func findTerms(
-    _ candidates: [Candidate], _ vocabulary: SpecVocabulary
+  private static func terms(among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary)
+    -> SpecPlace?
+  {
+    func find(_ places: [SpecPlace]) -> SpecPlace? {
+      places.first(called: vocabulary.variables[.currentTerm]) { $0.holds(in: state, \.isNumber) }
+    }
+    if let found = find(all.filter { $0.path.count == 1 }) { return found }
+    // Entries and commit points have a term too, but neither a role nor a vote nor a log.
+    let others = [SpecConcept.role, .votedFor, .log].flatMap { vocabulary.variables[$0] ?? [] }
+    for parts in all.map({ $0.parts(in: state) }) {
+      guard let found = find(parts) else { continue }
+      if parts.first(called: others) != nil || parts.contains(where: { holdsRoles($0, state, vocabulary) }) {
+        return found
+      }
+    }
+    return find(all)
+  }
+
+  private static func roles(among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary)
+    -> SpecPlace?
+  {
+    let fitting = (all + all.flatMap { $0.parts(in: state) }).filter { place in
+      place.holds(in: state) { vocabulary.role(of: $0) != nil }
+    }
+    return fitting.first(called: vocabulary.variables[.role]) ?? fitting.sole
+  }
+
+  /// Whether a place shows roles; one that only tells voters from learners does not.
+  private static func holdsRoles(_ place: SpecPlace, _ state: SpecState, _ vocabulary: SpecVocabulary) -> Bool
+  {
+    place.values(in: state).contains { (vocabulary.role(of: $0) ?? .learner) != .learner }
+  }
+
+  private mutating func findColumns(among all: [SpecPlace], _ state: SpecState) {
+    let siblings = all.filter {
+      $0.path.dropLast() == anchor.path.dropLast() && Set($0.serverNames(in: state)).isSuperset(of: servers)
+    }
+    let container = SpecPlace(path: anchor.path)
+    columns =
+      anchor.fields.isEmpty ? siblings : container.parts(in: state) + siblings.filter { $0 != container }
+  }
+
+  private mutating func findGlobalTerm(
+    among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary
   ) throws(StateError) {
     let words = vocabulary.variables[.currentTerm] ?? []
-    if let found = Self.first(words, in: candidates, where: { $0.path.count == 1 && $0.hasNumbers }) {
-      return take(variable: found)
-    }
-    for depth in 1...2 {
-      let fit = candidates.first { $0.path.count == depth && $0.holdsServers(words) }
-      if let fit { return take(container: fit, words) }
-    }
-    if let found = Self.first(words, in: candidates, where: \.hasNumbers) { return take(variable: found) }
-    let misshapen = candidates.first { $0.word == words.first && $0.path.count == 1 }
-    if let misshapen {
+    guard let place = all.first(called: words, where: { $0.path.count == 1 }),
+      let value = place.value(in: state)
+    else { return }
+    if value.naturalNumber != nil {
+      globalTerm = place
+    } else if place.word == words.first {
       throw StateError(
-        found: "the variable \(ReadingError.quote(misshapen.path[0])) holding \(misshapen.value.kindName)",
-        expected: "a term for each server")
-    }
-    throw Self.unrecognized(candidates)
-  }
-
-  private mutating func take(variable: Candidate) {
-    places[.currentTerm] = .variable(variable.path)
-    servers = (variable.value.pairs ?? []).compactMap { $0.key.serverName }
-  }
-
-  private mutating func take(container found: Candidate, _ words: [SpecWord]) {
-    container = found.path
-    servers = (found.value.pairs ?? []).compactMap { $0.key.serverName }
-    guard let record = found.value.pairs?.first?.value, case .function(let pairs) = record else { return }
-    let names = pairs.compactMap { $0.key.serverName }
-    for word in words {
-      guard let name = names.first(where: { SpecWord($0) == word && record[$0]?.integer != nil }) else {
-        continue
-      }
-      places[.currentTerm] = .field(name)
-      return
+        found: "the variable \(ReadingError.quote(place.name)) holding \(value.kindName)",
+        expected: "a term for each server, or one for all")
     }
   }
 
-  private mutating func findRest(_ candidates: [Candidate], _ vocabulary: SpecVocabulary) {
+  private mutating func findByName(_ state: SpecState, _ vocabulary: SpecVocabulary) {
     for concept in SpecConcept.allCases where ![.currentTerm, .messages, .action].contains(concept) {
-      let words = vocabulary.variables[concept] ?? []
-      places[concept] =
-        container.isEmpty ? variable(concept, words, candidates) : field(concept, words, candidates)
+      places[concept] = columns.first(called: vocabulary.variables[concept]) { place in
+        guard let value = place.values(in: state).first, concept.mayHold(value) else { return false }
+        // A collection of "votes" is what a candidate has received.
+        return concept != .votedFor || vocabulary.mapping.named[concept] != nil
+          || value.elements == nil && value.pairs == nil || value.variant != nil || !place.mentions(["votes"])
+      }
+    }
+    if places[.log] == nil { unread[.log] = columns.first(called: vocabulary.variables[.log]) }
+  }
+
+  /// Prefers a variable whose values are roles to one that only has the name.
+  private mutating func findRoles(_ state: SpecState, _ vocabulary: SpecVocabulary) {
+    guard vocabulary.mapping.named[.role] == nil else { return }
+    let fitting = columns.filter { Self.holdsRoles($0, state, vocabulary) }
+    if let found = fitting.first(called: vocabulary.variables[.role]) ?? fitting.sole {
+      places[.role] = found
     }
   }
 
-  private func variable(
-    _ concept: SpecConcept, _ words: [SpecWord], _ candidates: [Candidate]
-  ) -> Place? {
-    let found = Self.first(words, in: candidates) {
-      $0.path.dropLast() == termPath.dropLast() && covers($0.value)
-        && concept.mayHold($0.value.pairs?.first?.value)
+  /// Locates the fields of a record around the entries; any other field may shift them, so the log is then not read.
+  private mutating func findPartsOfLog(_ state: SpecState, _ vocabulary: SpecVocabulary) {
+    var parts = places[.log]?.parts(in: state) ?? []
+    guard !parts.isEmpty else { return }
+    guard let entries = parts.first(called: vocabulary.logFields) else { return abandon(.log) }
+    parts.removeAll { $0 == entries }
+    func take(_ words: [SpecWord]) -> SpecPlace? {
+      let found = parts.first(called: words) { $0.holds(in: state, \.isNumber) }
+      parts.removeAll { $0 == found }
+      return found
     }
-    return found.map { .variable($0.path) }
-  }
-
-  private func field(_ concept: SpecConcept, _ words: [SpecWord], _ candidates: [Candidate]) -> Place? {
-    let records = candidates.first { $0.path == container }?.value
-    guard let record = records?.pairs?.first?.value, case .function(let pairs) = record else { return nil }
-    for word in words {
-      let found = pairs.first { $0.key.name.map { SpecWord($0) } == word && concept.mayHold($0.value) }
-      if let name = found?.key.name { return .field(name) }
+    for concept in [SpecConcept.logOffset, .snapshotIndex, .snapshotTerm, .commitIndex, .lastApplied] {
+      let words = (vocabulary.variables[concept] ?? []) + (concept == .logOffset ? [SpecWord("offset")] : [])
+      if let found = take(words), places[concept] == nil { places[concept] = found }
     }
-    return nil
-  }
-
-  /// Whether a value has an element for every server.
-  private func covers(_ value: SpecValue) -> Bool {
-    guard let pairs = value.pairs else { return false }
-    let keys = Set(pairs.compactMap { $0.key.serverName })
-    return servers.allSatisfy { keys.contains($0) }
-  }
-
-  /// The first fitting candidate that has the earliest of these names.
-  private static func first(
-    _ words: [SpecWord], in candidates: [Candidate], where fits: (Candidate) -> Bool = { _ in true }
-  ) -> Candidate? {
-    for word in words {
-      if let found = candidates.first(where: { $0.isCalled(word) && fits($0) }) { return found }
-    }
-    return nil
+    logLength = take(["len", "length", "size"].map { SpecWord($0) })
+    let isDeclared = vocabulary.mapping.logFields != SpecMapping.standard.logFields
+    if !parts.isEmpty, !isDeclared { abandon(.log) }
   }
 
   /// Throws unless every variable that a mapping names exists and has a suitable type.
-  private func checkNames(_ candidates: [Candidate], _ mapping: SpecMapping) throws(StateError) {
+  private func checkNames(among all: [SpecPlace], _ state: SpecState, _ mapping: SpecMapping)
+    throws(StateError)
+  {
     for concept in SpecConcept.allCases {
-      guard let name = mapping.named[concept] else { continue }
-      let isFound: Bool =
-        switch concept {
-        case .messages: messages != nil
-        case .action: candidates.contains { $0.isCalled(SpecWord(name)) }
-        default: places[concept] != nil
-        }
-      if isFound { continue }
-      let value = candidates.first { $0.isCalled(SpecWord(name)) }?.value
+      guard let name = mapping.named[concept], places[concept] == nil, unread[concept] == nil else {
+        continue
+      }
+      let value = all.first(called: [SpecWord(name)])?.value(in: state)
+      if value != nil, [.messages, .action].contains(concept) { continue }
+      if concept == .currentTerm, globalTerm != nil { continue }
       throw StateError(
         found: "\(value?.kindName ?? "nothing") in the variable \(ReadingError.quote(name))",
         expected: "the \(concept.rawValue) of each server, as declared in the mapping")
     }
   }
 
-  private mutating func noteMembers(_ candidates: [Candidate]) {
-    let parts = ["config", "member", "learner", "quorum", "cluster", "peers", "observer", "joint"].map {
-      SpecWord($0)
-    }
-    var words = candidates.map(\.word)
-    if !container.isEmpty, let records = candidates.first(where: { $0.path == container })?.value {
-      words += records.pairs?.first?.value.pairs?.compactMap { $0.key.name.map { SpecWord($0) } } ?? []
-    }
-    allServersAreMembers = !words.contains { word in parts.contains { word.contains($0) } }
+  /// The error of a state in which no server can be found.
+  private static func unrecognized(_ state: SpecState) -> StateError {
+    let names = state.variables.keys.sorted().map { ReadingError.escape($0) }
+    return StateError(
+      found: names.isEmpty ? "no variables" : "the variables \(names.prefix(40).joined(separator: ", "))",
+      expected:
+        "variables for each server's term and its role, vote or log; name them in a mapping such as `{states: mine, variables: {currentTerm: NAME, role: NAME, votedFor: NAME, log: NAME}}` (see Documentation/Mappings.md, State sequences)"
+    )
   }
 }

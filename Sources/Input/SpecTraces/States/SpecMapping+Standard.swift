@@ -26,7 +26,10 @@ extension SpecMapping {
   }()
 
   private static let standardVariables: [SpecConcept: [String]] = [
-    .currentTerm: ["currentTerm", "currTerm", "curTerm", "currentEpoch", "term", "terms", "epoch"],
+    .currentTerm: [
+      "currentTerm", "currTerm", "curTerm", "currentEpoch", "term", "terms", "epoch", "currentTerms",
+      "globalCurrentTerm", "globalTerm",
+    ],
     .role: [
       "role", "roles", "raftState", "serverState", "nodeState", "leadershipState", "state", "states",
       "status", "st",
@@ -38,7 +41,7 @@ extension SpecMapping {
     .log: ["log", "logs", "entries"],
     .commitIndex: [
       "commitIndex", "commitIdx", "commitIndices", "committedIndex", "commit", "highWatermark", "commitLen",
-      "commitLength", "committed",
+      "commitLength", "committed", "commitPoint",
     ],
     .lastApplied: ["lastApplied", "appliedIndex", "lastAppliedIndex", "applied", "appliedIdx", "applyIndex"],
     .snapshotIndex: [
@@ -84,8 +87,8 @@ extension SpecMapping {
     .source: ["source", "src", "from", "sender"],
     .destination: ["dest", "dst", "to", "destination", "receiver", "recipient"],
     .term: ["term", "epoch", "currentTerm"],
-    .lastLogIndex: ["lastLogIndex", "lastLogIdx"],
-    .lastLogTerm: ["lastLogTerm"],
+    .lastLogIndex: ["lastLogIndex", "lastLogIdx", "lastLogOffset"],
+    .lastLogTerm: ["lastLogTerm", "lastLogEpoch"],
     .isPreVote: ["preVote", "isPreVote", "preElection", "prevote"],
     .voteGranted: ["voteGranted", "granted", "grant"],
     .prevLogIndex: ["prevLogIndex", "prevLogIdx", "prevIndex", "prevIdx"],

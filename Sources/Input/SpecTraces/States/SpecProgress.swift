@@ -50,6 +50,14 @@ struct SpecProgress {
     return changes
   }
 
+  /// The votes that a server has counted and its indices for the others, exactly as the state has them.
+  func volatileState(of name: String, _ server: SpecServer, _ reading: SpecReading) -> VolatileState {
+    var progress = countsMatchAsRaft ? Self.progress(of: name, server, reading) : []
+    for k in progress.indices where !countsNextAsRaft { progress[k].nextIndex = .unknown }
+    return VolatileState(
+      progress: progress, votesGranted: Observed(server.volatile.votesGranted.flatMap(reading.servers)))
+  }
+
   private mutating func omitUnreliable(_ progress: inout FollowerProgress, of leader: String) {
     // Index 0 is a placeholder for a server that the leader does not replicate to.
     if !countsNextAsRaft || progress.nextIndex == .known(.zero) { progress.nextIndex = .unknown }

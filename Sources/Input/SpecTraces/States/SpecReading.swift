@@ -1,7 +1,7 @@
 /// Reads the servers' states according to a `SpecLayout`.
 struct SpecReading {
   let vocabulary: SpecVocabulary
-  let layout: SpecLayout
+  var layout: SpecLayout
   let symbols: TraceSymbols
   /// What is added to the specification's indexes to count from 1, as Raft does.
   private(set) var indexShift: Int64 = 0
@@ -9,6 +9,10 @@ struct SpecReading {
   var logsAreTrimmed = true
   /// Whether every log begins with a dummy entry at index 0.
   private var hasSentinel = false
+  /// Whether a log's offset is the index of its first entry, rather than the one before.
+  private var offsetIsFirstIndex = false
+  /// Whether logs have a fixed length, and entries of term 0 in their free places.
+  private var isPadded = false
   /// The values that mean "no vote" in the first state.
   private var noVotes: Set<SpecValue> = []
 
@@ -17,6 +21,30 @@ struct SpecReading {
     self.symbols = symbols
     layout = try SpecLayout(state, vocabulary)
     decideBase(state)
+    decideShapeOfLogs(state)
+    noteInitialVotes(state)
+  }
+
+  /// Begins to read a variable that still has its initial values in `state`.
+  mutating func adopt(_ place: SpecPlace, as concept: SpecConcept, initially state: SpecState) {
+    layout.places[concept] = place
+    if concept == .votedFor { noteInitialVotes(state) }
+  }
+
+  private mutating func decideShapeOfLogs(_ state: SpecState) {
+    offsetIsFirstIndex = layout.servers.allSatisfy { name in
+      let offset = layout.value(.logOffset, of: name, in: state).flatMap { index(in: $0) }
+      let snapshot = layout.value(.snapshotIndex, of: name, in: state).flatMap { index(in: $0) }
+      return offset != .zero && offset?.previous == (snapshot ?? .zero)
+    }
+    isPadded = layout.servers.allSatisfy { name in
+      let pairs = layout.value(.log, of: name, in: state).flatMap { entries(of: $0) }?.pairs ?? []
+      return pairs.count > 1
+        && pairs.allSatisfy { $0.value == pairs[0].value && term(ofEntry: $0.value) == .known(.zero) }
+    }
+  }
+
+  private mutating func noteInitialVotes(_ state: SpecState) {
     for server in layout.servers {
       guard let vote = layout.value(.votedFor, of: server, in: state),
         !([vote] + (vote.elements ?? [])).contains(where: { serverID($0) != nil })
@@ -60,14 +88,21 @@ struct SpecReading {
   /// Reads a server's state; throws if a variable's value does not fit its concept.
   func server(_ name: String, in state: SpecState) throws(StateError) -> SpecServer {
     var server = SpecServer()
-    server.currentTerm = .known(try term(name, in: state))
-    server.role = layout.value(.role, of: name, in: state).map { role($0) } ?? .unknown
+    if layout.places[.currentTerm] != nil { server.currentTerm = .known(try term(name, in: state)) }
+    server.role = Observed(layout.value(.role, of: name, in: state).flatMap { vocabulary.role(of: $0) })
     server.votedFor = layout.value(.votedFor, of: name, in: state).map { vote($0) } ?? .unknown
     server.leader = layout.value(.leader, of: name, in: state).map { vote($0) } ?? .unknown
     server.commitIndex = try index(.commitIndex, of: name, in: state)
     server.lastApplied = try index(.lastApplied, of: name, in: state)
     server.snapshot = try snapshot(of: name, in: state)
     server.log = try log(of: name, server.snapshot, in: state)
+    server.isLogDurable = !layout.modelsDisk
+    if let index = server.commitIndex.value, index > .zero,
+      let term = layout.value(.commitIndex, of: name, in: state)?["term"]?.naturalNumber
+    {
+      server.commitPoint = LogPosition(term: Term(term), index: index)
+      if server.log?.term(at: index) != .known(Term(term)) { server.commitIndex = .unknown }
+    }
     server.configuration = configuration(of: name, in: state)
     server.volatile.votesGranted = layout.value(.votesGranted, of: name, in: state)
     server.volatile.votesResponded = layout.value(.votesResponded, of: name, in: state)
@@ -90,11 +125,6 @@ struct SpecReading {
       throw misfit(.currentTerm, of: name, value, "a term (an integer of at least 0)")
     }
     return Term(term)
-  }
-
-  private func role(_ value: SpecValue) -> Observed<Role> {
-    guard let word = value.variant?.tag ?? value.name ?? value["tag"]?.name else { return .unknown }
-    return Observed(vocabulary.role(SpecWord(word)))
   }
 
   /// A vote for a server, or none; specifications write it as a value, an option, or a set or sequence of at most one element.
@@ -147,22 +177,34 @@ struct SpecReading {
     of name: String, _ snapshot: Observed<LogPosition>, in state: SpecState
   ) throws(StateError) -> SpecLog? {
     guard let value = layout.value(.log, of: name, in: state) else { return nil }
-    guard let pairs = entries(of: value)?.pairs else {
+    guard let list = entries(of: value), var pairs = list.pairs else {
       throw misfit(.log, of: name, value, "a sequence of entries")
     }
+    if list.isFunction { pairs.sort { ($0.key.integer ?? 0) < ($1.key.integer ?? 0) } }
+    if let length = layout.logLength?.value(of: name, in: state)?.naturalNumber {
+      pairs = Array(pairs.prefix(Int(clamping: length)))
+    }
+    while let last = pairs.last, isFreePlace(last.value) { pairs.removeLast() }
     var log = SpecLog()
-    if let position = snapshot.value, logsAreTrimmed {
-      log.offset = position.index
-      log.offsetTerm = .known(position.term)
-    } else if let offset = layout.value(.logOffset, of: name, in: state)?.integer, let index = index(offset) {
-      log.offset = index
-      log.offsetTerm = index == .zero ? .known(.zero) : .unknown
+    if let offset = layout.value(.logOffset, of: name, in: state).flatMap({ index(in: $0) }) {
+      log.offset = offsetIsFirstIndex && offset > .zero ? offset.previous : offset
+    } else if logsAreTrimmed {
+      log.offset = try index(.snapshotIndex, of: name, in: state).value ?? .zero
+    }
+    if log.offset > .zero {
+      log.offsetTerm = snapshot.value?.index == log.offset ? snapshot.map { $0.term } : .unknown
     }
     let first = Int64(clamping: log.offset.rawValue) &+ (hasSentinel ? 0 : 1)
     for pair in pairs {
-      try append(pair, after: first, isFunction: value.isFunction, to: &log, name)
+      try append(pair, after: first, isFunction: list.isFunction, to: &log, name)
     }
     return log
+  }
+
+  /// Whether a value fills a place of a fixed-length log that has no entry.
+  private func isFreePlace(_ value: SpecValue) -> Bool {
+    value == .null || value.caseName.map(vocabulary.isNone) == true
+      || isPadded && term(ofEntry: value) == .known(.zero)
   }
 
   /// Adds one entry to a log; `first` is the index of a sequence's first element.
@@ -240,7 +282,8 @@ struct SpecReading {
 
   /// Digests a command and remembers its text for reports.
   private func digest(_ command: SpecValue, shownAs shown: SpecValue? = nil) -> PayloadHash {
-    let digest = PayloadHash(of: command.canonical.span)
+    let bytes = command.comparable.canonical
+    let digest = PayloadHash(of: bytes.span)
     if !symbols.payloadTexts.contains(digest) {
       let text = Array((shown ?? command).textTLA.utf8)
       symbols.payloadTexts.describe(digest, as: text.span)
@@ -248,7 +291,7 @@ struct SpecReading {
     return digest
   }
 
-  private func configuration(of name: String, in state: SpecState) -> Observed<ConfigurationID> {
+  func configuration(of name: String, in state: SpecState) -> Observed<ConfigurationID> {
     if let value = layout.value(.configuration, of: name, in: state) { return members(value) }
     guard layout.allServersAreMembers else { return .unknown }
     return .known(symbols.configuration(Configuration(voters: layout.servers.map { symbols.server($0) })))
@@ -266,7 +309,7 @@ struct SpecReading {
   }
 
   /// The servers of a set; nil if it has other elements.
-  private func servers(_ value: SpecValue) -> [ServerID]? {
+  func servers(_ value: SpecValue) -> [ServerID]? {
     guard let elements = value.elements else { return nil }
     let servers = elements.compactMap { serverID($0) }
     return servers.count == elements.count ? servers : nil
@@ -277,7 +320,7 @@ struct SpecReading {
   ) -> StateError {
     StateError(
       found:
-        "\(value?.kindName ?? "nothing") for \(ReadingError.escape(server)) in \(ReadingError.escape(layout.variableName(of: concept)))",
+        "\(value?.kindName ?? "nothing") for \(ReadingError.escape(server)) in \(ReadingError.escape(layout.places[concept]?.name ?? concept.rawValue))",
       expected: expected)
   }
 }

@@ -1,15 +1,17 @@
 extension SpecServer {
-  /// Whether the volatile state, and nothing else, has returned to its initial values, as in a restart (Raft Figure 2).
+  /// Whether the volatile state, and at most the vote besides, has returned to its initial values, as in a restart (Raft Figure 2).
   ///
   /// A commit index that drops to 0 also implies a restart, whatever the initial state was.
   func forgets(what earlier: SpecServer, asIn first: SpecServer) -> Bool {
     guard role.value ?? .follower == .follower, currentTerm == earlier.currentTerm,
-      votedFor == earlier.votedFor, log == earlier.log, snapshot == earlier.snapshot
+      votedFor == earlier.votedFor || votedFor == .known(nil), log == earlier.log,
+      snapshot == earlier.snapshot
     else { return false }
     if commitIndex == .known(.zero), commitIndex != earlier.commitIndex { return true }
     return volatile == first.volatile && volatile != Volatile() && commitIndex == first.commitIndex
       && lastApplied == first.lastApplied
-      && (earlier.role.value ?? .follower != .follower || commitIndex != earlier.commitIndex)
+      && (earlier.role.value ?? .follower != .follower || commitIndex != earlier.commitIndex
+        || votedFor != earlier.votedFor)
   }
 
   /// Whether the server has counted a new vote or a higher match index of a peer, in the same term and role.

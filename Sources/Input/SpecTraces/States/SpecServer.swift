@@ -7,6 +7,10 @@ struct SpecServer: Equatable {
   /// Nil if the specification has no log.
   var log: SpecLog?
   var commitIndex: Observed<LogIndex> = .unknown
+  /// The last committed entry, if the specification names it by term and index; the log need not hold it.
+  var commitPoint: LogPosition?
+  /// Whether the whole log is on disk, because the specification does not model the disk.
+  var isLogDurable = true
   var lastApplied: Observed<LogIndex> = .unknown
   var snapshot: Observed<LogPosition> = .unknown
   var configuration: Observed<ConfigurationID> = .unknown
@@ -32,7 +36,7 @@ struct SpecServer: Equatable {
     if let log {
       observation.lastLogIndex = .known(log.lastIndex)
       observation.lastLogTerm = log.lastTerm
-      observation.durableIndex = .known(log.lastIndex)
+      if isLogDurable { observation.durableIndex = .known(log.lastIndex) }
     }
     observation.commitIndex = commitIndex
     observation.lastApplied = lastApplied

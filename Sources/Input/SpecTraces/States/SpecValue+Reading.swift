@@ -67,6 +67,26 @@ extension SpecValue {
     return (tag, value)
   }
 
+  /// The name of an enumeration's case, which may be the tag of a variant.
+  var caseName: String? { name ?? self["tag"]?.name }
+
+  /// The fields of a record; none for any other value.
+  var fieldNames: [String] {
+    guard case .function(let pairs) = self else { return [] }
+    return pairs.compactMap { $0.key.isNumber ? nil : $0.key.name }
+  }
+
+  /// The value without the distinctions that TLC's JSON loses, in which a set and an empty function are arrays.
+  ///
+  /// Values that differ in this form are certain to differ.
+  var comparable: SpecValue {
+    switch self {
+    case .null, .boolean, .integer, .text: self
+    case .sequence(let values), .set(let values): .set(values.map(\.comparable))
+    case .function(let pairs): .function(pairs.map { Pair($0.key.comparable, $0.value.comparable) })
+    }
+  }
+
   /// The value of a record's field of exactly that name.
   subscript(field: String) -> SpecValue? {
     guard case .function(let pairs) = self else { return nil }

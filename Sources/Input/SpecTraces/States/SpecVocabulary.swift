@@ -17,7 +17,10 @@ struct SpecVocabulary {
     variables = mapping.variables.mapValues { $0.map { SpecWord($0) } }
     logFields = mapping.logFields.map { SpecWord($0) }
     entryFields = mapping.entryFields.mapValues { $0.map { SpecWord($0) } }
-    roles = Self.table(mapping.roles.map { ($0.word, $0.role) })
+    let decorated = mapping.roles.filter { $0.word.count > 1 }.flatMap { word, role in
+      ["State", "Role", "Status", "Raft", "S"].flatMap { [($0 + word, role), (word + $0, role)] }
+    }
+    roles = Self.table(mapping.roles.map { ($0.word, $0.role) } + decorated)
     messageTypes = Self.table(mapping.messageTypes.map { ($0.word, $0.type) })
     messageFields = Self.table(
       SpecMessageField.allCases.flatMap { field in (mapping.messageFields[field] ?? []).map { ($0, field) } })
@@ -32,7 +35,7 @@ struct SpecVocabulary {
     Dictionary(pairs.map { (SpecWord($0.0), $0.1) }, uniquingKeysWith: { first, _ in first })
   }
 
-  func role(_ word: SpecWord) -> Role? { roles[word] }
+  func role(of value: SpecValue) -> Role? { value.caseName.flatMap { roles[SpecWord($0)] } }
 
   func messageType(_ word: SpecWord) -> MessageType? {
     messageTypes[word] ?? word.withoutMessageLetter.flatMap { messageTypes[$0] }

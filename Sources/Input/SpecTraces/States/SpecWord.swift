@@ -34,6 +34,8 @@ struct SpecWord: Hashable, Sendable {
     bytes.count > 1 && bytes[0] == UInt8(ascii: "v") ? SpecWord(bytes: Array(bytes.dropFirst())) : nil
   }
 
+  func contains(anyOf parts: [String]) -> Bool { parts.contains { contains(SpecWord($0)) } }
+
   /// Whether another word is a part of this one.
   func contains(_ part: SpecWord) -> Bool {
     !part.bytes.isEmpty && bytes.span.contains(phrase: part.bytes)

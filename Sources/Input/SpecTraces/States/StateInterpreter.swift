@@ -9,11 +9,12 @@ public struct StateInterpreter {
 
   /// Whether `nextIndex` and `matchIndex` are read; false for a tool whose states may be in the middle of a step.
   var readsProgress = true
+  var recorder: BehaviorRecorder
 
   private let vocabulary: SpecVocabulary
-  private let symbols: TraceSymbols
+  let symbols: TraceSymbols
   private var behavior: Behavior?
-  private var group: GroupID = TraceSymbols.defaultGroup
+  private(set) var group: GroupID = TraceSymbols.defaultGroup
   private var behaviorCount = 0
   /// Whether events are emitted for sent and received messages.
   private var emitsMessages = true
@@ -21,6 +22,12 @@ public struct StateInterpreter {
   /// What is kept of a behavior (TLA+'s term for one run): mainly its first and its latest state.
   private struct Behavior {
     var reading: SpecReading
+    var recognition: SpecRecognition
+    let firstState: SpecState
+    var state: SpecState
+    var inventory = SpecInventory()
+    /// By server, the request that it has begun to handle.
+    var unfinished: [String: Message] = [:]
     var initial: [String: SpecServer] = [:]
     var servers: SpecServers = []
     var network = SpecNetwork()
@@ -35,6 +42,7 @@ public struct StateInterpreter {
     vocabulary = SpecVocabulary(mapping)
     self.symbols = symbols
     dialect = mapping.dialect
+    recorder = BehaviorRecorder(symbols)
   }
 
   /// Begins an independent behavior, which becomes a separate group; the first is the default group.
@@ -58,11 +66,55 @@ public struct StateInterpreter {
   ) throws(StateError) {
     if behaviorCount == 0 { beginBehavior() }
     if state.saysThatStepsMayBeMissing { dialect.isComplete = false }
-    guard var last = behavior else {
-      behavior = try begin(state, &events)
-      return
+    if var last = behavior {
+      let step = try advance(&last, to: state, &events)
+      keep(last, events: step)
+    } else {
+      let first = events.count
+      let new = try begin(state, &events)
+      keep(new, events: Array(events[first...]))
     }
-    var next = try read(state, &last.reading, after: last)
+  }
+
+  /// Stores a behavior that has reached a new state, and records that state.
+  private mutating func keep(_ behavior: Behavior, events: [TraceEvent]) {
+    let servers = behavior.servers.map { name, server in
+      var observation = server.observation
+      observation.votedFor = behavior.oldVotes[name] ?? server.votedFor
+      return BehaviorState.Server(
+        symbols.server(name), observation, log: server.log?.entries,
+        volatile: behavior.progress?.volatileState(of: name, server, behavior.reading))
+    }
+    recorder.record(behavior.state, servers: servers, events: events, behavior.reading, in: group)
+    let layout = behavior.reading.layout
+    if layout.globalTerm != nil || !layout.unread.isEmpty { dialect.isComplete = false }
+    var kept = behavior
+    kept.inventory.noteRoles(behavior.servers, after: self.behavior?.servers ?? [], behavior.state, layout)
+    kept.inventory.describe(
+      behavior.state, behavior.reading, commits: behavior.commitHistory?.variable,
+      in: &symbols.behaviors[group, default: CheckedBehavior()])
+    self.behavior = kept
+  }
+
+  /// Reads the last state again if the step to `state` reveals the meaning of further variables.
+  private func recognizeVariables(_ last: inout Behavior, _ state: SpecState) throws(StateError) {
+    let concepts = last.recognition.recognize(from: last.state, to: state, &last.reading)
+    guard !concepts.isEmpty else { return }
+    last.servers = try last.reading.servers(in: last.state, after: (last.state, last.servers))
+    last.initial = [:]
+    for (name, server) in try last.reading.servers(in: last.firstState, after: nil) {
+      last.initial[name] = server
+    }
+    recorder.complete(concepts, from: last.servers, in: group)
+  }
+
+  /// Appends the events of a step, and returns those that are kept with its state.
+  private mutating func advance(_ last: inout Behavior, to state: SpecState, _ events: inout [TraceEvent])
+    throws(StateError) -> [TraceEvent]
+  {
+    let first = events.count
+    try recognizeVariables(&last, state)
+    var next = try read(state, &last.reading, after: (last.state, last.servers))
     noteElectionsInOneStep(last, next.servers)
     noteUnknownWords(next.servers)
     note(next.network, in: last.reading)
@@ -76,13 +128,16 @@ public struct StateInterpreter {
     if emitsMessages, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
     step.emitsMessages = emitsMessages
     step.volatileStates = progressChanges(&last, next.servers, next.network)
+    step.unfinished = last.unfinished
     step.emit(to: &events)
+    last.unfinished = step.unfinished
     emitCommitHistory(&last, next.servers, state, &events)
     noteConfigurations(last.servers, next.servers)
     last.servers = next.servers
     last.network = next.network
     for (name, server) in next.servers where last.initial[name] == nil { last.initial[name] = server }
-    behavior = last
+    last.state = state
+    return step.includingOwnMessages(events[first...])
   }
 
   /// Appends the events of a state, and adds the file and the line to any error.
@@ -136,9 +191,10 @@ public struct StateInterpreter {
     return isChanged
   }
 
-  /// Marks the trace incomplete if, without messages, a server becomes leader of a new term in one step.
+  /// Marks the trace incomplete if a server becomes leader of a new term in one step, without messages or together with its voters.
   private mutating func noteElectionsInOneStep(_ last: Behavior, _ servers: SpecServers) {
-    guard last.reading.layout.messages == nil else { return }
+    let changes = servers.count { $0.server != last.servers[$0.name] }
+    guard last.reading.layout.messages == nil || changes > 1 else { return }
     let isElected = servers.contains { name, server in
       guard server.role == .known(.leader), let earlier = last.servers[name] else { return false }
       return server.currentTerm.value ?? .zero > earlier.currentTerm.value ?? .zero
@@ -149,7 +205,9 @@ public struct StateInterpreter {
   private mutating func begin(
     _ state: SpecState, _ events: inout [TraceEvent]
   ) throws(StateError) -> Behavior {
-    var new = Behavior(reading: try SpecReading(state, vocabulary, symbols))
+    let reading = try SpecReading(state, vocabulary, symbols)
+    var new = Behavior(
+      reading: reading, recognition: SpecRecognition(reading.layout), firstState: state, state: state)
     let first = try read(state, &new.reading, after: nil)
     if new.reading.layout.messages == nil { dialect.showsMessages = false }
     // Only the messages and the votes would show how a candidate handles its own vote.
@@ -201,43 +259,25 @@ public struct StateInterpreter {
   }
 
   private func read(
-    _ state: SpecState, _ reading: inout SpecReading, after last: Behavior?
+    _ state: SpecState, _ reading: inout SpecReading, after previous: SpecReading.Previous?
   ) throws(StateError) -> (servers: SpecServers, network: SpecNetwork) {
-    var servers: SpecServers = []
-    for name in reading.layout.serverNames(in: state) {
-      servers.append((name, try reading.server(name, in: state)))
-    }
-    if let last, reading.logsAreTrimmed, Self.keepsSnapshottedEntries(last.servers, servers) {
-      reading.logsAreTrimmed = false
-      for i in servers.indices { servers[i].server = try reading.server(servers[i].name, in: state) }
-    }
-    guard let path = reading.layout.messages, let value = SpecLayout.value(at: path, in: state) else {
+    let servers = try reading.servers(in: state, after: previous)
+    guard let value = reading.layout.messages?.value(in: state) else {
       return (servers, SpecNetwork())
     }
     return (servers, try SpecNetwork(value, reading))
   }
 
-  /// Whether a snapshot was taken without shortening the log, which shows that the specification does not compact logs.
-  private static func keepsSnapshottedEntries(_ before: SpecServers, _ after: SpecServers) -> Bool {
-    for (name, server) in after {
-      guard let earlier = before[name], let log = server.log,
-        let earlierLog = earlier.log, let snapshot = server.snapshot.value, !log.entries.isEmpty,
-        snapshot.index > earlier.snapshot.value?.index ?? snapshot.index,
-        log.entries.count == earlierLog.entries.count, earlier.commitIndex == server.commitIndex
-      else { continue }
-      return true
-    }
-    return false
-  }
-
   /// Adjusts the dialect to how completely the network shows messages.
   ///
   /// A set hides resent messages and those that are handled without removal. No message events are emitted
-  /// for it, because the checker would assume that none is missing. A message that is not understood may be
+  /// for it, because the checker would assume that none is missing, unless they are all that there is to check. A message that is not understood may be
   /// an acknowledgement.
   private mutating func note(_ network: SpecNetwork, in reading: SpecReading) {
+    let hasOnlyTerms = [SpecConcept.role, .votedFor, .log].allSatisfy { reading.layout.places[$0] == nil }
+    if hasOnlyTerms { dialect.isComplete = false }
     if network.hidesRepetitions {
-      emitsMessages = false
+      if !hasOnlyTerms { emitsMessages = false }
       dialect.showsMessages = false
     }
     if !network.isUnderstood {

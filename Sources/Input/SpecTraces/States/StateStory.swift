@@ -49,7 +49,8 @@ struct StateStory {
     _ after: SpecServer, _ received: [Message], _ events: inout [TraceEvent]
   ) {
     guard after.currentTerm != view.currentTerm else { return }
-    let campaigns = after.hasCampaigned && !received.contains { $0.term == after.currentTerm }
+    let campaigns =
+      after.currentTerm.isKnown && after.hasCampaigned && !received.contains { $0.term == after.currentTerm }
     if campaigns, after.currentTerm.value ?? .zero > view.currentTerm.value ?? .zero {
       emit(.campaignStarted, &events, .before)
     }
@@ -131,7 +132,8 @@ struct StateStory {
     // The server took the snapshot itself if it already held and had committed the last included entry.
     let isOwn =
       target.offset > log.offset && target.offset <= log.lastIndex
-      && target.offset <= view.commitIndex.value ?? .zero && log.term(at: target.offset) == target.offsetTerm
+      && target.offset <= view.commitIndex.value ?? .zero
+      && log.term(at: target.offset).agrees(with: target.offsetTerm)
     if isOwn {
       log.entries.removeFirst(Int(target.offset.rawValue - log.offset.rawValue))
     } else {

@@ -17,6 +17,8 @@ struct StepInterpreter {
   var emitsMessages = true
   /// By server, the volatile state that its last event of the step shows.
   var volatileStates: [String: VolatileState] = [:]
+  /// By server, the request that its last step began to handle and left in the network.
+  var unfinished: [String: Message] = [:]
 
   /// The messages that the step removes from the network or adds to it; `repeated` ones are duplicates.
   private struct Traffic {
@@ -26,7 +28,7 @@ struct StepInterpreter {
     var repeated: [Message] = []
   }
 
-  func emit(to events: inout [TraceEvent]) {
+  mutating func emit(to events: inout [TraceEvent]) {
     let traffic = traffic
     for message in traffic.lost where emitsMessages {
       emit(.messageDropped(message), at: message.source, &events)
@@ -49,7 +51,9 @@ struct StepInterpreter {
       + after.indices.filter { becomesLeader[$0] }.map { after[$0] }
   }
 
-  private func emit(_ name: String, _ server: SpecServer, _ traffic: Traffic, _ events: inout [TraceEvent]) {
+  private mutating func emit(
+    _ name: String, _ server: SpecServer, _ traffic: Traffic, _ events: inout [TraceEvent]
+  ) {
     let id = symbols.server(name)
     guard let earlier = before[name] else {
       return StateStory(of: id, as: server, group, state.position).start(&events)
@@ -58,13 +62,18 @@ struct StepInterpreter {
     let first = events.count
     let received = traffic.received.filter { $0.destination == .known(id) }
     let sent = traffic.sent.filter { $0.source == id }
+    guard server != earlier || !received.isEmpty || !sent.isEmpty else { return }
+    let begun = unfinished.removeValue(forKey: name)
     if restarts(name, from: earlier, to: server, received, sent) {
       for message in received where emitsMessages { story.emit(.messageDropped(message), &events, .before) }
       story.restart(as: server, &events)
     } else {
-      let causes =
-        received.isEmpty ? [messageInFlight(explaining: earlier, server, id)].compactMap { $0 } : received
-      for message in causes where emitsMessages { story.emit(.messageReceived(message), &events, .before) }
+      let request = received.isEmpty ? requestInFlight(explaining: earlier, server, id, begun: begun) : nil
+      unfinished[name] = request
+      let causes = request.map { [$0] } ?? received
+      for message in causes where emitsMessages && (causes.count > 1 || message != begun) {
+        story.emit(.messageReceived(message), &events, .before)
+      }
       story.emitChanges(to: server, received: received, &events)
     }
     for message in sent where emitsMessages { story.emit(.messageSent(message), &events) }
@@ -73,23 +82,48 @@ struct StepInterpreter {
     events[events.count - 1].volatileState = volatileState
   }
 
-  /// The message that a server handles but leaves in the network, to handle it again.
+  /// The request that a follower handles but leaves in the network.
   ///
-  /// raft.tla adopts a term in a separate step, and changes a follower's log in steps before the one that responds. In Raft's
-  /// terms, the message is delivered more than once.
-  private func messageInFlight(
-    explaining earlier: SpecServer, _ server: SpecServer, _ id: ServerID
+  /// raft.tla changes a follower's log in steps before the one that responds; consecutive ones are one delivery. A step that
+  /// only adopts a term is no delivery, because it does not show which message of that term was read.
+  private func requestInFlight(
+    explaining earlier: SpecServer, _ server: SpecServer, _ id: ServerID, begun: Message? = nil
   ) -> Message? {
-    let isNewTerm = server.currentTerm != earlier.currentTerm
     guard server.role == .known(.follower),
-      isNewTerm || server.log != earlier.log || server.role != earlier.role
+      server.log != earlier.log || server.role != earlier.role && server.currentTerm == earlier.currentTerm
     else { return nil }
     var best: (message: Message, fit: Int)?
     for message in networkBefore.messages(to: id, in: server.currentTerm) {
-      let fit = isNewTerm ? message.fitAsTerm : message.fit(changing: earlier.log, into: server.log)
-      if fit > best?.fit ?? 0 { best = (message, fit) }
+      let fit = message.fit(changing: earlier.log, into: server.log)
+      if fit > best?.fit ?? 0 || fit == best?.fit && message == begun { best = (message, fit) }
     }
     return best?.message
+  }
+
+  /// The step's events with the messages that servers send to themselves, which the checker does not expect.
+  func includingOwnMessages(_ events: ArraySlice<TraceEvent>) -> [TraceEvent] {
+    func own(in network: SpecNetwork, notIn other: SpecNetwork) -> [Message] {
+      network.order.compactMap { key in
+        guard emitsMessages, let packet = network.packets[key], packet.isAddressedToItself else { return nil }
+        return packet.count > other.count(key) ? packet.message : nil
+      }
+    }
+    let sent = own(in: networkAfter, notIn: networkBefore)
+    var all: [TraceEvent] = []
+    for message in own(in: networkBefore, notIn: networkAfter) {
+      emit(
+        isLoss(message, sent) ? .messageDropped(message) : .messageReceived(message), at: message.source, &all
+      )
+    }
+    let isQuiet = all.isEmpty && noServerChanges
+    all += events
+    for message in sent {
+      guard let server = after[symbols[message.source]] else { continue }
+      let isCopy = vocabulary.duplicates(action) || isQuiet && message.body.isResponse
+      StateStory(of: message.source, as: server, group, state.position)
+        .emit(isCopy ? .messageDuplicated(message) : .messageSent(message), &all)
+    }
+    return all
   }
 
   /// Whether a server handles a message that stays in the network.
@@ -97,7 +131,10 @@ struct StepInterpreter {
     after.contains { name, server in
       guard let earlier = before[name], server != earlier, !vocabulary.restarts(action) else { return false }
       let id = symbols.server(name)
-      return messageInFlight(explaining: earlier, server, id) != nil
+      let adoptsTerm =
+        server.currentTerm != earlier.currentTerm && !server.hasCampaigned
+        && !networkBefore.messages(to: id, in: server.currentTerm).isEmpty
+      return (adoptsTerm || requestInFlight(explaining: earlier, server, id) != nil)
         && !traffic.received.contains { $0.destination == .known(id) }
     }
   }
@@ -114,7 +151,7 @@ struct StepInterpreter {
     guard server != earlier else { return false }
     if vocabulary.restarts(action) { return true }
     // Only an empty disk returns a server to its initial state.
-    if let first = initial[name], server == first,
+    if let first = initial[name], server == first, server.currentTerm.isKnown,
       server.currentTerm.value ?? .zero < earlier.currentTerm.value ?? .zero
     {
       return true
@@ -131,7 +168,8 @@ struct StepInterpreter {
       return true
     }
     guard server.forgets(what: earlier, asIn: first) else { return false }
-    return server.commitIndex != earlier.commitIndex || !hasAppendInFlight(name, earlier)
+    return server.commitIndex != earlier.commitIndex || earlier.role == server.role
+      || !hasAppendInFlight(name, earlier)
   }
 
   /// Whether an AppendEntries request of the server's term is in flight to it, which may explain a step-down.

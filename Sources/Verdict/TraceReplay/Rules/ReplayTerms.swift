@@ -97,7 +97,10 @@ extension Replay {
     if let role = line.shownRole, keepsRole(shown, line) { return refuteKept(role, in: shown, line) }
     if campaigns(line) { return campaign(from: term, to: shown, line) }
     leaveLeadership(s)
-    let isExplained = servers[s].cause.map { canRaiseTerm($0.message, shown, line) } ?? false
+    // A model may adopt the term of a message that it receives only later.
+    let isExplained =
+      line.has(.handlesInSteps) && line.dialect.isOrdered
+      || servers[s].cause.map { canRaiseTerm($0.message, shown, line) } ?? false
     if !isExplained, !servers[s].mayFollowUnseenCause, line.showsEveryCause, line.kinds.showsRoles,
       line.shownRole == .follower || line.shownRole == .learner
     {

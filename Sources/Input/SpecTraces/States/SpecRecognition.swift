@@ -1,0 +1,84 @@
+/// Recognizes variables with new names by their first change.
+///
+/// Until then a variable has its initial value, so the earlier states can be completed without having been kept.
+struct SpecRecognition {
+  /// The unused variables that have not changed yet.
+  private var unchanged: [SpecPlace]
+
+  init(_ layout: SpecLayout) {
+    unchanged = layout.unusedColumns.filter { !$0.mentions(["durable", "persist", "history", "aux"]) }
+  }
+
+  /// Adds the variables that a step reveals to the layout, and returns their concepts.
+  mutating func recognize(from old: SpecState, to new: SpecState, _ reading: inout SpecReading)
+    -> [SpecConcept]
+  {
+    let wanted = [SpecConcept.currentTerm, .votedFor, .log, .commitIndex].filter {
+      reading.layout.places[$0] == nil && reading.layout.unread[$0] == nil
+        && ($0 != .currentTerm || reading.layout.globalTerm == nil)
+    }
+    guard !wanted.isEmpty else { return [] }
+    var changed = unchanged.filter { $0.values(in: old) != $0.values(in: new) }
+    unchanged.removeAll { changed.contains($0) }
+    for concept in wanted {
+      let step = Step(old: old, new: new, reading: reading)
+      let fitting = changed.filter { step.shows($0, toBe: concept) }
+      let hints = reading.vocabulary.mapping.variables[concept] ?? []
+      guard let place = fitting.sole ?? fitting.filter({ $0.mentions(hints) }).sole else { continue }
+      reading.adopt(place, as: concept, initially: old)
+      changed.removeAll { $0 == place }
+    }
+    return wanted.filter { reading.layout.places[$0] != nil }
+  }
+
+  private struct Step {
+    let old: SpecState
+    let new: SpecState
+    let reading: SpecReading
+
+    func shows(_ place: SpecPlace, toBe concept: SpecConcept) -> Bool {
+      guard place.holds(in: new, { concept.mayHold($0) }) else { return false }
+      return reading.layout.servers.contains { name in
+        guard let from = place.value(of: name, in: old), let to = place.value(of: name, in: new), from != to
+        else { return false }
+        switch concept {
+        case .currentTerm:
+          return campaigns(name) && role(name, in: old) != .candidate && rises(from, to)
+            && !place.mentions(["count", "ctr", "num", "time", "vote"])
+        case .votedFor:
+          return reading.serverID(from) == nil && !place.mentions(["count", "ctr", "num", "votes"])
+            && (to.variant?.value ?? to).serverName.map { role($0, in: new) == .candidate } == true
+            && (!to.isNumber || place.mentions(["vote"]))
+        case .log: return place.holds(in: old) { $0.elements == [] } && isFirstEntry(to, of: name)
+        default:
+          // Other indices move in the same way, so the name has to agree.
+          return place.mentions(["commit"]) && !place.mentions(["term", "epoch", "count", "ctr", "num"])
+            && role(name, in: new) == .leader && from.integer == 0 && rises(from, to)
+        }
+      }
+    }
+
+    private func rises(_ from: SpecValue, _ to: SpecValue) -> Bool {
+      (to.naturalNumber ?? 0) > (from.naturalNumber ?? .max)
+    }
+
+    private func role(_ name: String, in state: SpecState) -> Role? {
+      reading.layout.value(.role, of: name, in: state).flatMap { reading.vocabulary.role(of: $0) }
+    }
+
+    private func campaigns(_ name: String) -> Bool {
+      let after = role(name, in: new)
+      return after != role(name, in: old) && (after == .candidate || after == .leader)
+    }
+
+    /// Whether a leader's sequence has one record of its own term, which is not a message.
+    private func isFirstEntry(_ value: SpecValue, of name: String) -> Bool {
+      let own =
+        reading.layout.value(.currentTerm, of: name, in: new) ?? reading.layout.globalTerm?.value(in: new)
+      guard role(name, in: new) == .leader, case .sequence(let entries) = value, entries.count == 1,
+        let term = entries[0].field(reading.vocabulary.entryFields[.term] ?? [])
+      else { return false }
+      return term == own && SpecMessage(entries[0], [], reading)?.message == nil
+    }
+  }
+}
