@@ -13,6 +13,7 @@ struct ResultTrace {
   private var trace: RecordedTrace
   private let symbols: TraceSymbols
   private var keepsOriginalServers = true
+  private var behaviors: [GroupID: CheckedBehavior] = [:]
 
   private var events: [TraceEvent] { trace.lines.map(\.event) }
   private var dialect: SourceDialect { SourceDialect(common: trace.dialects) }
@@ -21,6 +22,10 @@ struct ResultTrace {
   init(_ minimization: Minimization, symbols: TraceSymbols) {
     trace = minimization.result
     self.symbols = symbols
+    if let result = minimization.counterexample {
+      behaviors = [result.group: result.behavior]
+      return
+    }
     // Generated events have no original line, but kept lines retain theirs. If an earlier result is unchanged
     // and its events cite only their own lines (2, 3, … after the header), it counts as generated.
     let isFromOwnFile = events.enumerated().allSatisfy { Int($1.position.line) == $0 + 2 }
@@ -59,6 +64,7 @@ struct ResultTrace {
       symbols: symbols, dialect: trace.dialects.first ?? dialect, producer: Self.producer)
     if keepsOriginalServers { writer.writeIdentities(ofServersIn: events) }
     trace.write(to: &writer)
+    writer.writeRun(behaviors: behaviors)
     return writer.takeBytes()
   }
 

@@ -69,6 +69,8 @@ public struct Minimization {
   public var isOneMinimal: Bool
   /// The number of steps without which the violation remains but no longer arises as it does in the original trace.
   package var conditionStepCount = 0
+  /// The result as a model's states; nil for other inputs.
+  package var counterexample: Counterexample?
 
   /// Whether the check of the result as it was written shows the target, and nothing that the result in memory does not.
   package func isConfirmed(by written: CheckReport) -> Bool {

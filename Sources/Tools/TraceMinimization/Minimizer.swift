@@ -60,6 +60,15 @@ public struct Minimizer {
     if let history = HistoryMinimization(trace, symbols: symbols, target: target) {
       return approach == .rerun ? nil : history.run(report, progress: progress) ?? untouched(report, 0)
     }
+    if let original = Counterexample(trace, report: report, symbols: symbols),
+      original.end(of: target, from: 0) != nil
+    {
+      return minimize(original, progress)
+    }
+    // The states belong to the whole trace, and must not decide the check of a part.
+    let behaviors = symbols.behaviors
+    symbols.behaviors = [:]
+    defer { symbols.behaviors = behaviors }
     if let minimization = withinGroup(report, progress) ?? inOrder(progress) { return minimization }
     var effort = Effort()
     switch approach {

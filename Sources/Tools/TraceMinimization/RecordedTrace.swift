@@ -38,7 +38,7 @@ public struct RecordedTrace {
     for gap in feed(lines.indices, to: &checker) {
       checker.noteGap(dialect: dialects[gap.input], input: gap.input)
     }
-    return checker.finish()
+    return checker.finishInput()
   }
 
   /// Checks a subset of the lines, given by ascending indices; an unreadable line keeps its place among them.

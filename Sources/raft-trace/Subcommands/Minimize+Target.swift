@@ -4,11 +4,13 @@ import TraceFormat
 import TraceRendering
 
 extension Minimize {
-  /// The violation to keep: the first of the report, or the one that was asked for.
-  func target(in report: CheckReport, context: ReportContext, wasReadToEnd: Bool) throws -> ViolationTarget {
+  /// The violation to keep: the one that was asked for, or else the preferred one, or else the first of the report.
+  func target(
+    in report: CheckReport, preferring preferred: ViolationTarget?, context: ReportContext, wasReadToEnd: Bool
+  ) throws -> ViolationTarget {
     let targets = ViolationTarget.all(of: report)
     guard let property else {
-      guard let first = targets.first else {
+      guard let first = preferred ?? targets.first else {
         // The unread part of the input may violate anything.
         throw Console.fail(
           "nothing to minimize: \(Self.nothingViolated(report, context))",

@@ -94,7 +94,8 @@ struct Minimize: Subcommand {
     let symbols = TraceSymbols()
     let (trace, whole, source) = try read(input, files, symbols)
     let wanted = try target(
-      in: whole, context: ReportContext(symbols: symbols, inputs: source.files.map(ReportContext.Input.init)),
+      in: whole, preferring: Counterexample(trace, report: whole, symbols: symbols)?.target,
+      context: ReportContext(symbols: symbols, inputs: source.files.map(ReportContext.Input.init)),
       wasReadToEnd: source.wasReadToEnd)
 
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
@@ -144,7 +145,8 @@ struct Minimize: Subcommand {
   private func shorterByHarm(
     _ minimization: Minimization?, _ minimizer: Minimizer, _ work: MinimizationBudget, _ report: CheckReport
   ) -> Minimization? {
-    guard property == nil, let minimization, case .evidence = minimization.method,
+    guard property == nil, let minimization, minimization.counterexample == nil,
+      case .evidence = minimization.method,
       case .step = minimization.target,
       minimization.after.events > Self.manyLines, work.ending == .finished,
       let harm = ViolationTarget.all(of: report).first(where: { $0.layer == .facts }),

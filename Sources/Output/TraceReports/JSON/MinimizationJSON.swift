@@ -21,6 +21,7 @@ public struct MinimizationJSON {
       write(minimization.before, as: "before", to: &writer)
       write(minimization.after, as: "after", to: &writer)
       writeMethod(to: &writer)
+      writeSteps(to: &writer)
       writer.member("candidates", minimization.oracleCalls)
       writer.member("oneMinimal", summary.isVerified)
       writer.member("ended", summary.ending.rawValue)
@@ -60,7 +61,6 @@ public struct MinimizationJSON {
       if !rerun.alternatives.isEmpty { writer.member("alternatives", verbatim: rerun.alternatives) }
       writer.member("deviations", rerun.deviationCount)
       writeNames(to: &writer)
-      writeSteps(to: &writer)
     }
   }
 
@@ -72,6 +72,20 @@ public struct MinimizationJSON {
   }
 
   private func writeSteps(to writer: inout JSONWriter) {
+    if let account = summary.account {
+      writer.member("isExcerpt", account.behavior.origin == .excerpt)
+      writer.objects("steps", Array(account.behavior.states.dropFirst())) { writer, state in
+        writer.member("state", state.number)
+        if let action = state.action {
+          writer.member("action", action.name)
+          writer.member("arguments", action.arguments)
+        }
+        writer.member("says", account.words.effect(of: state))
+        writer.member("isDeviation", state.number == account.wrongStep?.state)
+      }
+      return
+    }
+    guard case .rerun = minimization.method else { return }
     writer.objects("steps", summary.steps) { writer, step in
       writer.member("says", step.words)
       writer.member("isDeviation", step.isDeviation)

@@ -38,6 +38,9 @@ public struct MinimizationSummary {
   /// Whether the result is verified to be 1-minimal, and the check of the written trace confirms the result.
   var isVerified: Bool { minimization.isOneMinimal && minimization.isConfirmed(by: report) }
 
+  /// The written result, if it is a model's states.
+  var account: BehaviorAccount? { BehaviorAccount(report, context: context) }
+
   /// The servers that were renamed in the result, with their original names.
   var renamed: [(name: String, original: String)] {
     guard case .rerun(let rerun) = minimization.method else { return [] }

@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import TraceFormat
 
 /// The text report of a minimization: how much was removed and how, the remaining steps, and what they violate.
 public struct MinimizationText {
@@ -18,14 +19,54 @@ public struct MinimizationText {
   public var text: String {
     var page = TextPage(width: options.width)
     writeSizes(to: &page)
-    writeMethod(to: &page)
-    writeProof(to: &page)
-    writeNames(to: &page)
-    page.blank()
-    writeSteps(to: &page)
-    writeViolation(to: &page)
+    if let account = summary.account {
+      write(account, to: &page)
+    } else {
+      writeMethod(to: &page)
+      writeProof(to: &page)
+      writeNames(to: &page)
+      page.blank()
+      writeSteps(to: &page)
+      writeViolation(to: &page)
+    }
     page.next(commands: next)
     return page.text(options.colour)
+  }
+
+  /// Writes how a model's counterexample was shortened, every step that remains, and what is wrong.
+  private func write(_ account: BehaviorAccount, to page: inout TextPage) {
+    page.paragraph(method(for: account.behavior), indent: 2, hanging: 2)
+    if summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
+    page.blank()
+    let name = account.violation?.name ?? minimization.target.name(in: summary.report)
+    page.flow(
+      [TextSpan("VIOLATES", .violated), TextSpan(name, .heading), TextSpan("– \(account.headline)")],
+      hanging: 4)
+    page.blank()
+    let steps = account.behavior.states.dropFirst().map(\.number)
+    StepTable(words: account.words, states: steps, marked: account.wrongStep?.state).write(to: &page)
+    page.blank()
+    for (label, text) in account.findings {
+      page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2)
+    }
+    page.blank()
+  }
+
+  private func method(for behavior: CheckedBehavior) -> String {
+    switch minimization.method {
+    case .untouched:
+      return "Nothing shorter with the same wrong step was found, so the behavior is unchanged."
+    case .evidence:
+      return "This is an excerpt, not a run. It keeps the wrong step and steps on which the failure depends, "
+        + "with their original state numbers."
+    case .rerun:
+      let checker = behavior.checker.map { VisibleText.escaped($0) } ?? "The model checker"
+      let names = VisibleText.escaped(behavior.unusedVariables.joined(separator: ", "))
+      let unused = names.isEmpty ? "" : ", which ignores \(names)"
+      return
+        "This is a new run with the same wrong step. Each step repeats one of the original under the same "
+        + "conditions. \(checker) has not checked this run\(unused)."
+    }
   }
 
   private func writeSizes(to page: inout TextPage) {
@@ -36,6 +77,9 @@ public struct MinimizationText {
     if let steps = before.steps, let fewer = after.steps { parts.append(change("steps", steps, fewer)) }
     parts.append(change("servers", before.servers, after.servers))
     parts.append(change("terms", before.terms, after.terms))
+    if minimization.counterexample != nil, let steps = before.steps, let fewer = after.steps {
+      parts = [change("steps", steps, fewer)]
+    }
     page.flow(
       [TextSpan(verdict, isSmaller ? .held : .undecided), TextSpan("–")] + TextSpan.list(parts), hanging: 4)
   }
@@ -108,6 +152,7 @@ public struct MinimizationText {
     let removal =
       count == 1
       ? "removing the only \(one)" : "removing any one of the \(Numerals.count(count, one))\(rest)"
+    if minimization.counterexample != nil { return "\(removal) leaves no such run" }
     let others = minimization.conditionStepCount
     guard others > 0 else { return "\(removal) removes the violation" }
     return "\(removal) removes the violation or, for \(Numerals.count(others, "step")), changes how it arises"

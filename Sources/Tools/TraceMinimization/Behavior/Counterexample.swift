@@ -1,0 +1,60 @@
+package import TraceFormat
+
+/// A behavior with its events, their check and its wrong step.
+package struct Counterexample {
+  package let group: GroupID
+  package let behavior: CheckedBehavior
+  package let wrongStep: BehaviorStory.WrongStep
+  let story: BehaviorStory
+  let trace: RecordedTrace
+  let report: CheckReport
+
+  /// The first behavior of a model that has a wrong step; nil for other inputs.
+  package init?(_ trace: RecordedTrace, report: CheckReport, symbols: TraceSymbols) {
+    guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep,
+      let behavior = symbols.behaviors[story.group]
+    else { return nil }
+    (self.story, self.behavior, self.trace, self.report) = (story, behavior, trace, report)
+    (group, wrongStep) = (story.group, step)
+  }
+
+  /// Checks other states of the same specification; nil if they have no wrong step.
+  func replacing(
+    states: [BehaviorState], origin: CheckedBehavior.Origin, withdrawing claims: TraceClaims = [],
+    _ symbols: TraceSymbols
+  ) -> Counterexample? {
+    var other = behavior
+    (other.states, other.origin, other.droppedStates) = (states, origin, 0)
+    if origin == .rerun { (other.failure, other.ending) = (nil, .finite) }
+    var events = RecordedTrace(dialects: [dialect]).withdrawing(claims)
+    // As in the reader, a message from a server to itself is no event of the trace.
+    events.lines = states.flatMap(\.events)
+      .filter { $0.kind.message.map { $0.destination != .known($0.source) } ?? true }
+      .map { RecordedTrace.Line($0) }
+    let all = symbols.behaviors
+    symbols.behaviors = [group: other]
+    defer { symbols.behaviors = all }
+    return Self(events, report: events.check(symbols: symbols), symbols: symbols)
+  }
+
+  var dialect: SourceDialect {
+    trace.dialects.count == 1 ? trace.dialects[0] : SourceDialect(common: trace.dialects)
+  }
+
+  /// The violation that shows the wrong step soonest.
+  package var target: ViolationTarget? {
+    ViolationTarget.all(of: report).compactMap { target in
+      end(of: target, from: wrongStep.state).map { (target: target, end: $0) }
+    }.min { $0.end < $1.end }?.target
+  }
+
+  /// The first state, from the given one on, that completes a violation.
+  func end(of target: ViolationTarget, from first: Int) -> Int? {
+    let ends = Set(target.positions(in: report).compactMap { $0.max() })
+    return behavior.states.first { $0.number >= first && ends.contains($0.position) }?.number
+  }
+
+  func size(_ symbols: TraceSymbols) -> TraceSize {
+    TraceSize(of: trace, symbols, steps: behavior.states.count + behavior.droppedStates - 1)
+  }
+}

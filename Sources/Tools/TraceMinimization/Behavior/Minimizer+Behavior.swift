@@ -1,0 +1,42 @@
+import TraceFormat
+
+extension Minimizer {
+  /// A shorter run with the counterexample's wrong step, or else an excerpt; nil if only a run will do and none is found.
+  func minimize(_ original: Counterexample, _ progress: @escaping (MinimizationProgress) -> Bool)
+    -> Minimization?
+  {
+    let count = original.behavior.states.count
+    var calls = 0
+    func minimization(_ found: Counterexample, _ method: Minimization.Method, isOneMinimal: Bool)
+      -> Minimization
+    {
+      let isShorter = found.behavior.states.count < count
+      let result = isShorter ? found : original
+      return Minimization(
+        target: target, method: isShorter ? method : .untouched, before: original.size(symbols),
+        after: result.size(symbols), result: result.trace, report: result.report, oracleCalls: calls,
+        isOneMinimal: isOneMinimal, counterexample: result)
+    }
+    let learning = MinimizationProgress(pass: "rules", size: count - 1, oracleCalls: 0)
+    if approach != .evidence,
+      let search = ShorterBehavior(original, target: target, symbols, mayContinue: { progress(learning) })
+    {
+      search.run(progress: progress)
+      calls = search.calls
+      if let best = search.best {
+        let rules = Minimization.RerunDescription(mutation: nil, deviationCount: 1, servers: [])
+        return minimization(best, .rerun(rules), isOneMinimal: search.isOneMinimal)
+      }
+    }
+    guard approach != .rerun else { return nil }
+    // An excerpt keeps the printed numbers, which a rerun no longer has.
+    guard original.behavior.origin != .rerun else {
+      return minimization(original, .untouched, isOneMinimal: false)
+    }
+    let excerpt = BehaviorExcerpt(original, target: target, symbols).run { [calls] now in
+      progress(MinimizationProgress(pass: now.pass, size: now.size, oracleCalls: now.oracleCalls + calls))
+    }
+    calls += excerpt.calls
+    return minimization(excerpt.result ?? original, .evidence, isOneMinimal: false)
+  }
+}
