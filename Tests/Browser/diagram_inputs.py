@@ -16,12 +16,12 @@ HOSTILE_NAMES = [
 
 
 def samples():
-    """The arguments for each sample, by a name: its logs together, and each native trace alone."""
+    """The arguments for each sample, by a name: its logs together, and each trace or behavior alone."""
     found = {}
     for folder in sorted(path for path in (ROOT / "samples").iterdir() if path.is_dir()):
         if logs := sorted(folder.glob("*.log")):
             found[folder.name] = logs
-        for trace in sorted(folder.glob("*.ndjson")):
+        for trace in sorted([*folder.glob("*.ndjson"), *folder.glob("*.out")]):
             found[f"{folder.name}/{trace.stem}"] = [trace]
     return found
 

@@ -68,7 +68,11 @@ def assert_fits(diagram):
 def test_a_sample_fits_a_page_and_is_legible(draw, measure, sample, view):
     diagram = measure(draw(view, *SAMPLES[sample]))
     assert_legible(diagram)
-    assert_fits(diagram)
+    if "minimized" in sample:
+        assert diagram["width"] <= 1400
+        assert "--all" not in " ".join(diagram["texts"])
+    else:
+        assert_fits(diagram)
 
 
 @pytest.mark.parametrize("recording", RECORDINGS, ids=lambda path: path.name)

@@ -101,6 +101,14 @@ struct PictureTests {
     }
   }
 
+  @Test("A minimized trace is drawn whole")
+  func minimized() throws {
+    let small = "samples/commit-old-term-minimized/small.ndjson"
+    for format in ["dot", "mmd"] {
+      #expect(try render("--as \(format)", small) == render("--all --as \(format)", small))
+    }
+  }
+
   @Test("--since and --until choose the events and the period of the timeline")
   func period() throws {
     let logs = "--since 10:00:03 --until 10:00:05 \(Self.inputs)/long-names"

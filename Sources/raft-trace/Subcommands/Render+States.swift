@@ -12,24 +12,11 @@ extension Render {
   func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws
     -> DrawnFile
   {
-    let fitsPage = !all && max == nil && !filter.isNarrowing
+    let fitsPage = !selection.isExhaustive && max == nil && !filter.isNarrowing
     return try format.graph(layout) { budget in
       fitsPage
         ? StateGraph(selection, symbols: symbols).drawing
         : StateGraph(selection, symbols: symbols, budget: budget).drawing
-    }
-  }
-
-  /// Gives the states of a model checker's behavior the numbers that they have in its file.
-  func numberStates(of selection: inout EventSelection, _ result: CheckResult, _ files: RereadableFiles) {
-    guard result.files.count == 1, let file = files.names.firstIndex(of: result.files[0].name) else { return }
-    switch result.files[0].format {
-    case .tlc:
-      // The check has already reported a file that cannot be read.
-      let numbers = (try? TLCTextReader.stateNumbers(in: LineReader(files.source(file)))) ?? [:]
-      selection.numberStates { numbers[Int($0.line)] }
-    case .tlcJSON, .tlcModule, .itf: selection.numberStates { $0.state > 0 ? Int($0.state) : nil }
-    default: break
     }
   }
 

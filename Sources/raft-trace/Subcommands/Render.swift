@@ -102,8 +102,7 @@ struct Render: Subcommand {
     let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty
     switch view ?? (format == .mmd || isHistory ? .sequence : .state) {
     case .state:
-      var selection = try select(.stateGraph, result, input, files)
-      numberStates(of: &selection, result, files)
+      let selection = try select(.stateGraph, result, input, files)
       drawing = try stateGraph(selection, result.symbols, as: format)
     case .sequence:
       let selection = try select(.sequenceDiagram, result, input, files)
@@ -156,8 +155,11 @@ extension CommandInput {
     _ selector: StorySelector, _ files: RereadableFiles, _ symbols: TraceSymbols
   ) throws -> EventSelection {
     var selector = selector
-    _ = try read(files, symbols: symbols, reportsErrors: false) { events, batch in
+    let trace = try read(files, symbols: symbols, reportsErrors: false) { events, batch in
       for event in events { selector.add(event, dialect: batch.dialect) }
+    }
+    if trace.files.indices.allSatisfy({ trace.producer(of: $0) == ResultTrace.producer }) {
+      selector.noteMinimized()
     }
     return selector.finish()
   }

@@ -19,19 +19,21 @@ struct StateCard {
   init(
     title: String, steps: [StateGraph.Step], table: Label, violated: [String], width: Int, listMaximum: Int
   ) {
-    border = violated.isEmpty ? (Palette.grey, 1) : (Palette.proof, Self.borderMaximum)
+    let isWrongStep = steps.last.map { $0.shortLocation == nil && $0.mark?.part == .cause } ?? false
+    let accent = !violated.isEmpty ? Palette.proof : isWrongStep ? Palette.cause : nil
+    border = accent.map { ($0, Self.borderMaximum) } ?? (Palette.grey, 1)
     self.width = width - 2 * (Label.inset + border.width)
     let heading = violated.isEmpty ? title : "\(title) violates \(Numerals.list(violated, "and"))"
-    let background = violated.isEmpty ? Palette.paleGrey : Palette.proof
+    let background = accent ?? Palette.paleGrey
     top.add(
-      heading, LabelStyle(isBold: true, colour: violated.isEmpty ? Palette.text : Palette.white),
+      heading, LabelStyle(isBold: true, colour: accent == nil ? Palette.text : Palette.white),
       width: self.width, background: background)
-    top.add(space: violated.isEmpty ? 4 : 2)
+    top.add(space: accent == nil ? 4 : 2)
     if steps.isEmpty { top.add("before the first drawn event", .faint, width: self.width) }
     list(steps, maximum: listMaximum, endsInViolation: !violated.isEmpty)
     bottom.add(space: 2)
     bottom.add(table)
-    bottom.add(space: violated.isEmpty ? 4 : 2)
+    bottom.add(space: accent == nil ? 4 : 2)
   }
 
   /// The label, stretched so that the tables of neighbouring cards are level.
@@ -44,25 +46,35 @@ struct StateCard {
 
   /// Lists the marked events and the most important others, and counts the rest.
   private mutating func list(_ steps: [StateGraph.Step], maximum: Int, endsInViolation: Bool) {
-    let unmarked = steps.indices.dropLast(endsInViolation ? 1 : 0).filter { steps[$0].mark == nil }
+    let isBehavior = steps.contains { $0.shortLocation == nil }
+    let unmarked = steps.indices.dropLast(endsInViolation || isBehavior ? 1 : 0).filter {
+      steps[$0].mark == nil
+    }
     let ranked = unmarked.sorted { (steps[$0].importance, $0) > (steps[$1].importance, $1) }
     let hidden = Set(ranked.count > maximum ? ranked.dropFirst(maximum - 1) : [])
+    if isBehavior, !hidden.isEmpty {
+      top.add(Numerals.count(hidden.count, "step") + " not listed", .faint, width: width)
+    }
     for i in steps.indices where !hidden.contains(i) {
       if let mark = steps[i].mark {
-        add(mark, at: steps[i].location)
+        add(mark, at: mark.location ?? steps[i].location)
       } else {
         let isViolating = endsInViolation && i == steps.count - 1
-        add(steps[i], isViolating ? .bold : steps[i].importance == .minor ? .faint : LabelStyle())
+        let isFaint = isBehavior ? i < steps.count - 1 : steps[i].importance == .minor
+        add(steps[i], isViolating ? .bold : isFaint ? .faint : LabelStyle())
       }
     }
-    guard !hidden.isEmpty else { return }
+    guard !hidden.isEmpty, !isBehavior else { return }
     let more = hidden.count == steps.count ? "event" : "other event"
     top.add(
       (hidden.count == steps.count ? "" : "and ") + Numerals.count(hidden.count, more), .faint, width: width)
   }
 
   private mutating func add(_ step: StateGraph.Step, _ style: LabelStyle) {
-    let place = Label.Cell(VisibleText.keepingEnd(of: step.shortLocation, width: 16), .faint)
+    guard let location = step.shortLocation else {
+      return add(step.label, style, after: Self.badge(step.number, .faint))
+    }
+    let place = Label.Cell(VisibleText.keepingEnd(of: location, width: 16), .faint)
     let room = width - place.width - 2
     for (i, line) in style.lines(step.label, width: room, maximum: 4).enumerated() {
       let text = Label.Cell(text: line, width: room + 2, style: style)
@@ -70,17 +82,27 @@ struct StateCard {
     }
   }
 
+  private static func badge(_ number: Int, _ style: LabelStyle) -> Label.Cell {
+    let width = number < 100 ? 16 : style.width(of: "\(number)")
+    return Label.Cell(text: "\(number)", width: width, style: style, isCentred: true)
+  }
+
+  private mutating func add(_ sentence: String, _ style: LabelStyle, after badge: Label.Cell) {
+    let room = width - badge.width - 4
+    for (i, line) in style.lines(sentence, width: room, maximum: 12).enumerated() {
+      let text = Label.Cell(text: line, width: room, style: style)
+      top.add([i == 0 ? badge : Label.Cell(width: badge.width), Label.Cell(width: 4), text])
+    }
+  }
+
   private mutating func add(_ mark: StateGraph.Mark, at location: String) {
-    let colour = mark.part == .cause ? Palette.cause : mark.part == .warning ? Palette.warning : Palette.proof
-    let badge = Label.Cell(
-      text: "\(mark.number)", width: 16, style: LabelStyle(isBold: true, colour: Palette.white),
-      isCentred: true, background: colour)
+    let colour = mark.part.colour
+    var badge = Self.badge(mark.number, LabelStyle(isBold: true, colour: Palette.white))
+    badge.background = colour
     let room = width - 20
     top.add(space: 1)
-    for (i, line) in LabelStyle.bold.lines(mark.sentence, width: room, maximum: 12).enumerated() {
-      let text = Label.Cell(text: line, width: room, style: .bold)
-      top.add([i == 0 ? badge : Label.Cell(width: 16), Label.Cell(width: 4), text])
-    }
+    add(mark.sentence, .bold, after: badge)
+    guard mark.part != .context else { return }
     let style = LabelStyle(colour: colour)
     let text = "\(mark.word), " + VisibleText.keepingEnd(of: location, width: 48)
     for line in style.lines(text, width: room, maximum: 2) {

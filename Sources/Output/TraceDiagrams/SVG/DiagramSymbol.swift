@@ -28,7 +28,8 @@ package enum DiagramSymbol: Hashable {
       canvas.circle(x: x, y: y, radius: radius, fill: part.colour, stroke: Palette.background)
       guard let number else { return }
       canvas.label(
-        "\(number)", x: x, y: y, TextStyle(size: 11, colour: Palette.white, isBold: true), anchor: .middle)
+        "\(number)", x: x, y: y, TextStyle(size: number < 100 ? 11 : 8, colour: Palette.white, isBold: true),
+        anchor: .middle)
     }
   }
 

@@ -4,14 +4,14 @@ public import TraceFormat
 /// The events that a diagram shows, and the counts of those that it omits.
 public struct EventSelection: Sendable {
   package let events: [SelectedEvent]
-  public let omission: Omission
+  public internal(set) var omission: Omission
   let context: WitnessContext
   /// The report's story; nil if the events were chosen without the result of a check.
   var marks: StoryMarks?
   /// The changes of role and the ends of logs that are not among `events`, in the order of reading.
   var background: [SelectedEvent] = []
   /// Whether all events were asked for.
-  var isExhaustive = false
+  package internal(set) var isExhaustive = false
   /// The omitted events that show each server's state just before an event of `events`.
   var preceding: [SelectedEvent] = []
   var conditions = ConditionPlacement()
@@ -19,8 +19,9 @@ public struct EventSelection: Sendable {
   var end = Int64.max
   /// Whether the trace has server logs.
   var isFromLogs = false
-  /// The numbers that a model checker gave to its states, by their lines.
-  var stateNumbers: [SourcePosition: Int] = [:]
+  /// The model checker's behavior that is drawn, and the places of its chosen steps, the most important first.
+  var behavior: DrawnBehavior?
+  var places: [Int] = []
   /// Whether the trace is known to lack no event.
   var isComplete = false
 
@@ -39,11 +40,6 @@ extension EventSelection {
     self = selector.finish()
   }
 
-  /// Gives the states the numbers that a model checker gave them.
-  package mutating func numberStates(_ number: (SourcePosition) -> Int?) {
-    for selected in events { stateNumbers[selected.event.position] = number(selected.event.position) }
-  }
-
   /// The drawn violations, each with the index of its last drawn witness; nil if none is drawn.
   ///
   /// - Parameters:
@@ -60,7 +56,8 @@ extension EventSelection {
 
   /// The sentences below a diagram: the marked lines that it lacks, its group, and what it omits.
   func remarks(_ sentences: Sentences) -> [String] {
-    let drawn = Set(events.compactMap(\.mark?.position))
+    let drawn = Set(
+      events.compactMap(\.mark?.position) + places.compactMap { behavior?.steps[$0].state.position })
     let missing = (marks?.numbered ?? []).filter { !drawn.contains($0.position) }
     var remarks = missing.prefix(3).map { "Not drawn: (\($0.number ?? 0)) \($0.sentence) (\($0.location))." }
     if missing.count > 3 {
@@ -69,7 +66,8 @@ extension EventSelection {
     let group = events.first.flatMap {
       omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group)). " : nil
     }
-    let hint = omission.shown < omission.total && !isExhaustive ? " Use --all to draw every event." : ""
+    let hint =
+      omission.shown < omission.total && !isExhaustive ? " Use --all to draw every \(omission.unit)." : ""
     return remarks + sentences.shortenedNames.asList + [(group ?? "") + omission.sentence.asSentence + hint]
   }
 }

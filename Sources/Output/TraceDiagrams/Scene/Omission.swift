@@ -13,6 +13,8 @@ public struct Omission: Hashable, Sendable {
   /// What the filter left out.
   public var filtered: Int
   public var ofOtherGroups: Int
+  /// What is counted: "event", or "state" in a model checker's behavior.
+  var unit = "event"
 
   /// What the diagram shows and omits, on one line and without a full stop.
   public var sentence: String {
@@ -21,13 +23,13 @@ public struct Omission: Hashable, Sendable {
       let counts = leftOut.map { Numerals.count($0.events, $0.category.singular, $0.category.plural) }
       parts.append("omitted: " + counts.joined(separator: ", "))
     }
-    if filtered > 0 { parts.append("\(Numerals.count(filtered, "event")) filtered out") }
+    if filtered > 0 { parts.append("\(Numerals.count(filtered, unit)) filtered out") }
     if ofOtherGroups > 0 { parts.append("\(Numerals.count(ofOtherGroups, "event")) in other groups") }
     return parts.joined(separator: "; ")
   }
 
   private var share: String {
-    let events = Numerals.count(total, "event")
+    let events = Numerals.count(total, unit)
     return shown == total ? events : "\(Numerals.grouped(shown)) of \(events)"
   }
 }

@@ -19,6 +19,8 @@ package struct SelectedEvent: Sendable {
   var logAfter = ShownLog()
   /// The story's mark, if this is the event of the marked line that shows what the report cites.
   var mark: StoryMark?
+  /// The state's number and the sentence of the step that the event stands for, in a model checker's behavior.
+  var step: (number: Int, sentence: String)?
   /// Whether the filter admits the event.
   var isAdmitted = true
   /// Whether no earlier event shows that the server has run.

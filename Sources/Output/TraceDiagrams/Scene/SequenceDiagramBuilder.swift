@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Turns chosen events into arrows and notes.
@@ -190,7 +191,8 @@ struct SequenceDiagramBuilder {
   private mutating func drawNote(at place: Int) {
     let selected = events[place]
     guard let lane = participants.lane(of: selected.event) else { return }
-    let (line, mark) = (words.note(selected), witness([place]))
+    let state = selected.step.map { "State \($0.number), " } ?? ""
+    let (line, mark) = (state + words.note(selected), witness([place]))
     let isAlone = mark != nil || selected.event.kind.countedAs == .lifecycle
     guard isAlone || line != lastNote[lane] || selected.event.kind.operation != nil else {
       skipped += 1
@@ -212,7 +214,8 @@ struct SequenceDiagramBuilder {
       guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context else { return nil }
       let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(
-        numbers: mark.number.map { [$0] } ?? [], locations: [mark.location], word: mark.word + caller)
+        numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],
+        word: mark.word + caller)
     }
     var mark = SequenceDiagram.WitnessMark(numbers: [], locations: [])
     for position in places.map({ events[$0].event.position }) {

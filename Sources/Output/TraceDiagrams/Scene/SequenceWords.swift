@@ -13,11 +13,14 @@ struct SequenceWords {
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     labels = EventLabels(Sentences(forDiagrams: symbols))
-    showsLogs = !(selection.marks?.logIndices.isEmpty ?? true)
+    showsLogs =
+      !(selection.marks?.logIndices.isEmpty ?? true)
+      || selection.behavior?.story?.outcome?.violation.clash.index != nil
   }
 
   /// What a server does, without its name; for a marked event, in the report's words.
   func note(_ selected: SelectedEvent) -> String {
+    if let step = selected.step { return step.sentence }
     guard let mark = selected.mark else { return action(selected) }
     guard mark.part != .warning else { return mark.sentence }
     let event = selected.event

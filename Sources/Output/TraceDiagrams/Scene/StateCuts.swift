@@ -29,7 +29,6 @@ struct StateCuts {
       shown = step.servers
     }
     if path.showsOnlyChanges { cuts = Self.changes(in: path) }
-    if path.hasNumberedStates { cuts = Self.atEndsOfStates(cuts, steps) }
     // Within a rank, every second cut is dropped first, so that the remaining ones are spread over the trace.
     var counts: [Int: Int] = [:]
     let keys = cuts.map { cut in
@@ -70,19 +69,6 @@ struct StateCuts {
     // The events after the last change belong to its state.
     if let final = cuts.last, final.rank < 80 || final.place == last { cuts.removeLast() }
     return cuts + [(last, 200)]
-  }
-
-  /// Moves each cut to the last event of the model checker's state, because the state exists only then.
-  private static func atEndsOfStates(_ cuts: [(place: Int, rank: Int)], _ steps: [StatePath.Step])
-    -> [(place: Int, rank: Int)]
-  {
-    var moved: [(place: Int, rank: Int)] = []
-    for cut in cuts {
-      let end = cut.place + steps[cut.place...].prefix { $0.position == steps[cut.place].position }.count - 1
-      let rank = moved.last?.place == end ? moved.removeLast().rank : cut.rank
-      moved.append((end, max(rank, cut.rank)))
-    }
-    return moved
   }
 
   private static func isSame(_ a: [StateSketch.Server], _ b: [StateSketch.Server]) -> Bool {

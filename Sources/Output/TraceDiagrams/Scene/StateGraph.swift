@@ -7,7 +7,7 @@ public import TraceFormat
 public struct StateGraph: Sendable {
   /// One drawn event.
   public struct Step: Hashable, Sendable {
-    /// Counted from 1 in the order of display.
+    /// Counted from 1 in the order of display, or the model checker's number of the state that it leads to.
     public var number: Int
     public var label: String
     /// `file:line`.
@@ -15,7 +15,8 @@ public struct StateGraph: Sendable {
     /// The numbers with which the event is marked as proof or cause; empty if it is neither.
     public var witnesses: [Int]
     var mark: Mark?
-    var shortLocation: String
+    /// Nil for a step of a behavior, which is listed with its number instead.
+    var shortLocation: String?
     var importance: Importance
   }
 
@@ -26,6 +27,8 @@ public struct StateGraph: Sendable {
     var word: String
     var sentence: String
     var part: StoryMark.Part
+    /// What is cited in place of the step's line, such as the definition of an action.
+    var location: String?
   }
 
   /// How informative the state after an event is; the last case is the most informative.
@@ -76,6 +79,8 @@ public struct StateGraph: Sendable {
   public let omission: Omission
 
   let marks: StoryMarks?
+  /// Whether the nodes are states that a model checker printed.
+  let isBehavior: Bool
   /// The log indices that the proof is about.
   let citedIndices: [LogIndex]
   /// How many unmarked events a node lists.
@@ -91,24 +96,28 @@ public struct StateGraph: Sendable {
   /// Merges states until the diagram fits 1,400 × 1,100 pixels.
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
     let path = StatePath(selection, symbols: symbols)
-    let cuts = StateCuts(path).ranked
+    let cuts = path.cuts
     var count = min(cuts.count, Self.pageMaximum)
+    // The first cuts of a behavior are its last state and its wrong step, which are drawn even if they do not fit.
+    let least = selection.behavior == nil ? 1 : 2
     var graph: StateGraph
     repeat {
-      let remark = count < cuts.count ? "; states are merged to fit the page" : ""
+      let remark =
+        count < cuts.count && selection.behavior == nil ? "; states are merged to fit the page" : ""
       graph = StateGraph(selection, path, cuts: cuts.prefix(count), listMaximum: 4, remark: remark)
       count -= 1
-    } while count > 0 && StateGraphDOT(graph).height > GraphPage.size.height
+    } while count >= least && StateGraphDOT(graph).height > GraphPage.size.height
     self = graph
   }
 
   /// Merges states only as far as the layout requires.
   package init(_ selection: EventSelection, symbols: TraceSymbols, budget: LayoutBudget) {
     let path = StatePath(selection, symbols: symbols)
-    let cuts = StateCuts(path).ranked
+    let cuts = path.cuts
     let count = budget.nodeMaximum - 1
     let remark =
-      cuts.count > count ? "; \(Numerals.count(cuts.count + 1, "state")) merged into \(count + 1)" : ""
+      cuts.count > count && selection.behavior == nil
+      ? "; \(Numerals.count(cuts.count + 1, "state")) merged into \(count + 1)" : ""
     self.init(
       selection, path, cuts: cuts.prefix(count), listMaximum: cuts.count > count ? 6 : 20,
       remark: remark + budget.remark)
@@ -117,7 +126,10 @@ public struct StateGraph: Sendable {
   private init(
     _ selection: EventSelection, _ path: StatePath, cuts: ArraySlice<Int>, listMaximum: Int, remark: String
   ) {
-    let isKnown = !StateColumn.informative(about: path.initial).isEmpty
+    var selection = selection
+    isBehavior = selection.behavior != nil
+    if isBehavior { selection.omission.shown = cuts.count }
+    let isKnown = selection.behavior == nil && !StateColumn.informative(about: path.initial).isEmpty
     let isInitialKnown = !path.opening.isEmpty || (isKnown && path.steps.first?.onlyReveals != true)
     let first = Node(
       rows: path.initial.map { StateRow($0) }, steps: path.opening, isInitial: true, violated: [])
@@ -125,8 +137,7 @@ public struct StateGraph: Sendable {
     // also needs events of its own, unless it is the only state.
     var nodes =
       isInitialKnown && !(path.showsOnlyChanges && !cuts.isEmpty && path.opening.isEmpty) ? [first] : []
-    let firstNumber = path.steps.first?.position.flatMap(path.number).map { $0 - 1 }
-    if !nodes.isEmpty { nodes[0].title = "State \(max(firstNumber ?? 1, 1))" }
+    if !nodes.isEmpty { nodes[0].title = "State 1" }
     var edges: [Edge] = []
     var start = 0
     for cut in cuts.sorted() {
@@ -135,7 +146,8 @@ public struct StateGraph: Sendable {
       var node = Node(
         rows: zip(path.steps[cut].servers, before).map { StateRow($0, before: nodes.isEmpty ? nil : $1) },
         steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
-      node.title = "State \(path.steps[cut].position.flatMap(path.number) ?? nodes.count + 1)"
+      node.title = path.steps[cut].title ?? "State \(nodes.count + 1)"
+      if isBehavior { node.violated = path.steps[cut].violated }
       if selection.isFromLogs,
         let time = (merged.last { $0.step.importance > .campaign } ?? merged.last)?.time
       {
@@ -160,13 +172,17 @@ public struct StateGraph: Sendable {
     let rows = nodes.flatMap { $0.rows.map(\.server) }
     citedIndices = selection.marks?.violatedIndices ?? []
     let showsAll = !selection.isFromLogs || !citedIndices.isEmpty
-    columns = showsAll ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)
+    // A term that all servers share is in the title.
+    let sharesTerm = selection.behavior?.steps[0].state.globalTerm != nil
+    columns = (showsAll ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)).filter
+    { $0 != .term || !sharesTerm }
     omission = selection.omission
     marks = selection.marks
-    self.listMaximum = listMaximum
+    self.listMaximum = isBehavior ? 2 : listMaximum
     self.remark = remark
     let merging = remark.isEmpty ? "" : " " + remark.dropFirst("; ".count).asSentence
-    remarks = path.remarks.dropLast() + [(path.remarks.last ?? "") + merging]
+    let omitted = selection.remarks(path.labels.sentences)
+    remarks = omitted.dropLast() + [(omitted.last ?? "") + merging]
   }
 
   /// All events between a node and the one before it.
@@ -190,7 +206,9 @@ extension StateGraph {
 
   var legend: [String] {
     [
-      "Each state follows the events listed in it, and shows what the trace last said about each server.",
+      isBehavior
+        ? "Each box shows the state in its title. A step has the number of the state that it leads to. The report cites the bold steps."
+        : "Each state follows the events listed in it, and shows what the trace last said about each server.",
       edges.contains(where: \.isCrash) ? "Dashed arrow: crash." : nil,
     ].compactMap { $0 }
   }

@@ -18,6 +18,8 @@ struct StatePath {
     /// The line of the event; nil if the step is a change of health that the history has found.
     var position: SourcePosition?
     var time: WallTime?
+    /// The heading of a model checker's state.
+    var title: String?
   }
 
   /// The state before the first step.
@@ -26,11 +28,9 @@ struct StatePath {
   private(set) var opening: [StateGraph.Step] = []
   private(set) var steps: [Step] = []
   let violations: [ViolationSummary]
-  /// The sentences that say what the selection omits.
-  let remarks: [String]
 
   private let selection: EventSelection
-  private let labels: EventLabels
+  let labels: EventLabels
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     let labels = EventLabels(Sentences(forDiagrams: symbols))
@@ -39,7 +39,11 @@ struct StatePath {
     violations = selection.context.violations.map {
       ViolationSummary($0, in: selection, saying: labels.sentences)
     }
-    remarks = selection.remarks(labels.sentences)
+    if let behavior = selection.behavior {
+      steps = behavior.path(marks: selection.marks, labels)
+      initial = steps[0].servers
+      return
+    }
     let drawn = Set(selection.events.map(\.ordinal))
     let ids = (selection.events + selection.background.filter(\.isAdmitted)).map(\.event.server).uniqued
       .sorted { a, b in
@@ -62,11 +66,8 @@ struct StatePath {
   /// Whether only changes of leader or health get a state, as befits server logs.
   var showsOnlyChanges: Bool { selection.isFromLogs && !selection.isExhaustive }
 
-  /// Whether the trace is a behavior of a model checker, whose states have numbers.
-  var hasNumberedStates: Bool { steps.contains { $0.position.flatMap(number) != nil } }
-
-  /// The model checker's number for the state of a line.
-  func number(of line: SourcePosition) -> Int? { selection.stateNumbers[line] }
+  /// The places of the steps after which a state is worth drawing, the most important first.
+  var cuts: [Int] { selection.behavior == nil ? StateCuts(self).ranked : selection.places }
 
   /// Applies the events and the changes of health in order, and records a step for each that is drawn.
   private mutating func walk(_ events: [(selected: SelectedEvent, row: Int, isDrawn: Bool)]) {

@@ -9,7 +9,7 @@ package struct StoryMarks: Sendable {
   private static let listMaximum = 3
 
   /// The violated property, or "Raft" for an event that no step explains; nil if nothing is violated.
-  private(set) var property: String?
+  package private(set) var property: String?
   /// What happened, without a full stop: "n2 and n3 were both elected leader in term 2".
   private(set) var headline: String
   /// Why the verdict is inconclusive; nil if it is not.
@@ -22,6 +22,8 @@ package struct StoryMarks: Sendable {
   private var alternatives: String?
   /// Who leads and who is missing when the logs end; nil if something is violated.
   private var finalState: String?
+  /// What the report says about a behavior.
+  private var account: [String] = []
   /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
   private(set) var violatedIndices: [LogIndex] = []
   /// The names of the other violated properties.
@@ -37,12 +39,19 @@ package struct StoryMarks: Sendable {
   /// The index in `all` of each marked line.
   private var places: [SourcePosition: Int] = [:]
 
-  /// - Parameter includesWarnings: whether the warnings are marked even if there is a violation.
-  package init(_ result: CheckResult, includesWarnings: Bool = false) {
+  /// - Parameters:
+  ///   - behavior: the model checker's behavior that is drawn, whose steps are then marked.
+  ///   - includesWarnings: whether the warnings are marked even if there is a violation.
+  package init(_ result: CheckResult, behavior: DrawnBehavior? = nil, includesWarnings: Bool = false) {
     let words = StatisticsSentences(forDiagrams: result.symbols)
     let lines = LinePlaces(result.symbols)
     inconclusiveReason = InconclusiveReason(result)?.clause
     headline = inconclusiveReason.map { "Inconclusive: \($0)" } ?? Self.verdict(of: result)
+    if let behavior {
+      describe(behavior)
+      for mark in behavior.marks(lines) { add(mark) }
+      return
+    }
     if let story = result.diagnosis.story {
       describe(story, words)
       markSteps(of: story, words, lines)
@@ -84,7 +93,7 @@ package struct StoryMarks: Sendable {
   var explanation: [String] {
     let others = otherProperties.isEmpty ? nil : "Also violated: \(otherProperties.joined(separator: ", "))."
     let further = furtherWarnings > 0 ? ["\(Numerals.count(furtherWarnings, "more warning")) not shown."] : []
-    return [cause, finalState, alternatives, rule, others].compactMap { $0 }
+    return account + [cause, finalState, alternatives, rule, others].compactMap { $0 }
       + warnings.map { "Warning: \($0)." }
       + further
   }
@@ -137,6 +146,15 @@ package struct StoryMarks: Sendable {
       $0.mainLine?.time?.nanoseconds ?? 0 < $1.mainLine?.time?.nanoseconds ?? 0
     }
     for fact in evidence { mark(fact, "evidence", words, lines) }
+  }
+
+  private mutating func describe(_ behavior: DrawnBehavior) {
+    (group, property) = (behavior.group, behavior.violatedRule)
+    account = behavior.explanation.map { $0.label.isEmpty ? $0.text : "\($0.label) \($0.text)" }
+    if inconclusiveReason == nil {
+      headline = isViolation ? behavior.headline : String(behavior.headline.asSentence.dropLast())
+    }
+    violatedIndices = (behavior.story?.outcome?.violation.clash.index).asList.filter { $0 > .zero }
   }
 
   private mutating func markSteps(of story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces)

@@ -15,7 +15,7 @@ package struct StorySelector {
   }
 
   private let picture: PictureKind
-  private let extent: Extent
+  private var extent: Extent
   private let filter: EventFilter
   private let symbols: TraceSymbols
   private let marks: StoryMarks
@@ -23,6 +23,7 @@ package struct StorySelector {
   private let isComplete: Bool
   private let isFromLogs: Bool
   private let conditions: ConditionPlacement
+  private let behavior: DrawnBehavior?
   private var group: GroupID?
   private var pool: EventPool
   private var tally = EventTally()
@@ -37,10 +38,15 @@ package struct StorySelector {
     self.extent = extent
     self.filter = filter
     symbols = result.symbols
-    marks = StoryMarks(result)
+    let reported = DrawnBehavior(result, group: filter.group)
+    marks = StoryMarks(result, behavior: reported)
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.completeEvents == result.report.events
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
+    // The states that were exported from a cluster or a test also keep their numbers and values.
+    behavior =
+      reported == nil && picture == .stateGraph && result.files.count == 1
+      ? DrawnBehavior(group ?? TraceSymbols.defaultGroup, symbols) : reported
     isFromLogs = result.hasServerLogs
     conditions = ConditionPlacement(result, group: group)
     var capacity = 0
@@ -53,6 +59,7 @@ package struct StorySelector {
 
   /// Adds the next event, in reading order.
   package mutating func add(_ event: TraceEvent, dialect: SourceDialect) {
+    guard behavior == nil else { return }
     ordinal += 1
     if group == nil { group = event.group }
     guard event.group == group else {
@@ -67,15 +74,38 @@ package struct StorySelector {
     pool.add(selected)
   }
 
+  /// Draws all of a minimized trace, unless a number of events was asked for.
+  package mutating func noteMinimized() {
+    if extent == .story { extent = .all }
+  }
+
   /// The chosen events, and what was left out.
   package func finish() -> EventSelection {
+    if let behavior { return selection(of: behavior) }
     let ranking = EventRanking(pool.events, marks: marks)
     switch extent {
     case .upTo(let maximum): return selection(ranking, ranking.places(upTo: maximum))
     case .story:
       return picture == .sequenceDiagram
-        ? storyThatFits(ranking) : story(ranking, upTo: picture.defaultMaximum)
+        ? storyThatFits { story(ranking, upTo: $0) } : story(ranking, upTo: picture.defaultMaximum)
     }
+  }
+
+  private func selection(of behavior: DrawnBehavior) -> EventSelection {
+    let selector = BehaviorSelector(behavior, marks: marks, for: picture, filter: filter, symbols)
+    guard case .upTo(let maximum) = extent else {
+      guard picture == .sequenceDiagram else {
+        return selector.selection(upTo: picture.defaultMaximum, context: context)
+      }
+      // The steps that only move messages are drawn if all of them fit.
+      return storyThatFits {
+        selector.selection(
+          upTo: $0 >= behavior.steps.count ? $0 : min($0, selector.tellingCount), context: context)
+      }
+    }
+    var selection = selector.selection(upTo: maximum, context: context)
+    selection.isExhaustive = extent == .all
+    return selection
   }
 
   private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {
@@ -83,21 +113,21 @@ package struct StorySelector {
   }
 
   /// The longest story whose space-time diagram fits on a page; the numbered lines are kept even if they do not fit.
-  private func storyThatFits(_ ranking: EventRanking) -> EventSelection {
+  private func storyThatFits(_ story: (_ maximum: Int) -> EventSelection) -> EventSelection {
     // A binary search for the number of events, which tries the maximum first.
     var fitting = min(max(marks.numbered.count, 1), picture.defaultMaximum)
-    let leastWidth = SpaceTimeDiagram(story(ranking, upTo: fitting), symbols: symbols).layout.width
+    let leastWidth = SpaceTimeDiagram(story(fitting), symbols: symbols).layout.width
     var tooMany = picture.defaultMaximum + 1
     var candidate = picture.defaultMaximum
     while candidate > fitting {
-      let diagram = SpaceTimeDiagram(story(ranking, upTo: candidate), symbols: symbols)
+      let diagram = SpaceTimeDiagram(story(candidate), symbols: symbols)
       let fits =
         diagram.height <= SpaceTimeDiagram.pageHeight
         && diagram.layout.width <= max(leastWidth, SpaceTimeLayout.pageWidthMaximum)
       if fits { fitting = candidate } else { tooMany = candidate }
       candidate = (fitting + tooMany) / 2
     }
-    return story(ranking, upTo: fitting)
+    return story(fitting)
   }
 
   private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {

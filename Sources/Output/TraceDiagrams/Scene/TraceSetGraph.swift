@@ -23,7 +23,10 @@ package struct TraceSetGraph {
   /// - Parameter name: the trace's name as the user gave it.
   package mutating func add(_ selection: EventSelection, symbols: TraceSymbols, name: String) {
     let path = StatePath(selection, symbols: symbols)
-    let end = path.steps.firstIndex { $0.violated.contains(selection.marks?.property ?? "") }
+    let end = path.steps.firstIndex {
+      selection.behavior == nil
+        ? $0.violated.contains(selection.marks?.property ?? "") : $0.step.mark?.part == .cause
+    }
     let steps = path.steps.prefix(end.map { $0 + 1 } ?? .max)
     var finding: FoldedGraph.Finding?
     if let marks = selection.marks, let property = marks.property {

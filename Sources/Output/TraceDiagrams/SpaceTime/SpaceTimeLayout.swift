@@ -131,7 +131,7 @@ struct SpaceTimeLayout {
   ///
   /// An arrival stays below the receiver's earlier events, and below the sender's notes and changes of role.
   private mutating func clear(_ column: Int, for lane: Int) {
-    guard flightsPerColumn[column] > 0 else { return }
+    guard flightsPerColumn[column] > 0, !scene.hasAtomicSteps else { return }
     // The lanes that have a note, a change of band or an arrow's end before the item that is examined.
     var noted: Set<Int> = [lane]
     var changed: Set<Int> = []
@@ -175,6 +175,11 @@ struct SpaceTimeLayout {
       axisEnd = y + 7
     }
     add(block, log: log, beside: note.lane, in: column, top: y - 8)
+    if scene.hasAtomicSteps, isAtArrival, index > 0, case .arrival = scene.items[index - 1] {
+      var line = lines.removeLast()
+      line.end.y = y
+      add(line)
+    }
     symbols.append((note.symbol, note.lane, y))
     columnEnds[column] = y - 8 + block.height + (log == nil ? 0 : LogStrip.height) + 6 * spacing - 3
     laneEnds[note.lane] = y + note.symbol.radius + 1
@@ -302,7 +307,7 @@ struct SpaceTimeLayout {
     let isEnd = band == .silent || band == .omitted || band.condition?.state == .possiblyDown
     if !isAtNote { cursor = max(cursor, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0) }
     // A condition that changes after a note must not seem to change at its time.
-    if !isAtNote, band.condition != nil || bands[lane].last?.band.condition != nil {
+    if !isAtNote, scene.hasAtomicSteps || band.condition != nil || bands[lane].last?.band.condition != nil {
       cursor = max(cursor, noteY + 8)
     }
     bands[lane].append((band, cursor))

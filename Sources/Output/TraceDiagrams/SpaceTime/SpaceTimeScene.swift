@@ -87,6 +87,8 @@ struct SpaceTimeScene {
   var items: [Item] = []
   /// The heading of the column of moments.
   var axis = ""
+  /// Whether each note is an atomic step of a model, at which its messages arrive.
+  var hasAtomicSteps = false
 
   var notes: [Note] { items.compactMap { if case .note(let note) = $0 { note } else { nil } } }
 }

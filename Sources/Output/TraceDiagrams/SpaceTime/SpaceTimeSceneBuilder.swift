@@ -28,7 +28,7 @@ struct SpaceTimeSceneBuilder {
   private let lines: LinePlaces
   /// The highest log index that the story is about.
   private let focus: LogIndex?
-  private let isOneFile: Bool
+  private let showsLines: Bool
   private let hasTimes: Bool
   private var bands: [Band]
   /// The indices of the events after which the selection omits turns of the server (see `SelectedEvent.isTurn`).
@@ -55,12 +55,14 @@ struct SpaceTimeSceneBuilder {
     clock = ClockWords(symbols)
     lines = LinePlaces(symbols)
     focus = selection.marks?.logIndices.max()
-    isOneFile = Set(events.map(\.event.position.file)).count == 1
+    showsLines = selection.behavior == nil && Set(events.map(\.event.position.file)).count == 1
     hasTimes = selection.events.contains { $0.event.time.isKnown }
     bands = Array(repeating: .unknown, count: participants.names.count)
     ownBands = bands
     strips = Array(repeating: [], count: participants.names.count)
+    scene.hasAtomicSteps = selection.behavior != nil
     build()
+    if scene.hasAtomicSteps { scene.axis = "state" }
   }
 
   private mutating func build() {
@@ -70,7 +72,12 @@ struct SpaceTimeSceneBuilder {
     scene.arrows = arrows.arrows
     scene.lanes = participants.names.map { SpaceTimeScene.Lane(name: $0) }
     findGaps()
-    guard let range = rows.range else { return }
+    guard var range = rows.range else { return }
+    // An atomic step can also change the roles of other servers, in the rows after its note.
+    let steps = Set(events.filter { $0.step != nil }.map(\.event.position))
+    if let last = order.lastIndex(where: { steps.contains(events[$0].event.position) }) {
+      range = range.lowerBound...last
+    }
     for row in 0..<range.lowerBound { open(with: row) }
     changeConditions(before: range.lowerBound, hasNotes: false)
     for lane in bands.indices {
@@ -91,11 +98,11 @@ struct SpaceTimeSceneBuilder {
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
       if hasNote { addNote(at: place) }
-      changeBand(at: row, isAtNote: hasNote)
+      changeBand(at: row, isAtNote: hasNote || steps.contains(events[place].event.position))
       scene.items += (arrows.departures[place] ?? []).map { .departure($0) }
       endBands(after: row)
     }
-    scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : isOneFile ? "line" : ""
+    scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : showsLines ? "line" : ""
   }
 
   /// The long waits between notes and drawn events, each at the moment that follows the longest part of the wait.
@@ -166,7 +173,8 @@ struct SpaceTimeSceneBuilder {
     let note = SpaceTimeScene.Note(
       lane: lane, text: words.note(selected), symbol: Self.symbol(of: selected), mark: selected.mark,
       log: strip(of: selected, lane: lane),
-      moment: hasTimes ? event.time.value.map(clock.time) : isOneFile ? line : nil,
+      moment: hasTimes
+        ? event.time.value.map(clock.time) : showsLines ? line : selected.step.map { "\($0.number)" },
       date: event.time.value.flatMap(clock.date))
     scene.items.append(.note(note))
   }
@@ -190,12 +198,14 @@ struct SpaceTimeSceneBuilder {
     guard let strip else { return nil }
     // A trace that shows no appends reveals only the end of a log, which is out of date at later events.
     let isCurrent =
-      selected.event.kind.countedAs == .log || selected.event.observation.lastLogIndex.isKnown
+      selected.step != nil || selected.event.kind.countedAs == .log
+      || selected.event.observation.lastLogIndex.isKnown
       || strip.cells.count > 1
     guard isCurrent else { return nil }
     let isNew = strip.cells != strips[lane]
     let isWanted =
       switch selected.event.kind {
+      case _ where selected.step != nil: isNew || selected.mark != nil
       case .entriesAppended, .logTruncated, .snapshotInstalled, .committed: isNew || selected.mark != nil
       case .messageSent, .messageReceived: focus != nil && isNew
       default:

@@ -20,6 +20,15 @@ package struct TimelineClock {
   /// The axis position that replaces the timestamp of each line in `strays`.
   private var replacements: [SourcePosition: Int64] = [:]
 
+  /// The number of the state at each position, if the scale is states.
+  private var states: [SourcePosition: Int64] = [:]
+
+  init(_ behavior: DrawnBehavior) {
+    (scale, lanes, shifts) = (.states, [:], [:])
+    for step in behavior.steps { states[step.state.position] = Int64(step.state.number) }
+    range = (states.values.min() ?? 0)...(states.values.max() ?? 0) + 1
+  }
+
   /// - Parameter marked: further lines that the axis must cover.
   package init(_ group: StatisticsReport.Group, marked: [SourcePosition]) {
     let timeline = group.timeline
@@ -49,7 +58,7 @@ package struct TimelineClock {
       let errors = group.incidents.flatMap(\.evidence).flatMap { $0.lines }
       cover(marked + timeline.lastLine.asList.map(\.position) + errors)
     case .terms(let terms): range = 0...Int64(terms.count) * TimelineScene.termWidth
-    case .lines: break
+    case .lines, .states: break
     }
   }
 
@@ -68,6 +77,7 @@ package struct TimelineClock {
   package func at(_ line: SourcePosition, of server: ServerID?) -> Int64? {
     switch scale {
     case .time: return at(line.time, shownBy: line, of: server)
+    case .states: return states[line]
     case .lines: return Int64(line.line)
     case .terms:
       guard let server = server ?? owners[line.file], let spans = lanes[server]?.spans,
@@ -124,6 +134,7 @@ package struct TimelineClock {
       places = stamps.map { Int64($0.position.line) }
       // Without timestamps, a server keeps its last state to the end of the trace.
       if !places.isEmpty { places[places.count - 1] = range.upperBound }
+    case .states: return []
     case .terms(let terms): return Self.spread(lane.spans, over: terms)
     }
     return lane.spans.indices.map { (places[2 * $0], max(places[2 * $0], places[2 * $0 + 1])) }

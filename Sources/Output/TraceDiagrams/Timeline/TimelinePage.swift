@@ -49,10 +49,25 @@ package struct TimelinePage {
 
   /// The timelines of a check with statistics; nil if the filter's group, servers and period have no roles to show.
   package init?(_ result: CheckResult, filter: EventFilter) {
+    if let behavior = DrawnBehavior(result, group: filter.group) {
+      self.init(behavior, of: result, servers: filter.servers)
+      return
+    }
     guard let report = result.diagnosis.statistics else { return nil }
     self.init(
       report, symbols: result.symbols, filter: filter, marks: StoryMarks(result, includesWarnings: true))
     if groups.isEmpty { return nil }
+  }
+
+  private init(_ behavior: DrawnBehavior, of result: CheckResult, servers: [ServerID]) {
+    let (marks, words) = (
+      StoryMarks(result, behavior: behavior), StatisticsSentences(forDiagrams: result.symbols)
+    )
+    (self.marks, self.words) = (marks, words)
+    let scene = TimelineScene(behavior, words: words)
+    groups = [
+      TimelineSVG(scene, title: "Roles and terms", servers: servers, marks: marks.all, result.symbols)
+    ]
   }
 
   /// The number of servers, or of groups if there are several, in words.
@@ -108,7 +123,8 @@ package struct TimelinePage {
     for mark in numbered.prefix(Self.markMaximum) {
       let time = mark.position.time.map { clock.time($0) + " " } ?? ""
       var block = TextBlock(width: Self.textWidth - 28)
-      block.add("\(time)\(mark.sentence) (\(mark.word), \(mark.location))", TextStyle(), maximum: 8)
+      let detail = mark.part == .context ? mark.location : "\(mark.word), \(mark.location)"
+      block.add("\(time)\(mark.sentence) (\(detail))", TextStyle(), maximum: 8)
       DiagramSymbol.mark(mark.number, mark.part).draw(x: Self.margin + 10, y: y + 8, into: &canvas)
       block.draw(x: Self.margin + 28, top: y, into: &canvas)
       y += block.height + 8

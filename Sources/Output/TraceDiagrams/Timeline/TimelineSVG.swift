@@ -25,19 +25,30 @@ public struct TimelineSVG {
     servers: [ServerID] = [], marks: [StoryMark] = []
   ) {
     let symbols = words.sentences.symbols
-    var scene = TimelineScene(group, words: words, marked: marks.map(\.position), period: period)
-    if !servers.isEmpty { scene.keep { servers.contains(symbols.canonical($0)) } }
-    self.scene = scene
-    clock = ClockWords(symbols)
     let subject = symbols.hasGuesses ? "Guessed roles and terms" : "Roles and terms"
     let isUnnamed = symbols.isUnnamed(group.group) && (isOnlyGroup || group.isOneOfSeveral)
-    title =
+    let title =
       symbols.lifetimes.number(of: group.group) != nil
       ? "\(subject): \(words.heading(of: group))"
       : isUnnamed ? subject : "\(subject) of group \(words.sentences.name(group.group))"
+    let placed = marks.map { mark in
+      var placed = mark
+      placed.server = mark.server ?? group.history.servers.first { $0.files.contains(mark.position.file) }?.id
+      return placed
+    }
+    self.init(
+      TimelineScene(group, words: words, marked: marks.map(\.position), period: period), title: title,
+      servers: servers, marks: placed, symbols)
+  }
+
+  init(
+    _ scene: TimelineScene, title: String, servers: [ServerID], marks: [StoryMark], _ symbols: TraceSymbols
+  ) {
+    var scene = scene
+    if !servers.isEmpty { scene.keep { servers.contains(symbols.canonical($0)) } }
+    (self.scene, self.title, clock) = (scene, title, ClockWords(symbols))
     for mark in marks {
-      let byFile = group.history.servers.first { $0.files.contains(mark.position.file) }?.id
-      guard let server = mark.server.map(symbols.canonical) ?? byFile,
+      guard let server = mark.server.map(symbols.canonical),
         let at = scene.clock.at(mark.position, of: server), scene.range.contains(at)
       else { continue }
       self.marks[server, default: []].append((mark, at))
@@ -105,6 +116,7 @@ public struct TimelineSVG {
     case .time:
       let clocks = "each server's own clock" + (scene.clock.isShifted ? ", some shifted by an estimate" : "")
       return (clock.date(WallTime(nanoseconds: scene.range.lowerBound)).map { $0 + ", " } ?? "") + clocks
+    case .states: return "the axis counts states"
     case .lines: return "no timestamps: the axis counts lines"
     case .terms: return "no timestamps: all terms have the same width"
     }

@@ -10,6 +10,8 @@ package struct TimelineScene {
     case time
     /// The line numbers of a single file.
     case lines
+    /// The numbers of a model checker's states.
+    case states
     /// Each of these terms is `termWidth` wide.
     case terms([Term])
   }
@@ -94,6 +96,13 @@ package struct TimelineScene {
     problems = incidents.rows
     for i in servers.indices { servers[i].rates = servers[i].server.map(incidents.rates) ?? [] }
     if let period, !period.isUnbounded { clip(to: period) }
+  }
+
+  init(_ behavior: DrawnBehavior, words: StatisticsSentences) {
+    clock = TimelineClock(behavior)
+    range = clock.range
+    outages = Row(name: "cluster")
+    servers = behavior.servers.map { behavior.lane(of: $0, name: words.name($0)) }
   }
 
   /// Keeps only the lanes of some servers.

@@ -24,7 +24,7 @@ package struct ViewerTrace {
         group: group, records: records[group] ?? [], total: recording.groupCounts[group] ?? 0,
         clusters: recording.result.diagnosis.statistics?.groups.filter { $0.group == group } ?? [],
         period: recording.result.diagnosis.statistics?.period,
-        conditions: ConditionPlacement(recording.result, group: group),
+        conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
         words: StatisticsSentences(forDiagrams: symbols))
     }
     let (findings, chosen) = (recording.findings, recording.storyOrdinals)
@@ -58,9 +58,11 @@ package struct ViewerTrace {
     try lines.read(recording, isWhole: isWhole, open)
   }
 
+  private var unit: String { recording.behaviors.isEmpty ? "event" : "state" }
+
   /// How many events the page holds, as in `106 events`.
   package var extent: String {
-    let total = Numerals.count(recording.totalCount + recording.filteredCount, "event")
+    let total = Numerals.count(recording.totalCount + recording.filteredCount, unit)
     let isWhole = recording.filteredCount == 0 && recording.keptCount == recording.totalCount
     return isWhole ? total : "\(Numerals.grouped(recording.keptCount)) of \(total)"
   }
@@ -105,6 +107,13 @@ package struct ViewerTrace {
         String($0.drop { $0 == " " }).replacing(" (--details)", with: "")
       }
     }
+    if let story = findings.first?.finding, story.states != nil {
+      json.member("headline", story.headline)
+      json.member("grade", story.isViolation ? "bad" : "unknown")
+      json.member("answers", [String]())
+      json.member("summary", BehaviorAccount(report, context: context)?.coverage() ?? "")
+      return json.member("notices", omissions + lines(screen.writeUnread))
+    }
     let verdict = lines(screen.writeVerdict).joined().split(separator: " – ", maxSplits: 1)
     json.member(
       "headline", findings.first { $0.finding.isViolation }?.finding.headline ?? String(verdict.last ?? ""))
@@ -139,12 +148,12 @@ package struct ViewerTrace {
     if recording.keptCount < recording.totalCount {
       notices.append(
         "This page holds \(extent): windows around the findings, the beginning and the end. "
-          + "The limit is \(Numerals.grouped(recording.limit)) events (--max-events). The check covered all of them."
+          + "The limit is \(Numerals.grouped(recording.limit)) \(unit)s (--max-events). The check covered all of them."
       )
     }
     if recording.filteredCount > 0 {
       notices.append(
-        "The filters on the command line excluded \(Numerals.count(recording.filteredCount, "event")). "
+        "The filters on the command line excluded \(Numerals.count(recording.filteredCount, unit)). "
           + "The check covered all of them.")
     }
     return notices
@@ -166,7 +175,8 @@ package struct ViewerTrace {
   }
 
   private func write(_ placed: PlacedFinding, to json: inout JSONWriter) {
-    json.member("severity", placed.finding.isViolation ? "violation" : "warning")
+    let isBehavior = placed.finding.states != nil
+    json.member("severity", placed.finding.isViolation ? "violation" : isBehavior ? "result" : "warning")
     json.member("name", placed.finding.name)
     json.member("headline", placed.finding.headline)
     json.objects("details", placed.finding.details) { json, detail in
@@ -181,7 +191,8 @@ package struct ViewerTrace {
     json.objects("marks", placed.marks) { json, one in
       json.member("step", one.step)
       json.member("number", one.mark.number ?? 0)
-      json.member("part", one.mark.word)
+      json.member("part", isBehavior ? one.mark.part.rawValue : one.mark.word)
+      if isBehavior { json.member("word", one.mark.word) }
       json.member("text", one.mark.sentence)
     }
     json.member("story", placed.story)

@@ -11,7 +11,7 @@
  * @property {string} [reason] Why the verdict is inconclusive.
  * @property {string} headline The first sentence of the report.
  * @property {Grade} grade The worse of the answers.
- * @property {AnswerData[]} answers Safety and availability.
+ * @property {AnswerData[]} answers Safety and availability; empty for a behavior.
  * @property {string} summary How much was checked.
  * @property {string} [names] How the names of servers were shortened.
  * @property {string[]} notices What the page leaves out, and what could not be read.
@@ -38,7 +38,7 @@
 /**
  * A violation or a warning.
  * @typedef {object} FindingData
- * @property {'violation'|'warning'} severity
+ * @property {'violation'|'warning'|'result'} severity A result is the story of a behavior that keeps Raft's rules.
  * @property {string} name The property or the warning.
  * @property {string} headline
  * @property {{label: string, text: string}[]} details The rule and the cause.
@@ -57,6 +57,7 @@
  * @property {number} step
  * @property {number} number Its number in the diagrams; 0 for context.
  * @property {'proof'|'cause'|'suspect'|'context'|'warning'|'difference'} part
+ * @property {string} [word] What the row's tag says in place of the part.
  * @property {string} text The report's sentence.
  */
 
@@ -147,6 +148,7 @@
 /**
  * Each array has one element per step.
  * @typedef {object} StepColumns
+ * @property {number[]} [number] The model checker's number, if each step is a state of its behavior.
  * @property {number[]} lane
  * @property {number[]} kind An index into `kinds`.
  * @property {number[]} symbol An index into `SYMBOLS`.

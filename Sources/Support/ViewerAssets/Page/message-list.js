@@ -29,20 +29,21 @@ export class MessageList {
       return;
     }
     const items = open.sort((a, b) => b[2] - a[2]).slice(0, ROW_MAXIMUM).map(([, , , ended, fate, , text, route]) => (
-      html('li', {}, html('b', {}, texts[route]), html('span', { class: 'label', title: texts[text] }, texts[text]), this.ending(FATES[fate], ended))));
+      html('li', {}, html('b', {}, texts[route]), html('span', { class: 'label', title: texts[text] }, texts[text]), this.ending(run, FATES[fate], ended))));
     const more = open.length - items.length;
     fill(this.container, html('ul', { class: 'messages' }, ...items), more > 0 && html('p', { class: 'caption' }, `and ${grouped(more)} older`));
   }
 
   /**
    * @private
+   * @param {import('./run.js').Run} run
    * @param {string} fate
    * @param {number} ended
    */
-  ending(fate, ended) {
+  ending(run, fate, ended) {
     const { onSelect } = this;
     if (ended < 0) return html('span', { class: 'fate' }, fate === 'unknown' && 'arrival not logged');
-    const text = `${fate === 'lost' ? 'lost' : 'arrives'} at ${grouped(ended + 1)}`;
+    const text = `${fate === 'lost' ? 'lost' : 'arrives'} at ${grouped(run.number(ended))}`;
     return onSelect ? button({ class: `link fate ${fate}` }, () => onSelect(ended), text) : html('span', { class: `fate ${fate}` }, text);
   }
 }

@@ -1,5 +1,4 @@
 import { button, fill, html } from './dom.js';
-import { grouped } from './format.js';
 
 /** Which properties hold, and from which step on the trace proves the others violated. */
 export class PropertyList {
@@ -27,7 +26,7 @@ export class PropertyList {
     if (run !== this.run) this.list(run);
     for (const { item, state, from } of this.rows) {
       item.className = step >= from ? 'violated' : 'later';
-      state.textContent = step >= from ? `violated at step ${grouped(from + 1)}` : `not yet; step ${grouped(from + 1)}`;
+      state.textContent = step >= from ? `violated at ${run.name(from)}` : `not yet; ${run.name(from)}`;
     }
   }
 

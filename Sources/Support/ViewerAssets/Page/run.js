@@ -1,5 +1,5 @@
 import { BITS } from './data.js';
-import { DAY, clock } from './format.js';
+import { DAY, clock, grouped } from './format.js';
 import { partition } from './sorted.js';
 
 /**
@@ -57,6 +57,10 @@ export class Run {
     this.lanes = this.data.lanes;
     /** The number of steps. Components take a step from 0 to `count - 1`, or -1 for the time before the first event. */
     this.count = this.steps.lane.length;
+    /** Whether each step is a state that a model checker printed. */
+    this.isBehavior = this.steps.number !== undefined;
+    /** What the steps are counted as. */
+    this.unit = this.isBehavior ? 'state' : 'event';
     this.hasTimes = this.steps.time.some((time) => time !== null);
     /** @type {Track[]} */
     this.tracks = this.lanes.map(() => ({ from: [], states: [], logs: [], bands: [], lastStep: -1 }));
@@ -75,8 +79,9 @@ export class Run {
     for (let step = 0; step <= this.count; step++) {
       const first = next;
       while (next < resumptions.length && resumptions[next][1] <= step) next++;
-      // Several changes before one step share the space above it.
-      resumptions.slice(first, next).forEach(([lane, , state, log], i, all) => this.extend(this.tracks[lane], step - 1 + (i + 1) / (all.length + 1), state, log));
+      // Several changes before one step share the space above it; in a behavior, the step itself makes them.
+      resumptions.slice(first, next).forEach(([lane, , state, log], i, all) => (
+        this.extend(this.tracks[lane], this.isBehavior ? step : step - 1 + (i + 1) / (all.length + 1), state, log)));
       if (step === this.count) break;
       const track = this.tracks[this.steps.lane[step]];
       track.lastStep = step;
@@ -129,6 +134,22 @@ export class Run {
       if (this.steps.lane[one] === lane) bits = this.steps.changed[one] | (bits || 0);
     }
     return bits;
+  }
+
+  /**
+   * The number by which the page refers to a step.
+   * @param {number} step
+   */
+  number(step) {
+    return this.steps.number?.[step] ?? step + 1;
+  }
+
+  /**
+   * "step 3" or "state 3".
+   * @param {number} step
+   */
+  name(step) {
+    return `${this.isBehavior ? 'state' : 'step'} ${grouped(this.number(step))}`;
   }
 
   /** @param {number} step */

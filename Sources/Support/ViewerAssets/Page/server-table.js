@@ -54,7 +54,8 @@ export class ServerTable {
         const [value, old] = [shown(state, bits, text), shown(before, bits, text)];
         if (value === null) return html('td', { class: 'unknown', title: 'The trace does not show it.' }, '?');
         const isRole = heading === 'role';
-        const isChanged = changed !== null && (changed & bits) !== 0 && !(isRole && state[7] !== null && old === value);
+        const isChanged = run.isBehavior ? step > 0 && old !== value
+          : changed !== null && (changed & bits) !== 0 && !(isRole && state[7] !== null && old === value);
         const hint = (isRole && HINTS.get(state[0])) || String(value);
         return html('td', { title: isChanged && old !== null ? `${value}, was ${old}` : hint },
           isRole && html('span', { class: `swatch ${roleClasses(state[0], state[7])}` }),

@@ -1,7 +1,8 @@
 import { button, fill, html } from './dom.js';
-import { grouped } from './format.js';
+import { clamp } from './sorted.js';
 
 const RADIUS = 4;
+const STATE_LINES = 400;
 /** The height of a line in page.css. */
 const LINE = 16;
 
@@ -32,7 +33,7 @@ export class SourcePane {
     }
     this.sentence.textContent = this.sentence.title = run.sentence(step);
     const causes = [...new Set(run.causes(step))].map((cause) => (
-      button({ class: 'link', title: run.sentence(cause) }, () => this.onSelect(cause), `step ${grouped(cause + 1)}`)));
+      button({ class: 'link', title: run.sentence(cause) }, () => this.onSelect(cause), run.name(cause))));
     const [{ onShowLine }, { file, line, part }, place] = [this, run.steps, html('code', {}, run.location(step))];
     fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes),
       onShowLine ? button({ class: 'link', title: 'Show this line in the logs' }, () => onShowLine(file[step], line[step], part[step] || 0), place) : place);
@@ -46,7 +47,10 @@ export class SourcePane {
     }
     fill(this.lines);
     let own = this.lines;
-    for (let offset = -RADIUS; offset <= RADIUS; offset++) {
+    // A state of a behavior lasts until the next one begins.
+    const isSpread = run.isBehavior && !run.hasOwnState(step);
+    const length = clamp((line[step + 1] ?? Infinity) - line[step], 1, STATE_LINES);
+    for (let offset = isSpread ? 0 : -RADIUS; offset <= (isSpread ? length - 1 : RADIUS); offset++) {
       const text = run.line(step, offset);
       if (text === undefined) continue;
       const number = run.hasOwnState(step) ? `#${part[step] + offset}` : String(line[step] + offset);

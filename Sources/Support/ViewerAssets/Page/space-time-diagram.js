@@ -184,7 +184,7 @@ export class SpaceTimeDiagram {
     if (steps.includes(step)) scroller.setAttribute('aria-activedescendant', `${this.id}-${step}`);
     else scroller.removeAttribute('aria-activedescendant');
     const topStep = layout.rows[Math.min(layout.rowAt(this.drawnTop), layout.rows.length - 1)];
-    this.header.children[0].textContent = !layout.showsTimes ? 'step' : topStep === undefined ? '' : layout.run.date(topStep);
+    this.header.children[0].textContent = layout.run.isBehavior ? 'state' : !layout.showsTimes ? 'step' : topStep === undefined ? '' : layout.run.date(topStep);
   }
 
   /**
@@ -207,9 +207,9 @@ export class SpaceTimeDiagram {
       'aria-selected': String(step === this.step), 'aria-posinset': position + 1, 'aria-setsize': rows.length,
     },
     this.options.label ? html('span', { class: 'time' }, this.options.label(step))
-      : html('span', { class: 'time', title: `Step ${step + 1}` }, layout.showsTimes ? run.time(step) : String(step + 1)),
+      : html('span', { class: 'time', title: !run.isBehavior && `Step ${step + 1}` }, layout.showsTimes ? run.time(step) : String(run.number(step))),
     html('span', { class: 'sentence', title: text }, text),
-    isCited && html('span', { class: `tag ${mark.part}` }, mark.part),
+    isCited && html('span', { class: `tag ${mark.part}` }, mark.word || mark.part),
     html('span', { class: 'location', title: location }, isOneInput ? `line ${location.slice(location.lastIndexOf(':') + 1)}` : clipped(run.location(step, true), 22)));
     row.style.top = `${layout.top(position)}px`;
     row.style.height = `${layout.top(position + 1) - layout.top(position)}px`;

@@ -49,7 +49,8 @@ export class TimelineScale {
     this.minimum = this.maximum = this.isTime ? firstTime : 1;
     for (let step = 0; step < run.count; step++) {
       const time = times[step];
-      if (!this.isTime) value += 1 + (cuts.get(step) || 0);
+      if (run.isBehavior) value = run.number(step);
+      else if (!this.isTime) value += 1 + (cuts.get(step) || 0);
       else if (time !== null) value = time;
       this.values[step] = value;
       this.minimum = Math.min(this.minimum, value);
@@ -83,12 +84,12 @@ export class TimelineScale {
 
   /** @param {number} value */
   label(value) {
-    return this.isTime ? this.moment(value) : `event ${grouped(Math.round(value))}`;
+    return this.isTime ? this.moment(value) : `${this.run.unit} ${grouped(Math.round(value))}`;
   }
 
   /** @param {number[]} range */
   describe(range) {
-    return this.isTime ? this.describeTimes(range) : `events ${grouped(Math.ceil(range[0]))} to ${grouped(Math.floor(range[1]))}`;
+    return this.isTime ? this.describeTimes(range) : `${this.run.unit}s ${grouped(Math.ceil(range[0]))} to ${grouped(Math.floor(range[1]))}`;
   }
 
   /** @param {number[]} period */

@@ -210,7 +210,7 @@ export class Timeline {
       .filter(({ look }) => isOverview || look.outline).map(({ meaning, look }) => html('span', {}, sample(look), meaning)));
     this.placeOverlays(layout);
     canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${Math.round((scale.maximum - scale.minimum) / scale.span)}×`);
-    this.axisButton.textContent = scale.isTime ? 'by time' : 'by event';
+    this.axisButton.textContent = scale.isTime ? 'by time' : `by ${scale.run.unit}`;
     this.axisButton.disabled = !scale.hasTime;
     const strips = layout.hasStrips && rows.some((row) => row.rates.length > 0) ? 'The strip below a server counts its warnings and errors (purple) and slow operations (blue). ' : '';
     this.caption.textContent = `${isOverview ? 'Drag to select a period. ' : ''}${strips}${scale.caption}`;

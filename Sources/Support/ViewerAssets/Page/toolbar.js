@@ -61,6 +61,7 @@ export class Toolbar {
       this.kinds.offer(run.trace.kinds, run.steps.kind);
       const keys = [...new Set(run.keys)].filter((key) => key >= 0).map((key) => new Option(`Key ${run.trace.texts[key]}`, String(key)));
       fill(this.keys, new Option('All keys', '-1'), ...keys.sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true })));
+      this.scopes.all.textContent = `All ${run.unit}s`;
       this.election.disabled = run.data.elections.length === 0;
     }
     for (const [name, element] of Object.entries(this.scopes)) element.setAttribute('aria-pressed', String(!isOverview && name === scope));
@@ -70,7 +71,7 @@ export class Toolbar {
     this.keys.value = String(this.state.key);
     this.election.hidden = isOverview || run.servers.length === 0;
     this.scopes.story.disabled = this.state.story.length === 0;
-    this.position.textContent = `Step ${grouped(step + 1)} of ${grouped(run.count)}`;
+    this.position.textContent = `${run.isBehavior ? 'State' : 'Step'} ${grouped(run.number(step))} of ${grouped(run.number(run.count - 1))}`;
     this.slider.max = String(Math.max(rows.length - 1, 0));
     this.slider.value = String(rank(rows, step));
     this.slider.disabled = rows.length === 0;

@@ -31,8 +31,9 @@ function bannerText(trace, finding) {
   const { name, headline } = finding;
   const details = [...finding.details];
   if (finding.run < 0) details.push({ label: 'Note:', text: 'this page holds no event for the lines that it cites.' });
-  else if (trace.runs.length > 1) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
+  else if (trace.runs.length > 1 && details.length > 0) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
   if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, answers: trace.answers, details };
+  if (finding.severity === 'result') return { tone: trace.grade, word, name, headline, details };
   return { tone: trace.answers[1].grade === 'bad' ? 'bad' : 'warn', word: 'WARNING', name, headline, answers: trace.answers, details };
 }
 
@@ -63,7 +64,7 @@ export class Viewer {
     this.legend = html('div', { class: 'legend' });
     this.extent = html('span', { class: 'extent' });
     this.banner = new Banner({
-      title: trace.title, verdict: trace.findings.length > 0 && trace.verdict !== 'violates' ? shortVerdict(trace) : '',
+      title: trace.title, verdict: trace.findings[0]?.severity === 'warning' && trace.verdict !== 'violates' ? shortVerdict(trace) : '',
       notices: trace.notices, noun: 'finding', choices: trace.findings.map((one) => `${one.name} – ${one.headline}`),
       onChoose: (number) => state.chooseFinding(number), onHelp: () => openHelp(),
     });
@@ -156,8 +157,8 @@ export class Viewer {
       this.overview.show();
       return;
     }
-    const extent = rows.length === run.count ? counted(run.count, 'event') : `${grouped(rows.length)} of ${counted(run.count, 'event')}`;
-    const scopes = { all: '', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that step ${grouped(state.anchor + 1)} depends on` };
+    const extent = rows.length === run.count ? counted(run.count, run.unit) : `${grouped(rows.length)} of ${counted(run.count, run.unit)}`;
+    const scopes = { all: '', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that ${run.name(state.anchor)} depends on` };
     this.extent.textContent = extent + scopes[state.scope];
     this.servers.show(run, step);
     this.logs.show(run, step, localFinding ? localFinding.indices : []);

@@ -35,6 +35,10 @@ struct PlacedFinding {
       .map { ($0, mark) }
     }
     let cited = marks.map(\.step)
+    if let states = finding.states {
+      story = Set(cited + states.flatMap(run.steps(at:))).sorted()
+      return
+    }
     let context =
       chosen.isEmpty
       ? Self.context(of: cited, in: run) : run.steps.indices.filter { chosen.contains(run.steps[$0].ordinal) }
@@ -53,8 +57,9 @@ struct PlacedFinding {
     story = rows.sorted()
   }
 
-  /// The step that completes a violation's proof, or a warning's first evidence.
+  /// The step that completes a violation's proof, a warning's first evidence, or a behavior's wrong or last step.
   var step: Int? {
+    if finding.states != nil { return (marks.first { $0.mark.part == .cause } ?? marks.last)?.step }
     guard finding.isViolation else { return marks.first?.step }
     return marks.filter { $0.mark.number != nil }.map(\.step).max() ?? marks.last?.step
   }

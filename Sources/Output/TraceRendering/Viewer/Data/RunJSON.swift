@@ -97,7 +97,9 @@ struct RunJSON {
       json.member("lane", run.steps.map { lane(of: $0.event) })
       json.member("kind", run.steps.map(\.event.kind.category.rawValue))
       json.member("symbol", run.steps.map { symbol(of: $0).rawValue })
-      json.member("text", run.steps.map { texts.number(words.sentence($0)) })
+      let sentences = run.behavior == nil ? run.steps.map(words.sentence) : run.states.map(\.sentence)
+      json.member("text", sentences.map { texts.number($0) })
+      if run.behavior != nil { json.member("number", run.states.map(\.state.number)) }
       json.member("state", states.stateOfStep)
       json.member("changed", run.steps.map(changes))
       json.member("log", states.logOfStep)
@@ -169,7 +171,8 @@ struct RunJSON {
       json.optional(
         state.condition.map { $0.state == .unknown ? nil : $0.state.word } ?? DrawnRole(view).word)
       json.numeral(view.term.informative?.rawValue)
-      json.optional(view.votedFor.value.map { vote in vote.map { words.sentences.name($0) } ?? "none" })
+      let vote = state.hasVote ? view.votedFor : .unknown
+      json.optional(vote.value.map { vote in vote.map { words.sentences.name($0) } ?? "none" })
       json.numeral(view.lastLogIndex.informative?.rawValue)
       json.numeral(view.lastLogTerm.value?.rawValue)
       json.numeral(view.commitIndex.informative?.rawValue)
@@ -220,7 +223,12 @@ struct RunJSON {
           texts.number(words.labels.label(message)), texts.number(words.route(message)),
         ])
       }
-      for (step, record) in run.steps.enumerated() {
+      for (event, sent, ended, isPending) in run.deliveries {
+        guard let message = event.kind.message else { continue }
+        let end: Fate = event.kind == .messageDropped(message) ? .lost : .delivered
+        write(message, sent: sent, ended: ended, ended != nil ? end : isPending ? .pending : .unknown)
+      }
+      for (step, record) in run.steps.enumerated() where run.behavior == nil {
         let (event, sent) = (record.event, run.departures[step])
         if var message = event.arrivingMessage ?? sent.flatMap({ run.steps[$0].event.departingMessage }) {
           if case .messageDropped = event.kind {

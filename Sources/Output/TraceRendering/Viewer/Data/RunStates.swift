@@ -7,6 +7,8 @@ struct RunStates {
     var view = ShownState()
     /// What is shown in place of the role.
     var condition: ServerCondition?
+    /// False if a specification has no vote, which `view` would infer from the role.
+    var hasVote = true
   }
 
   /// A log as two `SharedLists` versions, each a last node and a length: runs of one term, and payloads.
@@ -49,6 +51,10 @@ struct RunStates {
   init(_ run: ViewerRun, finalStates: [(server: ServerID, state: ViewerRecording.LaneState)]) {
     _ = states.number(State())
     _ = logs.number(Log())
+    if let behavior = run.behavior {
+      copy(run.states, of: behavior.servers)
+      return
+    }
     var tracks: [ServerID: Track] = [:]
     for (step, record) in run.steps.enumerated() {
       let server = record.event.server
@@ -71,6 +77,31 @@ struct RunStates {
     }
     let ended = finalStates.filter { $0.state.eventCount == tracks[$0.server]?.eventCount }.map(\.server)
     addConditions(run, ended: Set(ended))
+  }
+
+  /// Takes every server's values from the states of a model checker.
+  private mutating func copy(_ steps: [DrawnStep], of servers: [ServerID]) {
+    var tracks = servers.map { _ in Track() }
+    var shown = servers.map { _ in (state: 0, log: 0) }
+    for (step, drawn) in steps.enumerated() {
+      var own = (state: 0, log: 0)
+      for (i, server) in servers.enumerated() {
+        let hasVote = drawn.state[server]?.observation.votedFor.isKnown == true
+        tracks[i].log = drawn.log(of: server)
+        let now = (
+          state: states.number(State(view: drawn.view(of: server), hasVote: hasVote)),
+          log: numberLog(&tracks[i])
+        )
+        if server == drawn.event.server {
+          own = now
+        } else if now != shown[i] {
+          resumptions.append(Resumption(server: server, step: step, state: now.state, log: now.log))
+        }
+        shown[i] = now
+      }
+      stateOfStep.append(own.state)
+      logOfStep.append(own.log)
+    }
   }
 
   /// Gives each state the condition of its server, and adds a resumption wherever that changes between the server's steps.

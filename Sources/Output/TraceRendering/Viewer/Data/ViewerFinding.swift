@@ -14,6 +14,8 @@ struct ViewerFinding {
   var marks: [StoryMark]
   /// Nil for a violation, whose proof is in the marks.
   var derivation: Derivation?
+  /// The states that explain the result of a model checker; nil for other inputs.
+  var states: [SourcePosition]?
 
   /// The page lists at most this many violations, and as many warnings.
   static let maximum = 100
@@ -42,6 +44,33 @@ struct ViewerFinding {
       + diagnosis.warnings.prefix(maximum).map {
         ViewerFinding($0, in: diagnosis.statistics?.groups ?? [], marks, words)
       }
+  }
+
+  /// The story of a model checker's behavior, and the first violation of each property.
+  static func all(in behavior: DrawnBehavior, _ result: CheckResult) -> [ViewerFinding] {
+    let sentences = Sentences(forDiagrams: result.symbols)
+    var seen: Set<PropertyName> = []
+    var story = ViewerFinding(behavior, StoryMarks(result, behavior: behavior))
+    let refuted = result.report.conformance?.refutations.map { ReportedViolation.step($0) } ?? []
+    story.property = refuted.first { $0.position == story.marks.first { $0.part == .cause }?.position }?.rule
+    return [story]
+      + result.report.violations.filter { seen.insert($0.property).inserted }.map { violation in
+        var finding = ViewerFinding(.property(violation), ReportContext(result), sentences)
+        let states = result.symbols.behaviors[violation.group]?.states ?? []
+        for (i, mark) in finding.marks.enumerated() {
+          finding.marks[i].number = states.first { $0.position == mark.position }?.number
+        }
+        return finding
+      }
+  }
+
+  private init(_ behavior: DrawnBehavior, _ cited: StoryMarks) {
+    (name, headline, group, marks) = (cited.property ?? "", behavior.headline, behavior.group, cited.all)
+    details = behavior.explanation
+    isViolation = cited.isViolation
+    let needed = Set(behavior.story?.dependencies ?? [])
+    let isWhole = behavior.source.origin != .printed || !cited.isViolation
+    states = behavior.steps.map(\.state).filter { isWhole || needed.contains($0.number) }.map(\.position)
   }
 
   private init(_ violation: ReportedViolation, _ context: ReportContext, _ sentences: Sentences) {

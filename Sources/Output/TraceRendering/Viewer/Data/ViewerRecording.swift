@@ -41,6 +41,8 @@ package struct ViewerRecording {
     /// Whether the event is a further line about the start or shutdown that the lane's previous event reported.
     var isContinuation: Bool
     var isFirstStart: Bool
+    /// The place of the step that the event stands for, in its group's behavior.
+    var place: Int?
   }
 
   private struct Block {
@@ -57,6 +59,8 @@ package struct ViewerRecording {
   let findings: [ViewerFinding]
   let limit: Int
   let filter: EventFilter
+  /// The model checker's behaviors, of which each state is one record.
+  private(set) var behaviors: [GroupID: DrawnBehavior] = [:]
   private let tracker: StateTracker
   private var story: StorySelector?
   private var ordinal = 0
@@ -86,14 +90,19 @@ package struct ViewerRecording {
     self.filter = filter
     tracker = StateTracker(result)
     self.limit = max(limit, 1)
-    let findings = ViewerFinding.all(in: result)
+    let behavior = DrawnBehavior(result)
+    let findings = behavior.map { ViewerFinding.all(in: $0, result) } ?? ViewerFinding.all(in: result)
     self.findings = findings
     self.anchors = Dictionary(zip(anchors ?? findings.flatMap { $0.marks.map(\.position) }, 0...)) {
       first, _ in first
     }
     story =
-      findings.isEmpty || !selectsStory
+      findings.isEmpty || !selectsStory || behavior != nil
       ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
+    // A comparison, which gives its own anchors, aligns events and not states.
+    for group in result.symbols.behaviors.keys.sorted() where anchors == nil && behavior != nil {
+      if let own = group == behavior?.group ? behavior : DrawnBehavior(group, result.symbols) { add(own) }
+    }
   }
 
   /// The ordinals of the events that the static diagrams choose to explain the first finding.
@@ -107,7 +116,7 @@ package struct ViewerRecording {
 
   /// Adds the next events of the trace.
   package mutating func add(_ events: [TraceEvent], dialect: SourceDialect) {
-    for event in events {
+    for event in events where behaviors[event.group] == nil {
       story?.add(event, dialect: dialect)
       add(event.withCanonicalServers(result.symbols), dialect)
     }
@@ -130,12 +139,8 @@ package struct ViewerRecording {
       return
     }
     finalStates[lane] = after
-    if blocks[blocks.count - 1].records.count >= max(limit / Self.blockCount, 1) {
-      blocks.append(Block(number: blocks[blocks.count - 1].number + 1))
-      continuedLanes.removeAll(keepingCapacity: true)
-    }
-    let last = blocks.count - 1
-    blocks[last].records.append(
+    beginBlockIfFull()
+    keep(
       Record(
         event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
         before: before.view, after: after.view,
@@ -144,6 +149,39 @@ package struct ViewerRecording {
         isOrdered: dialect.isOrdered,
         isContinuation: before.latest.map { SelectedEvent.continues($0, with: event) } ?? false,
         isFirstStart: tracker.isFirstStart(event)))
+  }
+
+  private mutating func add(_ behavior: DrawnBehavior) {
+    let group = behavior.group
+    behaviors[group] = behavior
+    if filter.group ?? group == group { groupCounts[group] = behavior.source.droppedStates }
+    for server in behavior.servers { finalStates[Lane(group: group, server: server)] = LaneState() }
+    for (place, step) in behavior.steps.enumerated() {
+      ordinal += 1
+      eventLines.add(step.event)
+      guard filter.group ?? group == group, step.passes(filter, result.symbols) else {
+        filteredCount += 1
+        continue
+      }
+      beginBlockIfFull()
+      keep(
+        Record(
+          event: step.event, groupOrdinal: groupCounts[group, default: 0], laneOrdinal: 0,
+          before: behavior.steps[max(place - 1, 0)].view(of: step.event.server),
+          after: step.view(of: step.event.server), ordinal: ordinal, isComplete: true, showsArrivals: false,
+          isOrdered: true, isContinuation: false, isFirstStart: !step.isRestart, place: place))
+    }
+  }
+
+  private mutating func beginBlockIfFull() {
+    guard blocks[blocks.count - 1].records.count >= max(limit / Self.blockCount, 1) else { return }
+    blocks.append(Block(number: blocks[blocks.count - 1].number + 1))
+    continuedLanes.removeAll(keepingCapacity: true)
+  }
+
+  private mutating func keep(_ record: Record) {
+    let (last, event) = (blocks.count - 1, record.event)
+    blocks[last].records.append(record)
     if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
     groupCounts[event.group, default: 0] += 1
     keptCount += 1

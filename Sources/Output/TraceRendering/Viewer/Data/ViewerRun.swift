@@ -21,6 +21,10 @@ struct ViewerRun {
   }
 
   let group: GroupID
+  /// The model checker's behavior, if each step is one of its states.
+  let behavior: DrawnBehavior?
+  /// The messages of a behavior, with the steps at their ends; a step is nil if the page lacks it.
+  private(set) var deliveries: [(event: TraceEvent, sent: Int?, ended: Int?, isPending: Bool)] = []
   private(set) var steps: [Record] = []
   /// For each step, the step that sent the message that it receives.
   private(set) var departures: [Int?] = []
@@ -49,10 +53,11 @@ struct ViewerRun {
   ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
-    conditions: ConditionPlacement, words: StatisticsSentences
+    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
-    (self.group, self.conditions) = (group, conditions)
+    let clusters = behavior == nil ? clusters : []
+    (self.group, self.conditions, self.behavior) = (group, conditions, behavior)
     overview = ViewerOverview(clusters, words: words)
     var (start, expected) = (0, 0)
     for end in records.indices
@@ -60,9 +65,14 @@ struct ViewerRun {
       if records[start].groupOrdinal > expected {
         cuts.append((steps.count, records[start].groupOrdinal - expected))
       }
-      append(window: Array(records[start...end]), symbols)
+      if behavior == nil {
+        append(window: Array(records[start...end]), symbols)
+      } else {
+        steps += records[start...end]
+      }
       (start, expected) = (end + 1, records[end].groupOrdinal + 1)
     }
+    if let behavior { pairMessages(of: behavior) }
     if total > expected { cuts.append((steps.count, total - expected)) }
     for step in steps.indices { stepsOfLines[steps[step].event.position, default: []].append(step) }
     let firstSeen = clusters.flatMap(\.history.leaderships).map { steps(at: $0.start) }
@@ -75,6 +85,9 @@ struct ViewerRun {
     outline = (elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)
   }
+
+  /// The state of each step; empty unless the run is a behavior.
+  var states: [DrawnStep] { steps.compactMap { record in record.place.flatMap { behavior?.steps[$0] } } }
 
   /// The steps that were read from a line.
   func steps(at position: SourcePosition) -> [Int] { stepsOfLines[position] ?? [] }
@@ -109,6 +122,38 @@ struct ViewerRun {
       steps.append(window[place])
       departures.append(pairing.departures[place].map { stepOfPlace[$0] })
       dependencies.append(links.predecessors[place].map { stepOfPlace[$0] })
+    }
+  }
+
+  private mutating func pairMessages(of behavior: DrawnBehavior) {
+    let stepOfPlace = Dictionary(uniqueKeysWithValues: zip(steps.compactMap(\.place), 0...))
+    let ends = behavior.steps.enumerated().flatMap { place, step in
+      step.messages.map { (event: $0, step: stepOfPlace[place]) }
+    }
+    let pairing = MessagePairing(ends.map(\.event))
+    let showsArrivals = behavior.source.origin != .excerpt && pairing.departures.contains { $0 != nil }
+    var arrivals: [Int: Int] = [:]
+    for case (let i, let sent?) in pairing.departures.enumerated() { arrivals[sent] = i }
+    dependencies = steps.map { _ in [] }
+    for (i, end) in ends.enumerated() {
+      guard let step = end.step else { continue }
+      if end.event.arrivingMessage != nil {
+        let sent = pairing.departures[i].flatMap { ends[$0].step }.flatMap { $0 < step ? $0 : nil }
+        deliveries.append((end.event, sent, step, false))
+        dependencies[step] += sent.asList
+      } else if arrivals[i].flatMap({ ends[$0].step }) == nil {
+        deliveries.append((end.event, step, nil, showsArrivals && arrivals[i] == nil))
+      }
+    }
+    // One step can change several servers, although it is drawn on one lane.
+    var latest: [ServerID: Int] = [:]
+    for (step, drawn) in states.enumerated().dropFirst() {
+      for server in ([drawn.event] + drawn.state.events).map(\.server).uniqued {
+        guard let earlier = latest.updateValue(step, forKey: server),
+          steps[earlier].event.server != drawn.event.server
+        else { continue }
+        dependencies[step].append(earlier)
+      }
     }
   }
 

@@ -1,0 +1,114 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Chooses the steps of a behavior that a diagram shows, and gives a sequence diagram its rows.
+struct BehaviorSelector {
+  /// The places of the steps that pass the filter, the most important first.
+  private let ranked: [Int]
+  /// How many of them are part of the story or change a server; the others only move messages.
+  let tellingCount: Int
+  private let behavior: DrawnBehavior
+  private let marks: StoryMarks
+  /// The messages of each step, with the place of the step at their other end.
+  private let messages: [[(event: TraceEvent, partner: Int?)]]
+
+  init(
+    _ behavior: DrawnBehavior, marks: StoryMarks, for picture: PictureKind, filter: EventFilter,
+    _ symbols: TraceSymbols
+  ) {
+    let steps = behavior.steps
+    let ends = steps.indices.flatMap { place in steps[place].messages.map { (event: $0, place: place) } }
+    let pairing = MessagePairing(ends.map(\.event))
+    var messages = [[(event: TraceEvent, partner: Int?)]](repeating: [], count: steps.count)
+    for (i, end) in ends.enumerated() {
+      messages[end.place].append(
+        (end.event, (pairing.departures[i] ?? pairing.arrivals[i]).map { ends[$0].place }))
+    }
+    (self.behavior, self.marks, self.messages) = (behavior, marks, messages)
+
+    func places(_ numbers: [Int]?) -> [Int] {
+      let wanted = Set(numbers ?? [])
+      return steps.indices.reversed().filter { wanted.contains(steps[$0].state.number) }
+    }
+    /// What a reader needs beside a step: the state before it, or the step that sent its message.
+    func lead(_ place: Int) -> [Int] {
+      (picture == .stateGraph ? [place - 1] : messages[place].compactMap(\.partner)).filter(
+        (0..<place).contains)
+    }
+    let essential = [steps.count - 1] + places(behavior.wrongState.asList)
+    let told = steps.indices.reversed().filter { marks.mark(at: steps[$0].state.position) != nil }
+    let needed = places(behavior.story?.dependencies)
+    func changes(_ place: Int) -> Bool {
+      guard place > 0 else { return false }
+      return !steps[place].state.servers.elementsEqual(steps[place - 1].state.servers) {
+        // A box does not show the counted votes and the followers' progress.
+        $0.observation == $1.observation && $0.log == $1.log
+          && (picture == .stateGraph || $0.volatile == $1.volatile)
+      }
+    }
+    let all = Array(steps.indices.reversed())
+    let elections = all.filter { steps[$0].event.kind == .roleChanged(.leader) }
+    let others = told + elections.prefix(4) + (needed + all).filter(changes)
+    let tiers: [[Int]] = [
+      essential, told, essential.reversed().flatMap(lead),
+      picture == .stateGraph ? [0] + others : others.flatMap { [$0] + lead($0) },
+    ]
+    let telling = Array(tiers.joined()).uniqued
+    tellingCount = telling.count
+    ranked = (telling + needed + all).uniqued.filter { steps[$0].passes(filter, symbols) }
+  }
+
+  /// The most important steps.
+  func selection(upTo maximum: Int, context: WitnessContext) -> EventSelection {
+    let chosen = Array(ranked.prefix(maximum))
+    var omission = Omission(
+      shown: chosen.count, total: ranked.count + behavior.source.droppedStates, leftOut: [],
+      filtered: behavior.steps.count - ranked.count, ofOtherGroups: 0)
+    omission.unit = "state"
+    let rows = rows(of: Set(chosen))
+    var selection = EventSelection(events: rows.drawn, omission: omission, context: context)
+    (selection.marks, selection.background, selection.isComplete) = (marks, rows.background, true)
+    (selection.behavior, selection.places) = (behavior, chosen)
+    return selection
+  }
+
+  /// One note for each chosen step, between its arrivals and its departures, and the other changes of role.
+  private func rows(of chosen: Set<Int>) -> (drawn: [SelectedEvent], background: [SelectedEvent]) {
+    var (drawn, background): ([SelectedEvent], [SelectedEvent]) = ([], [])
+    var latest: [ServerID: SelectedEvent] = [:]
+    func row(_ event: TraceEvent, reaching step: DrawnStep? = nil) -> SelectedEvent {
+      let previous = latest[event.server]
+      let before = previous?.after ?? ShownState()
+      var row = SelectedEvent(
+        event: event, ordinal: drawn.count + background.count + 1, before: before,
+        after: step?.view(of: event.server) ?? before)
+      row.displayRank = row.ordinal
+      row.earlierTurns = previous.map { $0.earlierTurns + ($0.isTurn ? 1 : 0) } ?? 0
+      latest[event.server] = row
+      return row
+    }
+    for (place, step) in behavior.steps.enumerated() {
+      // The initial state is the top of the lanes, unless it is the only state.
+      let isDrawn = chosen.contains(place) && (place > 0 || chosen.count == 1)
+      // Half of an arrow could be paired with another message of the same content.
+      let ends = messages[place].filter { isDrawn && $0.partner.map(chosen.contains) != false }.map(\.event)
+      for event in ends where event.arrivingMessage != nil { drawn.append(row(event)) }
+      var event = step.event
+      if isDrawn {
+        event.kind = step.isRestart ? .start : .observed
+        var note = row(event, reaching: step)
+        (note.mark, note.logAfter) = (marks.mark(at: event.position), step.log(of: event.server))
+        note.step = (step.state.number, step.sentence)
+        drawn.append(note)
+      }
+      for server in behavior.servers {
+        let (shown, values) = (latest[server]?.after, step.state[server]?.observation)
+        guard shown?.role != values?.role || shown?.term.exact != values?.currentTerm else { continue }
+        (event.server, event.kind) = (server, .observed)
+        background.append(row(event, reaching: step))
+      }
+      for event in ends where event.departingMessage != nil { drawn.append(row(event)) }
+    }
+    return (drawn, background)
+  }
+}

@@ -1,0 +1,47 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The boxes of a behavior's state graph.
+extension DrawnBehavior {
+  /// Every state, with the step that leads to it.
+  func path(marks: StoryMarks?, _ labels: EventLabels) -> [StatePath.Step] {
+    let violations = violations
+    return steps.map { step in
+      let (number, position) = (step.state.number, step.state.position)
+      let mark = marks?.mark(at: position).map {
+        StateGraph.Mark(
+          number: number, word: $0.word, sentence: $0.sentence, part: $0.part, location: $0.location)
+      }
+      let drawn = StateGraph.Step(
+        number: number, label: step.sentence, location: labels.sentences.location(position),
+        witnesses: mark == nil ? [] : [number], mark: mark, shortLocation: nil, importance: step.importance)
+      return StatePath.Step(
+        step: drawn, servers: servers.map { step.sketch(of: $0, labels) }, violated: violations[number] ?? [],
+        isCrash: step.isRestart, onlyReveals: false, position: position,
+        title: "State \(number)" + (step.state.globalTerm.map { " (term \($0))" } ?? ""))
+    }
+  }
+}
+
+extension DrawnStep {
+  fileprivate var importance: StateGraph.Importance {
+    switch event.kind {
+    case .roleChanged(.leader): .election
+    case .start, .stop: .fault
+    case .logTruncated: .loss
+    case .roleChanged(.candidate): .campaign
+    default: event.kind.message == nil ? .progress : .minor
+    }
+  }
+
+  fileprivate func sketch(of server: ServerID, _ labels: EventLabels) -> StateSketch.Server {
+    guard let values = state[server]?.observation else {
+      return StateSketch.Server(name: labels.name(server))
+    }
+    return StateSketch.Server(
+      name: labels.name(server), role: values.role.value.map(DrawnRole.role) ?? .unknown,
+      term: values.currentTerm.value.map { .exactly($0) } ?? .unknown,
+      vote: values.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } },
+      commitIndex: values.commitIndex.value.map { .exactly($0) } ?? .unknown, log: log(of: server))
+  }
+}

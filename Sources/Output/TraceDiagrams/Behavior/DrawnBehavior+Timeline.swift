@@ -1,0 +1,38 @@
+import RaftTraceChecker
+import TraceFormat
+
+extension DrawnBehavior {
+  /// A server's lane on an axis of state numbers; the states that an excerpt omits stay blank.
+  func lane(of server: ServerID, name: String) -> TimelineScene.Row {
+    var row = TimelineScene.Row(name: name, server: server)
+    for step in steps {
+      guard let values = step.state[server]?.observation else { continue }
+      let (at, term, line) = (Int64(step.state.number), values.currentTerm.value, step.state.position)
+      if step.isRestart, step.event.server == server {
+        row.pins.append(
+          TimelineScene.Pin(
+            symbol: .restart, at: at, labels: step.action.asList, title: step.sentence, line: line))
+      }
+      let state: ServerCondition.State =
+        switch values.role.value {
+        case .leader?: .leader
+        case .candidate?, .preCandidate?: .candidate
+        case .follower?: .follower
+        case .learner?: .learner
+        case nil: .unknown
+        }
+      let style = TimelineStyle.server(ServerCondition(state))
+      if let last = row.bars.last, last.to == at, last.style == style, last.term == term {
+        row.bars[row.bars.count - 1].to += 1
+        continue
+      }
+      let word = values.role.value?.word ?? state.word
+      let labels = term.map { ["\(word), term \($0)", "term \($0)", "\($0)"] } ?? [word]
+      row.bars.append(
+        TimelineScene.Bar(
+          style: style, from: at, to: at + 1, labels: state == .leader || state == .candidate ? labels : [],
+          title: "\(name): \(labels[0])", line: line, term: term))
+    }
+    return row
+  }
+}

@@ -1,0 +1,100 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// A model checker's behavior, which diagrams and the viewer draw in place of the events derived from it.
+///
+/// A "place" is an index into `steps`.
+package struct DrawnBehavior: Sendable {
+  /// A loop can have any number of steps, and a page has room to mark this many.
+  private static let toldMaximum = 12
+
+  package let group: GroupID
+  /// Never empty.
+  package let steps: [DrawnStep]
+  /// In natural order.
+  package let servers: [ServerID]
+  /// Nil if the report is about another behavior of the input.
+  package let story: BehaviorStory?
+  package let source: CheckedBehavior
+  /// The name that follows "Violates"; nil if Raft's rules hold.
+  private(set) var violatedRule: String?
+  package private(set) var headline: String
+  /// The report's sentences around its table of steps.
+  package private(set) var explanation: [(label: String, text: String)] = []
+  /// The numbers of the states in that table, and of the one after the wrong step.
+  private var told: [Int] = []
+  private(set) var wrongState: Int?
+
+  /// Fails unless the input holds the states of a model.
+  ///
+  /// - Parameter group: by default, that of the behavior that the report is about.
+  package init?(_ result: CheckResult, group: GroupID? = nil) {
+    guard !result.symbols.behaviors.isEmpty,
+      let account = BehaviorAccount(result.report, context: ReportContext(result))
+    else { return nil }
+    let isReported = group ?? account.group == account.group
+    self.init(group ?? account.group, story: isReported ? account.story : nil, result.symbols)
+    guard isReported else { return }
+    violatedRule = result.verdict == .violates ? account.violation?.name ?? "Raft" : nil
+    (headline, wrongState) = (account.headline, account.wrongStep?.state)
+    told = account.steps.suffix(Self.toldMaximum) + wrongState.asList
+    explanation = [("", account.opening)] + account.findings + [("", account.ending)]
+    explanation.removeAll { $0.text.isEmpty }
+  }
+
+  /// A group's behavior without the report's words; fails if it has no states.
+  package init?(_ group: GroupID, story: BehaviorStory? = nil, _ symbols: TraceSymbols) {
+    guard let source = symbols.behaviors[group] else { return nil }
+    let sentences = Sentences(forDiagrams: symbols)
+    let words = BehaviorSentences(source, sentences: sentences)
+    (self.group, self.source, self.story) = (group, source, story)
+    headline = "the states of \(sentences.name(group))"
+    steps = source.states.compactMap { state in
+      let actor = story?.wrongStep.flatMap { $0.state == state.number ? $0.server : nil }
+      return DrawnStep(state, actor: actor, group: group, words, symbols)
+    }
+    servers = source.states.flatMap { $0.servers.map(\.id) }.uniqued.sorted {
+      NaturalOrder.isBefore(sentences.name($0), sentences.name($1))
+    }
+    if steps.isEmpty { return nil }
+  }
+
+  /// The invariant or action property that fails in the last state.
+  var failedProperty: String? {
+    guard let failure = source.failure, [.invariant, .actionProperty].contains(failure.kind) else {
+      return nil
+    }
+    return failure.name.map { VisibleText.name($0) }
+  }
+
+  /// What each step violates, by the number of its state.
+  var violations: [Int: [String]] {
+    var names: [Int: [String]] = [:]
+    if let outcome = story?.outcome { names[outcome.state] = [outcome.violation.property.rawValue] }
+    if let failedProperty { names[steps[steps.count - 1].state.number] = [failedProperty] }
+    return names
+  }
+
+  /// The report's steps, each marked with the number of its state.
+  func marks(_ lines: LinePlaces) -> [StoryMark] {
+    let (last, violations) = (steps[steps.count - 1].state.number, violations)
+    let told = Set(told + [last])
+    return steps.filter { told.contains($0.state.number) }.map { step in
+      let number = step.state.number
+      let (part, word): (StoryMark.Part, String) =
+        if number == wrongState {
+          (.cause, "wrong step")
+        } else if let name = violations[number]?.first {
+          (.proof, "\(name) fails")
+        } else {
+          number == last ? (.warning, "last state") : (.context, "step")
+        }
+      return StoryMark(
+        position: step.state.position, server: step.event.server, part: part, number: number, word: word,
+        sentences: [step.sentence],
+        // Beside the name of an invariant, the action's line would be taken for the invariant's.
+        location: (part == .proof ? nil : step.definition)
+          ?? lines.location(step.state.position, isNamed: true))
+    }
+  }
+}

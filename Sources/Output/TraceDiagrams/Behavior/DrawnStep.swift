@@ -1,0 +1,84 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// One state of a model checker's behavior, with the words for the step that led to it.
+package struct DrawnStep: Sendable {
+  package let state: BehaviorState
+  /// The action, as in `RequestVote(n2)`; nil if its name says nothing.
+  package let action: String?
+  package let effect: String
+  /// The module and line of the action.
+  let definition: String?
+  /// The event that stands for the step, at the server on whose lane it is drawn.
+  package let event: TraceEvent
+  /// Whether the step restarts that server.
+  package let isRestart: Bool
+
+  /// Fails if the state has no server.
+  ///
+  /// - Parameter actor: the server that takes the step, if the check has found it.
+  init?(
+    _ state: BehaviorState, actor: ServerID?, group: GroupID, _ words: BehaviorSentences,
+    _ symbols: TraceSymbols
+  ) {
+    let main = state.events.filter { $0.server == actor ?? $0.server }.max { $0.kind.weight < $1.kind.weight }
+    let named = state.action?.arguments.compactMap { name in state.servers.first { symbols[$0.id] == name } }
+    guard let server = actor ?? main?.server ?? (named?.first ?? state.servers.first)?.id else { return nil }
+    self.state = state
+    (action, effect) = (words.label(of: state), words.effect(of: state))
+    definition = words.action(of: state).flatMap(BehaviorSentences.definition)
+    event = TraceEvent(group: group, server: server, position: state.position, kind: main?.kind ?? .observed)
+    isRestart = main?.kind == .start && state.events.contains { $0.kind == .crash }
+  }
+
+  /// The action and its effect.
+  package var sentence: String { action.map { "\($0): \(effect)" } ?? effect }
+
+  /// The events of the messages between different servers.
+  package var messages: [TraceEvent] {
+    state.events.filter { event in event.kind.message.map { $0.destination != .known($0.source) } ?? false }
+  }
+
+  /// Whether one of the step's events passes a filter.
+  package func passes(_ filter: EventFilter, _ symbols: TraceSymbols) -> Bool {
+    ([event] + state.events).contains { event in
+      var located = event
+      located.position = symbols.located(event.position)
+      let term = state[event.server]?.observation.currentTerm.value ?? state.globalTerm
+      return filter.admits(located, term: Observed(term))
+    }
+  }
+
+  /// A server's variables in this state, which owe nothing to earlier states.
+  package func view(of server: ServerID) -> ShownState {
+    var view = ShownState()
+    guard var values = state[server]?.observation else { return view }
+    values.currentTerm = values.currentTerm.or(Observed(state.globalTerm))
+    // These would imply a role or a removal that the state does not have.
+    (values.leader, values.configuration, values.moment) = (.unknown, .unknown, .after)
+    var (start, dialect) = (event, SourceDialect())
+    (start.server, start.kind, start.observation, dialect.isComplete) = (server, .start, values, true)
+    view.follow(start, dialect: dialect, symbols: nil)
+    return view
+  }
+
+  package func log(of server: ServerID) -> ShownLog {
+    guard let own = state[server], let entries = own.log else { return ShownLog() }
+    let compacted = entries.first?.index.previous ?? own.observation.lastLogIndex.value
+    return ShownLog(entries: entries, snapshotIndex: compacted ?? .zero)
+  }
+}
+
+extension EventKind {
+  /// How well an event characterizes a step that has several.
+  fileprivate var weight: Int {
+    switch self {
+    case .start, .stop: 6
+    case .roleChanged(.leader): 5
+    case .roleChanged(.candidate): 4
+    case .voteDecided, .entriesAppended, .logTruncated, .committed: 3
+    case .observed: 0
+    default: message == nil ? 2 : 1
+    }
+  }
+}

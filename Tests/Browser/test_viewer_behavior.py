@@ -1,0 +1,31 @@
+"""Steps through a model checker's behavior in the viewer."""
+
+import gzip
+import re
+from collections.abc import Callable
+from pathlib import Path
+
+from playwright.sync_api import Page, expect
+
+BEHAVIOR = Path(__file__).resolve().parents[1] / "Fixtures/Behaviors/stale-log.out.gz"
+
+
+def test_the_page_opens_at_the_wrong_step(
+    page: Page, viewer: Callable[[Path], str], accessibility_faults: Callable[[Page], list[object]]
+) -> None:
+    page.goto(viewer(BEHAVIOR))
+    expect(page.locator(".toolbar .position")).to_have_text("State 49 of 53")
+    expect(page.locator(".row.cause")).to_contain_text(re.compile(r"HandleVoteRequest\(s2\).*wrong step"))
+    expect(page.locator("header.banner")).not_to_contain_text("Availability")
+    expect(page.locator(".line.own")).to_contain_text("State 49:")
+    assert accessibility_faults(page) == []
+
+
+def test_each_row_shows_the_state_that_tlc_printed(page: Page, viewer: Callable[[Path], str]) -> None:
+    page.goto(viewer(BEHAVIOR) + "#step=1&show=all")
+    for number, state in enumerate(gzip.decompress(BEHAVIOR.read_bytes()).decode().split("\nState ")[1:], 1):
+        expect(page.locator(".toolbar .position")).to_have_text(f"State {number} of 53")
+        for variable, column in [("currentTerm", 2), ("commitIndex", 5)]:
+            cells = page.locator(f"table.servers td:nth-of-type({column}) > :first-child").all_inner_texts()
+            assert f"{variable} = (s1 :> {cells[0]} @@ s2 :> {cells[1]} @@ s3 :> {cells[2]})" in state
+        page.keyboard.press("ArrowDown")
