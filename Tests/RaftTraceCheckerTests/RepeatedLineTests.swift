@@ -37,6 +37,19 @@ struct RepeatedLineTests {
     try expect(first + first[103...] + log(6...7), events: 7, copies: first.count - 103)
   }
 
+  @Test func `A selection that is not recognized as a copy begins no lifetime`() throws {
+    let start = "newRaft a1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"
+    let election = [line(4, "a1 became leader at term 4")]
+    let later = [start, "a1 switched to configuration voters=(161)"]
+    let whole = log(0...0) + later.map { line(0, $0).replacing(".250", with: ".251") } + log(1...3) + election
+    let selection = (log(0...3) + election).map { $0.replacing(".250000", with: ".250") }
+    let source = ByteSource(bytes: Array((whole + selection).map { $0 + "\n" }.joined().utf8), name: "a.log")
+    let result = try TraceChecker.check(sources: [source])
+    #expect(result.files[0].tally.repeatedLines == 0)
+    #expect(!result.diagnosis.warnings.contains { $0.kind == .clusterRecreated })
+    #expect(result.diagnosis.statistics?.groups.flatMap(\.history.leaderships).count == 1)
+  }
+
   @Test func `An overlap that lacks a line`() throws {
     try expect(log(1...1) + routine() + log(2...9) + log(3...5) + log(7...10), events: 10, copies: 6)
   }

@@ -131,6 +131,14 @@ struct EpochDivision {
     }
   }
 
+  /// Whether another part of a start's file goes on after the start, so that its terms are not known to precede it.
+  private func surrounds(_ selection: ServerSpan, start: ServerSpan) -> Bool {
+    guard selection.key.file != start.key.file, selection.beginning == .unseen,
+      let end = selection.last.time, let time = start.first.time
+    else { return false }
+    return end > time && symbols[selection.key.file] == symbols[start.key.file]
+  }
+
   private func reset(at span: ServerSpan, after previous: ServerSpan?, _ state: State) -> ServerEpoch.Reset? {
     guard !span.isDurable else { return nil }
     switch span.beginning {
@@ -139,6 +147,7 @@ struct EpochDivision {
     case .groupReused: return nil
     case .blank, .restored:
       guard state.hasRun else { return span.beginning == .restored ? .restored : nil }
+      if let previous, surrounds(previous, start: span) { return nil }
       // A server that restarts in term 1 after being in term 1 has lost nothing.
       guard state.highestTerm > span.recoveredTerm ?? .zero || state.highestTerm == .zero else { return nil }
       return span.beginning == .blank ? .blank : .restored

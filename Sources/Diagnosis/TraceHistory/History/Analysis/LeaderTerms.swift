@@ -25,7 +25,7 @@ struct LeaderTerms {
   /// All leaderships, sorted by `rank` and then by the leader's name.
   static func all(_ servers: [ServerRecord], _ symbols: TraceSymbols) -> [LeaderTerm] {
     var leaderTerms = LeaderTerms()
-    let falls = servers.map(\.falls)
+    let falls = servers.map { $0.falls(symbols) }
     for (history, falls) in zip(servers, falls) { leaderTerms.addOwn(of: history, falls) }
     for history in servers { leaderTerms.addFollowed(by: history) }
     for history in servers { leaderTerms.addHeard(by: history) }
@@ -176,7 +176,7 @@ struct LeaderTerms {
 
 extension ServerRecord {
   /// The number of term regressions up to each segment; without a restart or a new file, a lower term is only a late line.
-  fileprivate var falls: [Int] {
+  fileprivate func falls(_ symbols: TraceSymbols) -> [Int] {
     var (count, isNewIncarnation) = (0, false)
     var term: Term?
     return segments.indices.map { i in
@@ -184,6 +184,9 @@ extension ServerRecord {
         startsIncarnation(i) || segments[i].begin.position.file != segments[i - 1].begin.position.file
       {
         isNewIncarnation = true
+        // The parts of one file have no known order, so a lower term in another part shows nothing.
+        let (previous, file) = (segments[i - 1].begin.position.file, segments[i].begin.position.file)
+        if previous != file, symbols[previous] == symbols[file] { term = nil }
       }
       if let now = segments[i].term {
         if isNewIncarnation, let term, now < term { count += 1 }
