@@ -101,10 +101,13 @@ struct DiagnosisTests {
   }
 
   @Test(arguments: [
-    ("Error: Invariant ElectionSafety is violated.", "This check confirms it."),
-    ("Error: Invariant LogMatchingInv is violated.", "This check cannot see it"),
-    ("Error: Invariant OneVotePerTerm is violated.", "This check does not confirm it"),
-    ("Error: Invariant TypeOK is violated.", "This check has no property of that name."),
+    (
+      "Error: Invariant ElectionSafety is violated.",
+      "where ElectionSafety fails. The wrong step is the last one. state"
+    ),
+    ("Error: Invariant LogMatchingInv is violated.", "This check could not test LogMatching."),
+    ("Error: Invariant OneVotePerTerm is violated.", "This check finds no violation of OneVotePerTerm"),
+    ("Error: Invariant TypeOK is violated.", "TLC stopped in state 2, where TypeOK fails."),
     ("Error: Deadlock reached.", "This check covers safety only."),
   ])
   func theVerdictOfAModelCheckerIsRepeated(verdict: String, response: String) throws {
@@ -124,7 +127,7 @@ struct DiagnosisTests {
       + state(2, "Next line 1, col 1 to line 2, col 2 of module M", "Leader")
     try sandbox.write("\(verdict)\nError: The behavior up to this point is:\n\(behavior)", to: "MC.out")
     let text = words(try sandbox.run("raft-trace check MC.out").output)
-    #expect(text.contains("MC.out:1 says “\(verdict)” \(response)"), "\(text)")
+    #expect(text.contains("VIOLATES ElectionSafety") && text.contains(response), "\(text)")
   }
 
   @Test("A warning with more lines than GitHub accepts is shortened in SARIF")

@@ -36,6 +36,21 @@ struct BehaviorJSON {
     writer.member("mappingDraft", behavior.mappingDraft)
   }
 
+  /// Writes the members of `story`, which reports of every kind have.
+  func writeStory(of step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
+    let names = UniqueNames(symbols)
+    writer.member("cause", account.words.cause(step))
+    writer.member("causeIsCertain", step.fault.rule != nil)
+    writer.objects("steps", account.steps.compactMap { account.words[$0] }.filter { !$0.events.isEmpty }) {
+      element, state in
+      let isWrong = state.number == step.state
+      element.members(of: state.position, symbols)
+      element.member("server", names[isWrong ? step.server : state.events[0].server])
+      element.member("part", isWrong ? "cause" : step.evidence.contains(state.number) ? "proof" : "context")
+      element.member("says", account.words.effect(of: state))
+    }
+  }
+
   private func write(_ step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
     write(state: step.state, to: &writer)
     writer.member("server", UniqueNames(symbols)[step.server])
@@ -50,7 +65,7 @@ struct BehaviorJSON {
     if let action = state.action {
       writer.object("action") {
         $0.member("name", action.name)
-        $0.member("arguments", action.arguments)
+        $0.member("arguments", action.arguments.map { Redaction.quotation($0) })
         $0.member("module", action.module)
         $0.member("line", action.line)
       }

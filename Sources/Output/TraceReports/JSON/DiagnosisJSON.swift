@@ -18,7 +18,7 @@ struct DiagnosisJSON {
   }
 
   /// The members of the report of `check`.
-  func write(_ diagnosis: Diagnosis, to writer: inout JSONWriter) {
+  func write(_ diagnosis: Diagnosis, behavior: BehaviorJSON?, to writer: inout JSONWriter) {
     if let statistics = diagnosis.statistics {
       writer.array("leaders") { list in
         for group in statistics.groups { writeLeaders(of: group, namesGroup: true, to: &list) }
@@ -28,7 +28,16 @@ struct DiagnosisJSON {
       ClaimsJSON(situation: situation).write(statistics, to: &writer)
     }
     write(diagnosis.warnings, to: &writer)
-    if let story = diagnosis.story { writer.object("story") { write(story, to: &$0) } }
+    guard let story = diagnosis.story else { return }
+    writer.object("story") { writer in
+      writer.member("group", symbols[story.group])
+      if let behavior, let step = behavior.account.wrongStep {
+        behavior.writeStory(of: step, to: &writer)
+      } else {
+        write(story, to: &writer)
+      }
+      writer.member("consequences", story.consequences.map(\.property.rawValue))
+    }
   }
 
   /// The members of one group in the report of `stats`.
@@ -58,7 +67,10 @@ struct DiagnosisJSON {
       writer.member("reason", Finding(change).reason?.rawValue)
       writer.guessed(["reason": change.isGuess])
     }
-    writer.member("says", group.history.cause(of: index, words))
+    // A model's election needs no cause: the action was enabled.
+    writer.member(
+      "says",
+      symbols.runKind == .model ? "elected by a step of the model" : group.history.cause(of: index, words))
   }
 
   private func write(_ warnings: [ClusterWarning], to writer: inout JSONWriter) {
@@ -80,7 +92,6 @@ struct DiagnosisJSON {
   }
 
   private func write(_ story: ViolationStory, to writer: inout JSONWriter) {
-    writer.member("group", symbols[story.group])
     if let cause = words.cause(of: story) {
       writer.member("cause", cause.text)
       writer.member("causeIsCertain", cause.isCertain)
@@ -91,6 +102,5 @@ struct DiagnosisJSON {
       element.member("part", step.part.rawValue)
       element.member("says", words.sentence(step))
     }
-    writer.member("consequences", story.consequences.map(\.property.rawValue))
   }
 }

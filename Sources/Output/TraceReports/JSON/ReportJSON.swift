@@ -33,10 +33,11 @@ public struct ReportJSON {
     writeProperties(to: &writer)
     writeConformance(to: &writer)
     writeViolations(to: &writer)
-    DiagnosisJSON(context).write(context.diagnosis(of: report), to: &writer)
-    if let account = BehaviorAccount(report, context: context) {
-      writer.object("behavior", BehaviorJSON(account: account, symbols: context.symbols).write(to:))
+    let behavior = BehaviorAccount(report, context: context).map {
+      BehaviorJSON(account: $0, symbols: context.symbols)
     }
+    DiagnosisJSON(context).write(context.diagnosis(of: report), behavior: behavior, to: &writer)
+    if let behavior { writer.object("behavior", behavior.write(to:)) }
     if !report.deviations.isEmpty {
       writer.objects("deviations", report.deviations) { write($1, to: &$0) }
     }

@@ -46,26 +46,29 @@ package struct BehaviorAccount {
   package var opening: String {
     let count = context.behaviors.count
     let choice = count > 1 ? "Of \(count) behaviors, this is \(words.sentences.name(group))." : nil
-    return Self.paragraph([choice, words.origin, words.statedFailure, relation])
+    return Self.paragraph([choice, words.origin, words.statedFailure, wrongPlace, doubt])
   }
 
-  private var relation: String? {
-    if let wrongStep {
-      let place = "The first wrong step leads to state \(wrongStep.state)."
-      guard behavior.failure != nil else { return place }
-      if wrongStep.state == words.finalState?.number { return "The wrong step is the last one." }
-      return story.explainsFailure ? place : "\(place) The failure may have another cause."
-    }
-    if let position = violation?.position { return "The violation is in \(place(of: position))." }
-    guard report.verdict == .conforms, let failure = behavior.failure else { return nil }
+  private var wrongPlace: String? {
+    guard let wrongStep else { return violation?.position.map { "The violation is in \(place(of: $0))." } }
+    return behavior.failure != nil && wrongStep.state == words.finalState?.number
+      ? "The wrong step is the last one." : "The first wrong step leads to state \(wrongStep.state)."
+  }
+
+  /// Why the check may not explain the model checker's verdict.
+  private var doubt: String? {
+    guard report.verdict != .inconclusive, let failure = behavior.failure else { return nil }
     if [.temporalProperty, .deadlock].contains(failure.kind) { return "This check covers safety only." }
-    guard let name = failure.name else { return nil }
-    guard let property = PropertyName(specificationName: name) else {
-      return "This check does not evaluate \(VisibleText.escaped(name))."
+    if let property = failure.name.flatMap({ PropertyName(specificationName: $0) }) {
+      switch report.properties.first(where: { $0.name == property })?.status {
+      case .violated?: break
+      case .held?:
+        return "This check finds no violation of \(property.rawValue) in the variables that it read."
+      case .notObservable?, nil: return "This check could not test \(property.rawValue)."
+      }
     }
-    return report.properties.contains { $0.name == property && $0.status == .held }
-      ? "This check does not confirm it: \(property.rawValue) holds for the variables that were read."
-      : "This check could not test \(property.rawValue)."
+    if wrongStep != nil { return story.explainsFailure ? nil : "The failure may have another cause." }
+    return failure.name.map { "This check does not evaluate \(VisibleText.escaped($0))." }
   }
 
   /// The states whose steps tell the story, and without a wrong step those of a loop and the last restarts.

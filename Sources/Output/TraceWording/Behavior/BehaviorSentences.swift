@@ -26,7 +26,7 @@ package struct BehaviorSentences {
 
   /// An action with its arguments, as in `RequestVote(n2)`; long arguments, such as a whole message, are omitted.
   package static func label(_ action: BehaviorState.Action) -> String {
-    let arguments = action.arguments.joined(separator: ", ")
+    let arguments = action.arguments.map { Redaction.quotation($0) }.joined(separator: ", ")
     return VisibleText.escaped(action.name + ((1...20).contains(arguments.count) ? "(\(arguments))" : ""))
   }
 
