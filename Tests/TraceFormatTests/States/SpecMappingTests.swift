@@ -130,6 +130,7 @@ struct SpecMappingTests {
   func typedWords() {
     #expect(SpecWord("Follower_OF_STATE") == SpecWord("follower"))
     #expect(SpecWord("Request_OF_A_OF_MESSAGE_TYPE") == SpecWord("RequestOfA"))
+    #expect(SpecWord("ModelValue_Leader") == SpecWord("leader"))
     #expect(SpecWord("kind_OF_thing") == SpecWord("kindOfThing"))
   }
 

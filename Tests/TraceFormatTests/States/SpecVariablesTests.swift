@@ -154,6 +154,23 @@ struct SpecVariablesTests {
     #expect(steps == ["a:2 committed 1"])
   }
 
+  @Test("A log with a new name has no dummy entry")
+  func newLog() throws {
+    let steps = try read(["commitIndex": "0; 0", "book": "<<>>; <<>>"], ["book": "<<\(Self.x)>>; <<>>"]).steps
+    #expect(steps == ["a:2 appended [1]"])
+  }
+
+  @Test("A request reveals the network, and the index of a dummy entry", arguments: [0, 1])
+  func dummyEntry(index: Int) throws {
+    let request =
+      "[type |-> RequestVote, term |-> 1, from |-> a, to |-> b, lastLogTerm |-> 0, lastLogIndex |-> \(index)]"
+    let steps = try read(
+      ["state": "Candidate; Follower", "commitIndex": "0; 0", "log": "<<0>>; <<0>>", "post": "<<>>"],
+      ["post": "(\(request) :> 1)"], ["log": "<<0, 1>>; <<0>>", "commitIndex": "\(index + 1); 0"]
+    ).steps
+    #expect(steps == ["a:2 sent RequestVoteRequest", "a:3 appended [1]", "a:3 committed 1"])
+  }
+
   @Test("Terms and messages are enough")
   func onlyMessages() throws {
     let request = "[mtype |-> RequestVoteRequest, mterm |-> 1, msource |-> a, mdest |-> b]"

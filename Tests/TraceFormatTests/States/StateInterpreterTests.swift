@@ -107,6 +107,7 @@ struct StateInterpreterTests {
     // TLC calls a step as the whole relation, which may have any name.
     #expect(try steps(Self.request, "SimSpec") == ["n1:2 dropped RequestVoteRequest"])
     #expect(try steps(Self.request, "HandleRequestVote") == ["n2:2 received RequestVoteRequest"])
+    #expect(try steps(Self.request, "DropStale") == ["n2:2 received RequestVoteRequest"])
     #expect(try steps(Self.grant, "Next") == ["n1:2 received RequestVoteResponse"])
     #expect(try steps(Self.grant, "LoseMessage") == ["n2:2 dropped RequestVoteResponse"])
   }

@@ -1,7 +1,7 @@
 /// Keeps the states of an input's behaviors in `TraceSymbols.behaviors`, within a bound on memory.
 ///
 /// The oldest states are dropped first, so those that remain are consecutive and end with the failing one.
-struct BehaviorRecorder {
+package struct BehaviorRecorder {
   /// The most servers, log entries and events that the kept states may hold in all.
   var capacity = 400_000
 
@@ -11,7 +11,7 @@ struct BehaviorRecorder {
   private var size = 0
   private var previous: (number: Int, variables: [String: SpecValue])?
 
-  init(_ symbols: TraceSymbols) { self.symbols = symbols }
+  package init(_ symbols: TraceSymbols) { self.symbols = symbols }
 
   /// Adds a state with the events of its step.
   mutating func record(
@@ -33,6 +33,11 @@ struct BehaviorRecorder {
       }.keys.sorted()
     }
     previous = (kept.number, state.variables)
+    keep(kept, in: group)
+  }
+
+  /// Adds a state to a behavior that has begun.
+  package mutating func keep(_ kept: BehaviorState, in group: GroupID) {
     if size + kept.size > capacity { dropOldStates() }
     size += kept.size
     symbols.behaviors[group]?.states.append(kept)
@@ -51,7 +56,7 @@ struct BehaviorRecorder {
   }
 
   /// Discards the states of an earlier reading of the same input.
-  private mutating func begin(_ group: GroupID) {
+  package mutating func begin(_ group: GroupID) {
     groups.append(group)
     previous = nil
     symbols.behaviors[group, default: CheckedBehavior()].states = []

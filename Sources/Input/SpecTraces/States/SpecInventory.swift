@@ -33,13 +33,13 @@ struct SpecInventory {
     _ state: SpecState, _ reading: SpecReading, commits: String?, in behavior: inout CheckedBehavior
   ) {
     let layout = reading.layout
-    if let described, described == (layout.places, unknownRoles, lacksRoles) { return }
-    described = (layout.places, unknownRoles, lacksRoles)
     var used = layout.places
+    used[.messages] = layout.messages
+    if let described, described == (used, unknownRoles, lacksRoles) { return }
+    described = (used, unknownRoles, lacksRoles)
     if !layout.servers.contains(where: { reading.configuration(of: $0, in: state).isKnown }) {
       used[.configuration] = nil
     }
-    used[.messages] = layout.messages
     used[.action] = SpecLayout.actionVariable(in: state, reading.vocabulary).map { SpecPlace(path: [$0]) }
     if let term = layout.globalTerm { used[.currentTerm] = term }
     if let commits, used[.commitIndex] == nil { used[.commitIndex] = SpecPlace(path: [commits]) }

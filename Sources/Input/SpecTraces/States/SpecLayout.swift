@@ -11,7 +11,7 @@ struct SpecLayout {
   /// Names of the servers, in the order of the state.
   let servers: [String]
   /// The messages in flight.
-  private(set) var messages: SpecPlace?
+  var messages: SpecPlace?
   /// The term, if there is one for all servers.
   private(set) var globalTerm: SpecPlace?
   /// The number of entries, if a log is a record that states it.

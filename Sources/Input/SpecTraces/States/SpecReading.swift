@@ -9,6 +9,8 @@ struct SpecReading {
   var logsAreTrimmed = true
   /// Whether every log begins with a dummy entry at index 0.
   private var hasSentinel = false
+  /// Whether the specification's indices count the dummy entry as 1.
+  private var countsSentinel = false
   /// Whether a log's offset is the index of its first entry, rather than the one before.
   private var offsetIsFirstIndex = false
   /// Whether logs have a fixed length, and entries of term 0 in their free places.
@@ -29,6 +31,21 @@ struct SpecReading {
   mutating func adopt(_ place: SpecPlace, as concept: SpecConcept, initially state: SpecState) {
     layout.places[concept] = place
     if concept == .votedFor { noteInitialVotes(state) }
+  }
+
+  /// Learns from the first message that names it whether the dummy entry has index 1; returns whether the numbering changed.
+  mutating func renumber(by network: SpecNetwork) -> Bool {
+    guard hasSentinel, !countsSentinel else { return false }
+    countsSentinel = network.packets.values.contains {
+      switch $0.message?.body {
+      case .requestVoteRequest(let request)?:
+        request.lastLog == .known(LogPosition(term: .zero, index: LogIndex(1)))
+      case .appendEntriesRequest(let request)?:
+        request.prevLogTerm == .known(.zero) && request.prevLogIndex == .known(LogIndex(1))
+      default: false
+      }
+    }
+    return countsSentinel
   }
 
   private mutating func decideShapeOfLogs(_ state: SpecState) {
@@ -65,7 +82,7 @@ struct SpecReading {
       guard !commits.isEmpty, commits.count == layout.servers.count else { return }
       if commits.allSatisfy({ $0 == -1 }) {
         indexShift = 1
-      } else if commits.allSatisfy({ $0 == 0 }), logs.allSatisfy({ isSentinel($0) }) {
+      } else if commits.allSatisfy({ $0 == 0 }), !logs.isEmpty, logs.allSatisfy({ isSentinel($0) }) {
         hasSentinel = true
       }
     }
@@ -156,6 +173,7 @@ struct SpecReading {
 
   /// Converts an index to Raft's numbering; nil if it is out of range.
   func index(_ number: Int64) -> LogIndex? {
+    if countsSentinel, number > 0 { return LogIndex(UInt64(number - 1)) }
     let (sum, overflow) = number.addingReportingOverflow(indexShift)
     return overflow ? nil : UInt64(exactly: sum).map { LogIndex($0) }
   }

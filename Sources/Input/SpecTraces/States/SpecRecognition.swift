@@ -4,9 +4,29 @@
 struct SpecRecognition {
   /// The unused variables that have not changed yet.
   private var unchanged: [SpecPlace]
+  /// The variables that may yet turn out to hold messages.
+  private var channels: [SpecPlace]
 
-  init(_ layout: SpecLayout) {
+  init(_ layout: SpecLayout, _ state: SpecState) {
+    channels = state.variables.keys.map { SpecPlace(path: [$0]) }.filter { place in
+      layout.messages == nil && !layout.places.values.contains { place.contains($0) }
+    }
     unchanged = layout.unusedColumns.filter { !$0.mentions(["durable", "persist", "history", "aux"]) }
+  }
+
+  /// The variables without a known name that were empty, and gain their first Raft messages in a step.
+  mutating func newNetworks(from old: SpecState, to new: SpecState, _ reading: SpecReading) -> [SpecPlace] {
+    let changed = channels.filter { $0.value(in: old) != $0.value(in: new) }
+    channels.removeAll { changed.contains($0) }
+    return changed.filter { place in
+      let networks = [old, new].compactMap { place.value(in: $0) }.compactMap {
+        try? SpecNetwork($0, reading)
+      }
+      return networks.count == 2 && networks[0].isUnderstood && networks[0].packets.isEmpty
+        && networks[1].packets.values.contains {
+          $0.message?.body.isResponse == false || reading.layout.messages != nil
+        }
+    }
   }
 
   /// Adds the variables that a step reveals to the layout, and returns their concepts.

@@ -48,7 +48,10 @@ struct SpecVocabulary {
   func isNone(_ name: String) -> Bool { name.isEmpty || none.contains(SpecWord(name)) }
 
   func restarts(_ action: String?) -> Bool { Self.hasPart(of: restartActions, action) }
-  func loses(_ action: String?) -> Bool { Self.hasPart(of: lossActions, action) }
+  func loses(_ action: String?) -> Bool {
+    // It is the receiver that drops a stale message.
+    Self.hasPart(of: lossActions, action) && !Self.hasPart(of: [SpecWord("stale")], action)
+  }
   func duplicates(_ action: String?) -> Bool { Self.hasPart(of: duplicationActions, action) }
 
   /// Whether the action's name describes a Raft step.
@@ -61,7 +64,7 @@ struct SpecVocabulary {
     "receive", "recv", "handle", "process", "deliver", "update", "timeout", "request", "reply", "respond",
     "response", "vote", "append", "become", "elect", "advance", "commit", "client", "propos", "apply",
     "conflict", "accept", "reject", "return", "ack", "heartbeat", "snapshot", "compact", "stepDown", "leader",
-    "follower", "candidate", "replicat", "send",
+    "follower", "candidate", "replicat", "send", "stale",
   ].map { SpecWord($0) }
 
   /// Whether a field of an entry records its progress, and so changes while the entry stays the same.

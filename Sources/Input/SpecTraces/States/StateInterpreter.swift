@@ -108,12 +108,26 @@ public struct StateInterpreter {
     recorder.complete(concepts, from: last.servers, in: group)
   }
 
+  /// Reads the first variable that gains a request before the first election as the network; a second one with messages makes it partial.
+  private mutating func recognizeNetwork(_ last: inout Behavior, _ state: SpecState) {
+    let networks = last.recognition.newNetworks(from: last.state, to: state, last.reading)
+    if last.reading.layout.messages != nil {
+      if !networks.isEmpty { noteHiddenReception() }
+    } else if let network = networks.sole,
+      !last.servers.contains(where: { $0.server.role == .known(.leader) })
+    {
+      last.reading.layout.messages = network
+      dialect.showsMessages = emitsMessages && vocabulary.mapping.dialect.showsMessages
+    }
+  }
+
   /// Appends the events of a step, and returns those that are kept with its state.
   private mutating func advance(_ last: inout Behavior, to state: SpecState, _ events: inout [TraceEvent])
     throws(StateError) -> [TraceEvent]
   {
     let first = events.count
     try recognizeVariables(&last, state)
+    recognizeNetwork(&last, state)
     var next = try read(state, &last.reading, after: (last.state, last.servers))
     noteElectionsInOneStep(last, next.servers)
     noteUnknownWords(next.servers)
@@ -207,7 +221,7 @@ public struct StateInterpreter {
   ) throws(StateError) -> Behavior {
     let reading = try SpecReading(state, vocabulary, symbols)
     var new = Behavior(
-      reading: reading, recognition: SpecRecognition(reading.layout), firstState: state, state: state)
+      reading: reading, recognition: SpecRecognition(reading.layout, state), firstState: state, state: state)
     let first = try read(state, &new.reading, after: nil)
     if new.reading.layout.messages == nil { dialect.showsMessages = false }
     // Only the messages and the votes would show how a candidate handles its own vote.
@@ -265,7 +279,8 @@ public struct StateInterpreter {
     guard let value = reading.layout.messages?.value(in: state) else {
       return (servers, SpecNetwork())
     }
-    return (servers, try SpecNetwork(value, reading))
+    let network = try SpecNetwork(value, reading)
+    return reading.renumber(by: network) ? try read(state, &reading, after: previous) : (servers, network)
   }
 
   /// Adjusts the dialect to how completely the network shows messages.
