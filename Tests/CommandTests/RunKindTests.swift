@@ -48,6 +48,7 @@ struct RunKindTests {
       ("cat Tests/Fixtures/Released/converted-states.itf.json", "cluster"),
       ("raft-trace convert Tests/Fuzzing/Seeds/lab.log", "test"),
       ("raft-trace convert --kind test \(behavior).out.gz", "test"),
+      ("raft-trace convert --kind test Tests/Fixtures/Released/converted-behavior.ndjson", "test"),
       ("raft-trace minimize --kind test samples/vote-forgotten/trace.ndjson", "test"),
       ("raft-trace minimize \(behavior).out.gz", "model"),
     ])

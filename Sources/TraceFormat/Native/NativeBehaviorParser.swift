@@ -3,6 +3,7 @@ struct NativeBehaviorParser {
   private let file: FileID
   private var values: NativeEventParser
   private var events: NativeEventParser
+  private var recorder: BehaviorRecorder
   /// The group of the latest behavior, to which the following states belong.
   private var group: GroupID?
 
@@ -10,6 +11,7 @@ struct NativeBehaviorParser {
     self.file = file
     values = NativeEventParser(symbols: symbols, file: file)
     events = values
+    recorder = BehaviorRecorder(symbols)
   }
 
   /// Returns false for any other line.
@@ -25,7 +27,7 @@ struct NativeBehaviorParser {
         throw NativeScanner.malformed(
           "state \(state.number)", expected: "states in increasing order, after their \"behavior\"")
       }
-      values.symbols.behaviors[group]?.states.append(state)
+      recorder.keep(state, in: group)
     default: return false
     }
     return true
@@ -62,6 +64,7 @@ struct NativeBehaviorParser {
     try values.scanner.end(line)
     behavior.failure?.name = property
     if let loop { behavior.ending = .loop(toState: loop, action) }
+    recorder.begin(group)
     values.symbols.behaviors[group] = behavior
     self.group = group
   }

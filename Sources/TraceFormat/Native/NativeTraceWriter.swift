@@ -30,11 +30,21 @@ public struct NativeTraceWriter {
   public init(
     symbols: TraceSymbols, dialect: SourceDialect, producer: String? = nil, fileName: String? = nil
   ) {
+    self.init(
+      symbols: symbols, dialect: dialect, producer: producer, fileName: fileName,
+      declaresKind: !symbols.behaviors.isEmpty)
+  }
+
+  /// - Parameter declaresKind: whether the header has the kind of the run even if the dialect implies it.
+  package init(
+    symbols: TraceSymbols, dialect: SourceDialect, producer: String? = nil, fileName: String? = nil,
+    declaresKind: Bool
+  ) {
     self.symbols = symbols
     file = fileName.map { symbols.file($0) }
     recorder = DirectiveRecorder(symbols: symbols, headerDialect: dialect)
     var header = NativeHeader(dialect: dialect, producer: producer)
-    if symbols.runKind != RunKind(impliedBy: dialect) || !symbols.behaviors.isEmpty {
+    if symbols.runKind != RunKind(impliedBy: dialect) || declaresKind {
       header.kind = symbols.runKind
     }
     header.write(to: &json)

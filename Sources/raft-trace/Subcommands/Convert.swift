@@ -59,7 +59,12 @@ struct Convert: Subcommand {
       input: input, destination: destination, surveyed: try input.surveyForRedaction())
     let trace =
       switch to {
-      case .native: try conversion.pass { NativeTraceWriter(symbols: $0, dialect: $1) }
+      case .native:
+        try conversion.pass {
+          NativeTraceWriter(
+            symbols: $0, dialect: $1,
+            declaresKind: conversion.input.options.kind != nil || !$0.behaviors.isEmpty)
+        }
       case .shiViz: try conversion.pass(joinsSources: true) { ShiVizTraceWriter(symbols: $0, dialect: $1) }
       case .perfetto: try conversion.writePerfetto()
       case .itf, .tlcJSON: try conversion.writeStates(as: to)
