@@ -30,6 +30,8 @@ public struct Minimizer {
   public var approach = Approach.automatic
   /// Whether a mutation of the catalogue may explain a run; otherwise only Raft with deviations can.
   public var knowsMutations = true
+  /// Whether the excerpt of a behavior may show its wrong step through another violation than the target.
+  package var needsOnlyWrongStep = false
   /// The mutations that may explain the trace if `knowsMutations` is set.
   private var mutations = MutationCatalogue.all
 

@@ -16,7 +16,7 @@ extension Minimize {
           "nothing to minimize: \(Self.nothingViolated(report, context))",
           wasReadToEnd ? .nothingToMinimize : .malformedInput)
       }
-      say(others: targets, besides: first, report)
+      if preferred == nil { say(others: targets, besides: first, report) }
       return first
     }
     let isAskedFor = try Self.named(property, targets, report)

@@ -100,6 +100,7 @@ struct Minimize: Subcommand {
 
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
     minimizer.approach = writesLogs ? .evidence : approach
+    minimizer.needsOnlyWrongStep = property == nil
     let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
     guard let minimization = shorterByHarm(work.run(minimizer), minimizer, work, whole) else {
       throw Console.fail(

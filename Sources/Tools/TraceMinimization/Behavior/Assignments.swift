@@ -114,7 +114,7 @@ enum Assignments {
       \.match, reset: [{ _ in 0 }, { $0.before.log.count }],
       [
         { $0.isAcknowledgement ? max($1, $0.acknowledged ?? 0) : $1 }, { _, old in old },
-        { $0.acknowledged ?? $1 }, { step, _ in step.before.log.count },
+        { max($1, $0.acknowledged ?? 0) }, { $0.acknowledged ?? $1 }, { step, _ in step.before.log.count },
       ])
   }
 
@@ -242,7 +242,8 @@ enum Assignments {
 
   private static func acknowledgements(like printed: AppendEntriesResponse) -> [Assignment] {
     let indices: [(SpecStep) -> Int?] = [
-      { printed.success == .known(true) ? $0.request?.last : 0 }, { $0.after.log.count }, { _ in nil },
+      { printed.success == .known(true) ? $0.request?.last : 0 }, { $0.request?.last },
+      { $0.after.log.count }, { _ in nil },
     ]
     return indices.map { index in
       eachSent {

@@ -3,7 +3,8 @@ import TraceFormat
 /// Selects printed states whose check names the same wrong step as that of the whole behavior.
 struct BehaviorExcerpt: ReductionProblem {
   private let original: Counterexample
-  private let target: ViolationTarget
+  /// Nil if any violation from the wrong step on will do.
+  private let target: ViolationTarget?
   private let symbols: TraceSymbols
   /// The states that every excerpt has: the first, those that tell the story, and the one before the wrong step.
   private let required: Set<Int>
@@ -11,7 +12,7 @@ struct BehaviorExcerpt: ReductionProblem {
   /// Of more dependencies than this, an excerpt keeps only those that the check needs.
   private static let fewSteps = 20
 
-  init(_ original: Counterexample, target: ViolationTarget, _ symbols: TraceSymbols) {
+  init(_ original: Counterexample, target: ViolationTarget?, _ symbols: TraceSymbols) {
     (self.original, self.target, self.symbols) = (original, target, symbols)
     let wrong = original.wrongStep
     required = Set(
@@ -42,13 +43,22 @@ struct BehaviorExcerpt: ReductionProblem {
     let states = original.behavior.states.filter { kept.contains($0.number) }
     for claims: TraceClaims in [[.isComplete, .showsMessages], []] {
       if let result = original.replacing(states: states, origin: .excerpt, withdrawing: claims, symbols),
-        result.wrongStep.isSame(as: original.wrongStep), target.isShown(by: result.report),
+        result.wrongStep.isSame(as: original.wrongStep),
+        (target ?? result.target)?.isShown(by: result.report) == true,
+        !claims.isEmpty || original.confirms(result),
         KeptRules(original.report).areKept(in: result.report)
       {
         return result
       }
     }
     return nil
+  }
+}
+
+extension Counterexample {
+  /// Whether an excerpt blames only steps that the whole behavior blames, and none for what the excerpt omits.
+  fileprivate func confirms(_ excerpt: Counterexample) -> Bool {
+    ViolationTarget.all(of: excerpt.report).allSatisfy { excerpt.ends(of: $0).isSubset(of: ends(of: $0)) }
   }
 }
 

@@ -50,8 +50,13 @@ package struct Counterexample {
 
   /// The first state, from the given one on, that completes a violation.
   func end(of target: ViolationTarget, from first: Int) -> Int? {
-    let ends = Set(target.positions(in: report).compactMap { $0.max() })
+    let ends = ends(of: target)
     return behavior.states.first { $0.number >= first && ends.contains($0.position) }?.number
+  }
+
+  /// The positions of the states that complete a violation.
+  func ends(of target: ViolationTarget) -> Set<SourcePosition> {
+    Set(target.positions(in: report).compactMap { $0.max() })
   }
 
   func size(_ symbols: TraceSymbols) -> TraceSize {

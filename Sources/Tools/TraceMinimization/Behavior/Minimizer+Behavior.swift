@@ -13,7 +13,8 @@ extension Minimizer {
       let isShorter = found.behavior.states.count < count
       let result = isShorter ? found : original
       return Minimization(
-        target: target, method: isShorter ? method : .untouched, before: original.size(symbols),
+        target: target.isShown(by: result.report) ? target : result.target ?? target,
+        method: isShorter ? method : .untouched, before: original.size(symbols),
         after: result.size(symbols), result: result.trace, report: result.report, oracleCalls: calls,
         isOneMinimal: isOneMinimal, counterexample: result)
     }
@@ -33,7 +34,8 @@ extension Minimizer {
     guard original.behavior.origin != .rerun else {
       return minimization(original, .untouched, isOneMinimal: false)
     }
-    let excerpt = BehaviorExcerpt(original, target: target, symbols).run { [calls] now in
+    let excerpt = BehaviorExcerpt(original, target: needsOnlyWrongStep ? nil : target, symbols).run {
+      [calls] now in
       progress(MinimizationProgress(pass: now.pass, size: now.size, oracleCalls: now.oracleCalls + calls))
     }
     calls += excerpt.calls

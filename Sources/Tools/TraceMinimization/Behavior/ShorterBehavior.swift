@@ -45,17 +45,17 @@ final class ShorterBehavior: ReductionProblem {
     guard let place = run.steps.firstIndex(where: wrongStep.repeats), place < lengthMaximum else {
       return nil
     }
-    let (wrong, states) = (
-      place + 2, run.states(from: original.behavior.states[0], in: original.group, symbols)
-    )
+    let states = run.states(from: original.behavior.states[0], in: original.group, symbols)
     guard let whole = original.replacing(states: states, origin: .rerun, symbols),
-      let result = shortestPrefix(of: whole, from: wrong), keptRules.areKept(in: result.report)
+      let result = shortestPrefix(of: whole, from: place + 2), keptRules.areKept(in: result.report)
     else { return nil }
-    let end = result.behavior.states.count
-    // A long run may still begin with an unrelated fault.
-    if result.wrongStep.state == wrong, result.wrongStep.fault.kind == original.wrongStep.fault.kind {
+    let (end, named) = (result.behavior.states.count, result.wrongStep)
+    if named.state >= 2, wrongStep.repeats(run.steps[named.state - 2]),
+      named.fault.kind == original.wrongStep.fault.kind
+    {
       if end < best?.behavior.states.count ?? .max { best = result }
-    } else if result.wrongStep.state >= wrong {
+    } else if end < best?.behavior.states.count ?? 0 {
+      // Only a long run may still have another fault in front.
       return nil
     }
     return Array(run.moves.prefix(end - 1))
