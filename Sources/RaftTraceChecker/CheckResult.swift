@@ -65,7 +65,8 @@ extension CheckResult {
   /// The result of checking events that were never in a file.
   package init(_ report: CheckReport, symbols: TraceSymbols) {
     self.init(
-      report: report, diagnosis: Diagnosis(report), symbols: symbols, files: [], refusals: [],
+      report: report, diagnosis: Diagnosis(report).explaining(report, ofBehaviorsIn: symbols),
+      symbols: symbols, files: [], refusals: [],
       wasReadToEnd: true)
   }
 }
@@ -76,7 +77,7 @@ extension CheckPass {
     // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
     let isLarge = input.files.reduce(0) { $0 + $1.tally.events } > 10_000
     if isLarge { Allocator.releaseFreeMemory() }
-    let whole = checker.finish()
+    let whole = checker.finishInput()
     // Replacing the checker frees its memory, just before the statistics need the most.
     (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
     if isLarge { Allocator.releaseFreeMemory() }
@@ -92,7 +93,7 @@ extension CheckPass {
       report: report,
       diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts).adding(
         testsOf: input.files, symbols
-      ).limited(toWhatShows: input.files),
+      ).limited(toWhatShows: input.files).explaining(report, ofBehaviorsIn: symbols),
       symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
   }

@@ -15,6 +15,8 @@ struct GroupAnalysis {
   let allFiles: [FileID: FileErrors]
   /// Whether to keep the ledger even if this is not the main group.
   let keepsLedger: Bool
+  /// False for a model, which has a history but no incidents or warnings.
+  let hasOperator: Bool
 
   var report: StatisticsReport.Group {
     var analysis = HistoryAnalysis(group, hosts)
@@ -30,13 +32,14 @@ struct GroupAnalysis {
       timeline: options.includesTimeline
         ? StatisticsTimeline(analysis) : .empty)
     report.shownLeaderships = history.leaderships(in: group.period)
+    report.keyEvents = keyEvents
+    report.discontinuities = [any Fact](joining: history.restarts, operatorActions)
+    guard hasOperator else { return report }
     report.situation = situation(diagnosis, answers, analysis.evidence)
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
       WarningEvidence(group, history, answers, incidents: report.incidents, divergences: divergences).warnings
     report.warnings += progressWarnings(diagnosis.ledger)
-    report.keyEvents = keyEvents
-    report.discontinuities = [any Fact](joining: history.restarts, operatorActions)
     return report
   }
 

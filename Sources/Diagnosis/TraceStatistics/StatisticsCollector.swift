@@ -123,7 +123,8 @@ public struct StatisticsCollector {
           group: record, hosts: hosts ?? HostEvidence([], connections: [:], symbols), options: options,
           gaps: gaps,
           missingEntries: missing, divergences: divergences, errors: assigned[place],
-          allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum
+          allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum,
+          hasOperator: symbols.runKind != .model
         ).report)
     }
     var test = symbols.testNotes

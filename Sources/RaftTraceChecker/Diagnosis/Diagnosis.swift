@@ -10,6 +10,8 @@ public struct Diagnosis: Sendable {
   public private(set) var warnings: [ClusterWarning]
   /// Nil if nothing is violated.
   public let story: ViolationStory?
+  /// Nil unless the input is a model checker's behavior.
+  package var behaviorStory: BehaviorStory?
 
   /// False if the absence of a leader says nothing, because no line could have shown one.
   private var mayShowLeader = true
@@ -58,6 +60,15 @@ public struct Diagnosis: Sendable {
     var diagnosis = self
     diagnosis.mayShowLeader = false
     diagnosis.warnings.removeAll { $0.kind.category == .noLeader || $0.kind == .electionStorm }
+    return diagnosis
+  }
+
+  /// Replaces the warnings, which are for operators, with the story of the behavior if the input is a model's.
+  package func explaining(_ report: CheckReport, ofBehaviorsIn symbols: TraceSymbols) -> Diagnosis {
+    guard symbols.runKind == .model else { return self }
+    var diagnosis = self
+    diagnosis.warnings = []
+    diagnosis.behaviorStory = BehaviorStory(report, symbols: symbols)
     return diagnosis
   }
 

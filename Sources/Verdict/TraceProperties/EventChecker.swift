@@ -68,6 +68,13 @@ package struct EventChecker {
     }
   }
 
+  /// Ends the check of all events of an input, and also draws the conclusions from a model's states.
+  package mutating func finishInput() -> CheckReport {
+    var report = finish()
+    report.addFindings(ofBehaviorsIn: symbols)
+    return report
+  }
+
   /// Ends the check and draws the conclusions.
   package mutating func finish() -> CheckReport {
     if usesStage {

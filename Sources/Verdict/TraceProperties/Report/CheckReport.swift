@@ -42,6 +42,10 @@ public struct CheckReport: Sendable {
   package internal(set) var separateScopes: [String] = []
   /// The order in which the cited lines of each file happened.
   package internal(set) var lineOrder = LineOrder()
+  /// Whether a model's states lack a variable that the verdict `conforms` needs.
+  var lacksVariables = false
+  /// The configurations in a model's states.
+  var configurations: [ConfigurationID: Configuration] = [:]
 
   public init(
     verdict: Verdict, events: Int, servers: [ServerID], groups: Int, properties: [PropertyResult],

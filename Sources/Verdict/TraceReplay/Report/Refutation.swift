@@ -61,7 +61,7 @@ public struct NearMiss: Hashable, Sendable {
   /// The dialect parameter that accepts the line if it is harmless.
   var dialectParameter: String?
 
-  init(
+  package init(
     of entry: RuleTable, expected: ReplayValue? = nil, found: ReplayValue? = nil, follower: ServerID? = nil
   ) {
     let row = entry.row

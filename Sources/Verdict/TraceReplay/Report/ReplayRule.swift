@@ -1,6 +1,6 @@
 /// A requirement that the replay tests, with its description.
 public struct ReplayRule: Hashable, Sendable {
-  let entry: RuleTable
+  package let entry: RuleTable
 
   /// Every requirement that the replay tests.
   public static let all = RuleTable.allCases.map { ReplayRule(entry: $0) }
@@ -72,4 +72,8 @@ public struct ReplayRule: Hashable, Sendable {
     let type = function == "majority" ? "Quorum" : "RaftCondition"
     return (function, "Sources/Core/TraceCore/Vocabulary/\(type).swift")
   }
+}
+
+extension ReplayRule {
+  package init(of entry: RuleTable) { self.init(entry: entry) }
 }

@@ -3,7 +3,7 @@
 /// Each row answers one question: can a run that breaks only this rule break safety? If it can, the row has a `harm`, and
 /// breaking the rule is a violation. If it cannot, the row has a `harmlessness`, and breaking the rule is a deviation. A rule
 /// with both has a harmless form, which the code that tests it marks with `NearMiss.harmless(if:)`.
-enum RuleTable: String, CaseIterable, Hashable, Sendable {
+package enum RuleTable: String, CaseIterable, Hashable, Sendable {
   case termDoesNotFall
   case termIsExplained
   case higherTermIsAdopted

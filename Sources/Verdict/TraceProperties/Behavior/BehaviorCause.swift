@@ -1,0 +1,89 @@
+import TraceCore
+
+/// Chooses among a behavior's findings the earliest one on which its failure depends.
+struct BehaviorCause {
+  let index: BehaviorIndex
+  let findings: [BehaviorFinding]
+  /// The violation of safety that is closest to the model checker's failure.
+  let outcome: BehaviorFinding?
+  let slice: FailureSlice
+  private let failure: CheckedBehavior.Failure?
+  /// The last step in which a server does something other than to restart.
+  private let lastAction: Int
+  /// The steps that happen before those of the slice.
+  private let past: Set<Int>
+
+  /// Nil if the behavior has no states.
+  init?(_ behavior: CheckedBehavior, _ report: CheckReport) {
+    guard let last = behavior.states.indices.last else { return nil }
+    failure = behavior.failure
+    index = BehaviorIndex(behavior, configurations: report.configurations)
+    findings = index.findings(with: report)
+    // A model checker stops in the first state that fails, but FizzBee may print a crash after it.
+    let lastAction = index.changes.lastIndex { !$0.allSatisfy(\.restarts) } ?? last
+    self.lastAction = lastAction
+    let outcomes = findings.filter(\.isOutcome)
+    let name = behavior.failure?.name ?? ""
+    let named = outcomes.last { name.mentions($0.fault.kind.lowercased()) }
+    let isOwnFailure = findings.contains { $0.step == last && $0.isProven && !$0.isOftenHarmless }
+    outcome = named ?? outcomes.first { $0.step >= lastAction } ?? (isOwnFailure ? nil : outcomes.last)
+    slice = FailureSlice(index, outcome: outcome)
+    past = index.causalPast(of: slice.deciding)
+  }
+
+  /// Whether the failure concerns the last state, and not what can or cannot follow it.
+  var isAboutLastState: Bool { failure?.kind != .temporalProperty && failure?.kind != .deadlock }
+
+  /// The finding that best explains the outcome, or else the last step.
+  var cause: BehaviorFinding? {
+    let deciding = findings.filter { slice.deciding.contains($0.step) }
+    let lastProven = deciding.last { $0.isProven && !$0.isOftenHarmless }?.step
+    let asksForMajority = failure?.name?.mentions("quorum", "majority") == true
+    let last = index.states.count - 1
+    let admitted = deciding.filter { finding in
+      if finding.isProven { return true }
+      // Only harm, or the author's own invariant, shows that a quorum was too small.
+      if finding.dropsEntries, asksForMajority { return slice.losses.contains(finding.step) }
+      if finding.lacksMajority { return outcome != nil || asksForMajority && finding.step == last }
+      return finding.step <= lastProven ?? -1 && !finding.changesMembership
+    }
+    // If a server was in both quorums and voted wrongly, their size is not the cause.
+    let quorumsOverlap =
+      outcome != nil && admitted.contains { $0.breaks(.voteLogUpToDate, .voteIsKept, .restartKeepsVote) }
+    let earlier = findings.filter { past.contains($0.step) && !$0.isSymptom && !$0.isOftenHarmless }
+    // From the most direct explanation to the least.
+    let choices = [
+      admitted.first { !$0.isSymptom && !$0.isOftenHarmless && !(quorumsOverlap && $0.lacksMajority) },
+      admitted.first { $0.dropsEntries && slice.losses.contains($0.step) },
+      admitted.first { outcome == nil && $0.step == last },
+      earlier.first(where: \.isProven),
+      earlier.first { outcome != nil && $0.changesMembership },
+      admitted.first(where: \.isSymptom),
+    ]
+    return choices.lazy.compactMap(\.self).first
+  }
+
+  /// Whether the model checker's failure is known to depend on a step that `cause` chose.
+  func failureDepends(on finding: BehaviorFinding) -> Bool {
+    let last = index.states.count - 1
+    guard isAboutLastState else { return false }
+    if outcome?.step ?? -1 >= lastAction || finding.step == last { return true }
+    return FailureSlice(index, outcome: nil).deciding.contains(finding.step)
+      || outcome != nil && index.causalPast(of: [last]).contains(finding.step)
+  }
+
+  /// The first proven finding of each kind that neither follows from the wrong step nor decides the failure.
+  func unrelated(to wrong: BehaviorFinding) -> [BehaviorFinding] {
+    var rules = [wrong.rule]
+    var steps: Set = [wrong.step]
+    return findings.filter { finding in
+      if finding.rule == wrong.rule { steps.insert(finding.step) }
+      guard finding.isProven, !finding.isSymptom, !slice.deciding.contains(finding.step),
+        finding.step < wrong.step || finding.isOftenHarmless, steps.insert(finding.step).inserted,
+        !rules.contains(finding.rule)
+      else { return false }
+      rules.append(finding.rule)
+      return true
+    }
+  }
+}

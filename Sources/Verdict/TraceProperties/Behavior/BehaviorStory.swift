@@ -1,0 +1,97 @@
+package import TraceCore
+
+/// Why a behavior fails: the first wrong step on which the failure depends, and the steps that lead on from it.
+///
+/// A step has the number of the state that it leads to. All lists are in ascending order.
+package struct BehaviorStory: Sendable {
+  /// A step that Raft does not allow.
+  package struct WrongStep: Hashable, Sendable {
+    package var state: Int
+    package var server: ServerID
+    package var fault: BehaviorFault
+    /// The earlier steps that show it to be wrong.
+    package var evidence: [Int] = []
+  }
+
+  /// The behavior's key in `TraceSymbols.behaviors`.
+  package private(set) var group = TraceSymbols.defaultGroup
+  /// Nil if Raft's rules hold.
+  package private(set) var wrongStep: WrongStep?
+  /// False if the failure is not known to depend on `wrongStep`, which is then only the first of the wrong steps.
+  package private(set) var explainsFailure = false
+  /// The violation of Raft's safety that the wrong step leads to, and the state that completes it.
+  package private(set) var outcome: (state: Int, violation: Violation)?
+  /// The few steps that tell the story, with the wrong one and the last one.
+  package private(set) var steps: [Int] = []
+  /// All steps on which the failure depends; they include `steps`.
+  package private(set) var dependencies: [Int] = []
+  /// The first wrong step of each other kind on which the failure does not depend.
+  package private(set) var unrelated: [WrongStep] = []
+
+  /// The most steps that a story tells.
+  private static let stepMaximum = 8
+
+  /// - Parameter report: the result of checking the behavior's events.
+  package init(_ behavior: CheckedBehavior, report: CheckReport) {
+    guard let search = BehaviorCause(behavior, report) else { return }
+    let (index, last) = (search.index, behavior.states.count - 1)
+    group = index.group
+    var told = [last]
+    let cause = search.cause
+    if report.verdict == .violates, let wrong = cause ?? search.findings.first(where: \.isProven) {
+      wrongStep = index.wrongStep(wrong)
+      explainsFailure = cause != nil && search.failureDepends(on: wrong)
+      unrelated = search.unrelated(to: wrong).map(index.wrongStep)
+      told.append(wrong.step)
+      if let end = search.outcome, let violation = end.violation {
+        outcome = (behavior.states[end.step].number, violation)
+        told.append(end.step)
+      }
+      told +=
+        wrong.evidence + (cause == nil || outcome == nil && wrong.step == last ? [] : search.slice.landmarks)
+    } else {
+      told += index.stepsThatSetLastState(behavior.ending)
+    }
+    // The first state is no step, unless it is wrong or the only one.
+    let required = told.prefix(wrongStep == nil ? 1 : 2)
+    told = Array((required + told.filter { $0 > 0 }).uniqued.prefix(Self.stepMaximum))
+    steps = index.numbers(told)
+    let past = index.causalPast(of: search.slice.deciding.union(told)).subtracting([0]).union(told)
+    dependencies = index.numbers(
+      search.isAboutLastState ? past : past.union(behavior.states.indices.dropFirst()))
+  }
+
+  /// The story of the first behavior that has a wrong step, or else of the first; nil if the input is not a model's.
+  package init?(_ report: CheckReport, symbols: TraceSymbols) {
+    let faulty = report.conformance?.refutations.first?.group ?? report.violations.first?.group
+    guard symbols.runKind == .model, let group = faulty ?? symbols.behaviors.keys.min(),
+      let behavior = symbols.behaviors[group]
+    else { return nil }
+    self.init(behavior, report: report)
+    self.group = group
+  }
+}
+
+extension BehaviorIndex {
+  fileprivate func numbers(_ steps: some Sequence<Int>) -> [Int] {
+    Set(steps).sorted().map { states[$0].number }
+  }
+
+  fileprivate func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
+    BehaviorStory.WrongStep(
+      state: states[finding.step].number, server: finding.server, fault: finding.fault,
+      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }))
+  }
+
+  /// The steps of the loop, or else those that made the last state's leaders and candidates, and the latest commit.
+  fileprivate func stepsThatSetLastState(_ ending: CheckedBehavior.Ending) -> [Int] {
+    if case .loop(let first, _) = ending { return states.indices.filter { states[$0].number >= first } }
+    let last = states.count - 1
+    let roles = states[last].servers.filter { $0.has(.leader) || $0.has(.candidate) }.map { server in
+      lastChange(of: server.id, through: last) {
+        !$0.keepsTerm || $0.before.observation.role != server.observation.role
+      }?.step
+    }
+    return (roles + [firstCommits.values.map(\.step).max()]).compactMap(\.self)
+  }
+}
