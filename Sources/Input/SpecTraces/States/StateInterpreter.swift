@@ -16,8 +16,10 @@ public struct StateInterpreter {
   private var behavior: Behavior?
   private(set) var group: GroupID = TraceSymbols.defaultGroup
   private var behaviorCount = 0
-  /// Whether events are emitted for sent and received messages.
+  /// Whether events are emitted for sent and received messages; the kept states have them in any case.
   private var emitsMessages = true
+  /// Whether a message enters the network in a later step than the one that sends it.
+  private var holdsMessagesBack = false
 
   /// What is kept of a behavior (TLA+'s term for one run): mainly its first and its latest state.
   private struct Behavior {
@@ -125,7 +127,6 @@ public struct StateInterpreter {
   private mutating func advance(_ last: inout Behavior, to state: SpecState, _ events: inout [TraceEvent])
     throws(StateError) -> [TraceEvent]
   {
-    let first = events.count
     try recognizeVariables(&last, state)
     recognizeNetwork(&last, state)
     var next = try read(state, &last.reading, after: (last.state, last.servers))
@@ -139,19 +140,21 @@ public struct StateInterpreter {
       vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift)
     if forgetOldVotes(&last, &next.servers, step) { step.after = next.servers }
     if step.hidesReception { noteHiddenReception() }
-    if emitsMessages, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
-    step.emitsMessages = emitsMessages
+    if !holdsMessagesBack, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
+    step.emitsMessages = !holdsMessagesBack
     step.volatileStates = progressChanges(&last, next.servers, next.network)
     step.unfinished = last.unfinished
-    step.emit(to: &events)
+    var known: [TraceEvent] = []
+    step.emit(to: &known)
     last.unfinished = step.unfinished
-    emitCommitHistory(&last, next.servers, state, &events)
+    emitCommitHistory(&last, next.servers, state, &known)
+    events += emitsMessages ? known : known.compactMap(\.withoutMessage)
     noteConfigurations(last.servers, next.servers)
     last.servers = next.servers
     last.network = next.network
     for (name, server) in next.servers where last.initial[name] == nil { last.initial[name] = server }
     last.state = state
-    return step.includingOwnMessages(events[first...])
+    return step.includingOwnMessages(known)
   }
 
   /// Appends the events of a state, and adds the file and the line to any error.
@@ -267,6 +270,7 @@ public struct StateInterpreter {
       dialect.isComplete = false
     }
     if has(["pendingMessages", "pendingMsgs", "outbox"]) {
+      holdsMessagesBack = true
       emitsMessages = false
       dialect.showsMessages = false
     }
@@ -317,6 +321,18 @@ public struct StateInterpreter {
     emitsMessages = false
     dialect.showsMessages = false
     dialect.isComplete = false
+  }
+}
+
+extension TraceEvent {
+  /// What remains of the event in a trace that shows no messages.
+  fileprivate var withoutMessage: TraceEvent? {
+    guard kind.message != nil else { return self }
+    guard volatileState != nil else { return nil }
+    var event = self
+    event.kind = .observed
+    event.observation.moment = .after
+    return event
   }
 }
 

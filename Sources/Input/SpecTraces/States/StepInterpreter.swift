@@ -101,7 +101,7 @@ struct StepInterpreter {
   }
 
   /// The step's events with the messages that servers send to themselves, which the checker does not expect.
-  func includingOwnMessages(_ events: ArraySlice<TraceEvent>) -> [TraceEvent] {
+  func includingOwnMessages(_ events: [TraceEvent]) -> [TraceEvent] {
     func own(in network: SpecNetwork, notIn other: SpecNetwork) -> [Message] {
       network.order.compactMap { key in
         guard emitsMessages, let packet = network.packets[key], packet.isAddressedToItself else { return nil }
@@ -255,6 +255,14 @@ struct StepInterpreter {
     guard isUnchanged(destination), !sent.contains(where: { $0.source == destination }) else { return false }
     if vocabulary.loses(action) { return true }
     if vocabulary.describesRaftStep(action) { return false }
+    // A set hides a response that equals one in flight.
+    if networkBefore.hidesRepetitions, !message.body.isResponse,
+      networkAfter.packets.values.contains(where: {
+        $0.message?.source == destination && $0.message?.destination == .known(message.source)
+      })
+    {
+      return false
+    }
     return !message.body.isResponse || leavesTrace(message, before[symbols[destination]])
   }
 
