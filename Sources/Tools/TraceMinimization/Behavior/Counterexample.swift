@@ -27,9 +27,10 @@ package struct Counterexample {
     (other.states, other.origin, other.droppedStates) = (states, origin, 0)
     if origin == .rerun { (other.failure, other.ending) = (nil, .finite) }
     var events = RecordedTrace(dialects: [dialect]).withdrawing(claims)
-    // As in the reader, a message from a server to itself is no event of the trace.
+    // As in the reader, the trace omits the messages of a partly known network, and those from a server to itself.
+    let showsMessages = dialect.showsMessages
     events.lines = states.flatMap(\.events)
-      .filter { $0.kind.message.map { $0.destination != .known($0.source) } ?? true }
+      .filter { $0.kind.message.map { showsMessages && $0.destination != .known($0.source) } ?? true }
       .map { RecordedTrace.Line($0) }
     let all = symbols.behaviors
     symbols.behaviors = [group: other]

@@ -47,13 +47,36 @@ struct PrintedSteps {
     step.sent = sent.sorted { $0.destination.value ?? id < $1.destination.value ?? id }
     if after.leads, after.log != before.log { step.payload = after.log.last?.payload ?? .unknown }
     if kind == .local, sent.first?.body.isResponse == true,
-      let begun = steps.last(where: { $0.step.before.id == id })?.step, begun.kind == .read
+      let begun = steps.last(where: { $0.step.before.id == id })?.step, begun.kind == .read,
+      !begun.onlyAdoptsTerm
     {
       (step.kind, step.message) = (.receive, begun.message)
+    }
+    if step.kind == .local, let message = onlyCause(of: step) {
+      (step.kind, step.message) = (.receive, message)
     }
     findMessageLeftInFlight(&step)
     step.peer = step.message?.source ?? (sent.count == 1 ? sent[0].destination.value : nil)
     return step
+  }
+
+  /// The one message that a step can have answered or counted, in a network that never removes any.
+  private func onlyCause(of step: SpecStep) -> Message? {
+    let (before, after) = (step.before, step.after)
+    let causes = network.all.map(\.message).filter { message in
+      let peer = message.source
+      guard message.destination == .known(before.id) else { return false }
+      let answer = step.sent.first { $0.destination == .known(peer) }?.body.type
+      return switch message.body.type {
+      case .requestVoteRequest: answer == .requestVoteResponse
+      case .appendEntriesRequest: answer == .appendEntriesResponse
+      case .requestVoteResponse: before.votes?.contains(peer) == false && after.votes?.contains(peer) == true
+      case .appendEntriesResponse:
+        before.leads && (before.match[peer] != after.match[peer] || before.next[peer] != after.next[peer])
+      default: false
+      }
+    }
+    return Set(causes).count == 1 ? causes.first : nil
   }
 
   /// raft.tla adopts a term, steps down and changes a log in steps that do not yet consume their message.

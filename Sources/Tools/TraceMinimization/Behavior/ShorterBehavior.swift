@@ -21,7 +21,7 @@ final class ShorterBehavior: ReductionProblem {
   init?(_ original: Counterexample, target: ViolationTarget, _ symbols: TraceSymbols, mayContinue: () -> Bool)
   {
     let behavior = original.behavior
-    guard behavior.origin != .excerpt, behavior.droppedStates == 0, original.dialect.showsMessages,
+    guard behavior.origin != .excerpt, behavior.droppedStates == 0,
       let rerun = SpecRerun(behavior.states, dialect: original.dialect, mayContinue: mayContinue),
       let wrong = rerun.schedule.first(where: { $0.id == original.wrongStep.state })
     else { return nil }

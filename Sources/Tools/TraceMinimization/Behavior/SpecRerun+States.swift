@@ -18,14 +18,27 @@ extension SpecRerun.Run {
       let arrives = !step.onlyAdoptsTerm && begun[move.server] != step.message
       begun[move.server] = step.kind == .read && !step.onlyAdoptsTerm ? step.message : nil
       state.events = step.events(messageArrives: arrives, group, state.position)
-      if step.after.leads, !state.events.isEmpty, move.precedent.state.events.last?.volatileState != nil {
-        state.events[state.events.count - 1].volatileState = step.after.server.volatile.map {
-          VolatileState(progress: $0.progress)
-        }
+      if step.after.leads, !state.events.isEmpty, let shown = move.precedent.state.events.last?.volatileState
+      {
+        state.events[state.events.count - 1].volatileState = step.after.server.volatile?.progress(like: shown)
       }
       states.append(state)
     }
     return states
+  }
+}
+
+extension VolatileState {
+  /// The leader's indices, without a `nextIndex` that has fallen back unless the reader reported such a one too.
+  fileprivate func progress(like printed: VolatileState) -> VolatileState {
+    func hasFallen(_ one: FollowerProgress) -> Bool {
+      one.nextIndex.number ?? .max <= one.matchIndex.number ?? 0
+    }
+    var shown = progress
+    for k in shown.indices where hasFallen(shown[k]) && !printed.progress.contains(where: hasFallen) {
+      shown[k].nextIndex = .unknown
+    }
+    return VolatileState(progress: shown)
   }
 }
 
