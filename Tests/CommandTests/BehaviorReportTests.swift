@@ -77,6 +77,13 @@ struct BehaviorReportTests {
       says: sentence, "violates a temporal property", "No server ever leads.")
   }
 
+  @Test func aVoteThatOutlivesItsTermIsNoNewVote() throws {
+    let steps = ["Timeout C1a F0- F0-", "Vote C1a F1a F0-", "Timeout C2a F1a F0-", "Update C2a F2a F0-"]
+    try expect(
+      "check MC.out", on: Self.output("Invariant Cleared is violated.", steps),
+      says: "b moves to term 2 and keeps a as the vote.")
+  }
+
   @Test func aMissingVariableGetsAMapping() throws {
     let input = Self.output("Invariant One is violated.", ["Timeout(a) C1a F0- F0-"])
       .replacing("state =", with: "hat =").replacing("Follower", with: "Red").replacing(

@@ -9,7 +9,7 @@ struct SituationJSON {
   private var symbols: TraceSymbols { words.sentences.symbols }
 
   func write(_ clusters: [StatisticsReport.Group], to writer: inout JSONWriter) {
-    guard !clusters.isEmpty else { return }
+    guard !clusters.isEmpty || symbols.runKind == .model else { return }
     writer.array("incidents") { list in
       for group in clusters {
         for incident in group.incidents { list.object { write(incident, of: group, to: &$0) } }

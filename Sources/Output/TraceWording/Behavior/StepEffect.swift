@@ -60,6 +60,9 @@ struct StepEffect {
     }
     if !kinds.contains(.start), kinds.contains(.crash) || kinds.contains(.stop) { return [Deed("stop")] }
     let answers = sent.compactMap(answer)
+    if answers.contains(where: { $0.verb == "vote" }) {
+      deeds.removeAll { ["move", "keep"].contains($0.verb) }
+    }
     deeds += deeds.isEmpty ? answers : answers.filter { $0.verb == "vote" && !deeds.contains($0) }
     // The message explains why the server undoes something.
     if let message = received.first, deeds.contains(where: { ["lower", "remove"].contains($0.verb) }) {
@@ -109,13 +112,17 @@ struct StepEffect {
     if let role = now.role.value, was.role != now.role || isNewTerm && [.candidate, .leader].contains(role) {
       deeds.append(deed(becoming: role, id))
     }
-    if case .known(let candidate?) = now.votedFor, isNewTerm || was.votedFor != now.votedFor {
+    if case .known(let candidate?) = now.votedFor, was.votedFor != now.votedFor {
       if candidate != id || deeds.isEmpty { deeds = [vote(of: id, for: candidate, in: term(of: id))] }
     } else if case .known(let candidate?) = was.votedFor, now.votedFor == .known(nil), !isNewTerm {
       deeds.append(Deed("forget", "the vote for \(sentences.name(candidate, from: id))"))
     }
     if deeds.isEmpty, isNewTerm, let term = now.currentTerm.value {
       deeds.append(Deed(was.currentTerm.value ?? term > term ? "return" : "move", "to term \(term)"))
+    }
+    // The states do not tell whether this is a new vote, or one that was not cleared.
+    if case .known(let candidate?) = now.votedFor, isNewTerm, was.votedFor == now.votedFor, candidate != id {
+      deeds.append(Deed("keep", "\(sentences.name(candidate)) as the vote"))
     }
     guard !isNewTerm, let counted = old.volatile?.votesGranted.value,
       let voters = new.volatile?.votesGranted.value?.filter({ !counted.contains($0) }),
