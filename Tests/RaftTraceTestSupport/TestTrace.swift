@@ -38,6 +38,7 @@ public struct TestTrace {
     for file in input.files { if let error = file.errors.first { throw error } }
   }
 
+  /// Checks the lines in their order, together with the states if they are a model's.
   public func check() -> CheckReport {
     var checker = TraceChecker(symbols: symbols)
     for line in lines { checker.consider(line.event, dialect: line.dialect, input: line.input) }

@@ -69,9 +69,9 @@ package struct EventChecker {
   }
 
   /// Ends the check of all events of an input, and also draws the conclusions from a model's states.
-  package mutating func finishInput() -> CheckReport {
+  package mutating func finishInput(isStrict: Bool = false) -> CheckReport {
     var report = finish()
-    report.addFindings(ofBehaviorsIn: symbols)
+    report.addFindings(ofBehaviorsIn: symbols, isStrict: isStrict)
     return report
   }
 

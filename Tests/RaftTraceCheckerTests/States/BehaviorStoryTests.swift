@@ -107,6 +107,27 @@ struct BehaviorStoryTests {
     #expect(story.steps == [3, 4, 5, 6])
   }
 
+  @Test("An odd step decides the verdict only if it is the failing one")
+  func oddSteps() throws {
+    let falls = Self.committed + "Write a =11\nCopy b =11\nCommit a !2\nLearn b !2\nBug b !1"
+    #expect(try BehaviorSketch(falls).check().diagnosis.behaviorStory?.wrongStep?.state == 10)
+    for (text, state) in [(falls + "\nWrite a =111", 10), (Self.written + "Pull c =1", 4)] {
+      let result = try BehaviorSketch(text).check()
+      #expect(result.verdict == .conforms)
+      #expect(result.diagnosis.behaviorStory?.unrelated.map(\.state) == [state])
+    }
+  }
+
+  @Test("Whole logs show the outcome of Figure 8, and of a wrong predecessor")
+  func outcomes() throws {
+    let start = Self.written + "Elect b L2 c F2\nWrite b =2\n"
+    let old = start + "Elect a L3 c F3\nCopy c =1\nBug a !1\nElect b L4 c F4"
+    #expect(
+      try expectBug("commitNeedsCurrentTerm", in: old).outcome?.violation.property == .leaderCompleteness)
+    let mixed = start + "Write b =22\nYield a F2\nBug a =12"
+    #expect(try expectBug("acceptNeedsPrevious", in: mixed).outcome?.violation.property == .logMatching)
+  }
+
   @Test("A quorum is one of the leader's configuration")
   func reconfiguration() throws {
     let text = "Elect a L1 b F1\nShrink a @ab\nCopy b @ab\nShrink a @a\nWrite a =1\nCommit a !1"

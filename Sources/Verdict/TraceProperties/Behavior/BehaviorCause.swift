@@ -10,6 +10,7 @@ struct BehaviorCause {
   private let failure: CheckedBehavior.Failure?
   /// The last step in which a server does something other than to restart.
   private let lastAction: Int
+  private let endsInCrash: Bool
   /// The steps that happen before those of the slice.
   private let past: Set<Int>
 
@@ -22,6 +23,7 @@ struct BehaviorCause {
     // A model checker stops in the first state that fails, but FizzBee may print a crash after it.
     let lastAction = index.changes.lastIndex { !$0.allSatisfy(\.restarts) } ?? last
     self.lastAction = lastAction
+    endsInCrash = behavior.checker == "FizzBee" && lastAction < last
     let outcomes = findings.filter(\.isOutcome)
     let name = behavior.failure?.name ?? ""
     let named = outcomes.last { name.mentions($0.fault.kind.lowercased()) }
@@ -38,6 +40,7 @@ struct BehaviorCause {
   var cause: BehaviorFinding? {
     let deciding = findings.filter { slice.deciding.contains($0.step) }
     let lastProven = deciding.last { $0.isProven && !$0.isOftenHarmless }?.step
+    let asksAboutTerms = failure?.name?.mentions("term", "wellformed") == true
     let asksForMajority = failure?.name?.mentions("quorum", "majority") == true
     let last = index.states.count - 1
     let admitted = deciding.filter { finding in
@@ -55,7 +58,8 @@ struct BehaviorCause {
     let choices = [
       admitted.first { !$0.isSymptom && !$0.isOftenHarmless && !(quorumsOverlap && $0.lacksMajority) },
       admitted.first { $0.dropsEntries && slice.losses.contains($0.step) },
-      admitted.first { outcome == nil && $0.step == last },
+      admitted.first { outcome == nil && $0.step == last && (!$0.pullsLaterEntry || asksAboutTerms) },
+      findings.first { outcome == nil && endsInCrash && $0.step == lastAction && $0.isProven },
       earlier.first(where: \.isProven),
       earlier.first { outcome != nil && $0.changesMembership },
       admitted.first(where: \.isSymptom),
@@ -72,18 +76,22 @@ struct BehaviorCause {
       || outcome != nil && index.causalPast(of: [last]).contains(finding.step)
   }
 
-  /// The first proven finding of each kind that neither follows from the wrong step nor decides the failure.
-  func unrelated(to wrong: BehaviorFinding) -> [BehaviorFinding] {
-    var rules = [wrong.rule]
-    var steps: Set = [wrong.step]
+  /// The finding to report if none explains the failure.
+  var firstFault: BehaviorFinding? {
+    findings.first { $0.isProven && !$0.isOftenHarmless } ?? findings.first(where: \.isProven)
+  }
+
+  /// The first finding of each kind that neither is the wrong step nor may follow from it.
+  func unrelated(to wrong: BehaviorFinding?) -> [BehaviorFinding] {
+    var rules: Set<RuleTable?> = []
+    var steps = [wrong?.step]
     return findings.filter { finding in
-      if finding.rule == wrong.rule { steps.insert(finding.step) }
-      guard finding.isProven, !finding.isSymptom, !slice.deciding.contains(finding.step),
-        finding.step < wrong.step || finding.isOftenHarmless, steps.insert(finding.step).inserted,
-        !rules.contains(finding.rule)
+      guard finding.isProven || finding.lacksMajority && finding.rule == wrong?.rule, !finding.isSymptom,
+        finding.step < wrong?.step ?? 0 || finding.isOftenHarmless, steps[0] != finding.step,
+        steps.last != finding.step
       else { return false }
-      rules.append(finding.rule)
-      return true
+      steps.append(finding.step)
+      return rules.insert(finding.rule).inserted
     }
   }
 }

@@ -10,6 +10,8 @@ struct BehaviorFinding {
   var isProven = true
   /// The finding in the replay's form, if it comes from the states.
   var refutation: Refutation?
+  /// Whether the server holds a copy of an entry without having adopted its term, as in MongoDB.
+  var pullsLaterEntry = false
 
   var violation: Violation? { if case .violated(let violation) = fault { violation } else { nil } }
 
@@ -41,7 +43,7 @@ struct BehaviorFinding {
   var dropsEntries: Bool { breaks(.truncateOnlyOnConflict, .acknowledgedEntryIsKept) }
 
   /// Whether popular specifications take such steps, mostly without consequences.
-  var isOftenHarmless: Bool { dropsEntries || breaks(.commitDoesNotFall) }
+  var isOftenHarmless: Bool { dropsEntries || breaks(.commitDoesNotFall) || pullsLaterEntry }
 
   var lacksMajority: Bool { breaks(.leaderHasVotes, .commitNeedsQuorum) }
 
@@ -60,8 +62,11 @@ extension BehaviorIndex {
         $0.step == finding.step && $0.server == finding.server
           && ($0.rule == finding.rule || $0.breaks(.leaderHasVotes) && finding.breaks(.countedVotesArrived))
       }
-      guard let same else { return finding }
-      if case .refuted = finding.fault, case .refuted = same.fault { return nil }
+      guard var same else { return finding }
+      if case .refuted = finding.fault, case .refuted = same.fault {
+        same.evidence += finding.evidence
+        return same
+      }
       finding.isProven = true
       return finding
     }
@@ -70,14 +75,24 @@ extension BehaviorIndex {
 
   private func finding(_ refutation: Refutation) -> BehaviorFinding? {
     guard let step = step(at: refutation.position), !refutation.nearMisses.isEmpty else { return nil }
+    // What the server did in an earlier term is rarely why this step is wrong.
+    let term = states[max(0, step - 1)][refutation.server]?.shownTerm
+    let causes = refutation.causes.compactMap { self.step(at: $0.position) }.filter {
+      states[$0][refutation.server]?.shownTerm == term
+    }
     return BehaviorFinding(
       step: step, server: refutation.server, fault: .refuted(refutation),
-      evidence: refutation.causes.compactMap { self.step(at: $0.position) } + senders[step])
+      evidence: causes + senders[step])
   }
 
   private func finding(_ violation: Violation) -> BehaviorFinding? {
     let lines = violation.witnesses.compactMap { line in step(at: line.position).map { ($0, line.server) } }
     guard let (step, server) = lines.reversed().max(by: { $0.0 < $1.0 }) else { return nil }
-    return BehaviorFinding(step: step, server: server, fault: .violated(violation), evidence: lines.map(\.0))
+    var finding = BehaviorFinding(
+      step: step, server: server, fault: .violated(violation), evidence: lines.map(\.0))
+    if case .entryTermAheadOfServer(_, let term, _) = violation.clash {
+      finding.pullsLaterEntry = elections[term]?.contains { $0.server != server && $0.step < step } == true
+    }
+    return finding
   }
 }

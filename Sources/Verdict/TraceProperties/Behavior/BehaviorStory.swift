@@ -25,7 +25,7 @@ package struct BehaviorStory: Sendable {
   package private(set) var steps: [Int] = []
   /// All steps on which the failure depends; they include `steps`.
   package private(set) var dependencies: [Int] = []
-  /// The first wrong step of each other kind on which the failure does not depend.
+  /// The first wrong step of each kind on which the failure does not depend; without `wrongStep`, they do no harm.
   package private(set) var unrelated: [WrongStep] = []
 
   /// The most steps that a story tells.
@@ -38,7 +38,7 @@ package struct BehaviorStory: Sendable {
     group = index.group
     var told = [last]
     let cause = search.cause
-    if report.verdict == .violates, let wrong = cause ?? search.findings.first(where: \.isProven) {
+    if report.verdict == .violates, let wrong = cause ?? search.firstFault {
       wrongStep = index.wrongStep(wrong)
       explainsFailure = cause != nil && search.failureDepends(on: wrong)
       unrelated = search.unrelated(to: wrong).map(index.wrongStep)
@@ -50,6 +50,7 @@ package struct BehaviorStory: Sendable {
       told +=
         wrong.evidence + (cause == nil || outcome == nil && wrong.step == last ? [] : search.slice.landmarks)
     } else {
+      unrelated = report.oddSteps[group] ?? []
       told += index.stepsThatSetLastState(behavior.ending)
     }
     // The first state is no step, unless it is wrong or the only one.
@@ -77,7 +78,7 @@ extension BehaviorIndex {
     Set(steps).sorted().map { states[$0].number }
   }
 
-  fileprivate func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
+  func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
     BehaviorStory.WrongStep(
       state: states[finding.step].number, server: finding.server, fault: finding.fault,
       evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }))

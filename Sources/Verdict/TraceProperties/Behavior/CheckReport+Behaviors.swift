@@ -4,7 +4,9 @@ extension CheckReport {
   /// Adds what the states of a model's behaviors show, and puts the wrong step of the first faulty one in front.
   ///
   /// The report must be that of all events of the behaviors.
-  package mutating func addFindings(ofBehaviorsIn symbols: TraceSymbols) {
+  ///
+  /// - Parameter isStrict: whether odd steps without consequences stay violations.
+  package mutating func addFindings(ofBehaviorsIn symbols: TraceSymbols, isStrict: Bool = false) {
     lacksVariables = symbols.behaviors.values.contains { !$0.missingParts.isEmpty }
     if lacksVariables, verdict == .conforms { verdict = .inconclusive }
     guard symbols.runKind == .model else { return }
@@ -12,19 +14,47 @@ extension CheckReport {
       for id in behavior.states.lazy.flatMap(\.servers).compactMap(\.observation.configuration.value) {
         configurations[id] = symbols[id]
       }
-      let isWhole = behavior.missingParts.isEmpty && behavior.origin != .excerpt
-      // A violated property stays the subject of the report unless the replay has refuted a step.
-      guard conformance?.status == .violates || isWhole && verdict != .violates,
-        let search = BehaviorCause(behavior, self),
-        let cause = search.cause ?? search.findings.first(where: \.isProven)
-      else { continue }
-      if case .refuted(let refutation) = cause.fault {
-        conformance?.lead(with: refutation)
-      } else if let refutation = cause.refutation {
-        conformance?.lead(with: refutation)
-      }
+      addFindings(of: behavior, isStrict: isStrict)
     }
     decide()
+  }
+
+  private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
+    for violation in BehaviorIndex(behavior, configurations: configurations).violationsInLogs {
+      guard let i = properties.firstIndex(where: { $0.name == violation.property && $0.status != .violated })
+      else { continue }
+      properties[i] = PropertyResult(
+        name: violation.property, status: .violated, facts: properties[i].facts + 1, violationCount: 1,
+        missing: [])
+      violations.append(violation)
+    }
+    guard let search = BehaviorCause(behavior, self) else { return }
+    let proven = search.findings.filter(\.isProven)
+    guard let cause = search.cause ?? search.firstFault else { return }
+    // A trace that was only converted to states has no failure against which to weigh its steps.
+    let isFromChecker = behavior.failure != nil || behavior.states.contains { $0.action?.module != nil }
+    if !isStrict, isFromChecker, behavior.origin == .printed, behavior.droppedStates == 0,
+      search.cause == nil,
+      proven.allSatisfy(\.isOftenHarmless), conformance?.refutationCount == conformance?.refutations.count
+    {
+      return tolerate(proven, search)
+    }
+    // A violated property stays the subject of the report unless the replay has refuted a step.
+    let isWhole = behavior.missingParts.isEmpty && behavior.origin != .excerpt
+    guard conformance?.status == .violates || isWhole && violations.isEmpty else { return }
+    if case .refuted(let refutation) = cause.fault {
+      conformance?.lead(with: refutation)
+    } else if let refutation = cause.refutation {
+      conformance?.lead(with: refutation)
+    }
+  }
+
+  /// Lists odd steps apart from the violations; their properties neither hold nor count as violated.
+  private mutating func tolerate(_ findings: [BehaviorFinding], _ search: BehaviorCause) {
+    let faults = Set(findings.map(\.fault))
+    oddSteps[search.index.group] = search.unrelated(to: nil).map(search.index.wrongStep)
+    withdraw(forWantOf: "harm from the steps that depart from it") { faults.contains(.violated($0)) }
+    conformance?.withdraw(refutations: { faults.contains(.refuted($0)) }, deviations: { _ in false })
   }
 }
 

@@ -30,6 +30,10 @@ struct FailureSlice {
     case .differentEntriesCommitted(let place, _, _), .committedEntryLost(_, _, let place),
       .entriesDiffer(let place, _):
       for server in (outcome?.violation?.witnesses ?? []).map(\.server).uniqued { follow(place, of: server) }
+    case .predecessorsDiffer(let entry, _, _):
+      for server in (outcome?.violation?.witnesses ?? []).map(\.server).uniqued {
+        follow(entry.index, of: server)
+      }
     default: for change in index.changes[end] { follow(change) }
     }
     landmarks += outcome?.evidence ?? []

@@ -233,8 +233,10 @@ struct StateRules {
   private mutating func add(
     _ fault: BehaviorFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], isProven: Bool = false
   ) {
+    let showsSender = [.countedVotesArrived, .acceptNeedsPrevious].contains(fault.rule?.entry)
     let finding = BehaviorFinding(
-      step: act.step, server: act.server, fault: fault, evidence: evidence.compactMap { $0?.step },
+      step: act.step, server: act.server, fault: fault,
+      evidence: evidence.compactMap { $0?.step } + (showsSender ? index.senders[act.step] : []),
       isProven: isProven, refutation: fault.rule.map { refutation($0.entry, act, shown) })
     findings.append(finding)
   }

@@ -44,6 +44,8 @@ public struct CheckReport: Sendable {
   package internal(set) var lineOrder = LineOrder()
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false
+  /// The odd steps of each behavior that neither harm safety nor lead to its failure.
+  var oddSteps: [GroupID: [BehaviorStory.WrongStep]] = [:]
   /// The configurations in a model's states.
   var configurations: [ConfigurationID: Configuration] = [:]
 
