@@ -46,11 +46,22 @@ struct BehaviorSelector {
           && (picture == .stateGraph || $0.volatile == $1.volatile)
       }
     }
+    /// The latest step that sent something to a step's server, which may read a message without taking it.
+    func request(_ place: Int) -> Int? {
+      guard picture == .sequenceDiagram, lead(place).isEmpty else { return nil }
+      return messages[..<place].lastIndex { ends in
+        ends.contains {
+          $0.event.departingMessage?.destination == .known(steps[place].event.server)
+            && $0.partner ?? .max > place
+        }
+      }
+    }
     let all = Array(steps.indices.reversed())
     let elections = all.filter { steps[$0].event.kind == .roleChanged(.leader) }
     let others = told + elections.prefix(4) + (needed + all).filter(changes)
     let tiers: [[Int]] = [
       essential, told, essential.reversed().flatMap(lead),
+      places(behavior.wrongState.asList).compactMap(request),
       picture == .stateGraph ? [0] + others : others.flatMap { [$0] + lead($0) },
     ]
     let telling = Array(tiers.joined()).uniqued

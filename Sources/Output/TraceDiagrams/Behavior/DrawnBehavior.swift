@@ -76,7 +76,7 @@ package struct DrawnBehavior: Sendable {
   }
 
   /// The report's steps, each marked with the number of its state.
-  func marks(_ lines: LinePlaces) -> [StoryMark] {
+  var marks: [StoryMark] {
     let (last, violations) = (steps[steps.count - 1].state.number, violations)
     let told = Set(told + [last])
     return steps.filter { told.contains($0.state.number) }.map { step in
@@ -93,8 +93,7 @@ package struct DrawnBehavior: Sendable {
         position: step.state.position, server: step.event.server, part: part, number: number, word: word,
         sentences: [step.sentence],
         // Beside the name of an invariant, the action's line would be taken for the invariant's.
-        location: (part == .proof ? nil : step.definition)
-          ?? lines.location(step.state.position, isNamed: true))
+        location: (part == .proof ? nil : step.definition) ?? "state \(number)")
     }
   }
 }

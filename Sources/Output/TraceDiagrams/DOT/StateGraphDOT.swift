@@ -41,7 +41,9 @@ struct StateGraphDOT {
     page = GraphPage(width: perRow * (width + Self.gap) - Self.gap)
     page.add(headline: graph.headline, isViolation: graph.isViolation)
     for explanation in graph.explanations { page.add(explanation: explanation) }
-    page.add(signs: graph.legend + table.legend(graph.nodes.map(\.rows)), remarks: graph.remarks)
+    page.add(
+      signs: graph.legend + table.legend(graph.nodes.map(\.rows), ofBehavior: graph.isBehavior),
+      remarks: graph.remarks)
   }
 
   /// The height of the image in points.

@@ -49,7 +49,7 @@ struct StateTable {
   }
 
   /// The sentences that explain the signs in these tables.
-  func legend(_ tables: [[StateRow]]) -> [String] {
+  func legend(_ tables: [[StateRow]], ofBehavior: Bool = false) -> [String] {
     let rows = tables.joined()
     let cells =
       showsLogs
@@ -59,7 +59,7 @@ struct StateTable {
       || rows.contains { row in columns.contains { !row[$0].isKnown } }
     let signs: [(String, Bool)] = [
       ("Bold and framed: changed.", rows.contains { $0.before != nil }),
-      ("?: not shown by the trace.", hasUnknown),
+      (ofBehavior ? "?: not in the state, or not understood." : "?: not shown by the trace.", hasUnknown),
       ("Dashed and “probably”: a guess.", rows.contains { $0.server.condition?.isGuess == true }),
       (
         "Possibly down: its process ended at an unknown time.",

@@ -207,9 +207,9 @@ extension StateGraph {
   var legend: [String] {
     [
       isBehavior
-        ? "Each box shows the state in its title. A step has the number of the state that it leads to. The report cites the bold steps."
+        ? "Each box shows the state in its title. A step has the number of the state that it leads to. The main steps are bold."
         : "Each state follows the events listed in it, and shows what the trace last said about each server.",
-      edges.contains(where: \.isCrash) ? "Dashed arrow: crash." : nil,
+      edges.contains(where: \.isCrash) ? "Dashed arrow: \(isBehavior ? "restart" : "crash")." : nil,
     ].compactMap { $0 }
   }
 

@@ -49,7 +49,7 @@ package struct StoryMarks: Sendable {
     headline = inconclusiveReason.map { "Inconclusive: \($0)" } ?? Self.verdict(of: result)
     if let behavior {
       describe(behavior)
-      for mark in behavior.marks(lines) { add(mark) }
+      for mark in behavior.marks { add(mark) }
       return
     }
     if let story = result.diagnosis.story {

@@ -41,6 +41,7 @@ export class SourcePane {
       const { files, lines } = run.trace;
       const isRead = lines && lines.data.files[file[step]].total > 0;
       const reason = isRead ? 'This line was left out to limit the size of the page.'
+        : run.isBehavior ? 'The page does not have a model checker’s text of this state.'
         : `This line is not in the page, because ${files[file[step]].name} was not given as an input, or is not a text file.`;
       fill(this.lines, html('p', { class: 'nothing' }, lines ? reason : 'Loading the original lines…'));
       return;
