@@ -28,7 +28,8 @@ struct RunKindTests {
     let forms: [(command: String, lacks: Set<String>)] = [
       ("raft-trace convert < \(Self.behavior).out.gz", []), ("cat \(Self.behavior).tool.out.gz", ["line"]),
       ("cat \(Self.behavior).json.gz", ["line", "failure"]),
-      ("cat \(Self.behavior).tla.gz", ["line", "failure", "action", "cause"]),
+      // Only an action tells whose step it was if no server changes, so the dependencies differ too.
+      ("cat \(Self.behavior).tla.gz", ["line", "failure", "action", "cause", "dependencies"]),
     ]
     for (command, lacks) in forms {
       let other = try report(command)
@@ -54,6 +55,49 @@ struct RunKindTests {
     ])
   func kinds(command: String, kind: String) throws {
     #expect(try report(command)["kind"] == .string(kind))
+  }
+
+  @Test("A counterexample of FizzBee and one in ITF name their wrong step, by their own numbers")
+  func otherCheckers() throws {
+    // A and B campaign in term 1, and C votes for both.
+    let steps = [("Init", "---"), ("Stand", "A--"), ("Stand", "AB-"), ("Vote", "ABA"), ("Revote", "ABB")]
+    var (console, states): (String, [String]) = ("FAILED: Model checker failed. Invariant:  OneVote\n", [])
+    for (action, votes) in steps {
+      console += "------\n\(action)\n--\nstate: {}\n"
+      var servers: [String] = []
+      for (name, vote) in zip("ABC", votes) {
+        let (term, role) = (vote == "-" ? 0 : 1, vote == name ? "Candidate" : "Follower")
+        let choice = vote == "-" ? "Nil" : "\(vote)#0"
+        console += "\(name)#0: fields(term = \(term), role = \"\(role)\", votedFor = \"\(choice)\")\n"
+        servers.append(#"["\#(name)#0",{"term":\#(term),"role":"\#(role)","votedFor":"\#(choice)"}]"#)
+      }
+      states.append(
+        "{\"mbt::actionTaken\":\"\(action)\",\"nodes\":{\"#map\":[\(servers.joined(separator: ","))]}}")
+    }
+    let itf = #"{"vars":["nodes"],"states":[\#(states.joined(separator: ","))]}"#
+    for (text, number) in [(console, "5"), (itf, "4")] {
+      let step = try report("printf %s '\(text)'")["behavior"]?["wrongStep"]
+      #expect(try step?["state"] == JSONValue(number), "\(text)")
+      #expect(step?["action"]?["name"] == .string("Revote"))
+    }
+  }
+
+  @Test("The behaviors of two files are not compared with each other")
+  func severalFiles() throws {
+    let outcome = try Sandbox().run(
+      "gzip -dc \(Self.behavior).out.gz | sed '/^Error/d; /^State 20:/,$d' > a.out; sed s/s2/s4/g a.out | raft-trace convert > b.ndjson; raft-trace check a.out b.ndjson"
+    )
+    #expect(outcome.output.hasPrefix("CONFORMS"), "\(outcome.output)")
+  }
+
+  @Test(
+    "The last state of a cut output is not the failing one",
+    arguments: ["head -c 9000", "sed '/^State 9:/,$d'"])
+  func cutOutput(cut: String) throws {
+    let outcome = try Sandbox().run("gzip -dc \(Self.behavior).out.gz | \(cut) | raft-trace check --json")
+    let behavior = try #require(try JSONValue(outcome.output)["behavior"])
+    #expect(outcome.status == 65)
+    #expect(behavior["failure"] == nil)
   }
 
   @Test("The arguments of actions are redacted", arguments: ["convert", "check", "check --json"])

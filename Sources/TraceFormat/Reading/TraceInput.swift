@@ -48,6 +48,9 @@ public struct TraceInput {
   struct Source {
     let lines: LineReader
     var reader: any TraceReader
+    let kind: RunKind?
+    /// Nil unless the input has the behaviors of several files, which are independent runs.
+    var behaviors: SeparateBehaviors?
     /// Whether a fault stopped the reading; the reader's held events are still to come.
     var isStopped = false
     fileprivate var progress = RaftProgress()
@@ -143,6 +146,10 @@ public struct TraceInput {
     for file in files where !options.skipsBadLines {
       if case .etcdWAL = file.format { try EtcdWALReader.verifyCompletedSegment(at: file.name) }
     }
+    let models = self.sources.enumerated().filter { $0.element.kind == .model }.map(\.offset)
+    for file in models where models.count > 1 {
+      self.sources[file].behaviors = SeparateBehaviors(file: files[file].name)
+    }
     linkLogFiles()
     for file in files.indices where !self.sources[file].awaitsPredecessor {
       queue.add(file, at: RaftProgress())
@@ -185,9 +192,10 @@ public struct TraceInput {
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
     if lines.unwrapping.isReversed, format.mapping == nil { symbols.noteTurned(symbols.file(lines.name)) }
     let reader = format.reader(lines, symbols: symbols, aliases: aliases)
-    kind = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)?.joined(with: kind) ?? kind
+    let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
+    kind = own?.joined(with: kind) ?? kind
     symbols.runKind = options.kind ?? kind ?? .cluster
-    sources.append(Source(lines: lines, reader: reader))
+    sources.append(Source(lines: lines, reader: reader, kind: own))
   }
 
   /// Whether any file held a line that could not be read.
@@ -282,7 +290,10 @@ public struct TraceInput {
       sources[next].reader.release(into: &events)
       sources[next].hasEnded = true
     } else {
+      sources[next].behaviors?.exchange(with: symbols)
       fault = readBatch(of: next, into: &events)
+      sources[next].behaviors?.exchange(with: symbols)
+      sources[next].behaviors?.regroup(&events, from: start, symbols)
       fault = sizeWatch?.cut(&events, from: start, of: files[next].name, symbols) ?? fault
     }
     let file = sources[next].head ?? next
@@ -314,6 +325,7 @@ public struct TraceInput {
     if batch.dialect.isOrdered { sources[next].wasOrdered = true }
     if isUnorderedTrace(next) { symbols.doubtOrder(of: .all, in: symbols.file(files[next].name)) }
     if sources[next].hasEnded {
+      sources[next].behaviors?.publish(in: symbols)
       batch.doubts = InputDoubts(of: next, in: self)
       files[next].loggedErrors = (sources[next].reader as? any ErrorKeepingReader)?.loggedErrors
     }

@@ -60,6 +60,8 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
       tally.badLines += 1
       // Keep the events that precede the fault.
       try? finish(&events)
+      // The last state that was read need not be the failing one.
+      symbols.behaviors[interpreter.group]?.failure = nil
       throw error
     }
   }

@@ -28,6 +28,9 @@ public struct TLCTextReader: TraceReader {
   /// The previous state's variables, because `-difftrace` omits unchanged ones.
   private var variables: [String: SpecValue] = [:]
   private var hasEnded = false
+  /// Whether the text begins as TLC's whole output does, in which statistics follow the last state.
+  private var hasBanner = false
+  private var endsInState = false
 
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
@@ -60,7 +63,11 @@ public struct TLCTextReader: TraceReader {
       guard let line else {
         hasEnded = true
         try finishState(&events)
-        return false
+        guard hasBanner, endsInState, outcome.failure != nil, outcome.ending == .finite else { return false }
+        withdrawFailure()
+        throw ReadingError(
+          file: lines.name, line: tally.lines,
+          kind: .unexpectedEnd(expected: "the rest of the counterexample, or TLC's statistics after it"))
       }
       tally.lines += 1
       if try take(line, &events) { return true }
@@ -82,6 +89,7 @@ public struct TLCTextReader: TraceReader {
       header = (new, line.number)
       return isWhole
     case .value:
+      endsInState = true
       lines.withBytes(of: line) { bytes in
         bytes.withUnsafeBufferPointer { text.append(contentsOf: $0) }
         text.append(UInt8(ascii: "\n"))
@@ -104,7 +112,12 @@ public struct TLCTextReader: TraceReader {
 
   private mutating func noteRemark(_ line: LineReader.Line) {
     lines.withBytes(of: line) { tally.noteRemark($0, line: line.number) }
-    switch TLCRemark(lines.withBytes(of: line) { $0.decoded }) {
+    let remark = lines.withBytes(of: line) { $0.decoded }
+    if remark.hasPrefix("TLC2 Version ") { hasBanner = true }
+    if remark.contains("states generated") || remark.hasPrefix("Finished") || remark.hasPrefix("Error") {
+      endsInState = false
+    }
+    switch TLCRemark(remark) {
     case .failure(let failure): nextFailure = failure
     case .stuttering: outcome.close(from: lastNumber, to: lastNumber, by: nil)
     case .loop(let number, let action): outcome.close(from: lastNumber, to: number, by: action)
@@ -145,6 +158,7 @@ public struct TLCTextReader: TraceReader {
     } catch {
       interpreter.forgetState()
       variables = [:]
+      withdrawFailure()
       tally.badLines += 1
       throw error
     }
@@ -162,7 +176,11 @@ public struct TLCTextReader: TraceReader {
     }
   }
 
+  /// Notes that the latest state need not be the failing one; the next state that is read restores the failure.
+  private func withdrawFailure() { symbols.behaviors[interpreter.group]?.failure = nil }
+
   private mutating func loseState() {
+    withdrawFailure()
     header = nil
     text = []
     variables = [:]
