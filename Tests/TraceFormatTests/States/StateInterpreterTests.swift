@@ -169,6 +169,16 @@ struct StateInterpreterTests {
     #expect(interpreted.lines.last == "n1:2 sent RequestVoteRequest" && interpreted.dialect.showsMessages)
   }
 
+  @Test("In a set that only grows, a reply shows that its request was delivered")
+  func growingSet() throws {
+    let reading = try F.interpret([
+      F.state(terms: [1, 1], messages: .set([Self.request])),
+      F.state(terms: [1, 1], votes: ["Nil", "n1"], messages: .set([Self.request, Self.grant])),
+    ])
+    let kept = reading.symbols.behaviors[TraceSymbols.defaultGroup]?.states.last
+    #expect(kept?.events.map(\.kind.name) == [.messageReceived, .voteGranted, .messageSent])
+  }
+
   @Test("Votes that are counted without taking their message out make the messages say nothing")
   func hiddenReception() throws {
     var states = (0..<2).map { _ in

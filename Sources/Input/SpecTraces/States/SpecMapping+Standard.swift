@@ -97,7 +97,7 @@ extension SpecMapping {
     .leaderCommit: [
       "leaderCommit", "commitIndex", "commitIdx", "leaderCommitIndex", "leaderCommitIdx", "commit",
     ],
-    .success: ["success", "accepted", "succeeded"],
+    .success: ["success", "accepted", "succeeded", "succ", "ok"],
     .rejected: ["reject", "rejected"],
     .matchIndex: ["matchIndex", "matchIdx", "match", "curIdx"],
     .nextIndex: ["nextIndex", "nextIdx", "nextNodeIdx"],

@@ -68,9 +68,13 @@ struct StepInterpreter {
       for message in received where emitsMessages { story.emit(.messageDropped(message), &events, .before) }
       story.restart(as: server, &events)
     } else {
-      let request = received.isEmpty ? requestInFlight(explaining: earlier, server, id, begun: begun) : nil
-      unfinished[name] = request
-      let causes = request.map { [$0] } ?? received
+      var causes = received
+      if causes.isEmpty, networkBefore.hidesRepetitions, let reply = sent.first(where: \.body.isResponse) {
+        causes = answeredRequest(reply, from: earlier, to: server).map { [$0] } ?? []
+      } else if causes.isEmpty, let request = requestInFlight(explaining: earlier, server, id, begun: begun) {
+        unfinished[name] = request
+        causes = [request]
+      }
       for message in causes where emitsMessages && (causes.count > 1 || message != begun) {
         story.emit(.messageReceived(message), &events, .before)
       }
@@ -80,6 +84,26 @@ struct StepInterpreter {
     guard let volatileState = volatileStates[name] else { return }
     if events.count == first { story.emit(.observed, &events) }
     events[events.count - 1].volatileState = volatileState
+  }
+
+  /// The request that a reply answers in a set that only grows; nil unless exactly one fits.
+  private func answeredRequest(_ reply: Message, from earlier: SpecServer, to server: SpecServer) -> Message?
+  {
+    let added = server.log?.entries.filter { earlier.log?[$0.index] != $0 } ?? []
+    let requests = networkBefore.packets.values.compactMap(\.message).filter { request in
+      guard request.destination == .known(reply.source), .known(request.source) == reply.destination,
+        request.term == reply.term || server == earlier
+      else { return false }
+      switch (request.body, reply.body) {
+      case (.appendEntriesRequest(let append), .appendEntriesResponse):
+        return added.allSatisfy { append.entries.entries.contains($0) }
+      case (.requestVoteRequest, .requestVoteResponse), (.preVoteRequest, .preVoteResponse),
+        (.installSnapshotRequest, .installSnapshotResponse):
+        return true
+      default: return false
+      }
+    }
+    return requests.count == 1 ? requests[0] : nil
   }
 
   /// The request that a follower handles but leaves in the network.
