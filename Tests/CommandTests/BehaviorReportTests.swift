@@ -51,9 +51,14 @@ struct BehaviorReportTests {
   @Test func stepsOfOneNameAreToldByTheirEffects() throws {
     let steps = ["C1a F0- F0-", "C1a F1a F0-", "L1a F1a F0-", "L1a F1a C1c", "L1a F1c C1c", "L1a F1c L1c"]
     try expect(
-      "check MC.out", on: Self.output("Invariant One is violated.", steps.map { "MCNext \($0)" }),
+      "check MC.out",
+      on: Self.output("Invariant One is violated.", steps.map { "MCNext \($0)" })
+        .replacing(#/line \d+/#, with: "line 4"),
       says: "– b voted twice in term 1", "TLC stopped in state 7, where One fails.", "state effect",
       "> 6 b votes for c in term 1.", "Cause: The step to state 6 let b vote for c")
+    try expect(
+      "check MC.out", on: Self.output("Invariant One is violated.", steps.map { "Next \($0)" }),
+      says: "> 6 Next, line 50 b votes", "Cause: Next (module M, line 50) let b vote for c")
   }
 
   @Test func withoutAViolationTheLastStepIsDescribed() throws {

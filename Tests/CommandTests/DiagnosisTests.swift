@@ -106,7 +106,7 @@ struct DiagnosisTests {
       "where ElectionSafety fails. The wrong step is the last one. state"
     ),
     ("Error: Invariant LogMatchingInv is violated.", "This check could not test LogMatching."),
-    ("Error: Invariant OneVotePerTerm is violated.", "This check finds no violation of OneVotePerTerm"),
+    ("Error: Invariant OneVotePerTerm is violated.", "This check does not confirm"),
     ("Error: Invariant TypeOK is violated.", "TLC stopped in state 2, where TypeOK fails."),
     ("Error: Deadlock reached.", "This check covers safety only."),
   ])

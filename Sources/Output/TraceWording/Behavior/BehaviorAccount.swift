@@ -52,7 +52,7 @@ package struct BehaviorAccount {
   private var wrongPlace: String? {
     guard let wrongStep else { return violation?.position.map { "The violation is in \(place(of: $0))." } }
     return behavior.failure != nil && wrongStep.state == words.finalState?.number
-      ? "The wrong step is the last one." : "The first wrong step leads to state \(wrongStep.state)."
+      ? "The wrong step is the last one." : "The wrong step leads to state \(wrongStep.state)."
   }
 
   /// Why the check may not explain the model checker's verdict.
@@ -63,7 +63,7 @@ package struct BehaviorAccount {
       switch report.properties.first(where: { $0.name == property })?.status {
       case .violated?: break
       case .held?:
-        return "This check finds no violation of \(property.rawValue) in the variables that it read."
+        return "This check does not confirm the violation of \(property.rawValue)."
       case .notObservable?, nil: return "This check could not test \(property.rawValue)."
       }
     }
@@ -106,7 +106,11 @@ package struct BehaviorAccount {
     ]
     let others = report.violations.filter { $0.group == group }.map(\.property.rawValue).uniqued
     if case let rest = others.filter({ !told.contains($0) }), !rest.isEmpty {
-      findings.append(("Also violated:", rest.joined(separator: ", ")))
+      findings.append(
+        (
+          findings.count > 2 || violation?.name != "Raft" ? "Also violated:" : "Violated:",
+          rest.joined(separator: ", ")
+        ))
     }
     return findings
   }
@@ -120,9 +124,11 @@ package struct BehaviorAccount {
   /// The other wrong steps, and the harmless deviations from the paper.
   package var asides: [(label: String, text: String)] {
     let wrong = story.unrelated.map {
-      ("Also wrong:", "In \(place(ofState: $0.state)), \(words.headline($0)).")
+      let sentence = "In \(place(ofState: $0.state)), \(words.headline($0))."
+      return report.verdict == .violates ? ("Also wrong:", sentence) : ("Odd step:", sentence)
     }
-    let harmless = report.deviations.compactMap { deviation in
+    let told = story.unrelated.map(\.fault.kind)
+    let harmless = report.deviations.filter { !told.contains($0.rule.name) }.compactMap { deviation in
       deviation.lines.first.map {
         let fault = "\(words.sentences.name($0.server)) \(deviation.rule.fault)"
         return (

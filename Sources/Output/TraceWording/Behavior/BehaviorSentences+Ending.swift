@@ -39,7 +39,7 @@ extension BehaviorSentences {
     case .finite: return nil
     case .stuttering: return "After state \(last), the behavior stutters: nothing happens any more."
     case .loop(let first, let action):
-      let step = action.flatMap { namesActions ? Self.label($0) : nil } ?? "the next step"
+      let step = action.flatMap { Self.isSpecific($0) ? Self.label($0) : nil } ?? "the next step"
       return "After state \(last), \(step) leads back to state \(first), and this loop repeats forever."
     }
   }

@@ -13,6 +13,12 @@ extension BehaviorSentences {
   package func rule(_ step: BehaviorStory.WrongStep) -> String {
     var rule = (ConformanceDescription.sentence, ConformanceDescription.reference)
     switch step.fault {
+    case .refuted where step.fault.rule?.entry == .restartKeepsLog:
+      return "A server keeps its stored entries across restarts (Raft Figure 2, persistent state)."
+    case .refuted where step.fault.rule?.entry == .truncateOnlyOnConflict:
+      return "A server removes only entries that conflict with a leader's (Raft §5.3)."
+    case .voteMiscounted(_, nil, _):
+      return "A candidate counts only the votes that were granted to it (Raft §5.2)."
     case .voteMiscounted: return "A candidate counts only the votes of its current term (Raft §5.2)."
     case .committedWithLaterTerm:
       return
@@ -94,16 +100,7 @@ extension BehaviorSentences {
         "\(server) committed an entry of an earlier term",
         "\(action) let \(server), the leader of term \(term), commit \(phrase(entry))."
       )
-    case .refuted(let refutation):
-      let contrast = refutation.nearMisses.first.flatMap { miss in
-        let found = sentences.finding(miss, isForFormula: false).map { ", and the step has \($0)" }
-        return sentences.expectation(miss).map { " Raft requires \($0)\(found ?? "")." }
-      }
-      let place = definedAction(of: step.state) ?? "the step to state \(step.state)"
-      return (
-        refutation.nearMisses.first.map { "\(server) \($0.rule.fault)" } ?? sentences.fault(refutation),
-        "In \(place), \(sentences.wrongStep(of: refutation)).\(contrast ?? "")"
-      )
+    case .refuted(let refutation): return words(for: refutation, in: step.state)
     case .violated(let violation):
       return (
         sentences.sentence(violation.clash),

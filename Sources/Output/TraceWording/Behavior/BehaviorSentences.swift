@@ -4,18 +4,18 @@ package import TraceFormat
 package struct BehaviorSentences {
   package let behavior: CheckedBehavior
   let sentences: Sentences
-  /// False if the steps have no names, or if all have one that says nothing, such as `MCNext`.
-  package let namesActions: Bool
+  /// Whether the steps are defined in several places, so that even a step called `Next` has a telling line.
+  private let hasSeveralDefinitions: Bool
   private let offsets: [Int: Int]
 
   package init(_ behavior: CheckedBehavior, sentences: Sentences) {
     (self.behavior, self.sentences) = (behavior, sentences)
     offsets = Dictionary(zip(behavior.states.map(\.number), 0...)) { first, _ in first }
-    namesActions = behavior.states.contains { $0.action.map(Self.isSpecific) == true }
+    hasSeveralDefinitions = Set(behavior.states.dropFirst().compactMap { $0.action?.line }).count > 1
   }
 
   /// Whether an action is more specific than the initial predicate and the whole next-state relation.
-  private static func isSpecific(_ action: BehaviorState.Action) -> Bool {
+  static func isSpecific(_ action: BehaviorState.Action) -> Bool {
     let name = action.name.lowercased()
     return !["", "action", "step", "q::step", "init", "q::init", "initial predicate"].contains(name)
       && !name.hasSuffix("next") && !name.hasPrefix("thread-")
@@ -32,11 +32,15 @@ package struct BehaviorSentences {
 
   /// The action that led to a state, unless its name says nothing.
   package func action(of state: BehaviorState) -> BehaviorState.Action? {
-    state.action.flatMap { Self.isSpecific($0) ? $0 : nil }
+    state.action.flatMap {
+      Self.isSpecific($0) || hasSeveralDefinitions && $0.line != nil && state.number > 1 ? $0 : nil
+    }
   }
 
   /// The label of the action that led to a state, unless its name says nothing.
-  package func label(of state: BehaviorState) -> String? { action(of: state).map(Self.label) }
+  package func label(of state: BehaviorState) -> String? {
+    action(of: state).map { Self.label($0) + (Self.isSpecific($0) ? "" : ", line \($0.line ?? 0)") }
+  }
 
   /// Where an action is defined: `module Raft, line 387`.
   package static func definition(of action: BehaviorState.Action) -> String? {
@@ -44,12 +48,16 @@ package struct BehaviorSentences {
     return parts == [nil, nil] ? nil : parts.compactMap { $0 }.joined(separator: ", ")
   }
 
+  /// The state before a step; the numbers also have gaps where FizzBee's statements were joined.
+  func predecessor(of state: BehaviorState) -> BehaviorState? {
+    behavior.origin == .excerpt
+      ? self[state.number - 1] : behavior.states.prefix(offsets[state.number] ?? 0).last
+  }
+
   /// What the step into a state did, without a full stop: `n2 campaigns in term 2`.
   package func effect(of state: BehaviorState) -> String {
-    let previous = behavior.states.prefix(offsets[state.number] ?? 0).last
-    if previous == nil, state.number <= 1 { return "The run begins" }
-    // The numbers also have gaps where FizzBee's statements were joined into one step.
-    let before = behavior.origin == .excerpt ? self[state.number - 1] : previous
+    let before = predecessor(of: state)
+    if before == nil, state.number <= 1 { return "The run begins" }
     return StepEffect(before: before, after: state, sentences: sentences).text
   }
 }

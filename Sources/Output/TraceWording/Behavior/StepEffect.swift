@@ -128,6 +128,11 @@ struct StepEffect {
       let voters = new.volatile?.votesGranted.value?.filter({ !counted.contains($0) }),
       let voter = voters.first
     else { return deeds }
+    if case .requestVoteResponse(let response)? = received?.body, response.voteGranted == .known(false),
+      voter == received?.source
+    {
+      return [Deed("count", "\(sentences.name(voter))'s refusal as a vote")] + deeds
+    }
     let whose = voter == id ? "its own vote" : "\(sentences.name(voter))'s vote"
     let votes = voters.count == 1 ? whose : "the votes of \(sentences.names(voters))"
     let origin =
@@ -158,7 +163,8 @@ struct StepEffect {
       }
     }
     if was.configuration != now.configuration, let members = now.configuration.value {
-      deeds.append(Deed("adopt", "the configuration \(sentences.phrase(members))"))
+      let origin = was.configuration.value.map { " from {\(sentences.phrase($0))}" } ?? ""
+      deeds.append(Deed("change", "the members\(origin) to {\(sentences.phrase(members))}"))
     }
     if deeds.isEmpty, was.durableIndex != now.durableIndex, let index = now.durableIndex.value {
       deeds.append(Deed("persist", "the log up to entry \(index)"))

@@ -27,7 +27,7 @@ struct BehaviorScreen {
       write(account.findings(isBrief: isBrief), to: &page)
       write(account.ending, to: &page)
       let asides = account.asides
-      guard isBrief, asides.count > 0, account.wrongStep != nil || asides.count > 1 else {
+      guard isBrief, asides.count > 0, account.wrongStep != nil || asides.count > 3 else {
         return write(asides, to: &page)
       }
       page.paragraph("--details lists \(Numerals.count(asides.count, "other departure")) from Raft.")
