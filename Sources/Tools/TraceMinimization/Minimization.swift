@@ -71,6 +71,8 @@ public struct Minimization {
   package var conditionStepCount = 0
   /// The result as a model's states; nil for other inputs.
   package var counterexample: Counterexample?
+  /// The states that an excerpt keeps for its check, although the failure does not depend on their steps.
+  package var contextStates: Set<Int> = []
 
   /// Whether the check of the result as it was written shows the target, and nothing that the result in memory does not.
   package func isConfirmed(by written: CheckReport) -> Bool {

@@ -107,6 +107,13 @@ struct Minimize: Subcommand {
         "re-execution in the model cannot reproduce the violation with the same faults as the trace; use --approach evidence to keep original lines",
         .undecided)
     }
+    if minimizer.approach == .automatic, work.ending == .finished, minimization.counterexample != nil,
+      case .evidence = minimization.method
+    {
+      Console.say(
+        "raft-trace: no shorter run was found; re-execution needs steps like those of raft.tla, with messages, counted votes and matchIndex"
+      )
+    }
     let seconds = work.elapsed
     let target = minimization.target
 

@@ -74,13 +74,14 @@ public struct MinimizationJSON {
   private func writeSteps(to writer: inout JSONWriter) {
     if let account = summary.account {
       writer.member("isExcerpt", account.behavior.origin == .excerpt)
-      writer.objects("steps", Array(account.behavior.states.dropFirst())) { writer, state in
+      let table = summary.table(account)
+      writer.objects("steps", table.states.compactMap { account.words[$0] }) { writer, state in
         writer.member("state", state.number)
         if let action = state.action {
           writer.member("action", action.name)
           writer.member("arguments", action.arguments)
         }
-        writer.member("says", account.words.effect(of: state))
+        writer.member("says", table.words.effect(of: table.words[state.number] ?? state))
         writer.member("isDeviation", state.number == account.wrongStep?.state)
       }
       return

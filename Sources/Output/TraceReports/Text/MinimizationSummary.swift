@@ -41,6 +41,23 @@ public struct MinimizationSummary {
   /// The written result, if it is a model's states.
   var account: BehaviorAccount? { BehaviorAccount(report, context: context) }
 
+  /// The steps of that result; those of an excerpt are described from the original, which has the state before each.
+  func table(_ account: BehaviorAccount) -> StepTable {
+    var words = account.words
+    if account.behavior.origin == .excerpt, let original { words = original }
+    let steps = account.behavior.states.dropFirst().map(\.number).filter {
+      !minimization.contextStates.contains($0)
+    }
+    return StepTable(words: words, states: steps, marked: account.wrongStep?.state)
+  }
+
+  /// The behavior that was minimized.
+  var original: BehaviorSentences? {
+    minimization.counterexample.flatMap { symbols.behaviors[$0.group] }.map {
+      BehaviorSentences($0, sentences: Sentences(symbols: symbols))
+    }
+  }
+
   /// The servers that were renamed in the result, with their original names.
   var renamed: [(name: String, original: String)] {
     guard case .rerun(let rerun) = minimization.method else { return [] }

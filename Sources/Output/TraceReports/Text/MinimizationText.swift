@@ -35,6 +35,9 @@ public struct MinimizationText {
 
   /// Writes how a model's counterexample was shortened, every step that remains, and what is wrong.
   private func write(_ account: BehaviorAccount, to page: inout TextPage) {
+    if let failure = summary.original?.statedFailure {
+      page.paragraph("Original: \(failure)", indent: 2, hanging: 2)
+    }
     page.paragraph(method(for: account.behavior), indent: 2, hanging: 2)
     if summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
     page.blank()
@@ -43,8 +46,7 @@ public struct MinimizationText {
       [TextSpan("VIOLATES", .violated), TextSpan(name, .heading), TextSpan("– \(account.headline)")],
       hanging: 4)
     page.blank()
-    let steps = account.behavior.states.dropFirst().map(\.number)
-    StepTable(words: account.words, states: steps, marked: account.wrongStep?.state).write(to: &page)
+    summary.table(account).write(to: &page)
     page.blank()
     for (label, text) in account.findings {
       page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2)
@@ -65,7 +67,8 @@ public struct MinimizationText {
       let unused = names.isEmpty ? "" : ", which ignores \(names)"
       return
         "This is a new run with the same wrong step. Each step repeats one of the original under the same "
-        + "conditions. \(checker) has not checked this run\(unused)."
+        + "conditions. \(checker) has not checked this run\(unused). "
+        + "It ends at the violation below, where the specification's own invariant may still hold."
     }
   }
 

@@ -86,7 +86,10 @@ enum Assignments {
         { $0.before.log }, appending, taking { log, previous, new in Array(log.prefix(previous)) + new },
         taking { log, _, _ in Array(log.dropLast()) },
         taking { log, previous, _ in Array(log.prefix(previous)) },
-        taking { log, _, new in log + new }, { $0.kind == .restart ? [] : $0.before.log },
+        taking { log, _, new in log + new },
+        { $0.kind == .restart ? Array($0.before.log.dropLast()) : $0.before.log },
+        { $0.kind == .restart ? Array($0.before.log.prefix($0.before.commit ?? 0)) : $0.before.log },
+        { $0.kind == .restart ? [] : $0.before.log },
       ])
   }
 

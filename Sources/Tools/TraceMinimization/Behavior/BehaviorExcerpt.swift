@@ -65,8 +65,9 @@ extension Counterexample {
 extension BehaviorStory.WrongStep {
   fileprivate func isSame(as other: Self) -> Bool {
     guard state == other.state, server == other.server else { return false }
-    switch other.fault {
-    case .refuted, .violated: return fault.kind == other.fault.kind
+    // Without the replay, the step may be blamed under another name; a count of servers must not change.
+    switch fault {
+    case .refuted, .violated: return true
     default: return fault == other.fault
     }
   }

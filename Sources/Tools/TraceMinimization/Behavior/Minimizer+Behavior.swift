@@ -39,6 +39,11 @@ extension Minimizer {
       progress(MinimizationProgress(pass: now.pass, size: now.size, oracleCalls: now.oracleCalls + calls))
     }
     calls += excerpt.calls
-    return minimization(excerpt.result ?? original, .evidence, isOneMinimal: false)
+    var result = minimization(excerpt.result ?? original, .evidence, isOneMinimal: false)
+    if case .evidence = result.method, let steps = excerpt.result?.behavior.states.dropFirst() {
+      result.contextStates = Set(steps.map(\.number)).subtracting(original.story.dependencies)
+      result.after.steps = steps.count - result.contextStates.count
+    }
+    return result
   }
 }
