@@ -90,6 +90,8 @@ struct StateInterpreterTests {
     #expect(try F.steps([first, leader, first]).suffix(2) == ["n1:3 crash", "n1:3 start"])
     let steppedDown = state("Follower", .set([.text("n1")]), commit: 1)
     #expect(try F.steps([first, leader, steppedDown]).last == "n1:3 roleChanged follower")
+    let candidate = state("Candidate", .set([]), commit: 0)
+    #expect(try F.steps([first, candidate, first]).last == "n1:3 roleChanged follower")
     let commitFell = state("Leader", .set([.text("n1")]), commit: 0)
     #expect(try F.steps([first, leader, commitFell]).last == "n1:3 committed 0")
   }

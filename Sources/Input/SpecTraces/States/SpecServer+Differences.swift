@@ -8,6 +8,10 @@ extension SpecServer {
       snapshot == earlier.snapshot
     else { return false }
     if commitIndex == .known(.zero), commitIndex != earlier.commitIndex { return true }
+    // A step in which only the role changes may as well be a step-down.
+    var steppedDown = earlier
+    steppedDown.role = role
+    if self == steppedDown { return false }
     return volatile == first.volatile && volatile != Volatile() && commitIndex == first.commitIndex
       && lastApplied == first.lastApplied
       && (earlier.role.value ?? .follower != .follower || commitIndex != earlier.commitIndex
