@@ -92,11 +92,11 @@ struct RunKindTests {
 
   @Test(
     "The last state of a cut output is not the failing one",
-    arguments: ["head -c 9000", "sed '/^State 9:/,$d'"])
-  func cutOutput(cut: String) throws {
+    arguments: [("head -c 9000", true), ("sed '/^State 9:/,$d'", false)])
+  func cutOutput(cut: String, isMalformed: Bool) throws {
     let outcome = try Sandbox().run("gzip -dc \(Self.behavior).out.gz | \(cut) | raft-trace check --json")
     let behavior = try #require(try JSONValue(outcome.output)["behavior"])
-    #expect(outcome.status == 65)
+    #expect((outcome.status == 65) == isMalformed)
     #expect(behavior["failure"] == nil)
   }
 

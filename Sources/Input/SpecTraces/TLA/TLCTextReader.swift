@@ -63,11 +63,8 @@ public struct TLCTextReader: TraceReader {
       guard let line else {
         hasEnded = true
         try finishState(&events)
-        guard hasBanner, endsInState, outcome.failure != nil, outcome.ending == .finite else { return false }
-        withdrawFailure()
-        throw ReadingError(
-          file: lines.name, line: tally.lines,
-          kind: .unexpectedEnd(expected: "the rest of the counterexample, or TLC's statistics after it"))
+        if hasBanner, endsInState, outcome.ending == .finite { withdrawFailure() }
+        return false
       }
       tally.lines += 1
       if try take(line, &events) { return true }
