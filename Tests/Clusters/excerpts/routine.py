@@ -13,8 +13,10 @@ ROUTINE = {
     "etcd-3.4": ["{spaced} I | mvcc: store.index: compact {count}"],
     "incus": ['time="{whole}Z" level=info msg="Pruning expired backups"'],
     "mongodb": [
-        '{{"t":{{"$date":"{milli}+00:00"}},"s":"I",  "c":"NETWORK",  "id":22943,   "ctx":"listener",'
-        '"msg":"Connection accepted","attr":{{"remote":"127.0.0.1:41234","connectionId":{count}}}}}'
+        (
+            '{{"t":{{"$date":"{milli}+00:00"}},"s":"I",  "c":"NETWORK",  "id":22943,   "ctx":"listener",'
+            '"msg":"Connection accepted","attr":{{"remote":"127.0.0.1:41234","connectionId":{count}}}}}'
+        )
     ],
     "nats": NATS,
     "nats-2.9": NATS,

@@ -1,5 +1,6 @@
 """Stretching a recording over days, its journal, and the search for invented servers."""
 
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -23,7 +24,7 @@ def written(folder, kind, name):
 
 def span(text):
     times = [true_time(stamp) for line in text.splitlines() if (stamp := STAMP.match(line))]
-    assert all(later > earlier - 1 for earlier, later in zip(times, times[1:], strict=False))
+    assert all(later > earlier - 1 for earlier, later in pairwise(times))
     return times[-1] - times[0]
 
 
