@@ -114,6 +114,6 @@ extension BehaviorSentences {
   private func phrase(_ entry: LogPosition) -> String { "entry \(entry.index) of term \(entry.term)" }
 
   private func end(_ log: LogPosition) -> String {
-    log.index == .zero ? "was empty" : "ended with \(phrase(log))"
+    log.index == .zero ? "was empty" : "went up to \(phrase(log))"
   }
 }
