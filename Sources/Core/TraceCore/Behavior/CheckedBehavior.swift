@@ -22,7 +22,7 @@ package struct CheckedBehavior: Equatable, Sendable {
   /// How the states relate to those that the model checker printed.
   package enum Origin: String, CaseIterable, Sendable {
     case printed
-    /// A shorter run with the same fault, whose states are numbered anew.
+    /// A shorter run with the same fault, whose states are renumbered.
     case rerun
     /// Some of the printed states, with their numbers.
     case excerpt

@@ -96,7 +96,7 @@ struct BehaviorIndex {
 
   /// Whether the state before a step is known.
   func isExact(_ step: Int) -> Bool {
-    // After a state that could not be read, all servers start anew.
+    // After a state that could not be read, all servers start again.
     let events = states[step].events
     guard step > 0, events.count < 2 || events.contains(where: { $0.kind != .start }) else { return false }
     return !isExcerpt || states[step - 1].number == states[step].number - 1

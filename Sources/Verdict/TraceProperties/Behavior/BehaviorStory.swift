@@ -1,6 +1,6 @@
 package import TraceCore
 
-/// Why a behavior fails: the first wrong step on which the failure depends, and the steps that lead on from it.
+/// Why a behavior fails: the first wrong step on which the failure depends, and the steps from there to the failure.
 ///
 /// A step has the number of the state that it leads to. All lists are in ascending order.
 package struct BehaviorStory: Sendable {
