@@ -71,6 +71,7 @@ extension TextLogReader {
     lastReading = .rule(line: matcher.mapping.rules[number].line)
     isFailedStart = matcher.mapping.rules[number].isStart && matcher.mapping.rules[number].reportsPanic
     evidence.showsRaft = matcher.mapping.rules[number].showsRaft
+    evidence.beginsProcess = matcher.mapping.rules[number].showsNewProcess
     rulesByLine?[line] = matcher.mapping.rules[number].line
     if recordsEvents { matchedRules.insert(number) }
     if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }
@@ -99,6 +100,7 @@ extension TextLogReader {
       facts.clear()
       try facts.add(matcher.mapping.shapes[number].serverKeys[i], of: bytes, matcher.values, owners.names)
       owners.consider(other: facts)
+      evidence.namesServer = facts.server != nil
     }
   }
 

@@ -24,6 +24,15 @@ public struct TextLogReader: TraceReader {
     var followsRule: Bool { self != .otherShape && self != .noRule && self != .cut }
   }
 
+  struct WriterEvidence {
+    var hasFormat = false
+    /// Whether the line matches a rule, or a format with a time; other formats fit the lines of many programs.
+    var isRecognized = false
+    var showsRaft = false
+    var beginsProcess = false
+    var namesServer = false
+  }
+
   var lastReading = LineReading.otherShape
   /// The events of the latest line with their fields; this and the next three are set only if `recordsEvents`.
   var lastEvents: [FilledEvent] = []
@@ -85,7 +94,7 @@ public struct TextLogReader: TraceReader {
   var latestOwnTime: UInt64?
   var writers: FileWriters
   /// What the latest line shows about its writer.
-  var evidence = (hasFormat: false, showsRaft: false)
+  var evidence = WriterEvidence()
   /// Nil until the file has turned out to be long.
   private var scan: BlockScan?
   /// Whether the lines are read only to survey them, so that their errors are not kept.
@@ -216,13 +225,24 @@ public struct TextLogReader: TraceReader {
         let role = writers.enter(bytes, lines.origin, at: position)
         if role == .component { writers.errorLog.skip(through: bytes, number: lineOffset + line.number) }
         let hit = scan?.examine(bytes)
-        let error =
-          isTrial || role != .program
-          ? nil
-          : writers.errorLog.candidate(
-            bytes, number: lineOffset + line.number, hit: hit, tag: lines.origin.source?.program)
-        (isFailedStart, evidence) = (false, (false, false))
+        let (number, wasPasted) = (lineOffset + line.number, owners.pasted.isActive)
+        let keepsErrors = !isTrial && role == .program
+        var error =
+          keepsErrors && !wasPasted
+          ? writers.errorLog.candidate(bytes, number: number, hit: hit, tag: lines.origin.source?.program)
+          : nil
+        (isFailedStart, evidence) = (false, WriterEvidence())
         defer {
+          if !evidence.isRecognized || evidence.namesServer { owners.pasted.endPassage(at: number) }
+          if owners.pasted.contains(number) {
+            error = nil
+          } else if keepsErrors {
+            if wasPasted { error = writers.errorLog.candidate(bytes, number: number, hit: hit) }
+            if evidence.isRecognized {
+              writers.errorLog.recognize(
+                line: number, showsRaft: evidence.showsRaft, beginsProcess: evidence.beginsProcess)
+            }
+          }
           if role == .program {
             writers.leave(
               bytes, hasFormat: evidence.hasFormat, showsRaft: evidence.showsRaft,
@@ -235,8 +255,8 @@ public struct TextLogReader: TraceReader {
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
           let text = isFromWebPage ? PageText.line(joined.span) : joined
           try read(text.span, line, lines.origin, isCertain: true, into: &events)
-        } else if line.isTerminated, role != .frame, !writers.needsSample,
-          error == nil || !owners.namesServersBySource, canSkip(bytes, hit)
+        } else if line.isTerminated, role != .frame, !writers.needsSample, !wasPasted,
+          error == nil || !owners.namesServersBySource && !writers.errorLog.isInDoubt, canSkip(bytes, hit)
         {
           lastReading = .otherShape
         } else if isFromWebPage {
@@ -347,8 +367,11 @@ public struct TextLogReader: TraceReader {
       return leaveCut(whole, line, .otherShape)
     }
     evidence.hasFormat = matcher.isDistinctive(outcome)
+    if let shape = outcome.shape {
+      evidence.isRecognized = outcome.isRule || matcher.mapping.shapes[shape].hasTime
+    }
     if let framed = matchFrame(whole, outcome, contents) {
-      evidence.hasFormat = true
+      (evidence.hasFormat, evidence.isRecognized) = (true, true)
       let start = LinePrefix.contents(of: whole)?.lowerBound ?? 0
       let collector = LineEnvelope.source(of: whole, before: start).flatMap {
         $0.kind == .collector ? $0 : nil

@@ -41,6 +41,10 @@ struct MixedFileTests {
       ),
       (["INFO[0001] Building the cluster", "FATA[0395] too many open files"], []),
       ([dns, "F0304 10:00:01.300000       1 main.go:9] too many open files"], []),
+      (["2031/03/04 10:00:02 [crit] 7#7: accept4() failed (24: Too many open files)"], []),
+      (["2031-03-04 10:00:02.123 UTC [7] FATAL:  out of memory"], []),
+      (["2031-03-04 10:00:02,123 ERROR backup failed", "java.io.IOException: Too many open files"], []),
+      ([#"{"severity":"FATAL","text":"too many open files"}"#], []),
       (["| ssh | -- sudo iptables -F | minikube |", "| grade | F | 12 |"], []),
     ] as [([String], [String])])
   func sections(other: [String], heading: [String]) throws {
@@ -48,6 +52,35 @@ struct MixedFileTests {
     #expect(alone.contains { $0.contains("DiskFull") })
     #expect(try File(lines: other + heading + Self.etcd).claims() == alone)
     #expect(try File(lines: heading + Self.etcd + other).claims() == alone)
+  }
+
+  @Test(
+    "Plain text counts only where it may have ended the process",
+    arguments: ["Error: open db: too many open files", "FATAL: too many open files"])
+  func plainText(_ line: String) throws {
+    let alone = try File(lines: Self.etcd).claims()
+    #expect(try File(lines: [Self.etcd[0], Self.etcd[1], line, Self.etcd[2]]).claims() == alone)
+    #expect(try File(lines: Self.etcd + [line]).claims() != alone)
+    let start =
+      "2031-03-04 10:00:00.050000 I | raft: newRaft a1a1a1a1a1a1a1a1 [peers: [], term: 3, commit: 5, applied: 0, lastindex: 5, lastterm: 3]"
+    #expect(try File(lines: [line, start] + Self.etcd).claims() != File(lines: [start] + Self.etcd).claims())
+  }
+
+  @Test("A panic after another program's error is the server's")
+  func panic() throws {
+    let (other, panic) = ("2031-03-04 10:00:01,200 ERROR backup failed", "fatal error: out of memory")
+    #expect(try File(lines: Self.etcd + [other, panic]).claims().contains { $0.contains("OutOfMemory") })
+  }
+
+  @Test("A passage that fails to reach the log's own server is another member's")
+  func pastedMember() throws {
+    let pasted = [("b2", 2), ("a1", 1)].map { id, host in
+      "2031-03-04 10:30:00.100000 W | rafthttp: health check for peer \(String(repeating: id, count: 8)) could not connect: dial tcp 10.0.0.\(host):2380: connect: connection refused"
+    }
+    let own = Self.etcd + ["root@n1:~#"]
+    let alone = try File(lines: own).claims()
+    #expect(try File(lines: own + pasted).claims() == alone)
+    #expect(try File(lines: own + [pasted[0]]).claims() != alone)
   }
 
   @Test(

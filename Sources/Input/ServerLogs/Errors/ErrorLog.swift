@@ -30,6 +30,7 @@ struct ErrorLog {
   private struct Key: Hashable {
     var words: ErrorWords.Fingerprint
     var server: ServerID?
+    var logger: Int
   }
 
   static let groupMaximum = 512
@@ -52,13 +53,18 @@ struct ErrorLog {
   /// The number of lines without a level that may still continue the last error.
   private var continuationsLeft = 0
   private var isLastErrorFatal = false
-  private var endsWithLevel = LogEnds()
-  /// These count only if they have timestamps, as in a format whose levels are not recognized.
-  private var endsWithoutLevel = LogEnds()
+  /// Whether a unit, a container or the like shows that one program wrote all lines.
+  private let isTagged: Bool
+  private var loggers = Loggers()
+  /// The logger of each of `errors.groups`.
+  private var groupLoggers: [Int] = []
+  /// The line of the latest step of Raft; plain text before it did not end the process, unless a start came between them.
+  private var latestStep = 0
   /// The time of the latest line that had one, in nanoseconds since 1970.
   var latestTime: Int64?
 
-  init(_ known: ErrorKnowledge = ErrorKnowledge()) {
+  init(_ known: ErrorKnowledge = ErrorKnowledge(), isTagged: Bool) {
+    self.isTagged = isTagged
     filter = known.causes ?? .builtIn
     signs = ProgramSigns(among: known.programs ?? Program.all)
     (errors.habits, errors.advice) = (known.habits, known.advice)
@@ -68,13 +74,39 @@ struct ErrorLog {
   ///
   /// - Parameter time: the time of a line in nanoseconds, given its start.
   func errors(of file: FileID, time: (Span<UInt8>) -> Int64?) -> FileErrors {
-    let dated = endsWithoutLevel.lines(of: file, time: time).filter { $0.time != nil }
-    let lines = endsWithLevel.lines(of: file, time: time) + dated
+    // An unknown program may have another logger than its Raft library.
+    let isOwn = loggers.all.indices.map { signs.program == nil || loggers.isOwn($0) }
     var errors = errors
+    var lines: [ErrorGroup.Line] = []
+    for (i, logger) in loggers.all.enumerated() where isOwn[i] || i == Loggers.plain {
+      lines += logger.endsWithLevel.lines(of: file, time: time)
+      lines += logger.endsWithoutLevel.lines(of: file, time: time).filter { $0.time != nil }
+      for (server, rates) in logger.rates { errors.rates[server, default: ErrorRates()].add(rates) }
+    }
+    for i in groupLoggers.indices.reversed() where !isOwn[groupLoggers[i]] && !mayEndProcess(i) {
+      let foreign = errors.groups.remove(at: i)
+      errors.lineCount -= foreign.count
+    }
     errors.program = signs.program
     errors.first = lines.min { $0.position < $1.position }
     errors.last = lines.max { $0.position < $1.position }
     return errors
+  }
+
+  /// Whether the latest line must be matched to know whether it is the server's.
+  var isInDoubt: Bool { loggers.isInDoubt }
+
+  /// Records that the mapping knows the latest line.
+  mutating func recognize(line: Int, showsRaft: Bool, beginsProcess: Bool) {
+    loggers.recognize(showsRaft: showsRaft)
+    if beginsProcess {
+      for i in groupLoggers.indices where mayEndProcess(i) { groupLoggers[i] = Loggers.server }
+    }
+    if showsRaft { latestStep = line }
+  }
+
+  private func mayEndProcess(_ group: Int) -> Bool {
+    groupLoggers[group] == Loggers.plain && errors.groups[group].last.position.line > latestStep
   }
 
   /// A quick filter for every line; nil if the line is irrelevant.
@@ -86,15 +118,17 @@ struct ErrorLog {
     _ line: Span<UInt8>, number: Int, hit: BlockScan.Hit? = nil, tag: @autoclosure () -> [UInt8]? = nil
   ) -> Candidate? {
     linesSeen += 1
+    let stated = if let hit { hit.header } else { LineHeader(line) }
+    if !isTagged { loggers.enter(line, stated) }
     if linesSeen <= Self.thoroughLineCount {
-      signs.read(line)
+      if signs.read(line) { loggers.recognize() }
       if let tag = tag() { signs.read(tag: tag) }
     }
-    let stated = if let hit { hit.header } else { LineHeader(line) }
+    let logger = loggers.current
     if stated == nil {
-      endsWithoutLevel.add(line, number: number)
+      loggers.all[logger].endsWithoutLevel.add(line, number: number)
     } else {
-      endsWithLevel.add(line, number: number)
+      loggers.all[logger].endsWithLevel.add(line, number: number)
     }
     if stated?.level == .routine { errors.hasRoutineLines = true }
     let level = stated.map { Self.continuesReport(line, after: $0.end) ? .routine : $0.level } ?? .routine
@@ -128,7 +162,9 @@ struct ErrorLog {
   }
 
   /// Takes the last of some irrelevant lines that state a level.
-  mutating func skip(through line: Span<UInt8>, number: Int) { endsWithLevel.add(line, number: number) }
+  mutating func skip(through line: Span<UInt8>, number: Int) {
+    loggers.all[Loggers.server].endsWithLevel.add(line, number: number)
+  }
 
   private static func isStackFrame(_ line: Span<UInt8>) -> Bool {
     let start = line.skipping(from: 0) { $0 <= UInt8(ascii: " ") }
@@ -158,7 +194,7 @@ struct ErrorLog {
     var key = Key(
       words: recent.fingerprint(
         of: isObject ? bytes.extracting(first: ErrorMessage.lengthMaximum) : text),
-      server: server)
+      server: server, logger: loggers.current)
     // Lines of different levels form separate groups.
     key.words.form &+= UInt64(candidate.level.rawValue) + (candidate.continuesFatalError ? 8 : 0)
     key.words.peers = peer?.utf8.reduce(key.words.peers) { $0 &* 31 &+ UInt64($1) } ?? key.words.peers
@@ -178,7 +214,7 @@ struct ErrorLog {
     if places.count >= 4 * Self.groupMaximum || errors.groups.count >= Self.groupMaximum { freeCapacity() }
     peerCounts[key.words.form, default: 0] += 1
     let message = ErrorMessage(bytes, headerEnd: candidate.headerEnd)
-    if linesSeen > Self.thoroughLineCount { signs.read(bytes) }
+    if linesSeen > Self.thoroughLineCount, signs.read(bytes) { loggers.recognize() }
     var match = filter.match(
       message.searchable, level: candidate.hasNoLevel ? .warning : candidate.level, of: signs.program)
     let isAboutLink = match?.cause.effect.isAboutLink == true
@@ -193,16 +229,22 @@ struct ErrorLog {
       places[key] = .some(nil)
       return
     }
+    match?.narrow(by: SecretMask.masked(message.whole))
+    for (value, isValue) in match?.cause.detail ?? [] where isValue && value.first?.isLetter == true {
+      if !value.contains("/") { Redaction.learn(peer: value) }
+    }
     var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
     if namesPeers, let peer, match?.cause.effect.isAboutLink == true {
+      let label = peer.allSatisfy(\.isNumber) ? "server \(peer)" : peer
       // The quoted request may also have the sender's address.
-      (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? peer)
+      (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? label)
     }
     if let address, isAboutLink || match?.side == .mirrored {
       Redaction.learn(peer: address)
     }
     let duration = Self.duration(in: text, match)
     places[key] = errors.groups.count
+    groupLoggers.append(loggers.current)
     errors.groups.append(
       ErrorGroup(
         level: candidate.level(for: match), match: match, server: server,
@@ -223,7 +265,8 @@ struct ErrorLog {
     guard let time = line.time, cause?.isProblem ?? true, level > .routine || cause?.measure != nil else {
       return
     }
-    errors.rates[server, default: ErrorRates()].add(level, cause?.measure, duration: duration, at: time)
+    loggers.all[groupLoggers[place]].rates[server, default: ErrorRates()].add(
+      level, cause?.measure, duration: duration, at: time)
   }
 
   /// Keeps half of the groups: the first of each cause, then fatal errors, then the frequent ones, then the recent ones.
@@ -241,6 +284,7 @@ struct ErrorLog {
     let newPlaces = Dictionary(uniqueKeysWithValues: zip(kept, 0...))
     errors.droppedCount += groups.indices.reduce(0) { $0 + (newPlaces[$1] == nil ? weights[$1].1 : 0) }
     errors.groups = kept.map { groups[$0] }
+    groupLoggers = kept.map { groupLoggers[$0] }
     places = places.compactMapValues { place in place.flatMap { newPlaces[$0] }.map { .some($0) } }
     peerCounts = Dictionary(places.keys.map { ($0.words.form, 1) }, uniquingKeysWith: +)
   }

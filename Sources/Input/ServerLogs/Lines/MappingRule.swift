@@ -50,9 +50,12 @@ struct MappingRule: Sendable {
     }
   }
 
+  @inline(__always)
+  var showsNewProcess: Bool { ownerFollows || beginsProcess || isStart }
+
   var reportsPanic: Bool { reports(.panic) }
 
-  private func reports(_ trouble: TroubleReport.Trouble) -> Bool {
+  func reports(_ trouble: TroubleReport.Trouble) -> Bool {
     events.contains { event in
       event.settings.contains { setting in
         guard setting.field == .event(.trouble), case .constant(let value) = setting.source else {

@@ -2,9 +2,7 @@ extension LineMatcher {
   /// Whether the matched line begins a process; nil if it matches no rule.
   func begins(_ outcome: Outcome) -> Bool? {
     guard case .rule(_, let pattern) = outcome else { return nil }
-    let rule = mapping.patterns[pattern].rule
-    return mapping.rules[rule].ownerFollows || mapping.rules[rule].beginsProcess
-      || mapping.rules[rule].isStart
+    return mapping.rules[mapping.patterns[pattern].rule].showsNewProcess
   }
 
   func isOnlyAboutEnd(_ outcome: Outcome) -> Bool {

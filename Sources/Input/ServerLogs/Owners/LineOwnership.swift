@@ -37,6 +37,7 @@ struct LineOwnership {
   /// Whether a collector's wrapper was removed from the lines.
   var isExport = false
   var processes: ProcessTracker
+  var pasted = PastedLines()
 
   private let mapping: LogMapping
   private let symbols: TraceSymbols
@@ -66,6 +67,7 @@ struct LineOwnership {
   /// Applies the results of surveying the file's first lines.
   mutating func expect(_ survey: OwnerSurvey) {
     if survey.hasSeveralSources { sources.expectsSeveral = true }
+    pasted.starts = survey.pastedStarts
     if survey.isMerge { sourceOwner.subject.showSeveral() }
   }
 
@@ -119,6 +121,12 @@ struct LineOwnership {
 
   /// Decides which server logged a line that matches a rule.
   mutating func assign(_ facts: LineFacts, rule: Int, line: Int) -> Answer {
+    if facts.server != nil || mapping.rules[rule].showsNewProcess {
+      pasted.endPassage(at: line)
+    } else if pasted.isActive || failsToReachItself(facts, rule) {
+      pasted.disownPassage()
+      return .nobody
+    }
     if mapping.rules[rule].beginsProcess { sourceOwner.subject.noteBeginning() }
     // A new process is either announced by a startup line ("told") or inferred from sequence numbers.
     let isStartupLine = mapping.rules[rule].ownerFollows && sourceOwner.numbering.mayBeFirst(facts.sequence)
@@ -281,6 +289,17 @@ struct LineOwnership {
       mapping.rules[rule].events.contains(where: { $0.name == .voteRefused || $0.name == .preVoteRefused })
     else { return false }
     return symbols.canonical(ServerID(UInt32(truncatingIfNeeded: candidate))) == symbols.canonical(server)
+  }
+
+  /// Whether the line would mean that the file's server cannot reach its own ID.
+  ///
+  /// Only a generated ID counts: a server may dial its own address, and a Kafka broker dials the controller with its own number.
+  private func failsToReachItself(_ facts: LineFacts, _ rule: Int) -> Bool {
+    guard let server = sourceOwner.subject.server, let peer = facts.value(of: .event(.peer)),
+      ServerID(UInt32(truncatingIfNeeded: peer)) == server, !sources.hasSeveral
+    else { return false }
+    let name = symbols[server]
+    return mapping.rules[rule].reports(.peerUnreachable) && name.count > 10 && name.allSatisfy(\.isHexDigit)
   }
 
   private mutating func wait(_ line: WaitingLines.Line, begins: WaitingLines.Beginning?) {

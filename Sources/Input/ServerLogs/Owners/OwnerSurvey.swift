@@ -8,6 +8,8 @@ package struct OwnerSurvey {
   ///
   /// Lines that name no server then cannot be attributed, from the first line on.
   private(set) var isMerge = false
+  /// See `PastedLines.starts`.
+  private(set) var pastedStarts: Set<Int> = []
 
   /// Examines the first lines of a file, and does not move its reader.
   init(of lines: LineReader, _ mapping: LogMapping, _ frames: FrameReading) {
@@ -24,6 +26,7 @@ package struct OwnerSurvey {
     var wasBeginning = false
     Self.read(lines.preview(), mapping, frames) { reader in
       let (waiting, subject) = (reader.owners.sourceOwner.waiting, reader.owners.sourceOwner.subject)
+      pastedStarts = reader.owners.pasted.starts
       defer { wasBeginning = waiting.hasStartupLine }
       // A merge shows as alternating unnamed processes, or as a second server without a startup line.
       if waiting.isBroken, !waiting.hasStartupLine, subject.isUnknown {

@@ -31,7 +31,7 @@ struct FileWriters {
   var expectsSeveral = false
 
   init(_ known: ErrorKnowledge, _ symbols: TraceSymbols) {
-    (self.known, self.symbols, writers) = (known, symbols, [WritingProgram(name: [], tag: [], known)])
+    (self.known, self.symbols, writers) = (known, symbols, [WritingProgram(name: [], source: nil, known)])
   }
 
   /// The error log of the latest line's writer.
@@ -112,7 +112,7 @@ struct FileWriters {
   /// Keeps what is known about the writers for the next file of a log, without their errors.
   mutating func beginFile() {
     for i in writers.indices {
-      writers[i].errorLog = ErrorLog(known)
+      writers[i].errorLog = ErrorLog(known, isTagged: writers[i].isTagged)
       for host in writers[i].processes.keys { writers[i].processes[host]?.forgetExits() }
     }
   }
@@ -142,7 +142,7 @@ struct FileWriters {
     source = next
     let name = next.map(WritingProgram.name) ?? []
     if let place = places[name] { return current = place }
-    var writer = WritingProgram(name: name, tag: next?.program ?? [], known)
+    var writer = WritingProgram(name: name, source: next, known)
     writer.errorLog.latestTime = errorLog.latestTime
     if writers.count < Self.writerMaximum {
       current = writers.count

@@ -5,6 +5,8 @@ struct WritingProgram {
 
   /// See `name(of:)`; empty for the lines that nothing names.
   let name: [UInt8]
+  /// Whether a unit or a container names it; a file or a section may hold several programs.
+  let isTagged: Bool
   var errorLog: ErrorLog
   /// By the host.
   var processes: [[UInt8]: SupervisedProcess] = [:]
@@ -18,10 +20,12 @@ struct WritingProgram {
   private(set) var lineCount = 0
   private(set) var formattedCount = 0
 
-  init(name: [UInt8], tag: [UInt8], _ known: ErrorKnowledge) {
+  init(name: [UInt8], source: LineSource?, _ known: ErrorKnowledge) {
+    let tag = source?.program ?? []
+    isTagged = !tag.isEmpty || source?.kind == .collector
     var signs = ProgramSigns(among: Program.all)
     signs.read(tag: tag)
-    (self.name, self.signs, errorLog) = (name, signs, ErrorLog(known))
+    (self.name, self.signs, errorLog) = (name, signs, ErrorLog(known, isTagged: isTagged))
     tagName = String(decoding: tag, as: UTF8.self)
     namesake = signs.program ?? Program.named(String(decoding: name, as: UTF8.self))
   }

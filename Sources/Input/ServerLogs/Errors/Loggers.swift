@@ -1,0 +1,67 @@
+import TraceCore
+
+/// Tells the server's lines from those of other programs where no tag does, by the style of their headers.
+///
+/// A style is the server's once one of its lines is recognized. Without a header, a server writes only its runtime's failures and
+/// the errors with which it starts or ends.
+struct Loggers {
+  struct Logger {
+    fileprivate var style: HeaderStyle?
+    fileprivate var isRecognized = false
+    var rates: [ServerID?: ErrorRates] = [:]
+    var endsWithLevel = LogEnds()
+    /// These count only if they have timestamps, as in a format whose levels are not recognized.
+    var endsWithoutLevel = LogEnds()
+  }
+
+  /// The index for lines that count whatever their style.
+  static let server = 0
+  /// The index for other lines without a header.
+  static let plain = 1
+  /// Further styles are treated as plain text.
+  private static let maximum = 32
+
+  var all = [Logger(), Logger()]
+  /// The index of the latest line's logger.
+  private(set) var current = Loggers.server
+  private var followsError = false
+
+  /// Whether the latest line has a style that is not known to be the server's.
+  var isInDoubt: Bool { current > Self.plain && !all[current].isRecognized }
+
+  mutating func enter(_ line: Span<UInt8>, _ header: LineHeader?) {
+    defer { if let header { followsError = header.level > .routine } }
+    // The writer of these formats has been decided.
+    if ForeignFormat(line) != nil { return current = Self.server }
+    if let style = HeaderStyle(line, header) {
+      if all[current].style != style { current = index(of: style) }
+    } else if let header {
+      if !header.isFailure(in: line) || line.matches("Error", at: header.end) {
+        current = Self.plain
+      } else if header.level == .fatal || !followsError {
+        current = Self.server
+      }
+    } else if !followsError, line.byte(0) > UInt8(ascii: " ") {
+      current = Self.plain
+    }
+  }
+
+  /// Records that the latest line is the server's. Plain text vouches for other plain text only if it shows a step of Raft.
+  mutating func recognize(showsRaft: Bool = false) {
+    if current == Self.plain, !showsRaft { current = Self.server } else { all[current].isRecognized = true }
+  }
+
+  /// Whether all lines of a logger count, as they do while no style is known to be the server's.
+  func isOwn(_ index: Int) -> Bool {
+    let own = all.filter(\.isRecognized).compactMap(\.style)
+    return index == Self.server || all[index].isRecognized || own.isEmpty
+      || own.contains { all[index].style?.fits($0) == true }
+  }
+
+  private mutating func index(of style: HeaderStyle) -> Int {
+    if let known = all.firstIndex(where: { $0.style == style }) { return known }
+    guard all.count < Self.maximum else { return Self.plain }
+    all.append(Logger(style: style))
+    return all.count - 1
+  }
+}
