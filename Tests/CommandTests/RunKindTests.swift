@@ -50,7 +50,10 @@ struct RunKindTests {
       ("raft-trace convert Tests/Fuzzing/Seeds/lab.log", "test"),
       ("raft-trace convert --kind test \(behavior).out.gz", "test"),
       ("raft-trace convert --kind test Tests/Fixtures/Released/converted-behavior.ndjson", "test"),
-      ("raft-trace minimize --kind test samples/vote-forgotten/trace.ndjson", "test"),
+      ("cat samples/vote-forgotten/trace.ndjson", "test"),
+      ("raft-trace simulate --steps 20", "test"),
+      ("raft-trace minimize samples/vote-forgotten/trace.ndjson", "test"),
+      ("raft-trace minimize --kind cluster samples/vote-forgotten/trace.ndjson", "cluster"),
       ("raft-trace minimize \(behavior).out.gz", "model"),
     ])
   func kinds(command: String, kind: String) throws {

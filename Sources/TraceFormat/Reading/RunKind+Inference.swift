@@ -1,8 +1,8 @@
 /// Decides the kind of a run from the formats and the first bytes of its files.
 extension RunKind {
-  /// The kind of a trace that declares none: only a test sees every message, or the order of all servers' steps.
+  /// The kind of a trace that declares none: only a test sees every step, every message, or the order of all servers' steps.
   init(impliedBy dialect: SourceDialect) {
-    self = dialect.isOrdered || dialect.showsMessages ? .test : .cluster
+    self = dialect.isComplete || dialect.isOrdered || dialect.showsMessages ? .test : .cluster
   }
 
   /// The kind of one file; nil for a client history, which accompanies any kind.
