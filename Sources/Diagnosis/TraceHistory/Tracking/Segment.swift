@@ -2,10 +2,10 @@ package import TraceCore
 
 /// A run of a server's lines with one role, term and leader; nil means that the lines do not show the value.
 package struct Segment {
+  // The order of the stored properties avoids padding.
+  package var term: Term?
   package var isUp: Bool
   package var role: Role?
-  package var term: Term?
-  package var leader: ServerID?
   /// Whether a line shows that the leader leads this very term.
   package var leaderTermIsShown = false
   /// Whether that line comes from a program that only assumes the leader and may be wrong.
@@ -16,6 +16,7 @@ package struct Segment {
   var showsElection = false
   /// Whether the segment may have ended long before `end`, which reports a state and not a change.
   var endIsLate = false
+  package var leader: ServerID?
   @Compact package var begin: Stamp
   @Compact package private(set) var last: Stamp
   /// The line before the last one.
@@ -41,14 +42,24 @@ package struct Segment {
   /// The last index that the log was shown to hold, and by which line.
   var lastIndex: LogIndex?
   @CompactOptional var lastIndexAt: Stamp?
+  /// Empty or one element, because most segments show no messages.
+  private var traffic: [Traffic] = []
+
+  private struct Traffic {
+    var followers: [ServerID] = []
+    var sendings = 0
+    var heartbeats = 0
+    @OutOfLine var lastSending: Stamp?
+    @OutOfLine var silence: (duration: Int64, from: Stamp, to: Stamp)?
+  }
+
   /// The servers that replied to this server as their leader.
-  package private(set) var followers: [ServerID] = []
-  package var sendings = 0
+  package var followers: [ServerID] { traffic.first?.followers ?? [] }
+  package var sendings: Int { traffic.first?.sendings ?? 0 }
   /// The number of sent messages without entries; if none is logged, a leader that seems silent may have sent heartbeats.
-  package var heartbeats = 0
-  @OutOfLine var lastSending: Stamp?
+  package var heartbeats: Int { traffic.first?.heartbeats ?? 0 }
   /// The longest interval between two sent messages.
-  @OutOfLine package var silence: (duration: Int64, from: Stamp, to: Stamp)?
+  package var silence: (duration: Int64, from: Stamp, to: Stamp)? { traffic.first?.silence }
 
   init(isUp: Bool, role: Role? = nil, term: Term? = nil, leader: ServerID? = nil, at stamp: Stamp) {
     self.isUp = isUp
@@ -80,7 +91,10 @@ package struct Segment {
   }
 
   mutating func noteFollower(_ server: ServerID) {
-    if !followers.contains(server), followers.count < Self.followerMaximum { followers.append(server) }
+    if traffic.isEmpty { traffic = [Traffic()] }
+    if !followers.contains(server), followers.count < Self.followerMaximum {
+      traffic[0].followers.append(server)
+    }
   }
 
   private static let followerMaximum = 64
@@ -90,7 +104,7 @@ package struct Segment {
     var segment = self
     segment.firstMilestone += offset
     segment.leader = leader.map(canonical)
-    segment.followers = followers.map(canonical)
+    if !followers.isEmpty { segment.traffic[0].followers = followers.map(canonical) }
     return segment
   }
 
@@ -113,13 +127,19 @@ package struct Segment {
   }
 
   mutating func noteSending(_ stamp: Stamp) {
-    sendings += 1
-    if let last = lastSending, let duration = last.duration(to: stamp).value,
-      duration > silence?.duration ?? 0
+    if traffic.isEmpty { traffic = [Traffic()] }
+    traffic[0].sendings += 1
+    if let last = traffic[0].lastSending, let duration = last.duration(to: stamp).value,
+      duration > traffic[0].silence?.duration ?? 0
     {
-      silence = (duration, last, stamp)
+      traffic[0].silence = (duration, last, stamp)
     }
-    lastSending = stamp
+    traffic[0].lastSending = stamp
+  }
+
+  mutating func noteHeartbeat() {
+    if traffic.isEmpty { traffic = [Traffic()] }
+    traffic[0].heartbeats += 1
   }
 }
 

@@ -20,7 +20,7 @@ extension ServerTrack {
       endLog(at: log, stamp)
     case .appendEntriesRequest(let request):
       noteLeading(stamp)
-      if request.entries.count == .known(0) { segments[segments.count - 1].heartbeats += 1 }
+      if request.entries.count == .known(0) { segments[segments.count - 1].noteHeartbeat() }
       if let follower = message.destination.value {
         work.send(to: follower, isHeartbeat: request.entries.count == .known(0), stamp)
       }
@@ -50,6 +50,7 @@ extension ServerTrack {
     let source = message.source
     if message.body.isResponse, let shown = message.term.value, let term, shown > term {
       lastAnswer = (source, shown)
+      if role == nil, message.body.type == .appendEntriesResponse { hear(leader: server, of: term, stamp) }
     }
     if source != server {
       note(source, stamp)
@@ -110,7 +111,7 @@ extension ServerTrack {
     add(.heard(from: request.source, isPreVote: isPreVote, term: request.term, logs: logs), stamp)
   }
 
-  /// Records a term's leader from a message that only a leader sends, however late it arrives.
+  /// Records a term's leader from a message that only a leader sends or gets, however late it arrives.
   private mutating func hear(leader: ServerID, of shown: Term, _ stamp: Stamp) {
     if self.leader == leader, term == shown, segments[segments.count - 1].leaderTermIsShown { return }
     let leadership = Candidacy(group: 0, server: leader, term: shown)
