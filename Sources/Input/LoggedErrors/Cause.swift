@@ -79,13 +79,20 @@ package final class Cause: Sendable {
   package let says: String
   /// What to do in any system.
   package let advice: Advice
-  /// Whether a mapping has replaced that advice, so that it precedes the advice of a program.
+  /// Whether a mapping or a variant has replaced that advice, so that it precedes the advice of a program.
   package let hasOwnAdvice: Bool
   package let measure: Measure?
   /// The warnings that say the same in general terms.
   package let warnings: [String]
   /// Whether only a line at level warning or above counts, because healthy servers log the words too.
   package let needsWarning: Bool
+  /// Whether the error cannot pass by itself, so that one line is enough.
+  package let isPermanent: Bool
+  /// Whether the fields of an error have narrowed the row to a variant with its own summary.
+  let isNarrowed: Bool
+  /// A further sentence about one error, in pieces of which some are values from its line; empty if there is none.
+  package let detail: [(text: String, isValue: Bool)]
+  private let variants: [CauseVariant]
 
   let words: [ErrorPhrase]
   /// The words in the log of the other party: the rejected end of a link, or a peer of the failing server.
@@ -101,7 +108,7 @@ package final class Cause: Sendable {
   private static let keys = [
     "name", "effect", "role", "summary", "says", "confirm", "repair", "action", "words", "mirrored", "unless",
     "ends", "level", "measures",
-    "warnings",
+    "warnings", "permanent", "variants",
   ]
 
   private enum Level: String, CaseIterable {
@@ -135,6 +142,13 @@ package final class Cause: Sendable {
     let level: Level? = try fields["level"]?.choice()
     needsWarning = level.map { $0 == .warning } ?? base?.needsWarning ?? false
     warnings = (base?.warnings ?? []) + (try fields["warnings"]?.texts() ?? [])
+    isPermanent = try fields["permanent"]?.boolean() ?? base?.isPermanent ?? false
+    (isNarrowed, detail) = (false, [])
+    var added: [CauseVariant] = []
+    for variant in try fields["variants"]?.list() ?? [] { added.append(try CauseVariant(variant)) }
+    // Built-in variants would undo what a mapping has changed.
+    let onlyAdds = Set(fields.keys).isSubset(of: ["name", "words", "mirrored", "unless", "variants"])
+    variants = added + (onlyAdds ? base?.variants ?? [] : [])
     let isStem = table != nil
     words = (base?.words ?? []) + (try Self.phrases(fields["words"], isStem: isStem))
     mirroredWords = (base?.mirroredWords ?? []) + (try Self.phrases(fields["mirrored"], isStem: isStem))
@@ -143,6 +157,27 @@ package final class Cause: Sendable {
     if isProblem, summary.isEmpty || says.isEmpty || advice.confirmation == nil && advice.repair.isEmpty {
       throw node.error(found: "an incomplete cause \(name)", expected: "the keys summary, says and confirm")
     }
+  }
+
+  private init(_ row: Cause, _ variant: CauseVariant, values: [String: String]) {
+    (name, effect, role, measure, warnings) = (row.name, row.effect, row.role, row.measure, row.warnings)
+    (words, mirroredWords, exceptions, endings) = (row.words, row.mirroredWords, row.exceptions, row.endings)
+    (needsWarning, isPermanent, variants) = (row.needsWarning, row.isPermanent, [])
+    (summary, says) = (variant.summary ?? row.summary, variant.says ?? row.says)
+    (advice, hasOwnAdvice) = (variant.advice ?? row.advice, variant.advice != nil || row.hasOwnAdvice)
+    isNarrowed = variant.summary != nil
+    let pieces = variant.detail.map { FieldPattern.pieces(of: $0[...]) } ?? []
+    detail = pieces.map { ($0.isName ? values[$0.text] ?? "" : $0.text, $0.isName) }
+  }
+
+  /// The first variant that the fields of an error choose, or else the row itself.
+  func variant(for error: () -> [UInt8]) -> Cause {
+    guard !variants.isEmpty else { return self }
+    let text = error()
+    for variant in variants {
+      if let values = variant.values(in: text) { return Cause(self, variant, values: values) }
+    }
+    return self
   }
 
   /// Reads a list of phrases, or a map from the programs that log them to such lists.
@@ -202,7 +237,9 @@ package final class Cause: Sendable {
 }
 
 extension Cause: Hashable {
-  package static func == (a: Cause, b: Cause) -> Bool { a.name == b.name }
+  package static func == (a: Cause, b: Cause) -> Bool {
+    a.name == b.name && (!a.isNarrowed && !b.isNarrowed || a.summary == b.summary)
+  }
 
   package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 }

@@ -13,12 +13,17 @@ package final class CauseTable: Sendable {
       case ending
     }
 
-    package let cause: Cause
+    package fileprivate(set) var cause: Cause
     package let side: Side
     /// The bytes of the error that matched.
     package let range: Range<Int>
     /// Whether the error says that the process ends, as "Error starting agent" does.
     package fileprivate(set) var endsProcess = false
+
+    /// Lets the fields of the error, which has no secrets left, choose a variant of the cause.
+    package mutating func narrow(by error: @autoclosure () -> [UInt8]) {
+      if side == .direct, !cause.isLatched { cause = cause.variant(for: error) }
+    }
   }
 
   /// The table that all formats share.
@@ -49,7 +54,11 @@ package final class CauseTable: Sendable {
   package subscript(name: String) -> Cause? { ranks[name].map { causes[$0] } }
 
   /// The priority of a cause for an incident; lower is first, and a mapping's own causes have -1.
-  package static func rank(of cause: Cause) -> Int { builtIn.ranks[cause.name] ?? -1 }
+  ///
+  /// A variant precedes its row.
+  package static func rank(of cause: Cause) -> Int {
+    builtIn.ranks[cause.name].map { 2 * $0 + (cause.isNarrowed ? 0 : 1) } ?? -1
+  }
 
   /// A text in lowercase that every line with one of a row's phrases has.
   package struct Keyword: Sendable {

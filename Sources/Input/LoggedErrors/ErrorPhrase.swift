@@ -28,9 +28,14 @@ struct ErrorPhrase: Sendable {
   }
 
   /// Whether a program can log it; any can if it is unknown.
+  ///
+  /// What looks like one program may be another that embeds it, as k3s does etcd.
   func isLogged(by program: Program?) -> Bool {
     guard let program, !sources.isEmpty else { return true }
-    return sources.contains { $0 == program.name || program.parts.contains($0) }
+    return sources.contains {
+      $0 == program.name || program.parts.contains($0)
+        || Program.named($0)?.parts.contains(program.name) == true
+    }
   }
 
   /// The offsets from the first part to the last one in a lowercase text; nil if it does not have them in order.

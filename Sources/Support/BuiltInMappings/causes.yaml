@@ -59,7 +59,6 @@
   words:
     any: [no space left on device, "error,enospc", enospc, disk quota exceeded, not enough space on the disk]
     dqlite other tikv: [disk is full, disk full]
-    nats: [jetstream out of*resources]
     redpanda: [out of disk space]
     tikv: [diskfull]
   unless: [inotify]
@@ -113,6 +112,11 @@
     etcd: [has already been bootstrapped]
     etcd-raft: ["is out of range [lastindex(", "was the raft log corrupted, truncated, or lost"]
     tikv: ["out of range [last_index", duplicated store address, already registered by id]
+  variants:
+    - when: has already been bootstrapped
+      detail: It had no log and started with initial-cluster-state=new, but a peer knew that this member had run before.
+    - when: tocommit({commit}) is out of range [lastindex({last})]
+      detail: Its log ended at index {last}, but the leader took it to reach at least {commit}.
 
 - name: DamagedData
   effect: stops
@@ -147,6 +151,7 @@
     hashicorp-raft: ["panic: log not found"]
     kafka: [inconsistent snapshot state]
     keeper: [checksums doesn't match for log, some records were lost*manual intervention]
+    nats: ["critical write error: malformed or corrupt", "error loading*index: malformed or corrupt"]
     ovn: [error reading record*skips past expected index, attempts to truncate log*but commit index is already, have sha-1 hash*but should have hash]
     rabbitmq: [wal_checksum_validation_failure, ra_log_segment_crc_check_failure, unable to recover wal data safely]
     ratis: [log entry corrupted, log header mismatched]
@@ -193,6 +198,11 @@
     ratis: [has already locked the storage directory]
     tikv: ["lock*failed, maybe another instance"]
     vault: ["failed to open bolt file: timeout"]
+  variants:
+    - when: or taking too long
+      summary: its database is locked or slow to open
+      says: "{subject} waited for its database. Either another process held its lock, or it is large and the disk is slow."
+      confirm: Look for a second process with `lsof +D DATA_DIR` on {subject}. If there is none, check the size of the database.
 
 - name: FilePermission
   effect: stops
@@ -210,7 +220,7 @@
       - "(permission denied)"
       - "permission denied (os error 13)"
       - "error,eacces"
-    etcd: [cannot access data directory]
+    etcd: [without desired file permission, cannot access data directory*permission denied]
     jraft kafka other ratis: [java.nio.file.accessdeniedexception]
     rabbitmq: [",eacces}"]
 
@@ -264,6 +274,7 @@
 
 - name: ClusterIDMismatch
   effect: cuts
+  permanent: true
   summary: cluster ID mismatch
   says: The cluster ID of {subject} differed from that of {reporter}, so their messages were rejected.
   confirm: Compare the cluster IDs and peer addresses of all servers, to find the one that belongs to another cluster.
@@ -298,6 +309,23 @@
       - rejected raft message from removed member
       - reject message from removed member
 
+- name: MemberIDMismatch
+  effect: excludes
+  permanent: true
+  summary: its peers know it by another ID
+  says: "{subject} rejected messages that were meant for another member at its address."
+  confirm: Compare the ID of {subject} with the one that the other servers list for its address. Check whether it was set up anew, or took over that address.
+  warnings: [ClusterMismatch, NotAMember]
+  words:
+    etcd: ["ignored streaming request; id mismatch", streaming request ignored (id mismatch, streaming request ignored due to id mismatch]
+    kafka: [sent a voter key*doesn't match the local key]
+    ovn: ["rpc failed: misrouted"]
+  variants:
+    - when: ["remote-peer-id-stream-handler={own}", "remote-peer-id-header={meant}"]
+      detail: It is {own}, and they were for {meant}.
+    - when: id mismatch got {meant} want {own}
+      detail: It is {own}, and they were for {meant}.
+
 - name: DuplicateIdentity
   effect: excludes
   summary: two servers have one name or ID
@@ -319,6 +347,7 @@
 
 - name: AddressChanged
   effect: excludes
+  permanent: true
   summary: changed address
   says: The address of {subject} differed from the one that the cluster has stored for it.
   confirm: Compare the address of {subject} with the one in the list of members.
@@ -327,9 +356,23 @@
   words:
     dqlite: [address*in info.yaml does not match]
     k3s: [this server is a not a member of the etcd cluster, this server is not a member of the etcd cluster]
+  variants:
+    - when: ["expect: {name}={now}", "found [*{name}={stored}*expect:"]
+      summary: changed address
+      says: The address of {subject} had changed, so k3s or RKE2 could not finish starting.
+      detail: The member is recorded at {stored}, and the server now has {now}.
+      source: https://docs.k3s.io/cli/server
+      confirm: Compare `ip -brief address` on {subject} with the addresses in the message.
+      repair: Give the host its former address, set `--node-ip` to it, and restart the service.
+    - when: "found [*], expect: {name}="
+      summary: not among the stored members
+      says: The name of {subject} was not among the members that its data lists.
+      detail: It looked for {name}.
+      confirm: Compare the names in the message. Check whether {subject} was renamed or removed, or got its data from another host.
 
 - name: MembershipMismatch
   effect: excludes
+  permanent: true
   summary: wrong list of members
   says: The configured list of members of {subject} did not agree with the cluster's.
   confirm: Compare the members that {subject} is configured with and the cluster's list.
@@ -353,6 +396,11 @@
       - must be included in the set of voters
     keeper: [not found in raft_configuration]
     rabbitmq: [thinks it's clustered with node*disagrees]
+  variants:
+    - when: member count is unequal
+      detail: It had no data and reached a running cluster, whose number of members differs from that in its `--initial-cluster`.
+    - when: unmatched member while checking peerurls
+      detail: It had no data and reached a running cluster with as many members as its `--initial-cluster`, but a peer URL differs or does not resolve.
 
 - name: LoopbackAddress
   effect: cuts
@@ -393,6 +441,7 @@
 
 - name: VersionMismatch
   effect: cuts
+  permanent: true
   summary: incompatible versions
   says: "{reporter} found a peer or data of an incompatible version."
   confirm: Compare the versions of all servers.
@@ -416,6 +465,7 @@
 
 - name: CertificateExpired
   effect: cuts
+  permanent: true
   summary: certificate expired or not yet valid
   says: The certificate of {subject} had expired or was not yet valid.
   confirm: Compare the dates of the certificate (`openssl x509 -noout -dates -in FILE`) with the clocks.
@@ -434,9 +484,21 @@
     - "received fatal alert: certificate_expired"
     - provided ssl certificate is expired or not yet valid
     - alert certificate expired
+  variants:
+    - when: current time {now} is before {start}
+      summary: certificate not yet valid
+      says: The certificate of {subject} was not yet valid, so a clock is probably wrong.
+      detail: It is valid from {start}, and was checked at {now}.
+      confirm: Compare `date -u` on {reporter} and on the host that issued the certificate with the true time.
+      repair: Correct the clock that is wrong. A new certificate helps only if that was the issuer's.
+    - when: current time {now} is after {end}
+      summary: certificate expired
+      says: The certificate of {subject} had expired.
+      detail: It was valid until {end}.
 
 - name: CertificateName
   effect: cuts
+  permanent: true
   summary: certificate for another name
   says: The certificate of {subject} was not valid for the name or address in use.
   confirm: List the names in the certificate, with `openssl x509 -noout -ext subjectAltName -in FILE`.
@@ -453,9 +515,15 @@
       - hostname mismatch
       - notvalidforname
     etcd: [does not match any of dnsnames]
+  variants:
+    - when: "certificate is valid for *, not {name}"
+      detail: It lacks {name}.
+    - when: cannot validate certificate for {name} because
+      detail: It lacks {name}, and lists no IP address at all.
 
 - name: CertificateAuthority
   effect: cuts
+  permanent: true
   summary: certificate from an unknown authority
   says: The certificate of {subject} was signed by an authority that its peer does not trust.
   confirm: Check the certificate of {subject} against its peer's CA, with `openssl verify -CAfile CA_FILE FILE`.
@@ -474,6 +542,7 @@
 
 - name: CertificateUsage
   effect: cuts
+  permanent: true
   summary: certificate for another purpose
   says: The certificate of {subject} was not issued for this use.
   confirm: List the uses of the certificate, with `openssl x509 -noout -ext extendedKeyUsage -in FILE`.
@@ -486,6 +555,7 @@
 
 - name: TLSMismatch
   effect: cuts
+  permanent: true
   summary: TLS on one side only
   says: Only one side of the connections between {reporter} and {subject} used TLS.
   confirm: Compare the TLS settings of both sides, and the scheme of the stored peer addresses.
@@ -501,9 +571,15 @@
       - wrong version number
     consul nomad: [non-tls connection attempted]
     kafka: ["invalid receive (size = 3692*"]
+  variants:
+    - when: server gave http response to https client
+      detail: The side that connected used TLS, and the one that listened did not.
+    - when: rejected connection*first record does not look like
+      detail: The side that listened expected TLS, and the one that connected did not use it.
 
 - name: CertificateRejected
   effect: cuts
+  permanent: true
   summary: rejected certificate
   says: The certificate of {subject} was missing or was rejected.
   confirm: Check the dates, the names and the issuer of the certificate of {subject}, with `openssl x509 -noout -text -in FILE`.
@@ -522,6 +598,7 @@
 
 - name: GossipKey
   effect: cuts
+  permanent: true
   summary: different gossip keys
   says: "{reporter} could not decrypt the gossip of {subject}."
   confirm: Compare the servers' encryption keys, also in the keyring files of their data directories.
@@ -534,6 +611,7 @@
 
 - name: ClusterCredentials
   effect: cuts
+  permanent: true
   summary: rejected credentials
   says: The credentials between {reporter} and {subject} were rejected.
   confirm: Compare the servers' cluster secrets (token, cookie or password).
@@ -549,6 +627,7 @@
       - failed authentication with
     nats: ["rid:*authorization violation", "rid:*authentication error"]
     rabbitmq: [invalid challenge reply, connection attempt from disallowed node, is the cookie set correctly]
+  unless: [ssl handshake failed]
 
 - name: TLSFailure
   effect: cuts
@@ -591,6 +670,11 @@
     keeper other ovn: [host not found]
   # etcd looks up every name of a certificate that does not match.
   unless: [does not match any of dnsnames]
+  variants:
+    - when: "lookup * on {resolver}*:53: *connection refused"
+      detail: The DNS server at {resolver} refused the connection, so the name itself may be right.
+    - when: "lookup * on {resolver}*:53: i/o timeout"
+      detail: The DNS server at {resolver} did not answer, so the name itself may be right.
 
 - name: InvalidConfiguration
   effect: stops
@@ -645,12 +729,26 @@
 
 - name: SeveralBootstrapServers
   effect: excludes
+  permanent: true
   summary: conflicting bootstrap settings
   says: The servers' bootstrap settings conflicted, as {reporter} reported.
   confirm: Compare the servers' bootstrap settings.
   repair: Use the same expected number of servers everywhere, and let at most one server bootstrap by itself.
+  warnings: [ClusterMismatch]
   words:
-    consul nomad: [both in bootstrap mode, has a conflicting expect value, has bootstrap mode. expect disabled]
+    consul nomad:
+      - both in bootstrap mode
+      - two nodes are in bootstrap mode
+      - existing peer is in bootstrap mode
+      - has a conflicting expect value
+      - has bootstrap mode. expect disabled
+  variants:
+    - when: ["node_to_add={one}", "other={other}"]
+      detail: "{one} and {other} both have `bootstrap` set, which lets each form a cluster of its own."
+    - when: "'{one}' and '{other}' are both in bootstrap mode"
+      detail: "{one} and {other} are both in bootstrap mode, which lets each form a cluster of its own."
+    - when: existing peer is in bootstrap mode*existing_peer={one}*joining_peer={other}
+      detail: "{one} and {other} are both in bootstrap mode, which lets each form a cluster of its own."
 
 - name: StorageNotFormatted
   effect: stops
@@ -751,6 +849,7 @@
 
 - name: MessageTooLarge
   effect: cuts
+  permanent: true
   summary: a message is too large
   says: A message between {reporter} and {subject} exceeded the size limit.
   confirm: Compare the two sizes in the message.
@@ -785,6 +884,7 @@
   words:
     dqlite: ["raft_start(): io:"]
     etcd:
+      - cannot access data directory
       - failed to find database snapshot file
       - recovering backend from snapshot error
       - failed to recover v3 backend from snapshot
@@ -809,6 +909,16 @@
     swarm: [irreparable wal error]
     vault: [failed to open bolt file]
 
+- name: StorageFailed
+  effect: stops
+  role: operation
+  summary: its storage failed
+  says: "{subject} gave up on its storage. A full disk, a reached limit and a damaged file all lead to this message."
+  confirm: Read the errors of {subject} just before it, and check its free space and its storage limits.
+  warnings: [DiskFailure]
+  words:
+    nats: [jetstream out of*resources, critical write error]
+
 # The history of the cluster
 
 - name: StoppedAfterStart
@@ -830,6 +940,16 @@
   says: "{subject} was running, but refused its peers' connections{at}."
   confirm: Compare the addresses on which {subject} listens (`ss -ltnp`) with its peer address in the list of members.
   repair: Make {subject} listen at that address. If it does, check that no firewall rejects the port.
+
+- name: RaftStopped
+  effect: stops
+  role: operation
+  summary: consensus stopped after an error
+  says: Consensus stopped on {subject} after an error. That does not end its process, which takes no part in Raft until it is restarted.
+  confirm: Ask {subject} for the status of its consensus.
+  repair: Correct what the message names, and restart {subject}. Copy its data directory before you change anything in it.
+  words:
+    any: [consensus stopped with error]
 
 - name: FatalError
   effect: stops
@@ -855,6 +975,13 @@
   repair:
     - step: Start {subject}.
       requires: subjectNotRunning
+
+- name: SealedOnRequest
+  effect: stops
+  summary: sealed
+  says: "{subject} was sealed, by an operator or for a shutdown. A sealed server may still run, but takes no part in Raft."
+  confirm: Ask {subject} for the status of its seal.
+  repair: Unseal {subject} with the cluster's keys. If its process has ended, start it first.
 
 - name: ShutDown
   effect: stops
@@ -882,6 +1009,12 @@
   words:
     keeper: ["pre-vote] rejected by quorum"]
 
+- name: LeftOut
+  effect: excludes
+  summary: the others have a leader that does not reach it
+  says: "The vote requests of {subject} reached {reporter}, but no message of the leader reached {subject}."
+  confirm: Check that the leader's configuration lists {subject}, and that the leader can connect to it at that address.
+
 - name: NotInConfiguration
   effect: excludes
   summary: not in the Raft configuration
@@ -906,6 +1039,12 @@
     ratis: [detected pause in jvm, jvm pause detected]
     redpanda: [reactor stalled for]
 
+- name: FollowersSilentAtOnce
+  effect: slows
+  summary: it or its network stalled
+  says: "{subject} stepped down because several followers stopped answering at once. That points to its own host or network."
+  confirm: Look on the host of {subject} for a lack of CPU, a stalled disk, a VM pause or lost packets at that time.
+
 - name: NetworkPartition
   effect: silent
   summary: network partition
@@ -926,12 +1065,15 @@
       - is deprecated
       - will be deprecated
       - has been deprecated
+      - deprecated*flag
       - use of closed network connection
       - context canceled
       - server shutdown
     consul: ["bootstrap = true: do not enable", "bootstrap_expect > 0: expecting"]
     etcd:
       - not cryptographically signed
+      - automatically generate certificates
+      - unrecognized environment variable
       - ignoring key and cert files
       - ignored client cert auth
       - recommended permission is
@@ -1027,7 +1169,6 @@
       - operation timed out
       - etimedout
       - tls handshake timeout
-    cockroachdb: [failed node liveness heartbeat]
     consul nomad: [last request still outstanding]
     etcd: [prober detected unhealthy status, failed to reach*context deadline exceeded, peer*context deadline exceeded]
     hashicorp-raft: ["failed to contact*time=", "failed to contact * in "]
@@ -1064,7 +1205,7 @@
       - "unavailable: io exception"
       - is unreachable
     braft jraft: [fail to connect, channel init failed, fail to issue rpc to]
-    etcd: [could not get cluster response, failed to get cluster response]
+    etcd: [could not get cluster response, failed to get cluster response, sending buffer is full*remote-peer-active*false]
     incus: [cluster member isn't responding]
     kafka: [could not be established, broker may not be available, channel manager timed out]
     keeper: [failed to send*request*is busy, rpc error response*failed to]
@@ -1110,6 +1251,11 @@
     memberlist redpanda vault: [error joining]
     other: [error while joining]
     vault: [failed to retry join, join attempt failed, failed to get raft challenge]
+  variants:
+    # etcd asks its peers for the cluster only with these two settings, so its start line is not needed.
+    - when: cannot fetch cluster info from peer urls
+      summary: no data, and no cluster to join
+      says: "{subject} had no data and started with initial-cluster-state=existing, but no peer answered for a running cluster."
 
 - name: NoStoredState
   effect: empty
@@ -1169,6 +1315,11 @@
   words:
     etcd: [sending buffer is full, receiving buffer is full]
     nats: ["rid:*slow consumer"]
+  # The buffer for a peer that is not connected fills up whatever the load.
+  unless: [remote-peer-active*false]
+  variants:
+    - when: remote-peer-active*true
+      detail: The peer still counted as connected.
 
 - name: ConnectionClosed
   effect: closed
@@ -1297,6 +1448,7 @@
   confirm: Check that the cluster has a leader and a majority of its voters, and that their disks are fast enough.
   level: warning
   words:
+    cockroachdb: [failed node liveness heartbeat]
     etcd:
       - "etcdserver: request timed out"
       - timed out waiting for read index

@@ -6,12 +6,13 @@ extension Rule {
     meaning: """
       An error about a connection shows that its reporter cannot reach a peer. The suspect is the end that has more failed links \
       at that time, also if it is the one that complains. It is unreachable if the leader or two of its peers fail to reach it, or \
-      if it refuses connections. Otherwise only the failed links are stated. Errors about a server that is down add nothing.
+      if it refuses connections. Otherwise only the failed links are stated. Errors about a server that is down add nothing. \
+      One line is enough for an error that cannot pass by itself, such as another cluster ID.
       """
   ) { seen, ledger in
     let links = ledger.reports.filter {
       $0.problem.effect.isAboutLink && $0.problem.isContinuous && $0.problem.level != .fatal
-        && !ledger.isWhileDown($0, seen)
+        && !ledger.isWhileDown($0, seen) && !ledger.explainsStepDown($0)
     }
     let graph = FailedLinks(seen: seen, links: links, ledger: ledger)
     for (suspect, reports) in links.episodes(by: graph.suspect) {
@@ -151,6 +152,11 @@ private struct FailedLinks {
     }
     let involvesMember = problem.culprit?.server != nil || !seen.evidence.hasAllLogs
     switch problem.effect {
+    // A stray client may cause such an error, so an unnamed peer counts only at the end, or if nobody leads.
+    case .cuts
+    where problem.isUnrepaired && involvesMember
+      && (problem.culprit?.server != nil || problem.status == .ongoing || seen.incumbent == nil):
+      return true
     case .cuts:
       return problem.count >= (involvesMember ? Thresholds.repetitions : Thresholds.manyRepetitions)
         && problem.interval.length >= Thresholds.jitter

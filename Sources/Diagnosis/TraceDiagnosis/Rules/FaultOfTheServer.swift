@@ -51,7 +51,11 @@ extension Assumption {
 }
 
 extension Cause {
-  var isEndOfProcess: Bool { [Cause.killed, .shutDown, .stoppedAfterStart, .fatalError].contains(self) }
+  /// Whether it is that row, in any of its variants.
+  var isFailedJoin: Bool { name == Cause.joinFailed?.name }
+
+  var isEndOfProcess: Bool { isRequestedStop || [Cause.killed, .stoppedAfterStart, .fatalError].contains(self) }
+  var isRequestedStop: Bool { self == Cause.shutDown || self == Cause.sealedOnRequest }
 }
 
 extension Claim {

@@ -20,7 +20,7 @@ extension Rule {
       let manner =
         ledger.premises(of: down).first { $0.kind == .suffers }
         ?? causes.first { $0.premises.first == down.id }
-      let wasAsked = manner?.says.cause == Cause.shutDown
+      let wasAsked = manner?.says.cause?.isRequestedStop == true
 
       if down.isCurrent, fatal.isEmpty, let exit = seen.exits[party]?.last, exit.manner == .failed,
         exit.firstLine == nil, seen.time(exit.position) > moment.begin
@@ -32,6 +32,10 @@ extension Rule {
         ledger.explain(down, by: failure)
       } else if let manner, (manner.fact as? LoggedExit)?.exit.isKill == true {
         ledger.explain(down, by: manner)
+      } else if case let links = near.filter({ $0.problem.isReasonOfFailedJoin }), !links.isEmpty,
+        !fatal.isEmpty, fatal.mostSpecific.allSatisfy({ $0.problem.cause?.isFailedJoin == true })
+      {
+        ledger.explain(down, by: ledger.concludeCause(of: links.mostSpecific), assuming: .sameFault)
       } else if case let named = fatal.filter(\.problem.namesFatalCause), !named.isEmpty {
         ledger.explain(down, by: ledger.concludeCause(of: named.mostSpecific))
       } else if let removal = ledger.all(.removed).first(where: {
@@ -44,8 +48,13 @@ extension Rule {
       {
         ledger.explain(down, by: ledger.concludeCause(of: errors.mostSpecific), assuming: .lastErrorIsFatal)
       } else if let manner {
+        // A program that fails to start cleans up with the same lines as one that is told to stop, but logs no request.
+        let mayHaveFailed =
+          wasAsked && manner.fact == nil && manner.lines.count == 1 && !seen.showsLeaderOrFollower
+          && seen.errors.problems.contains { $0.reporter == party && $0.level > .routine }
         ledger.explain(
-          down, by: causes.first { wasAsked && $0.says.cause == Cause.stoppedAfterStart } ?? manner)
+          down, by: causes.first { wasAsked && $0.says.cause == Cause.stoppedAfterStart } ?? manner,
+          assuming: mayHaveFailed ? .wasAsked : nil)
       } else if !fatal.isEmpty {
         ledger.explain(down, by: ledger.concludeCause(of: fatal.mostSpecific))
       }
@@ -54,6 +63,8 @@ extension Rule {
 }
 
 extension Assumption {
+  static let wasAsked = Assumption(
+    "it did not stop by itself after an error", confirm: "Look for a signal or a fatal error in its log.")
   static let lastErrorIsFatal = Assumption(
     "the process ended because of its last error", confirm: "Read the last lines of that process.")
 }
@@ -72,6 +83,9 @@ extension Report {
 }
 
 extension Problem {
+  /// A peer that is merely down is part of what a failed join says; a rejected certificate is more.
+  fileprivate var isReasonOfFailedJoin: Bool { isUnrepaired && effect == .cuts && isWithinCluster }
+
   /// Whether the process ended with a line that names why, and not only what it failed to do.
   fileprivate var namesFatalCause: Bool {
     cause != Cause.fatalError && cause != Cause.joinFailed && effect != .noLeader && effect != .slows

@@ -6,7 +6,8 @@ extension Rule {
     meaning: """
       The table of causes says whether a line is about its reporter or about a peer. An alarm makes the cluster refuse writes. For \
       other errors, the claim is only that the server reports them, and not that it has stopped working. If it stopped Raft after \
-      them, that lasts until its next start. An error that a server logged once or twice before it went on with its work is not an incident.
+      them, that lasts until its next start. An error that a server logged once or twice before it went on with its work is not an incident, \
+      unless it cannot pass by itself. A line that says only what failed gives way to one that gives the reason at that time.
       """
   ) { seen, ledger in
     let reports = ledger.reports.filter {
@@ -14,7 +15,8 @@ extension Rule {
         && $0.problem.cause != Cause.fatalError
         && OwnErrors(seen: seen, ledger: ledger).isWorthShowing($0.problem)
     }
-    let episodes = reports.episodes { report in
+    let reasons = reports.filter { $0.problem.cause?.role == .reason && $0.problem.effect == .stops }
+    let episodes = reports.filter { report in !reasons.contains(where: report.follows) }.episodes { report in
       OwnErrors.Key(
         cause: report.problem.cause,
         party: report.problem.effect == .blocksWrites ? nil : report.problem.culprit)
@@ -27,7 +29,7 @@ extension Rule {
         .failing, key.party.asList, nanoseconds: extent == .current ? nil : own.period.length)
       if key.cause?.effect == .blocksWrites {
         says.kind = .refusesWrites
-      } else if key.cause == Cause.joinFailed {
+      } else if key.cause?.isFailedJoin == true {
         says.kind = .cannotJoin
       } else if key.cause == Cause.duplicateIdentity {
         // Sound members log this about others.
@@ -59,6 +61,20 @@ extension Rule {
   }
 }
 
+extension Problem {
+  /// Whether it cannot pass by itself, and no line shows that it has ended.
+  var isUnrepaired: Bool { cause?.isPermanent == true && status != .ended }
+}
+
+extension Report {
+  /// Whether it says only what failed, while its server logged the reason in other lines.
+  fileprivate func follows(_ reason: Report) -> Bool {
+    problem.cause?.role != .reason && problem.effect == .stops && problem.culprit == reason.problem.culprit
+      && during.begin >= reason.during.begin &- Thresholds.reaction
+      && during.end <= reason.during.end &+ Thresholds.reaction
+  }
+}
+
 extension Observations {
   /// The line at which a server's last process stopped Raft just after some errors, and kept running.
   fileprivate func lastingStopOfRaft(of party: Party, after errors: Interval) -> SourcePosition? {
@@ -87,6 +103,7 @@ private struct OwnErrors {
     case .excludes where problem.cause == Cause.memberRemoved: return problem.status != .ended
     case .excludes where problem.cause == Cause.duplicateIdentity && problem.count >= Thresholds.repetitions:
       return true
+    case .excludes where problem.isUnrepaired && problem.status == .ongoing: return true
     case .empty
     where ledger.all(.suffers).contains {
       $0.says.cause == Cause.duplicateIdentity && $0.subject == problem.culprit

@@ -67,7 +67,8 @@ struct ErrorMessage {
     let shown = errors.isEmpty ? Array(others.prefix(3).prefix { $0.count <= 48 }) : []
     let message = ([line.value(of: messageKey) ?? []] + errors).joined(separator: ": ".utf8)
     let text = ([Array(message)] + shown).joined(separator: " ".utf8)
-    return (cleaned(Array(text)[...]), cleaned(Array(others.joined(separator: " ".utf8))[...]))
+    let rest = others.dropFirst(shown.count).joined(separator: " ".utf8)
+    return (cleaned(Array(text)[...]), cleaned(Array(rest)[...]))
   }
 
   /// Log4j's usual pattern ends with the logger's name, such as ` (org.apache.kafka.raft.KafkaRaftClient)`.

@@ -110,6 +110,7 @@ advice:
     repair:
       - Find out which cluster has the data that you need. Stop the servers of the other one, and keep their data.
       - If one of them ran with the wrong volume or `--data-dir`, start it with the right one.
+      - Otherwise replace it like a failed machine, with a new `--data-dir` and `--initial-cluster-state=existing`.
 
   MemberRemoved:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
@@ -130,6 +131,13 @@ advice:
     repair:
       - Give {subject} its former address. Or, while there is a leader, run `etcdctl member update ID --peer-urls=URL`.
       - Restart it with that URL in `--listen-peer-urls`, `--initial-advertise-peer-urls` and `--initial-cluster`.
+
+  JoinFailed:
+    source: https://etcd.io/docs/v3.6/op-guide/clustering/
+    confirm: Check whether any member answers `curl PEER_URL/members` from the host of {subject}.
+    repair:
+      - If the cluster has run before, start the members that have data first, and open their peer ports. If none has data, look for their volumes.
+      - Only if it has never run, start all members with `--initial-cluster-state=new`.
 
   MembershipMismatch:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/

@@ -74,6 +74,12 @@ advice:
       - Run `vault operator unseal -address=URL` once for each of the cluster's key shares, until Sealed is false.
       - With auto-unseal, restore its access to the key service instead, and restart it.
 
+  SealedOnRequest:
+    source: https://developer.hashicorp.com/vault/docs/concepts/seal
+    confirm: Check whether {subject} answers `vault status -address=URL`, and shows Sealed as true.
+    repair:
+      - Unseal {subject} with `vault operator unseal -address=URL`. If its process has ended, start it first.
+
   SealKey:
     source: https://developer.hashicorp.com/vault/docs/concepts/seal
     confirm: Compare the seal type in `vault status -address=URL` and the `seal` block of {subject} with those of a healthy server.

@@ -218,8 +218,24 @@ rules:
     keys: {from: "{=failed3:word}"}
   - line: "pre-vote denied"
     keys: {from: "{=failed4:word}"}
+  # A request of an earlier round may fail late, and its voter counts once.
   - line: "failed to make requestVote RPC"
-    keys: {target: '{{"Suffrage":{_:int},"ID":"{$failed:word}","{_}'}
+    keys: {target: '{{"Suffrage":{_:int},"ID":"{$failed:word}","Address":"{peer.alias:word}"{_}'}
+    where: {$failed: $failed1}
+    event: troubleReported
+    set: {trouble: peerUnreachable, peer: $failed}
+  - line: "failed to make requestVote RPC"
+    keys: {target: '{{"Suffrage":{_:int},"ID":"{$failed:word}","Address":"{peer.alias:word}"{_}'}
+    where: {$failed: $failed2}
+    event: troubleReported
+    set: {trouble: peerUnreachable, peer: $failed}
+  - line: "failed to make requestVote RPC"
+    keys: {target: '{{"Suffrage":{_:int},"ID":"{$failed:word}","Address":"{peer.alias:word}"{_}'}
+    where: {$failed: $failed3}
+    event: troubleReported
+    set: {trouble: peerUnreachable, peer: $failed}
+  - line: "failed to make requestVote RPC"
+    keys: {target: '{{"Suffrage":{_:int},"ID":"{$failed:word}","Address":"{peer.alias:word}"{_}'}
     event: troubleReported
     set: {trouble: peerUnreachable, peer: $failed}
     keep: {failed4: $failed3, failed3: $failed2, failed2: $failed1, failed1: $failed}
@@ -357,6 +373,49 @@ rules:
     set: {before.currentTerm: $proposed-1}
     keep: {leads: 0}
     forget: [term, vote, tally, needed, failed1, failed2, failed3, failed4, timeouts]
+  # A tally counts failed requests as refusals. If these alone are a majority, no quorum answers.
+  - line: "pre-vote campaign failed, waiting for election timeout"
+    keys: {votesNeeded: "{$needed}"}
+    where: {$needed: 2, $failed2: $failed2}
+    events:
+      - event: roleChanged
+        set: {role: preCandidate}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed1, count: $needed}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed2, count: $needed}
+    keep: {asksFirst: 1}
+    forget: [term, vote, tally, needed]
+  - line: "pre-vote campaign failed, waiting for election timeout"
+    keys: {votesNeeded: "{$needed}"}
+    where: {$needed: 3, $failed4: $failed4}
+    events:
+      - event: roleChanged
+        set: {role: preCandidate}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed1, count: $needed}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed2, count: $needed}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed3, count: $needed}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed4, count: $needed}
+    keep: {asksFirst: 1}
+    forget: [term, vote, tally, needed]
+  - line: "pre-vote campaign failed, waiting for election timeout"
+    keys: {votesNeeded: "{$needed}"}
+    where: {$needed: 3, $failed3: $failed3}
+    events:
+      - event: roleChanged
+        set: {role: preCandidate}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed1, count: $needed}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed2, count: $needed}
+      - event: troubleReported
+        set: {trouble: quorumMissing, peer: $failed3, count: $needed}
+    keep: {asksFirst: 1}
+    forget: [term, vote, tally, needed]
   # A lost and a won pre-vote round; only the latter starts an election. The term in the former is the server's or the next one.
   - line: "pre-vote campaign failed, waiting for election timeout"
     event: roleChanged

@@ -47,6 +47,11 @@ rules:
       - event: configurationInUse
   - line: "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text}votedKey={_:word}(id={after.votedFor}, {_:text} from null{_:rest}"
     event: start
+  - line: "[RaftManager id={server}] Completed transition to Unattached{_:text}epoch={currentTerm}, {_:text}voters=[], {_:text} from null{_:rest}"
+    events:
+      - event: start
+      - event: troubleReported
+        set: {trouble: noVoters}
   - line:
       - "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text} from null{_:rest}"
       - "[RaftManager nodeId={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text} from null{_:rest}"
@@ -261,6 +266,7 @@ rules:
   - line:
       - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_}, source={detail} (id: -{_:rest}"
       - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_}, source={_:word} (id: {peer} {_:rest}"
+      - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_}, sourceId={peer}){_:rest}"
       - "[RaftManager {_:word}={server}] Unexpected error INCONSISTENT_CLUSTER_ID in {_:rest}"
       - "[RaftManager id={server}] A replica {peer} sent a voter key ({_} doesn't match the local key {_:rest}"
       - "[RaftManager id={server}] {_:word} sent a voter key ({_} doesn't match the local key {_:rest}"

@@ -281,6 +281,9 @@ rules:
   - line: "will yield the leadership of this node"
     event: troubleReported
     set: {trouble: quorumLost}
+  - line: "{detail}, at least {count} nodes should respond{_}"
+    event: troubleReported
+    set: {trouble: quorumMissing}
   - line: ["{detail}. failure count {_:int}", "{detail} nodes should respond{_}"]
     event: troubleReported
     set: {trouble: quorumMissing}

@@ -149,11 +149,12 @@ rules:
 
   # Votes. Erlang quotes a name that has characters other than letters, digits and @.
   - line:
-      - "{group:text}: granting vote for {{{_:text},'{candidate:text}'} with last indexterm {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
-      - "{group:text}: granting vote for {{{_:text},{candidate:text}} with last indexterm {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
-      - "{group:text}: granting vote for {{{_:text},'{candidate:text}'} with last {{index, term} {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
-      - "{group:text}: granting vote for {{{_:text},{candidate:text}} with last {{index, term} {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
+      - "{group:text}: granting vote for {{{_:text},'{$voted:word}'} with last indexterm {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
+      - "{group:text}: granting vote for {{{_:text},{$voted:word}} with last indexterm {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
+      - "{group:text}: granting vote for {{{_:text},'{$voted:word}'} with last {{index, term} {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
+      - "{group:text}: granting vote for {{{_:text},{$voted:word}} with last {{index, term} {{{lastLogIndex},{lastLogTerm}} for term {term} previous term was {before.currentTerm}"
     event: voteGranted
+    set: {candidate: $voted}
   - line:
       - "{group:text}: declining vote for {{{_:text},'{candidate:text}'} for term {term}, candidate last log index term was: {{{lastLogIndex},{lastLogTerm}}{_}"
       - "{group:text}: declining vote for {{{_:text},{candidate:text}} for term {term}, candidate last log index term was: {{{lastLogIndex},{lastLogTerm}}{_}"
@@ -185,37 +186,6 @@ rules:
       - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},{$leader:word}} from {_:int}"
     event: leaderObserved
     set: {leader: $leader}
-  # A follower that entered a new term without hearing from its leader names the old leader here, so the line proves only its own
-  # term. A member that does not know its queue's name yet begins its lines with its own name.
-  - line:
-      - "{group:text}: detected a new leader {{{group.alias:text},'{$named:word}'} in term {currentTerm}"
-      - "{group:text}: detected a new leader {{{group.alias:text},{$named:word}} in term {currentTerm}"
-    where: {$named: $leader}
-    event: observed
-  # The named leader differs from the previous one.
-  - line:
-      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
-      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
-    where: {$knowsLast: 1}
-    event: troubleReported
-    set: {trouble: leaderAssumed, peer: $leader}
-  - line:
-      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
-      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
-    event: observed
-    keep: {knowsLast: 1}
-  - line:
-      - "{group:text}: term mismatch - {detail:text}. Asking leader {{{_:text},'{leader:text}'} to resend from {_:int}"
-      - "{group:text}: term mismatch - {detail:text}. Asking leader {{{_:text},{leader:text}} to resend from {_:int}"
-      - "{group:text}: term mismatch - {detail:text}\nAsking leader {{{_:text},'{leader:text}'} to resend from {_:int}"
-      - "{group:text}: term mismatch - {detail:text}\nAsking leader {{{_:text},{leader:text}} to resend from {_:int}"
-    events:
-      - event: leaderObserved
-      - event: troubleReported
-        set: {trouble: catchUpFailed}
-  - line: "{group:text}: term mismatch - {detail}"
-    event: troubleReported
-    set: {trouble: catchUpFailed}
   # The sender of append_entries leads the message's term. An abdicating server was leader until now; term and role are separate
   # events, as above.
   - line:
@@ -257,6 +227,45 @@ rules:
         set: {currentTerm: $led}
       - event: observed
         set: {after.role: leader}
+  # A follower that entered a new term without hearing from its leader names the old leader here, so the line proves only its own
+  # term. A member that does not know its queue's name yet begins its lines with its own name.
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$named:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$named:word}} in term {currentTerm}"
+    where: {$named: $leader}
+    event: observed
+  # After an abdication the old leader is the member itself, so the candidate for which it voted is a new one.
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
+    where: {$led: $led, $leader: $voted}
+    event: troubleReported
+    set: {trouble: leaderAssumed, peer: $leader}
+    keep: {knowsLast: 1}
+  # The named leader differs from the previous one.
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
+    where: {$knowsLast: 1}
+    event: troubleReported
+    set: {trouble: leaderAssumed, peer: $leader}
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$leader:word}'} in term {currentTerm}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$leader:word}} in term {currentTerm}"
+    event: observed
+    keep: {knowsLast: 1}
+  - line:
+      - "{group:text}: term mismatch - {detail:text}. Asking leader {{{_:text},'{leader:text}'} to resend from {_:int}"
+      - "{group:text}: term mismatch - {detail:text}. Asking leader {{{_:text},{leader:text}} to resend from {_:int}"
+      - "{group:text}: term mismatch - {detail:text}\nAsking leader {{{_:text},'{leader:text}'} to resend from {_:int}"
+      - "{group:text}: term mismatch - {detail:text}\nAsking leader {{{_:text},{leader:text}} to resend from {_:int}"
+    events:
+      - event: leaderObserved
+      - event: troubleReported
+        set: {trouble: catchUpFailed}
+  - line: "{group:text}: term mismatch - {detail}"
+    event: troubleReported
+    set: {trouble: catchUpFailed}
   - line: "{group:text}: candidate {_:word} with higher term received {before.currentTerm} -> {_:int}"
     event: observed
   - line:

@@ -311,8 +311,10 @@ rules:
 
   # Qdrant's Raft thread ends, and the process continues without it.
   - line: "Consensus stopped with error: {detail}"
-    event: troubleReported
-    set: {trouble: panic}
+    events:
+      - event: troubleReported
+        set: {trouble: panic}
+      - event: stop
   - line: "{_:text}leader is not established within {_:rest}"
     event: troubleReported
     set: {trouble: leaderUnknown}
