@@ -16,6 +16,12 @@ package enum Thresholds {
   package static let jitter = second / 2
   /// Both ends log a connection or a vote within this time.
   package static let coincidence = second / 5
+  /// A smaller shift of a clock is within the delay of a logger.
+  package static let loggerDelay = second / 1000
+  /// Clocks drift, and are stepped, by this much in normal operation.
+  package static let drift = second / 10
+  /// Clocks that differ by more are not synchronized, so that the least shift is no estimate of their offset.
+  package static let synchronized = second
   /// Time zones differ by multiples of this.
   package static let zoneStep = 900 * second
 
@@ -36,12 +42,48 @@ package enum Thresholds {
   /// A shorter stall cannot cost a leader its leadership.
   package static let stall = second / 2
 
+  // MARK: - Elections
+
+  /// A server logs the lines of one step, such as a timeout and its campaign, within this time.
+  package static let instant = second / 50
+  /// A vote request may reach the old leader this long after the other votes have decided the election.
+  package static let delivery = second * 3 / 20
+  /// A follower that logs this many messages of its leader omits none.
+  package static let leaderSigns = 10
+  /// No election timeout in use is shorter (Raft §9.3).
+  package static let shortestTimeout = second * 3 / 20
+  /// The usual election timeout, within which servers also hear of a new leader.
+  package static let usualTimeout = second
+  /// No election timeout in use is longer.
+  package static let longestTimeout = 60 * second
+  /// A healthy cluster gets over a restart or a failover within this time.
+  package static let settling = 5 * second
+  /// Three failed terms within this time are a storm, unless `--storm-window` is given.
+  package static let storm = 10 * second
+  /// Three unexplained changes of leader within this time are no accident.
+  package static let churn = 3600 * second
+
+  // MARK: - Progress
+
+  /// A running server handles a message, applies an entry or reports a stall within this time.
+  package static let step = second
+  /// The election timer of a server in a test fires, and its lease ends, within this time.
+  package static let idle = 3 * second
+  /// A leader's shorter pause is no silence; the paper's election timeouts are 150 to 300 ms.
+  package static let missedHeartbeat = second / 5
+  /// A follower that needs snapshots more often does not catch up.
+  package static let snapshotLoop = 600 * second
+
   // MARK: - Errors
 
   /// Programs report a lasting failure of a peer again within this time.
   ///
   /// A mapping overrides it with `retrySeconds`.
   package static let retry = 20 * second
+  /// Failed attempts to connect that are further apart may have had a working connection between them.
+  package static let redial = 15 * second
+  /// Peers log a closed connection within this time.
+  package static let closing = second / 4
   /// A server's own errors that are further apart belong to different problems.
   package static let pause = 120 * second
   /// A probe that failed before a recovery may be reported this long after it.
@@ -50,6 +92,8 @@ package enum Thresholds {
   package static let singleReport = 10 * second
   /// Shorter connection failures also occur whenever a peer starts or stops.
   package static let failure = 2 * second
+  /// Faults that are further apart are separate incidents; supervisors restart a process within half of this time.
+  package static let recurrence = 600 * second
   /// An error that is logged this often did not pass by itself.
   package static let repetitions = 3
   /// Errors about an unidentified peer, and slow operations, are common, so they need this many lines.
@@ -58,6 +102,9 @@ package enum Thresholds {
   package static let usualVoters = 3
   /// This many terms without any line about their elections are worth a remark.
   package static let unshownTerms: UInt64 = 5
+
+  /// Whoever cuts a log down to this many lines has chosen its errors, so none of them is left out.
+  package static let pasteLines: UInt32 = 60
 
   // MARK: - Limits
 

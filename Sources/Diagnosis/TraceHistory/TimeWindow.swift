@@ -51,13 +51,11 @@ public struct TimeWindow: Hashable, Sendable {
     if case .timeOfDay(let time)? = until, let begin {
       let sameDay = Self.midnight(before: begin) &+ time
       let spansMidnight =
-        sameDay < begin.nanoseconds && (since != nil || sameDay &+ Self.day <= last.nanoseconds)
-      end = WallTime(nanoseconds: spansMidnight ? sameDay &+ Self.day : sameDay)
+        sameDay < begin.nanoseconds && (since != nil || sameDay &+ Interval.day <= last.nanoseconds)
+      end = WallTime(nanoseconds: spansMidnight ? sameDay &+ Interval.day : sameDay)
     }
     return Period(since: begin, until: end)
   }
-
-  private static let day: Int64 = 86_400_000_000_000
 
   /// A time of day is on the trace's first day, unless only the next day has it.
   private static func moment(_ bound: Bound, in trace: ClosedRange<WallTime>) -> WallTime {
@@ -65,13 +63,13 @@ public struct TimeWindow: Hashable, Sendable {
     case .moment(let moment): return moment
     case .timeOfDay(let time):
       let first = WallTime(nanoseconds: midnight(before: trace.lowerBound) &+ time)
-      let next = WallTime(nanoseconds: first.nanoseconds &+ day)
+      let next = WallTime(nanoseconds: first.nanoseconds &+ Interval.day)
       return first < trace.lowerBound && next <= trace.upperBound ? next : first
     }
   }
 
   private static func midnight(before time: WallTime) -> Int64 {
-    time.nanoseconds &- (time.nanoseconds % day + day) % day
+    time.nanoseconds &- (time.nanoseconds % Interval.day + Interval.day) % Interval.day
   }
 }
 

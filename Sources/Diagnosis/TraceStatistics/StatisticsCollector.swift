@@ -170,12 +170,13 @@ public struct StatisticsCollector {
     } else if report.clusters.isEmpty {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }
+    report.relateSides()
     return report
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {
     let stamps = tracks.lazy.flatMap {
-      [$0.first, $0.last, $0.troubles.spells.first?.first, $0.troubles.spells.last?.last]
+      [$0.first, $0.last, $0.troubles.all.first?.first] + $0.troubles.all.map { Optional($0.last) }
     }
     var times = Array(stamps.compactMap { $0?.time.value })
     if times.isEmpty {
@@ -210,12 +211,13 @@ public struct StatisticsCollector {
     guard let group = own.first?.group, !symbols.isUnnamed(group) else { return [] }
     let servers = Set(own.map { symbols.canonical($0.server) })
     return processes.filter {
-      !$0.troubles.spells.isEmpty && servers.contains(symbols.canonical($0.server))
+      !$0.troubles.all.isEmpty && servers.contains(symbols.canonical($0.server))
     }.map { process in
       var track = ServerTrack(
         group: process.group, server: process.server, file: process.file, dialect: process.dialect,
         symbols: symbols)
       track.troubles = process.troubles
+      track.troubles.isLent = true
       track.applies = process.applies
       return track
     }
@@ -226,7 +228,7 @@ public struct StatisticsCollector {
 /// The options of the statistics.
 public struct StatisticsOptions: Sendable {
   /// The window within which three terms count as an election storm, in nanoseconds.
-  public var stormWindow: Int64 = 10_000_000_000
+  public var stormWindow: Int64 = Thresholds.storm
   /// The period to report on.
   public var window = TimeWindow()
   /// False leaves each group's timeline empty, which saves memory if no diagram is drawn.

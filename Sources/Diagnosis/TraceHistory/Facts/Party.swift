@@ -25,6 +25,7 @@ extension Wording {
 /// A period on the common clock of a group, in nanoseconds; in logs without timestamps, all periods are at 0.
 package struct Interval: Hashable, Sendable {
   package static let second: Int64 = 1_000_000_000
+  package static let day = 86_400 * second
 
   package var begin: Int64
   package var end: Int64

@@ -30,8 +30,6 @@ struct ElectionWatch {
     var waits: ClosedRange<Int64>?
   }
 
-  /// A timer may fire while the deciding vote is handled; it has been handled after this many nanoseconds.
-  private static let handlingMaximum: Int64 = 20_000_000
   /// Randomized timeouts split so many consecutive elections very rarely; fewer suffice if the timeouts are equal.
   private static let splitMinimum = 7
   private static let equalSplitMinimum = 4
@@ -70,7 +68,7 @@ struct ElectionWatch {
 
   private mutating func conclude(_ campaign: Campaign, voters: Int, at stamp: Stamp) {
     if campaign.asked.count + 1 < voters, campaign.won == nil, !campaign.isOver,
-      campaign.begin.duration(to: stamp).value ?? 0 >= Self.handlingMaximum
+      campaign.begin.duration(to: stamp).value ?? 0 >= Thresholds.instant
     {
       unasked = ProgressFailure(
         .votesNotRequested, of: server, in: campaign.term, count: (unasked?.count ?? 0) + 1,
@@ -130,7 +128,7 @@ struct ElectionWatch {
   /// Ends the current election.
   mutating func abandon(at stamp: Stamp) {
     if let campaign = current, let won = campaign.won, !campaign.hasLed, !campaign.isOver,
-      won.duration(to: stamp).value ?? 0 >= Self.handlingMaximum
+      won.duration(to: stamp).value ?? 0 >= Thresholds.instant
     {
       uncounted = uncounted(campaign, won: won, until: stamp, count: (uncounted?.count ?? 0) + 1)
     }

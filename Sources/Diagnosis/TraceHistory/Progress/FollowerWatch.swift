@@ -24,10 +24,6 @@ struct FollowerWatch {
   }
 
   private static let intervalMaximum = 32
-  /// A server may refuse votes for this long after it heard from a leader, in nanoseconds.
-  static let leaseMaximum: Int64 = 3_000_000_000
-  /// An entry is applied within this many nanoseconds of its commit.
-  private static let applyMaximum: Int64 = 1_000_000_000
 
   /// The last entry of the log; nil if it may have changed since a line showed it.
   private(set) var logEnd: LogPosition?
@@ -63,7 +59,7 @@ struct FollowerWatch {
   }
 
   func hasLeader(at stamp: Stamp) -> Bool {
-    contact.map { $0.last.duration(to: stamp).value ?? 0 < Self.leaseMaximum } ?? false
+    contact.map { $0.last.duration(to: stamp).value ?? 0 < Thresholds.idle } ?? false
   }
 
   mutating func receive(_ message: Message) {
@@ -158,7 +154,7 @@ struct FollowerWatch {
       failure(.entriesRejected, rejections) { $0.repetition.isLasting },
       failure(.commitIgnored, shownCommits) { $0.repetition.isLasting },
       failure(.applyStalled, applies) {
-        $0.repetition.first.duration(to: $0.repetition.last).value ?? 0 >= Self.applyMaximum
+        $0.repetition.first.duration(to: $0.repetition.last).value ?? 0 >= Thresholds.step
       },
     ].compactMap { $0 }
   }

@@ -9,8 +9,6 @@ struct HandlerWatch {
   }
 
   private static let openMaximum = 256
-  /// A handler is blocked if it has run this long when the trace ends, in nanoseconds.
-  private static let blockedMinimum: Int64 = 1_000_000_000
   /// Without `rpc` numbers or timestamps, a server may have ignored a request on purpose, so this many must be unanswered.
   private static let unpairedMinimum = 10
 
@@ -47,7 +45,7 @@ struct HandlerWatch {
 
   func failure(of server: ServerID, until last: Stamp) -> ProgressFailure? {
     guard let (first, count) = unanswered, case let duration = first.stamp.duration(to: last).value,
-      duration ?? .max >= Self.blockedMinimum,
+      duration ?? .max >= Thresholds.step,
       first.rpc != nil && duration != nil || count >= Self.unpairedMinimum
     else { return nil }
     return ProgressFailure(

@@ -41,8 +41,6 @@ struct LeaderWatch {
   }
 
   private static let callMaximum = 4096
-  /// The shortest pause that counts as silence, in nanoseconds; the paper's election timeouts are 150 to 300 ms.
-  private static let silenceMinimum: Int64 = 200_000_000
   /// A leader may discard a reply as outdated, so each server of the majority must have acknowledged this often.
   private static let confirmationMinimum = 3
 
@@ -63,7 +61,7 @@ struct LeaderWatch {
 
   /// Whether the server has sent a request so recently that it may still refuse votes.
   func isRecent(at stamp: Stamp) -> Bool {
-    followers.values.contains { $0.lastSent.duration(to: stamp).value ?? 0 < FollowerWatch.leaseMaximum }
+    followers.values.contains { $0.lastSent.duration(to: stamp).value ?? 0 < Thresholds.idle }
   }
 
   mutating func depose() { isInOffice = false }
@@ -144,7 +142,7 @@ struct LeaderWatch {
       hasMajority(of: voters, where: \.isAnswered), let follower = followers[message.source],
       follower.isAnswered,
       let silence = follower.lastSent.duration(to: stamp).value,
-      silence >= Self.silenceMinimum, silence / 2 >= follower.interval ?? 0
+      silence >= Thresholds.missedHeartbeat, silence / 2 >= follower.interval ?? 0
     else { return }
     pause = ProgressFailure(
       .leaderSilent, of: server, peer: message.source, in: term, duration: silence,

@@ -5,8 +5,6 @@ package import TraceCore
 /// Raft guarantees progress only while a majority is connected. So each rule rests either on messages that were delivered, or on
 /// a step that needs no network, such as a timeout. Every duration is measured on one server's clock.
 package struct ProgressWatch {
-  /// The shortest time for which a server must be idle to be reported, in nanoseconds.
-  private static let patienceMinimum: Int64 = 3_000_000_000
   /// So many refused or uncounted votes are reported even if a leader was elected after them.
   private static let habitMinimum = 5
 
@@ -37,7 +35,7 @@ package struct ProgressWatch {
   package func failures(_ test: TestNotes) -> [ProgressFailure] {
     guard firstPartialLine == nil else { return [] }
     let wait = servers.values.map(\.election.longestWait).max() ?? 0
-    let patience = max(Self.patienceMinimum, 2 * min(wait, .max / 4))
+    let patience = max(Thresholds.idle, 2 * min(wait, .max / 4))
     let all = servers.values.flatMap { $0.failures(patience: patience, voters: voters) }
     var failures = all.compactMap { settled($0, among: all, hasFailed: test.failure != nil) }
     failures = failures.filter { failure in !failures.contains { $0.explains(failure) } }
@@ -69,7 +67,7 @@ package struct ProgressWatch {
     // The paper allows this, but a tester may not wait for it.
     case .slowBackoff: return hasFailed && failure.lastsToEnd ? failure : nil
     // An election timeout may be this long.
-    case .noElection: return hasFailed || failure.duration ?? 0 > 2 * Self.patienceMinimum ? failure : nil
+    case .noElection: return hasFailed || failure.duration ?? 0 > 2 * Thresholds.idle ? failure : nil
     case .staleLeader: return failure.lastsToEnd ? failure : nil
     case .unanswered, .nextIndexStuck, .snapshotRepeated, .entriesRejected, .entriesNotSent,
       .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .applyStalled:

@@ -31,15 +31,12 @@ package struct Attempts {
 }
 
 extension ServerRecord {
-  /// Lines that are closer than this report the same timeout, in nanoseconds.
-  private static let timeoutMinimum: Int64 = 20_000_000
-
   /// Counts the consecutive timeouts with no campaign line in between, as from a partitioned server that logs only replies.
   fileprivate func timeouts(besides begins: Set<Stamp>) -> Int {
     zip(milestones, milestones.dropFirst()).count { one, next in
       guard case .campaign(nil, nil) = one.kind, case .campaign = next.kind else { return false }
       return !begins.contains(one.stamp)
-        && one.stamp.duration(to: next.stamp).value ?? 0 > Self.timeoutMinimum
+        && one.stamp.duration(to: next.stamp).value ?? 0 > Thresholds.instant
     }
   }
 }

@@ -2,9 +2,6 @@ import TraceCore
 
 /// Folds a server's milestones into its campaigns.
 struct CampaignBuilder {
-  /// Two lines that are closer than this, in nanoseconds, belong to one campaign.
-  private static let instant: Int64 = 20_000_000
-
   let server: ServerID
   private var done: [Campaign] = []
   private var open: Campaign?
@@ -125,7 +122,7 @@ struct CampaignBuilder {
     case .candidate:
       // No timer fires this soon, so the second line gives the term of the same campaign.
       if let own = open, !own.isPreVote, own.term == nil,
-        own.begin.bounds(to: stamp).upper.value ?? .max < Self.instant
+        own.begin.bounds(to: stamp).upper.value ?? .max < Thresholds.instant
       {
         open?.term = term
       }

@@ -31,9 +31,6 @@ package struct ClockOffsets {
     var mixed: UInt64 { term.rawValue.mixed ^ UInt64(high: from.rawValue, low: to?.rawValue ?? .max) }
   }
 
-  /// The largest contradiction between two bounds that is treated as drift, in nanoseconds.
-  private static let driftMaximum: Int64 = 100_000_000
-
   /// The smallest apparent delay of a message, per direction.
   private var delays: [Pair: Int64] = [:]
 
@@ -128,7 +125,7 @@ package struct ClockOffsets {
     if first == second { return Bounds(lower: 0, upper: 0) }
     let upper = delays[Pair(from: first, to: second)]
     let lower = delays[Pair(from: second, to: first)].map { 0 &- $0 }
-    if let lower, let upper, (0...Self.driftMaximum).contains(lower &- upper) {
+    if let lower, let upper, (0...Thresholds.drift).contains(lower &- upper) {
       return Bounds(lower: upper, upper: lower)
     }
     return Bounds(lower: lower, upper: upper)

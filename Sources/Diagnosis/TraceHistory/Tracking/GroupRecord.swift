@@ -7,8 +7,10 @@ package struct GroupRecord {
   package let group: GroupID
   package let symbols: TraceSymbols
   /// The servers that have lines of their own, sorted by name.
-  package let servers: [ServerRecord]
+  package var servers: [ServerRecord]
   package let leaderTerms: [LeaderTerm]
+  /// The sightings of leaders that show no term.
+  package let looseSightings: [LeaderSighting]
   /// The leaderships of a program that logs no terms.
   let termlessLeaders: [LeaderTerm]
   /// The shortest election timeout that a server logs, in nanoseconds.
@@ -57,8 +59,10 @@ package struct GroupRecord {
     self.symbols = symbols
     let servers = Self.join(tracks, symbols)
     self.servers = servers
-    leaderTerms = LeaderTerms.all(servers, symbols)
-    termlessLeaders = leaderTerms.isEmpty ? TermlessLeaders.all(servers, clocks) : []
+    let sightings = servers.map(\.leaderSightings)
+    looseSightings = sightings.joined().filter { $0.term == nil }
+    leaderTerms = LeaderTerms.all(sightings, by: servers, symbols)
+    termlessLeaders = leaderTerms.isEmpty ? LeaderTerms.termless(sightings, by: servers, clocks) : []
     electionTimeout = servers.flatMap(\.troubles).filter { $0.trouble == .electionTimeout }.compactMap(
       \.longest
     ).min()
@@ -196,7 +200,7 @@ package struct GroupRecord {
         let isOutdated =
           segment.begin.time.isKnown && leaderTerm.begin.time.isKnown
           && clocks.time(of: segment.begin, by: history.server)
-            &- clocks.time(of: leaderTerm.begin, by: leaderTerm.witness) < 1_000_000_000
+            &- clocks.time(of: leaderTerm.begin, by: leaderTerm.witness) < Thresholds.usualTimeout
         if isOutdated, self.history(of: leader) != nil, leader != history.server { return false }
         return segment.term.map { $0 >= leaderTerm.term } ?? true
       }

@@ -2,9 +2,6 @@ import TraceCore
 
 /// What a track knows about the start and the end of its server's processes.
 struct ProcessMarks {
-  /// A leader of etcd waits seven seconds for a successor before it stops; in nanoseconds.
-  private static let stoppingMaximum: Int64 = 10_000_000_000
-
   /// The line at which the current process was asked to stop.
   @OutOfLine var stopRequest: Stamp?
   /// For each line that ends a process, the request to stop before it.
@@ -24,7 +21,7 @@ struct ProcessMarks {
 
   /// Whether the process was asked to stop shortly before a line; one that goes on for longer hangs, or is the next one.
   func isStopping(at stamp: Stamp) -> Bool {
-    stopRequest.map { $0.duration(to: stamp).value ?? 0 <= Self.stoppingMaximum } ?? false
+    stopRequest.map { $0.duration(to: stamp).value ?? 0 <= Thresholds.shutdown } ?? false
   }
 
   mutating func end(at stamp: Stamp) {

@@ -5,9 +5,6 @@ package struct Repetition {
   private static let countMinimum = 10
   /// Without timestamps, only a higher count distinguishes a fault from messages that were in flight.
   private static let untimedCountMinimum = 30
-  /// The shortest duration to report, in nanoseconds: several election timeouts of a fast cluster.
-  private static let durationMinimum: Int64 = 500_000_000
-  private static let endedDurationMinimum: Int64 = 5_000_000_000
 
   package private(set) var count = 0
   let first: Stamp
@@ -24,12 +21,12 @@ package struct Repetition {
   var isLasting: Bool {
     guard count >= Self.countMinimum else { return false }
     guard first.time.isKnown, last.time.isKnown else { return count >= Self.untimedCountMinimum }
-    return first.bounds(to: last).lower.value ?? 0 >= Self.durationMinimum
+    return first.bounds(to: last).lower.value ?? 0 >= Thresholds.stall
   }
 
   /// Whether it is worth reporting even though progress resumed.
   var isLongAlthoughEnded: Bool {
-    count >= Self.countMinimum && first.bounds(to: last).lower.value ?? 0 >= Self.endedDurationMinimum
+    count >= Self.countMinimum && first.bounds(to: last).lower.value ?? 0 >= Thresholds.settling
   }
 
   package var lines: [SourcePosition] { [first.position, last.position].uniqued }

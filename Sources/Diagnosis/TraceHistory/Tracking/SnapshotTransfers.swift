@@ -2,9 +2,6 @@ package import TraceCore
 
 /// The snapshot transfers that a server's lines show, by receiver, which may be the server itself (Raft §7).
 package struct SnapshotTransfers {
-  /// Reports closer than this to the line before are of the same snapshot, in nanoseconds.
-  private static let pause: Int64 = 1_000_000_000
-
   package private(set) var receivers: [ServerID: (transfers: Contact, index: LogIndex?)] = [:]
 
   /// Counts a snapshot; lines with the same index belong to one snapshot, and may be its chunks.
@@ -14,7 +11,7 @@ package struct SnapshotTransfers {
     var (transfers, earlier) = receivers[receiver] ?? (Contact(stamp), nil)
     let isSame =
       index != nil && index == earlier
-      || isReport && transfers.last.duration(to: stamp).value ?? .max < Self.pause
+      || isReport && transfers.last.duration(to: stamp).value ?? .max < Thresholds.step
     if transfers.count == 0 || !isSame { transfers.count += 1 }
     transfers.last = stamp
     receivers[receiver] = (transfers, index ?? earlier)

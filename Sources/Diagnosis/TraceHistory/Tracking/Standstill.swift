@@ -11,17 +11,12 @@ struct Standstill {
 }
 
 extension ServerRecord {
-  /// With the timeouts in use, a shorter stall does not cause an election; in nanoseconds.
-  private static let standstillMinimum: Int64 = 500_000_000
-  /// After a stall, a server logs the pause and handles queued messages within this time, in nanoseconds.
-  package static let awakening: Int64 = 1_000_000_000
-
   /// The stall that lasted until a line.
   func standstill(until end: Stamp) -> Standstill? {
     guard let time = end.time.value?.nanoseconds else { return nil }
     for spell in standstills {
       guard let length = spell.longest, let loggedAt = spell.longestAt.time.value?.nanoseconds,
-        (-Self.awakening...Self.awakening + end.delayMaximum).contains(loggedAt &- time),
+        (-Thresholds.step...Thresholds.step + end.delayMaximum).contains(loggedAt &- time),
         loggedAt &- length < time &+ end.delayMaximum
       else { continue }
       return Standstill(
@@ -33,7 +28,7 @@ extension ServerRecord {
   }
 
   /// Whether the server reports that it stalled, or sent no heartbeat, for long enough to lose leadership.
-  static func isStandstill(_ spell: TroubleSpell) -> Bool {
-    (spell.trouble == .stalled || spell.trouble == .lateHeartbeat) && spell.longest ?? 0 >= standstillMinimum
+  static func isStandstill(_ spell: Sign) -> Bool {
+    (spell.trouble == .stalled || spell.trouble == .lateHeartbeat) && spell.longest ?? 0 >= Thresholds.stall
   }
 }

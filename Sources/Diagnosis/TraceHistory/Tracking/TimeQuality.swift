@@ -14,7 +14,7 @@ package struct TimeQuality {
     count += 1
     guard let time = stamp.time.value?.nanoseconds else { return }
     withTime += 1
-    if time % 1_000_000_000 != 0 { fractions += 1 }
+    if time % Interval.second != 0 { fractions += 1 }
     if let last, time < last {
       stepsBack += 1
       let step = last.subtractingReportingOverflow(time)

@@ -4,9 +4,8 @@ import TraceCore
 ///
 /// Raft §5.3 (lastApplied). Lag is not a violation, but a stalled server cannot serve, and as leader would serve stale state.
 struct ApplyLag {
-  /// A stall needs this many lines with the same lastApplied, over this many nanoseconds if they have timestamps.
+  /// A stall needs this many lines with the same lastApplied, over `Thresholds.step` if they have timestamps.
   private static let reportMinimum = 3
-  private static let durationMinimum: Int64 = 1_000_000_000
 
   let group: GroupRecord
 
@@ -35,7 +34,7 @@ struct ApplyLag {
   private func standstill(_ progress: ApplyProgress, _ server: ServerID) -> ApplyStall? {
     guard let longest = progress.longest, longest.reports >= Self.reportMinimum else { return nil }
     let duration = longest.first.duration(to: longest.last)
-    if let duration = duration.value, duration < Self.durationMinimum { return nil }
+    if let duration = duration.value, duration < Thresholds.step { return nil }
     return ApplyStall(
       server: server, lastApplied: longest.applied, commitIndex: longest.commit, reports: longest.reports,
       duration: DurationBounds(lower: duration, clock: server),

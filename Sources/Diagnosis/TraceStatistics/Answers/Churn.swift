@@ -16,8 +16,6 @@ struct Churn {
     }
   }
 
-  private static let day: Int64 = 86_400_000_000_000
-
   let group: GroupRecord
   let history: ClusterHistory
   let options: StatisticsOptions
@@ -47,16 +45,17 @@ struct Churn {
     let spans = group.servers.compactMap { history in
       history.last.flatMap { history.first?.duration(to: $0).value }
     }
-    guard spans.max() ?? 0 > Self.day else { return [] }
+    guard spans.max() ?? 0 > Interval.day else { return [] }
     var days: [Int64: DailyLeaderChanges] = [:]
     for change in changes {
       guard let time = change.election.time?.nanoseconds else { continue }
       var day =
-        days[time / Self.day]
-        ?? DailyLeaderChanges(day: WallTime(nanoseconds: time - time % Self.day), lines: [change.election])
+        days[time / Interval.day]
+        ?? DailyLeaderChanges(
+          day: WallTime(nanoseconds: time - time % Interval.day), lines: [change.election])
       day.total += 1
       if !change.reason.isPlanned { day.unplanned += 1 }
-      days[time / Self.day] = day
+      days[time / Interval.day] = day
     }
     return days.sorted { $0.key < $1.key }.map(\.value)
   }

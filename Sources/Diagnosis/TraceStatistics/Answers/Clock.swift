@@ -16,7 +16,7 @@ struct Clock {
         let bounds = group.offsets.bounds(from: first.server, to: second.server)
         guard bounds.isConsistent, let lower = bounds.lower, let upper = bounds.upper else { continue }
         areBounded = true
-        guard lower > Self.minimum || upper < -Self.minimum else { continue }
+        guard lower > Thresholds.drift || upper < -Thresholds.drift else { continue }
         offsets.append(
           ClockOffset(
             server: second.server, reference: first.server, bounds: lower...upper, isInDoubt: hasGap))
@@ -25,7 +25,4 @@ struct Clock {
     guard areBounded || !reports.isEmpty else { return .notObservable(.clock, [.clocks]) }
     return StatisticsAnswer(.clock, offsets, reports, missing: group.missingLogs)
   }
-
-  /// The smallest offset that is reported, in nanoseconds.
-  private static let minimum: Int64 = 100_000_000
 }

@@ -71,7 +71,7 @@ struct Elections {
       isNotable: total >= 10 && elections >= 3,
       lines: [widest?.joined.stamp, widest?.last.stamp].compactMap { $0?.position }.uniqued)
     if let widest, let duration = widest.joined.stamp.duration(to: widest.end).value,
-      duration >= 1_000_000_000, total > 1, case let first = max(widest.joined.term, lowest),
+      duration >= Interval.second, total > 1, case let first = max(widest.joined.term, lowest),
       widest.last.term > first
     {
       terms.termsPerMinute = Double(widest.last.term.rawValue - first.rawValue) / (Double(duration) / 60e9)
@@ -155,7 +155,7 @@ struct Elections {
       var count = 1
       if case let step = term.rawValue - latest.rawValue, step > 1,
         let time = latestRise?.duration(to: segment.begin).value,
-        step <= time / Self.timeoutMinimum
+        step <= time / Thresholds.shortestTimeout
       {
         count = Int(step) - excused.count(between: latest, and: term)
       }
@@ -168,9 +168,6 @@ struct Elections {
     }
     return rises
   }
-
-  /// The shortest election timeout in use, in nanoseconds (Raft §9.3).
-  private static let timeoutMinimum: Int64 = 150_000_000
 
   /// The storm with the most terms in one server's lines.
   ///

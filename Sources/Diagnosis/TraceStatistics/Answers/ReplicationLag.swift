@@ -4,9 +4,8 @@ import TraceCore
 ///
 /// Raft §5.3 (matchIndex), §7.
 struct ReplicationLag {
-  /// This many snapshots for one server, at most this many nanoseconds apart on average, are a loop.
+  /// This many snapshots for one server, at most `Thresholds.snapshotLoop` apart on average, are a loop.
   private static let loopMinimum = 3
-  private static let loopInterval: Int64 = 600_000_000_000
 
   let group: GroupRecord
 
@@ -58,7 +57,7 @@ struct ReplicationLag {
         let time = transfers.first.duration(to: transfers.last)
         let isLoop =
           transfers.count >= Self.loopMinimum
-          && (time.value ?? .max) / Int64(transfers.count - 1) <= Self.loopInterval
+          && (time.value ?? .max) / Int64(transfers.count - 1) <= Thresholds.snapshotLoop
         most[receiver] = SnapshotSeries(
           server: receiver, count: transfers.count, lastIndex: index,
           duration: transfers.count > 1 ? DurationBounds(exactly: time, clock: history.server) : nil,

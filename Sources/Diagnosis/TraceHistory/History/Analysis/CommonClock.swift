@@ -30,10 +30,6 @@ package struct CommonClock {
     var follower: ServerID
   }
 
-  /// A smaller shift is within the delay of a logger, in nanoseconds.
-  private static let shiftMinimum: Int64 = 1_000_000
-  /// Clocks that differ by more are not synchronized, so that the least shift is no estimate of their offset; in nanoseconds.
-  private static let synchronizedMaximum: Int64 = 1_000_000_000
   private static let serverMaximum = 64
 
   let offsets: ClockOffsets
@@ -62,7 +58,9 @@ package struct CommonClock {
       }
       // Of the offsets between the two bounds, choose the one closest to the estimate.
       let ahead = min(max(0 &- hosts.shift(of: server), min(lower, upper)), max(lower, upper))
-      if ahead.magnitude >= Self.shiftMinimum || hosts.shift(of: server) != 0 { shifts[server] = 0 &- ahead }
+      if ahead.magnitude >= Thresholds.loggerDelay || hosts.shift(of: server) != 0 {
+        shifts[server] = 0 &- ahead
+      }
     }
     guard !shifts.isEmpty else { return }
     let files = group.servers.flatMap { record in record.files.map { ($0, shift(of: record.server)) } }
@@ -127,7 +125,7 @@ package struct CommonClock {
   func isLater(_ sighting: Sighting, than other: Sighting, by margin: Int64 = 0) -> Bool {
     if let proven = provenDuration(from: other, to: sighting).lower.value { return proven > margin }
     guard
-      (correction(of: sighting.server) &- correction(of: other.server)).magnitude <= Self.synchronizedMaximum
+      (correction(of: sighting.server) &- correction(of: other.server)).magnitude <= Thresholds.synchronized
     else {
       return false
     }

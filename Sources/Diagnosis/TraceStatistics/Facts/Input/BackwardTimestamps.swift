@@ -8,7 +8,7 @@ package struct BackwardTimestamps: ServerFact {
   package var largestStep: Int64
   package var lines: [SourcePosition] = []
 
-  package var isNotable: Bool { largestStep >= 100_000_000 }
+  package var isNotable: Bool { largestStep >= Thresholds.drift }
 
   package func sentence(_ words: any Wording) -> String {
     "\(words.name(server))'s timestamps go backwards \(words.times(count)), by at most \(words.duration(atMost: largestStep))."
