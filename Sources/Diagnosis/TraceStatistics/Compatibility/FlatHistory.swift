@@ -19,7 +19,7 @@ extension ClusterHistory.EndReason {
   }
 }
 
-extension ClusterHistory.LeadershipEnd: FlatFact {
+extension ClusterHistory.LeadershipEnd {
   var flat: Finding {
     let reason = isInOwnTerm ? .steppedDownAlone : reason.flat
     guard let successor else {
@@ -33,7 +33,7 @@ extension ClusterHistory.LeadershipEnd: FlatFact {
   }
 }
 
-extension ClusterHistory.Outage: FlatFact {
+extension ClusterHistory.Outage {
   var flat: Finding {
     guard let next else {
       return Finding(

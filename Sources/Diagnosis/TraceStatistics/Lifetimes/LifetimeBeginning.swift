@@ -29,7 +29,7 @@ struct LifetimeBeginning: Fact {
   }
 }
 
-extension LifetimeBeginning: FlatFact {
+extension LifetimeBeginning {
   var flat: Finding {
     switch origin {
     case .forcedCluster: Finding(kind: .troubled, trouble: .newClusterForced)

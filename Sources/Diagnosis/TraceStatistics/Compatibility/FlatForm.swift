@@ -1,14 +1,23 @@
 package import TraceCore
 
-/// A kind of fact that the first releases reported as a `Finding`; later kinds need not conform.
-protocol FlatFact: Fact {
-  /// The members that depend on the kind.
-  var flat: Finding { get }
+/// How one kind of fact fills the members of a `Finding` that depend on the kind.
+struct FlatForm: Sendable {
+  private let kind: ObjectIdentifier
+  fileprivate let finding: @Sendable (any Fact) -> Finding?
+
+  init<Kind: Fact>(_ kind: Kind.Type, _ finding: @escaping @Sendable (Kind) -> Finding) {
+    self.kind = ObjectIdentifier(kind)
+    self.finding = { ($0 as? Kind).map(finding) }
+  }
+
+  private static let byKind = Dictionary(uniqueKeysWithValues: all.map { ($0.kind, $0) })
+
+  fileprivate static func of(_ fact: any Fact) -> FlatForm? { byKind[ObjectIdentifier(type(of: fact))] }
 }
 
 extension Finding {
   package init(_ fact: any Fact) {
-    self = (fact as? any FlatFact)?.flat ?? Finding(kind: .troubled)
+    self = FlatForm.of(fact)?.finding(fact) ?? Finding(kind: .troubled)
     (server, evidence) = (fact.subject, fact.lines)
     if !(fact is Finding) { origin.fact = fact }
   }
@@ -18,16 +27,14 @@ extension Finding {
 
   /// The name of the kind in JSON; a later kind of fact is named after its type.
   package var kindName: String {
-    guard let fact = origin.fact, !(fact is any FlatFact) else { return kind.rawValue }
+    guard let fact = origin.fact, FlatForm.of(fact) == nil else { return kind.rawValue }
     let name = String(describing: type(of: fact))
     return name.prefix(1).lowercased() + name.dropFirst()
   }
 }
 
 /// A finding is itself a fact, because a library user may assign changed findings to an answer or a warning.
-extension Finding: FlatFact {
-  var flat: Finding { self }
-
+extension Finding: Fact {
   package var lines: [SourcePosition] {
     get { evidence }
     set { evidence = newValue }
@@ -48,7 +55,7 @@ extension StatisticsAnswer {
   ///
   /// Facts of a kind that `FindingKind` lacks, such as changes of membership, are only in the group's history.
   public var findings: [Finding] {
-    get { facts.filter { $0 is any FlatFact }.map { Finding($0) } }
+    get { facts.filter { FlatForm.of($0) != nil }.map { Finding($0) } }
     set { facts = [any Fact](flat: newValue) }
   }
 }

@@ -1,0 +1,27 @@
+import TraceCore
+
+extension StatisticsTimeline {
+  /// The lanes with the downtimes that only peers show, which the released `spans` include.
+  func addingDowntimes(of timelines: Timelines) -> Self {
+    var result = self
+    for (i, lane) in lanes.enumerated() where hasTimes {
+      let periods = timelines[.server(lane.server)]?.periods ?? []
+      result.lanes[i].spans = lane.spans.enumerated().flatMap { place, span -> [Span] in
+        let isLast = place == lane.spans.count - 1
+        guard let end = span.end.time.value.map({ $0.nanoseconds &+ shifts[i] }), span.state != .down,
+          isLast || span.state == .unknown, let begin = span.begin.time.value?.nanoseconds,
+          case let gap = isLast ? Interval(end, .max) : Interval(begin &+ shifts[i], end),
+          let down = periods.overlapping(gap).first(where: { $0.condition == .down }), let line = down.line
+        else { return [span] }
+        let bounds = [max(down.during.begin, gap.begin), down.during.end].map {
+          Stamp(position: line, time: .known(WallTime(nanoseconds: $0 &- shifts[i])))
+        }
+        var (unknown, rest) = (span, span)
+        (unknown.state, unknown.begin, unknown.end) = (.unknown, isLast ? span.end : span.begin, bounds[0])
+        (rest.state, rest.begin, rest.end) = (.down, bounds[0], isLast ? bounds[1] : span.end)
+        return (isLast ? [span] : []) + [unknown, rest].filter { $0.begin.time != $0.end.time }
+      }
+    }
+    return result
+  }
+}

@@ -1,0 +1,19 @@
+extension StatisticsReport {
+  /// Tells the clusters that reject each other's cluster ID about each other.
+  ///
+  /// Each knows the other's hosts by IDs of its own, so the logs that it seems to lack are probably those of the other.
+  mutating func relateSides() {
+    let current = groups.indices.filter { groups[$0].situation != nil && !groups[$0].history.isReplaced }
+    let rejecting = current.filter {
+      groups[$0].situation?.problems.contains { $0.cause?.name == "ClusterIDMismatch" } == true
+    }
+    let sides = current.count == 2 && !rejecting.isEmpty ? current : rejecting
+    for i in sides where sides.count > 1 {
+      let others = sides.filter { $0 != i }.map {
+        (groups[$0].servers, groups[$0].ledger?.current(.leads, .lacksLeader).first)
+      }
+      groups[i].situation?.otherSides = others
+      groups[i].situation?.missingLogs = []
+    }
+  }
+}
