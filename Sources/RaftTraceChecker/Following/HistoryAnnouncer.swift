@@ -96,12 +96,29 @@ struct HistoryAnnouncer {
       news.append(hasEnded ? .recovery(incident, in: group) : .incident(incident, in: group))
       current[i].announced = incident
     }
-    // An incident vanishes if later lines show that it was only the wait for a peer.
+    // An incident vanishes if later lines show that it was only the wait for a peer, or part of a larger one.
     for gone in earlier where gone.announced?.isOngoing == true {
-      news.append(.recovery(gone.incident.ended, in: group))
+      if let told = gone.announced, let timelines = group.ledger?.timelines,
+        Self.persists(told, in: timelines)
+      {
+        current.append(Tracked(incident: told, since: gone.since, announced: told))
+      } else {
+        news.append(.recovery(gone.incident.ended, in: group))
+      }
     }
     tracked[group.group] = current
     return news
+  }
+
+  /// Whether the timelines still end in a fault of an incident's victims, or of the cluster if it has none.
+  private static func persists(_ incident: Incident, in timelines: Timelines) -> Bool {
+    guard !incident.victims.isEmpty else {
+      return incident.impact != .none && timelines.cluster.atEnd.writes?.condition == .refused
+    }
+    let faults: [ServerTimeline.Condition?] = [
+      .down, .unreachable, .cutOff, .failing, .candidate, .leaderless,
+    ]
+    return incident.victims.contains { faults.contains(timelines[$0]?.atEnd.condition) }
   }
 
   private static func isNews(_ tracked: Tracked) -> Bool {

@@ -17,7 +17,7 @@ extension WrittenLogs {
   /// Each claim as its rule, its basis, "current" if it is, its kind, its cause and its subjects.
   func claims() throws -> [String] {
     let result = try check()
-    return (result.diagnosis.cluster?.ledger?.claims ?? []).map { claim in
+    return (result.diagnosis.cluster?.ledger?.standing ?? []).map { claim in
       let subjects = claim.says.subjects.map { party in
         let names = party.server.map(result.symbols.everyName) ?? []
         return (1...3).first {

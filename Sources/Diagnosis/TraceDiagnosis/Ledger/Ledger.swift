@@ -2,11 +2,15 @@ package import TraceCore
 
 /// Everything that the diagnosis states about one group, each statement with its basis.
 ///
-/// Claims are only appended. Reports, JSON, warnings and pictures query them, and infer nothing themselves.
+/// Rules only append claims. Reports, JSON, warnings and pictures query them, and infer nothing themselves.
 package struct Ledger: Sendable {
+  /// By ID, including those that the last pass withdrew.
   package private(set) var claims: [Claim] = []
+  private(set) var withdrawn: Set<Int> = []
   /// The number of older leaderships and processes that have no claims, because of the limit on detail.
   package internal(set) var omittedCount = 0
+  /// What the claims come to, once all rules have been applied.
+  package internal(set) var timelines = Timelines()
   /// Nil for the unnamed group of a program that has only one.
   package let groupName: String?
   /// The rule that is being applied.
@@ -36,6 +40,7 @@ package struct Ledger: Sendable {
       rule.apply(seen, &self)
     }
     rule = nil
+    withdrawContradictedGuesses()
   }
 
   // MARK: - Appending
@@ -112,7 +117,20 @@ package struct Ledger: Sendable {
     return claim
   }
 
+  /// Takes a claim, and all that rests on it, out of the answers to all queries.
+  mutating func withdraw(_ claim: Claim) {
+    for later in claims[claim.id...]
+    where later.id == claim.id || later.premises.contains(where: withdrawn.contains) {
+      guard withdrawn.insert(later.id).inserted else { continue }
+      byKind[later.kind]?.removeAll { $0 == later.id }
+      for party in later.says.subjects { bySubject[party]?[later.kind]?.removeAll { $0 == later.id } }
+    }
+    explanations = explanations.filter { !withdrawn.contains($0.value) }
+  }
+
   // MARK: - Queries
+
+  package var standing: [Claim] { claims.filter { !withdrawn.contains($0.id) } }
 
   package func all(_ kinds: Proposition.Kind...) -> [Claim] {
     kinds.flatMap { byKind[$0] ?? [] }.map { claims[$0] }

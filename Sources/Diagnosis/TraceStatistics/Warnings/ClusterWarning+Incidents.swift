@@ -18,7 +18,8 @@ extension ClusterWarning {
       let hasSymptoms = incident.impact != .none || cause.effect != .slows
       guard kind.isSymptom && hasSymptoms || cause.warnings.contains(kind.name) else { return false }
       // Only the loss of a server or of the leader has symptoms on other servers.
-      let isLocal = [.removed, .leaderChange, .lostState].contains(incident.impact)
+      let isLocal =
+        [.removed, .leaderChange, .lostState].contains(incident.impact) && !incident.victims.isEmpty
       guard !isLocal || servers.isEmpty || servers.contains(where: { incident.victims.contains(.server($0)) })
       else { return false }
       return times.isEmpty || times.contains { incident.isNear($0) }

@@ -6,9 +6,11 @@ public struct ClusterWarning: Hashable, Sendable {
   public var group: GroupID
   /// Most important first; never empty.
   package var facts: [any Fact]
+  /// The claims about the end of the logs that the warning states, those about the cluster first.
+  package let claims: [Claim]
 
-  package init(_ kind: WarningKind, group: GroupID, facts: [any Fact]) {
-    (self.kind, self.group, self.facts) = (kind, group, facts)
+  package init(_ kind: WarningKind, group: GroupID, facts: [any Fact], claims: [Claim] = []) {
+    (self.kind, self.group, self.facts, self.claims) = (kind, group, facts, claims)
   }
 
   /// The servers that the facts are about, without repetitions.
@@ -23,6 +25,14 @@ public struct ClusterWarning: Hashable, Sendable {
   /// "probably " if the facts are ends of leaderships whose reasons are all guessed, and otherwise empty.
   var probably: String {
     facts.allSatisfy { ($0 as? ClusterHistory.LeadershipEnd)?.isGuess == true } ? "probably " : ""
+  }
+
+  /// The first claim, about the subjects of all that are like it.
+  func claimed(_ words: any Wording) -> String? {
+    claims.first.map { first in
+      let alike = claims.filter { $0.kind == first.kind && $0.isGuess == first.isGuess }
+      return first.clause(words, about: alike.compactMap(\.subject).uniqued)
+    }
   }
 
   /// A clause that says what is wrong, with the servers that it is about.

@@ -1,11 +1,11 @@
 import TraceCore
 
-/// What the rule of a warning may read: the history of a group, and its facts in the time window by kind.
+/// What the rule of a warning may read: the diagnosis of a group, and its facts in the time window by kind.
 ///
 /// Normal operation raises no warning: waiting for peers at startup, one failover, a planned shutdown.
 struct WarningEvidence {
   let group: GroupRecord
-  let history: ClusterHistory
+  let diagnosis: GroupDiagnosis
   /// The pairs of guessed events that apply different commands at one index.
   let divergences: [Contradiction]
   let incidents: [Incident]
@@ -14,11 +14,11 @@ struct WarningEvidence {
   private var places: [ObjectIdentifier: [(answer: Int, fact: Int)]] = [:]
 
   init(
-    _ group: GroupRecord, _ history: ClusterHistory, _ answers: [StatisticsAnswer],
+    _ group: GroupRecord, _ diagnosis: GroupDiagnosis, _ answers: [StatisticsAnswer],
     incidents: [Incident], divergences: [Contradiction]
   ) {
     (self.answers, self.incidents) = (answers, incidents)
-    (self.group, self.history, self.divergences) = (group, history, divergences)
+    (self.group, self.diagnosis, self.divergences) = (group, diagnosis, divergences)
     for (i, answer) in answers.enumerated() {
       for (j, fact) in answer.facts.enumerated() {
         places[ObjectIdentifier(type(of: fact)), default: []].append((i, j))
@@ -26,13 +26,18 @@ struct WarningEvidence {
     }
   }
 
+  var history: ClusterHistory { diagnosis.history }
+  var ledger: Ledger { diagnosis.ledger }
+
   /// Most serious first.
   var warnings: [ClusterWarning] {
     WarningKind.all.filter { !isGuess || $0.holdsForGuess }.compactMap { kind in
       // A tester's partitions and crashes cause the other warnings on purpose.
       guard group.progress == nil || kind.category == .suspectedViolation else { return nil }
-      let facts = kind.rule(self)
-      return facts.isEmpty ? nil : ClusterWarning(kind, group: group.group, facts: facts)
+      let claims = kind.claims(self).filter { group.period.overlaps(StatedClaim($0, ledger).lines) }
+      var facts = kind.rule(self)
+      if facts.isEmpty { facts = claims.map { StatedClaim($0, ledger) } }
+      return facts.isEmpty ? nil : ClusterWarning(kind, group: group.group, facts: facts, claims: claims)
     }
   }
 
@@ -67,43 +72,43 @@ struct WarningEvidence {
       let elected = end.lines.last?.time
     else { return false }
     return history.server(successor.leader)?.processes.contains { process in
-      process.start?.time.map { (0...5_000_000_000).contains(elected.nanoseconds &- $0.nanoseconds) } ?? false
+      process.start?.time.map { (0...Thresholds.settling).contains(elected.nanoseconds &- $0.nanoseconds) }
+        ?? false
     } ?? false
+  }
+
+  /// The claim behind a final period of the cluster's timeline, if that has a condition.
+  ///
+  /// A cluster that was shut down, or whose only voter has ended, lacks nothing but that process.
+  func claims<Condition>(that period: TimelinePeriod<Condition>?, is condition: Condition) -> [Claim] {
+    guard let id = period?.claim, period?.condition == condition, !history.finalState.hasShutDown,
+      ledger.claims[id].says.count != 1 || !ledger.current(.lacksLeader).isEmpty
+    else { return [] }
+    return [ledger.claims[id]]
+  }
+
+  /// The incidents that have one of some claims as an effect.
+  func incidents(stating claims: [Claim]) -> [Incident] {
+    let ids = Set(claims.map(\.id))
+    return incidents.filter {
+      !ids.isDisjoint(with: $0.effects.map(\.id) + $0.explanations.flatMap(\.premises))
+    }
+  }
+
+  /// What shows that servers have no leader when the logs end, or long had none when their own logs end; the longest first.
+  var withoutLeader: [any Fact] {
+    let facts = ledger.current(.lacksLeader).sorted { $0.during.begin < $1.during.begin }.map {
+      $0.fact ?? StatedClaim($0, ledger)
+    }.filter { group.period.overlaps($0.datingLines) }
+    let elections = all(OngoingElection.self).sorted {
+      $0.duration.lower.value ?? 0 > $1.duration.lower.value ?? 0
+    }
+    return [any Fact](
+      joining: elections, facts.filter { fact in !elections.contains { $0.server == fact.subject } })
   }
 
   var endsWithoutLeader: Bool {
-    !all(OngoingElection.self).isEmpty
+    !withoutLeader.isEmpty
       || group.servers.allSatisfy { $0.segments.allSatisfy { $0.leader == nil } }
-  }
-
-  /// Whether a fact lies between its server's first start and its first leader, when its peers may not be up yet.
-  func isDuringStartup(_ fact: any Fact) -> Bool {
-    guard let record = fact.subject.flatMap(group.history), record.milestones.contains(where: \.isStart),
-      let line = fact.lines.last
-    else { return false }
-    if let joined = record.segments.first(where: { $0.leader != nil })?.begin.position,
-      joined.file == line.file, line <= joined
-    {
-      // A follower need not name its leader, so it may have had one before.
-      guard let first = history.leaderships.first, first.isFirstOfCluster, let elected = first.start.time,
-        let begin = fact.lines.first?.time,
-        record.clusterBegin(before: .zero)?.time.value.map({ $0 < elected }) == true
-      else { return true }
-      return begin <= elected
-    }
-    guard let first = history.leaderships.first, first.isFirstOfCluster, let elected = first.start.time,
-      let time = line.time
-    else { return false }
-    return time.nanoseconds &- elected.nanoseconds <= ServerRecord.awakening
-  }
-
-  /// Whether a fact is about the last minute of a cluster whose servers all shut down.
-  func isDuringShutdown(_ fact: any Fact) -> Bool {
-    guard group.servers.allSatisfy({ $0.segments.last?.isUp != true }), let begin = fact.lines.first?.time
-    else { return false }
-    let records = fact.subject.flatMap(group.history).map { [$0] } ?? group.servers
-    return records.compactMap { $0.segments.last?.begin.time.value }.max().map {
-      $0.nanoseconds &- begin.nanoseconds <= ServerRecord.pauseMaximum
-    } ?? false
   }
 }

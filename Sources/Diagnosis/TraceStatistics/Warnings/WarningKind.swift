@@ -46,6 +46,8 @@ public struct WarningKind: Hashable, Comparable, Sendable {
   var title: @Sendable (ClusterWarning, any Wording) -> String? = { _, _ in nil }
   /// The clause after the verdict; nil for the summary.
   var outcome: @Sendable (ClusterWarning, any Wording) -> String? = { _, _ in nil }
+  /// The claims about the end of the logs that raise the warning, even if `rule` finds no fact.
+  var claims: @Sendable (WarningEvidence) -> [Claim] = { _ in [] }
   /// The facts that raise the warning, most important first.
   var rule: @Sendable (WarningEvidence) -> [any Fact] = { _ in [] }
 

@@ -11,7 +11,7 @@ struct ClaimsJSON {
     let groups = statistics.groups + statistics.groupWithoutEvents.asList
     writer.array("claims") { list in
       for group in groups {
-        for claim in group.ledger?.claims ?? [] { list.object { write(claim, of: group.group, to: &$0) } }
+        for claim in group.ledger?.standing ?? [] { list.object { write(claim, of: group.group, to: &$0) } }
       }
     }
     let omitted = groups.reduce(0) { $0 + ($1.ledger?.omittedCount ?? $1.history.leaderships.count) }

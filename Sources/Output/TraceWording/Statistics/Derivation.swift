@@ -59,12 +59,15 @@ package struct DerivationBuilder {
   {
     let (title, facts) = ("warning: \(words.title(warning))", Array(warning.facts.prefix(limit)))
     let group = groups.first { $0.group == warning.group }
-    let claims = facts.compactMap { fact in group?.ledger?.claims.last { $0.fact?.isSame(as: fact) == true } }
+    if let group, group.ledger != nil, !warning.claims.isEmpty {
+      return derive(title, from: warning.claims, in: group)
+    }
+    let claims = facts.compactMap { fact in group?.ledger?.standing.last { $0.fact?.isSame(as: fact) == true }
+    }
     guard let group, claims.count == facts.count else {
       return list(title, facts, basis: "evidence for \(warning.kind.name)")
     }
-    let cluster = warning.kind == .leaderless ? group.ledger?.current(.noLeader) : nil
-    return derive(title, from: (cluster ?? []) + claims, in: group)
+    return derive(title, from: claims, in: group)
   }
 
   /// Derives an election, the end of the leadership before it, and the time between them.

@@ -19,7 +19,7 @@ extension WarningKind {
       // The elections of one server that cannot reach the others are reported as NoQuorum.
       let storms = evidence.all(ElectionStorm.self).filter { storm in
         storm.onlyCandidate.map { candidate in
-          !evidence.isDuringStartup(storm)
+          !evidence.diagnosis.isNoise(storm)
             && !evidence.all(Isolation.self).contains { $0.server == candidate }
         } ?? true
       }

@@ -14,7 +14,7 @@ extension WarningKind {
         .compactMap { $0.isReelectionOfOnlyVoter ? nil : Churn.Change($0) }
         .sorted { $0.election.time?.nanoseconds ?? 0 < $1.election.time?.nanoseconds ?? 0 }
       let times = unplanned.compactMap(\.election.time?.nanoseconds)
-      let isDense = zip(times, times.dropFirst(2)).contains { $1 &- $0 <= 3_600_000_000_000 }
+      let isDense = zip(times, times.dropFirst(2)).contains { $1 &- $0 <= Thresholds.churn }
       return isDense || unplanned.count >= 10 ? Churn.counts(of: unplanned) : []
     })
 }

@@ -14,18 +14,17 @@ extension WarningKind {
       let servers = warning.servers
       let isGuess = warning.facts.all(ClusterHistory.VoterShortage.self).allSatisfy(\.isGuess)
       return servers.isEmpty
-        ? "a majority of the voters was \(isGuess ? "probably " : "")down"
+        ? warning.claimed(words) ?? "a majority of the voters was \(isGuess ? "probably " : "")down"
         : "\(words.few(servers)) could not reach a quorum"
     },
     outcome: { warning, words in warning.servers.isEmpty ? warning.title(words) : nil },
+    claims: { $0.claims(that: $0.ledger.timelines.cluster.atEnd.quorum, is: .lost) },
     rule: { evidence in
-      let reported = [any Fact](joining: evidence.all(Isolation.self), evidence.reports(.quorumMissing))
-        .filter { !evidence.isDuringStartup($0) && !evidence.isDuringShutdown($0) }
       // A cluster that is shut down or restarted as a whole passes through a short time without a quorum.
       let shortages = evidence.all(ClusterHistory.VoterShortage.self).filter {
-        $0.isNotable && ($0.atLeast >= 5_000_000_000 || $0.isOngoing && !$0.isPlanned)
-          && !evidence.isDuringShutdown($0)
+        $0.isNotable && ($0.atLeast >= Thresholds.settling || $0.isOngoing && !$0.isPlanned)
       }
-      return [any Fact](joining: reported, shortages)
+      return [any Fact](joining: evidence.all(Isolation.self), evidence.reports(.quorumMissing), shortages)
+        .filter { !evidence.diagnosis.isNoise($0) }
     })
 }

@@ -13,7 +13,7 @@ extension WarningKind {
     },
     outcome: { warning, _ in "a leader \(warning.probably)lost its quorum" },
     rule: { evidence in
-      let ends = evidence.ends(.quorumLost).filter { $0.successor != nil || !evidence.isDuringShutdown($0) }
+      let ends = evidence.ends(.quorumLost).filter { $0.successor != nil || !evidence.diagnosis.isNoise($0) }
       return [any Fact](joining: ends, evidence.unplacedLeaders(.quorumLost))
     })
 }

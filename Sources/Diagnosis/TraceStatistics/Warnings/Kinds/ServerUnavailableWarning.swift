@@ -4,15 +4,14 @@ extension WarningKind {
     name: "ServerUnavailable", category: .noProgress,
     summary: "a server is down or unreachable",
     meaning:
-      "When the logs end, a server that was neither shut down nor removed is down or unreachable, and errors show that.",
+      "When the logs end, a server that was neither shut down nor removed is down or unreachable.",
     causes: "The cluster tolerates one failure less until the server is back.",
     remedy:
       "Remove the cause that the incident names.",
     holdsForGuess: true, title: Incident.title, outcome: Incident.title,
     rule: { evidence in
-      evidence.incidents.filter {
-        $0.isOngoing && !$0.isPlanned && [.down, .cutOff].contains($0.impact)
-          && $0.evidence.contains { $0 is Problem }
+      evidence.incidents(stating: evidence.ledger.current(.down, .unreachable, .cutOff)).filter {
+        $0.isOngoing && !$0.isPlanned && ($0.cause != nil || $0.evidence.contains { $0 is Problem })
       }
     })
 }

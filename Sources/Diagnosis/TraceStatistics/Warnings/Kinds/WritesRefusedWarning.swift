@@ -7,5 +7,5 @@ extension WarningKind {
     causes: "The usual causes are a database at its quota, and too little free disk space or memory.",
     remedy: "Remove the cause that the incident names, and clear the alarm if it does not clear by itself.",
     holdsForGuess: true, title: Incident.title, outcome: Incident.title,
-    rule: { $0.incidents.filter { $0.impact == .refusesWrites } })
+    rule: { $0.incidents(stating: $0.ledger.all(.refusesWrites)) })
 }
