@@ -17,9 +17,9 @@ class Crash(Exception):
     """The program ended by a signal, hung, or printed something other than a report."""
 
 
-def check(binary: str, excerpt: Excerpt, *options: str) -> subprocess.CompletedProcess[str]:
+def run(binary: str, excerpt: Excerpt, *arguments: str) -> subprocess.CompletedProcess[str]:
     with tempfile.TemporaryDirectory() as folder:
-        command = [binary, "check", *options, *excerpt.write(Path(folder))]
+        command = [binary, *arguments, *excerpt.write(Path(folder))]
         try:
             return subprocess.run(
                 command, cwd=folder, capture_output=True, encoding="utf-8", errors="replace", check=False, timeout=TIME_LIMIT
@@ -30,7 +30,7 @@ def check(binary: str, excerpt: Excerpt, *options: str) -> subprocess.CompletedP
 
 def report(binary: str, excerpt: Excerpt) -> JSON | None:
     """None if the program declines the excerpt. It must not decline the whole logs, or a day of them."""
-    result = check(binary, excerpt, "--output", "json")
+    result = run(binary, excerpt, "check", "--output", "json")
     if result.returncode == UNUSABLE_INPUT and not result.stdout and excerpt.may_be_declined:
         return None
     if not 0 <= result.returncode < 128 or not result.stdout:
@@ -44,8 +44,8 @@ def report(binary: str, excerpt: Excerpt) -> JSON | None:
     return value
 
 
-def first_screen(binary: str, excerpt: Excerpt) -> str:
-    result = check(binary, excerpt)
+def output(binary: str, excerpt: Excerpt, *arguments: str) -> subprocess.CompletedProcess[str]:
+    result = run(binary, excerpt, *arguments)
     if not 0 <= result.returncode < 128:
-        raise Crash(f"exit status {result.returncode} without --output json")
-    return result.stdout
+        raise Crash(f"exit status {result.returncode} from {' '.join(arguments)}")
+    return result

@@ -23,14 +23,14 @@ def try_all(paths: list[Path], options: Options, *, jobs: int, verbose: bool) ->
     print(f"\nClaims, by kind of cut\n\n{cuts_table(trials)}\n")
     if rules := rules_table(trials):
         print(f"Rules with a false claim or a wrong guess\n\n{rules}\n")
-    print("\n".join([*stability(trials), *first_screens(trials), advice(trials)]))
+    print("\n".join([*stability(trials), *first_screens(trials), advice(trials), agreement(trials)]))
     reasons = failures(trials)
     print(f"\nFailed: {'; '.join(reasons)}." if reasons else "\nPassed.")
     return not reasons
 
 
 def print_details(trial: Trial, verbose: bool) -> None:
-    details = [f"crash: {trial.crash}"] if trial.crash else trial.unsafe_advice + trial.inventions
+    details = [f"crash: {trial.crash}"] if trial.crash else trial.breaches
     if verbose:
         details += trial.errors + [f"first screen: {each}" for each in trial.omissions]
         if trial.differences:
@@ -96,6 +96,11 @@ def advice(trials: list[Trial]) -> str:
     return f"{steps.count(None)} of {len(steps)} steps of advice are safe."
 
 
+def agreement(trials: list[Trial]) -> str:
+    read = [trial for trial in trials if not trial.is_declined and not trial.crash]
+    return f"The claims and the outputs agree for {sum(not trial.disagreements for trial in read)} of {len(read)} inputs."
+
+
 def failures(trials: list[Trial]) -> list[str]:
     counts, crashes = tally(trials), sum(trial.crash is not None for trial in trials)
     right, guesses = counts[Grade.RIGHT_GUESS], counts[Grade.RIGHT_GUESS] + counts[Grade.WRONG_GUESS]
@@ -104,6 +109,7 @@ def failures(trials: list[Trial]) -> list[str]:
         (counts[Grade.FALSE] > 0, f"{counts[Grade.FALSE]} of {judged(counts)} claims are false"),
         (any(trial.unsafe_advice for trial in trials), "some advice is unsafe"),
         (any(trial.inventions for trial in trials), "a server is invented"),
+        (any(trial.disagreements for trial in trials), "claims or outputs disagree"),
         (10 * right < 9 * guesses, f"{right} of {guesses} guesses are right, which is fewer than 9 of 10"),
         (judged(counts) == 0, "no claim was judged"),
     ]

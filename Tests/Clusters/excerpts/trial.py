@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from pathlib import Path
 
-from excerpts import days, program
+from excerpts import agreement, days, program
 from excerpts.case import Case, Facts
 from excerpts.claims import Claim, Translation, read_claims
 from excerpts.cuts import seeded_excerpts, whole
@@ -51,6 +51,7 @@ class Trial:
     errors: list[str] = field(default_factory=list)  # false claims and wrong guesses
     advice: list[str | None] = field(default_factory=list)  # for each step, why it is unsafe
     inventions: list[str] = field(default_factory=list)  # of servers
+    disagreements: list[str] = field(default_factory=list)  # between claims, or between outputs
     crash: str | None = None
     is_declined: bool = False
     differences: list[str] | None = None  # from the claims about the whole logs, if only a clock or a zone was changed
@@ -60,6 +61,11 @@ class Trial:
     @property
     def unsafe_advice(self) -> list[str]:
         return [f"unsafe advice {why}" for why in self.advice if why]
+
+    @property
+    def breaches(self) -> list[str]:
+        """What fails the test, besides false claims and crashes."""
+        return self.unsafe_advice + self.inventions + [f"disagreement: {each}" for each in self.disagreements]
 
 
 def try_recording(options: Options, recording: Path) -> list[Trial]:
@@ -79,9 +85,10 @@ def try_recording(options: Options, recording: Path) -> list[Trial]:
             claims = claims_of(report or {}, whole_report, excerpt, facts)
             grade_all(claims, Case(facts, excerpt), trial)
             trial.advice = advice_of(report or {}, whole_report, excerpt, facts)
+            screen = compare_outputs(options.binary, excerpt, report, trial) if report else ""
             if excerpt.kind == "whole" and report:
                 whole_report, whole_claims = report, claims
-                trial.screen, trial.omissions = count_first_screen(report, program.first_screen(options.binary, excerpt), facts)
+                trial.screen, trial.omissions = count_first_screen(report, screen, facts)
             elif excerpt.kind in ("clock", "zone"):
                 trial.differences = differences(whole_claims, claims)
             elif excerpt.kind in days.KINDS and report:
@@ -89,10 +96,18 @@ def try_recording(options: Options, recording: Path) -> list[Trial]:
                 trial.inventions = invented_servers(report, facts.truth, names)
         except program.Crash as crash:
             trial.crash = str(crash)
-        if options.keep and (trial.errors or trial.unsafe_advice or trial.inventions or trial.crash):
+        if options.keep and (trial.errors or trial.breaches or trial.crash):
             keep(excerpt, trial, options.binary, options.keep / recording.name / f"{position}-{excerpt.kind.replace(' ', '-')}")
         trials.append(trial)
     return trials
+
+
+def compare_outputs(binary: str, excerpt: Excerpt, report: JSON, trial: Trial) -> str:
+    """Returns the first screen."""
+    screen = program.output(binary, excerpt, "check", "--fail-on", agreement.FAILING)
+    page = program.output(binary, excerpt, "render", "--as", "html", "-o", "-")
+    trial.disagreements = list(agreement.disagreements(report, screen.stdout, screen.returncode, page.stdout))
+    return screen.stdout
 
 
 def claims_of(report: JSON, whole_report: JSON, excerpt: Excerpt, facts: Facts) -> list[Claim]:
@@ -143,6 +158,6 @@ def keep(excerpt: Excerpt, trial: Trial, binary: str, folder: Path) -> None:
     excerpt.write(folder)
     screen = ""
     with suppress(program.Crash):
-        screen = program.first_screen(binary, excerpt)
-    problems = [f"crash: {trial.crash}"] if trial.crash else trial.errors + trial.unsafe_advice + trial.inventions
+        screen = program.output(binary, excerpt, "check").stdout
+    problems = [f"crash: {trial.crash}"] if trial.crash else trial.errors + trial.breaches
     (folder / "screen.txt").write_text("\n".join([f"{trial.run}: {trial.cut}", *problems, "", screen]), encoding="utf-8")

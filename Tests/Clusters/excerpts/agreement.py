@@ -1,0 +1,89 @@
+"""Compares the headline, the warnings, the exit status, the history and the picture of one input with its claims, exactly."""
+
+import re
+from collections.abc import Iterator
+
+from excerpts import picture
+from excerpts.contradictions import contradictions
+from scoring.report import JSON
+
+# The first screen is requested with `--fail-on` for this warning.
+FAILING = "Leaderless"
+
+# The states of a server in the history, each with its kinds of claims. The first that is claimed counts.
+STATES = {"removed": ["removed"], "down": ["down"], "unreachable": ["unreachable"], "failing": ["failing", "cannotJoin"]}
+
+
+def kinds_in_headline(screen: str) -> set[str]:
+    """The kinds of claims that the headline states in the present tense. Nothing else here reads the screen."""
+    headline = " ".join(re.split(r"\n(?! {4})", screen)[0].replace("probably", "").split())
+    phrases = {
+        "noLeader": r"cluster has no leader",
+        "lacksLeader": r"(?<!cluster) ha(s|ve) no leader(?! when (its|their) log)",
+        "noQuorum": r"cluster has no quorum",
+        "refusesWrites": r"cluster refuses writes",
+        "down": r" (is|are) down",
+        "unreachable": r" (is|are) unreachable",
+    }
+    return {kind for kind, phrase in phrases.items() if re.search(phrase, headline.split(": ")[0])}
+
+
+def disagreements(report: JSON, screen: str, status: int, page: str) -> Iterator[str]:
+    claims, warnings = report.get("claims", []), report.get("warnings", [])
+    for kind in sorted(kinds_in_headline(screen) - {each["kind"] for each in claims if each["isCurrent"]}):
+        yield f"the headline says {kind}, and no claim does"
+    if (status == 1) != (report.get("verdict") == "violates" or any(each["name"] == FAILING for each in warnings)):
+        yield f"--fail-on {FAILING} exits with {status}"
+    pictures = picture.read(page)
+    for group in sorted({each["group"] for each in claims}):
+        own = [each for each in claims if each["group"] == group]
+        yield from contradictions(own)
+        for history in (each for each in report.get("history", []) if each["group"] == group):
+            yield from compare_history(history, own)
+            yield from compare_warnings([each for each in warnings if each["group"] == group], own, history)
+            if group in pictures:
+                yield from picture.compare(pictures[group], history)
+
+
+def current(claims: list[JSON], *kinds: str) -> list[JSON]:
+    return [each for each in claims if each["isCurrent"] and each["kind"] in kinds]
+
+
+def servers(claims: list[JSON]) -> set[str]:
+    return {name for each in claims for name in each["servers"]}
+
+
+def compare_history(history: JSON, claims: list[JSON]) -> Iterator[str]:
+    final, leaders = history.get("final", {}), servers(current(claims, "leads"))
+    if leaders != {final.get("leader")} - {None}:
+        yield f"the history ends with the leader {final.get('leader')}, and the claims with {sorted(leaders)}"
+    if (final.get("hasLeader") is False) != bool(current(claims, "noLeader")):
+        yield f"hasLeader is {final.get('hasLeader')}, unlike the claims"
+    if (final.get("acceptsWrites") is False) != bool(current(claims, "noLeader", "noQuorum", "refusesWrites")):
+        yield f"acceptsWrites is {final.get('acceptsWrites')}, unlike the claims"
+    for server in history["servers"]:
+        name, state = server["name"], server.get("state")
+        claimed = [each for each, kinds in STATES.items() if name in servers(current(claims, *kinds)) - leaders]
+        if claimed[:1] != ([state] if state in STATES else []):
+            yield f"{name} is {state} in the history, and {claimed} in the claims"
+
+
+def compare_warnings(warnings: list[JSON], claims: list[JSON], history: JSON) -> Iterator[str]:
+    named = {each["name"]: each for each in warnings}
+    required = {"lacksLeader": "Leaderless", "refusesWrites": "WritesRefused"}
+    # A cluster that was shut down as a whole needs no leader.
+    if not all(each.get("state") in ("down", "removed") for each in history["servers"] if each.get("files")):
+        required |= {"noLeader": "Leaderless", "noQuorum": "NoQuorum"}
+    for claim in current(claims, *required):
+        if required[claim["kind"]] not in named:
+            yield f"“{claim['says']}” raises no {required[claim['kind']]}"
+    grounds = {
+        "Leaderless": [each for each in claims if each["kind"] in ("lacksLeader", "noLeader")],
+        "WritesRefused": [each for each in claims if each["kind"] == "refusesWrites"],
+        "ServerUnavailable": current(claims, "down", "unreachable", "cutOff"),
+    }
+    for name in sorted(grounds.keys() & named.keys()):
+        if not grounds[name]:
+            yield f"no claim is behind {name}"
+        elif all(each["basis"] == "guessed" for each in grounds[name]) and "probably" not in named[name]["says"]:
+            yield f"{name} states a guess as a fact"
