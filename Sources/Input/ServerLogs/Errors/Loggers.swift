@@ -46,7 +46,7 @@ struct Loggers {
     }
   }
 
-  /// Records that the latest line is the server's. Plain text vouches for other plain text only if it shows a step of Raft.
+  /// Records that the latest line is the server's; plain text vouches for other plain text only if it shows a step of Raft.
   mutating func recognize(showsRaft: Bool = false) {
     if current == Self.plain, !showsRaft { current = Self.server } else { all[current].isRecognized = true }
   }
