@@ -35,6 +35,8 @@ def disagreements(report: JSON, screen: str, status: int, page: str) -> Iterator
     if (status == 1) != (report.get("verdict") == "violates" or any(each["name"] == FAILING for each in warnings)):
         yield f"--fail-on {FAILING} exits with {status}"
     pictures = picture.read(page)
+    if not pictures and any(len(each.get("leaderships", [])) > 1 for each in report.get("history", [])):
+        yield "the leader changed, and the viewer has no timeline"
     for group in sorted({each["group"] for each in claims}):
         own = [each for each in claims if each["group"] == group]
         yield from contradictions(own)

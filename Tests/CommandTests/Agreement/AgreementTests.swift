@@ -109,7 +109,7 @@ struct AgreementTests {
       .filter { $0[2] == .string("outage") }.map { ($0[1].number ?? 0) - ($0[0].number ?? 0) }
     for length in history.certainOutages {
       #expect(
-        shaded.contains { abs($0 - length) <= 1 }, "viewer, group \(history.group): \(shaded) lacks \(length)"
+        shaded.contains(length), "viewer, group \(history.group): \(shaded) lacks \(length)"
       )
     }
     #expect(shaded.count <= history.outages.count, "viewer, group \(history.group)")

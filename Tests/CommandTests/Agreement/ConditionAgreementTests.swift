@@ -19,13 +19,12 @@ struct ConditionAgreementTests {
       func diagram(_ options: String) throws -> String {
         try output("render -o - \(options) --group \(RecordedRun.quoted(group))")
       }
-      timeline.expect(DrawnMoment.all(inViewer: data), within: 1, "viewer, \(group)")
+      timeline.expect(DrawnMoment.all(inViewer: data), "viewer, \(group)")
       timeline.expect(
-        DrawnMoment.all(inSpaceTimeDiagram: try diagram("--all --view sequence --as svg")), within: 1000,
+        DrawnMoment.all(inSpaceTimeDiagram: try diagram("--all --view sequence --as svg")),
         "space-time diagram, \(group)")
-      // A state is titled with the time of its main event, and includes those of the next second.
       timeline.expect(
-        DrawnMoment.all(inStateGraph: try diagram("--all --as dot")), within: 1_000_000,
+        DrawnMoment.all(inStateGraph: try diagram("--all --as dot")),
         "state graph, \(group)")
       compare(mermaid: try diagram("--all --as mmd"), timeline)
       compare(svg: try diagram("--view timeline --as svg"), timeline)
@@ -78,7 +77,7 @@ struct ConditionAgreementTests {
       let drawn = slices(of: server).filter { Standing($0.name) != .other }
       #expect(
         drawn.elementsEqual(wanted) {
-          Standing($0.name) == $1.standing && abs($0.length - ($1.to - $1.from)) <= 2
+          Standing($0.name) == $1.standing && $0.length == $1.to - $1.from
         },
         "Perfetto has \(drawn) for \(wanted)")
     }
@@ -95,9 +94,9 @@ struct ConditionAgreementTests {
         !last.words.hasPrefix("not a member")
       else { continue }
       let isGuess = claim["basis"]?.text == "guessed"
-      // A leader's own lines show it in office until the last of them.
-      let allowed = isGuess ? ["probably " + word] + (word == "leader" ? [word] : []) : [word]
-      #expect(allowed.map(Standing.init).contains(last.standing), "\(claim["says"]?.text ?? ""), but \(last)")
+      #expect(
+        last.standing == Standing(isGuess ? "probably " + word : word),
+        "\(claim["says"]?.text ?? ""), but \(last)")
     }
   }
 }

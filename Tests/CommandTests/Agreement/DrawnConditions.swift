@@ -51,23 +51,20 @@ struct DrawnTimeline {
     skew = run.list("lanes").map { abs($0["shift"]?.number ?? 0) }.reduce(0, +)
   }
 
-  /// Expects that each moment of a view shows every server as the timeline does at about that time.
-  func expect(_ moments: [DrawnMoment], within tolerance: Int, _ view: String) {
+  /// Expects that each moment of a view shows every server as the timeline does at that time.
+  func expect(_ moments: [DrawnMoment], _ view: String) {
     #expect(
       moments.contains { !$0.standings.isEmpty } || bars.allSatisfy { $0.standing == .other },
       "\(view) shows no moment")
     var latest = Int.min
-    let end = bars.map(\.to).max() ?? .max
     let wrong = moments.enumerated().flatMap { i, moment in
       // An event may be drawn after one with a later timestamp, if it depends on that.
-      latest = max(latest, moment.time)
-      // The timeline ends with the last change of a role, and events after that have the conditions of its end.
-      let earliest = min(moments[i...].lazy.map(\.time).min() ?? moment.time, end)
-      let (from, to) = (earliest - tolerance - skew, latest + tolerance + skew)
+      latest = max(latest, moment.time + moment.unit - 1)
+      let earliest = moments[i...].lazy.map(\.time).min() ?? moment.time
+      let (from, to) = (earliest - skew, latest + skew)
       return moment.standings.compactMap { server, standing -> String? in
         let own = bars.filter { $0.server == server }
-        // The timeline may end just before the last events, which change no condition.
-        let near = own.filter { $0.from <= to && $0.to >= min(from, own.last?.to ?? from) }.map(\.standing)
+        let near = own.filter { $0.from <= to && $0.to >= from }.map(\.standing)
         let allowed = near + (from <= own.first?.from ?? .max ? [.other] : [])
         return allowed.contains(standing) ? nil : "\(server) is \(standing) at \(moment.time), not \(near)"
       }
@@ -79,6 +76,8 @@ struct DrawnTimeline {
 /// What a view shows of the servers at one time, in microseconds from midnight.
 struct DrawnMoment {
   let time: Int
+  /// The last digit that the view prints.
+  var unit = 1000
   let standings: [String: Standing]
 
   /// The lanes and the table at each step.
@@ -95,7 +94,7 @@ struct DrawnMoment {
     return columns[0].indices.compactMap { step in
       for row in resumptions[step] ?? [] { standings[names[row[0]]] = states[row[2]] }
       standings[names[columns[0][step] ?? 0]] = states[columns[1][step] ?? 0]
-      return columns[2][step].map { DrawnMoment(time: $0, standings: standings) }
+      return columns[2][step].map { DrawnMoment(time: $0, unit: 1, standings: standings) }
     }
   }
 
