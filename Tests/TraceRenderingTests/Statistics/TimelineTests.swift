@@ -94,7 +94,7 @@ struct TimelineTests {
       ("etcd-105-partition+quota", ["network partition</title>", "its quota", "warnings and errors logged"]),
       (
         "nomad-106-expired-certificate+add-member",
-        [">links of n1.global<", "expired or not yet valid</title>"]
+        [">links of n1.global<", "certificate expired</title>"]
       ),
       ("rabbitmq-132-healthy", ["of group RabbitMQ metadata store"]),
     ])
