@@ -3,7 +3,7 @@ import TraceCore
 
 /// Builds the history of one group, the answers to all questions, the incidents and the warnings.
 struct GroupAnalysis {
-  let group: GroupRecord
+  var group: GroupRecord
   let hosts: HostEvidence
   let options: StatisticsOptions
   let gaps: FileGaps
@@ -20,25 +20,29 @@ struct GroupAnalysis {
 
   var report: StatisticsReport.Group {
     var analysis = HistoryAnalysis(group, hosts)
-    let diagnosis = GroupDiagnosis(analysis, errors: errors, allFiles: allFiles)
+    let diagnosis = GroupDiagnosis(
+      &analysis, errors: errors, allFiles: allFiles, isDrawn: options.includesTimeline)
     let history = diagnosis.history
-    analysis.history = history
-    var answers = StatisticsQuestion.allCases.map { answer(to: $0, analysis) }
+    var diagnosed = self
+    diagnosed.group = diagnosis.groupWithAllSigns
+    var answers = StatisticsQuestion.allCases.map { diagnosed.answer(to: $0, analysis, diagnosis.ledger) }
     for i in answers.indices where !group.period.isUnbounded {
       answers[i].facts.removeAll { !group.period.overlaps($0.datingLines) }
     }
     var report = StatisticsReport.Group(
       group: group.group, servers: group.servers.map(\.server), answers: answers, history: history,
       timeline: options.includesTimeline
-        ? StatisticsTimeline(analysis) : .empty)
+        ? StatisticsTimeline(analysis).addingDowntimes(of: diagnosis.ledger.timelines) : .empty)
     report.shownLeaderships = history.leaderships(in: group.period)
+    if options.includesTimeline { report.timelines = diagnosis.ledger.timelines }
     report.keyEvents = keyEvents
     report.discontinuities = [any Fact](joining: history.restarts, operatorActions)
     guard hasOperator else { return report }
     report.situation = situation(diagnosis, answers, analysis.evidence)
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
-      WarningEvidence(group, history, answers, incidents: report.incidents, divergences: divergences).warnings
+      WarningEvidence(group, diagnosis, answers, incidents: report.incidents, divergences: divergences)
+      .warnings
     report.warnings += progressWarnings(diagnosis.ledger)
     return report
   }
@@ -65,16 +69,18 @@ struct GroupAnalysis {
     }
     let campaigns = [any Fact](
       joining: failed.filter { [.staleLog, .leaderKnown, .notInConfiguration].contains($0.cause) },
-      facts.all(Isolation.self).reversed(), diagnosis.history.ongoingElections, failed)
+      facts.all(Isolation.self).reversed(), diagnosis.ledger.ongoingElections, failed)
     guard var situation = diagnosis.situation(campaigns: campaigns) else { return nil }
     situation.add(
-      excerpt: ExcerptAnalysis(evidence: evidence, history: diagnosis.history, facts: facts).excerptFacts)
+      excerpt: ExcerptAnalysis(evidence: evidence, ledger: diagnosis.ledger, facts: facts).excerptFacts)
     return situation
   }
 
-  private func answer(to question: StatisticsQuestion, _ analysis: HistoryAnalysis) -> StatisticsAnswer {
+  private func answer(to question: StatisticsQuestion, _ analysis: HistoryAnalysis, _ ledger: Ledger)
+    -> StatisticsAnswer
+  {
     switch question {
-    case .noLeader: HistoryAnswers(analysis: analysis).noLeader
+    case .noLeader: HistoryAnswers(analysis: analysis).noLeader(ledger)
     case .depositions: HistoryAnswers(analysis: analysis).depositions
     case .restarts: HistoryAnswers(analysis: analysis).restarts
     case .elections: Elections(group: group, history: analysis.history, options: options).answer
@@ -83,10 +89,13 @@ struct GroupAnalysis {
     case .disturbance: DisruptiveServers(group: group, history: analysis.history).answer
     case .reachability: Reachability(group: group).answer
     case .stalls: Stalls(group: group).answer
-    case .disk: Disk(group: group).answer
+    case .disk: reports(of: [.diskFailed, .slowDisk], for: question, needs: .disks)
     case .clock: Clock(group: group).answer
     case .applyLag: ApplyLag(group: group).answer
-    case .requests: Requests(group: group).answer
+    case .requests:
+      reports(
+        of: [.proposalAborted, .leaderUnknown, .readDropped, .proposalDropped, .slowRead], for: question,
+        needs: .requests)
     case .commitLatency: CommitLatency(group: group).answer
     case .replicationLag: ReplicationLag(group: group).answer
     case .quorumMargin: QuorumMargin(group, analysis.history).answer
@@ -99,10 +108,19 @@ struct GroupAnalysis {
     }
   }
 
+  /// An answer that rests on the servers' warnings alone; each program has its own thresholds, and many never warn.
+  private func reports(
+    of troubles: [TroubleReport.Trouble], for question: StatisticsQuestion, needs lack: Lack
+  ) -> StatisticsAnswer {
+    let facts = group.troubles(troubles)
+    return facts.isEmpty
+      ? .notObservable(question, [lack]) : StatisticsAnswer(question, facts, missing: group.missingLogs)
+  }
+
   private var operatorActions: [ReportedProblem] {
     group.servers.flatMap { record in
       record.troubles.filter { TroubleReport.Trouble.operatorActions.contains($0.trouble) }.map {
-        ReportedProblem(server: record.server, trouble: $0.trouble, lines: [$0.first.position])
+        ReportedProblem([$0], of: record.server)
       }
     }
   }

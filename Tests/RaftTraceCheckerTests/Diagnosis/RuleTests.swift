@@ -34,6 +34,26 @@ import TraceFormat
     }
   }
 
+  private static func ignored(during period: ClosedRange<Int>) -> WrittenCluster {
+    healthy.then {
+      $0.campaign(3, during: period)
+      for second in period {
+        $0.raft(
+          2, at: Double(second),
+          "[logterm: 2, index: 9, vote: 0] ignored MsgVote from \(WrittenCluster.id(3)) [logterm: 2, index: 9] "
+            + "at term 2: lease is not expired (remaining ticks: 8)")
+      }
+    }
+  }
+
+  private static func asking(in term: Int) -> WrittenCluster {
+    healthy.then {
+      $0.raft(
+        3, at: 10, "[logterm: 12, index: 9] sent MsgVote request to \(WrittenCluster.id(1)) at term \(term)")
+      $0.keep([3], since: 5)
+    }
+  }
+
   private static let leftSealed = WrittenVault().then {
     $0.start(2, at: 11)
     $0.refuse(2, during: 10...30)
@@ -58,7 +78,42 @@ import TraceFormat
     }
   }
 
+  private static func asking(_ peers: [Int]) -> WrittenCluster {
+    WrittenCluster(logsVoters: false).then {
+      $0.campaign(2, during: 11...13)
+      for second in 11...13 {
+        for peer in peers {
+          $0.raft(
+            2, at: Double(second) + 0.01,
+            "[logterm: 2, index: 9] sent MsgVote request to \(WrittenCluster.id(peer)) at term \(second - 8)")
+        }
+      }
+    }
+  }
+
+  private static func crashing(times count: Int, thenRunningFor seconds: Double) -> WrittenCluster {
+    healthy.then {
+      for round in 1...count {
+        $0.fail([1], toReach: [3], during: round * 60...round * 60 + 1, refused)
+        $0.start(3, at: Double(round * 60 + 2), term: 2)
+        $0.log(
+          3, at: Double(round * 60 + 3),
+          "I | raft: raft.node: \(WrittenCluster.id(3)) elected leader \(WrittenCluster.id(1)) at term 2")
+      }
+      $0.idle([1, 2, 3], at: Double(count * 60) + seconds)
+    }
+  }
+
   static let examples = [
+    Example(
+      claim: "PolledVoters guessed current voters n1 n2 n3", fires: asking([1, 3]), nearly: asking([1])),
+    Example(
+      claim: "RecurringFault guessed current keepsFailing n3", fires: crashing(times: 3, thenRunningFor: 30),
+      nearly: crashing(times: 3, thenRunningFor: 300)),
+    Example(
+      claim: "RecurringFault guessed current explains Killed n3",
+      fires: crashing(times: 3, thenRunningFor: 30),
+      nearly: crashing(times: 2, thenRunningFor: 30)),
     Example(
       claim: "OneIDTwoLogs guessed suffers DuplicateIdentity",
       fires: WrittenVault().then { $0.join(4, as: 2, at: 31) },
@@ -142,6 +197,13 @@ import TraceFormat
     Example(
       claim: "NoLeaderKnown inferred current lacksLeader n3", fires: partitioned,
       nearly: partitioned.then { $0.idle([1, 2], at: 300) }),
+    Example(
+      claim: "RefusedForLeader guessed current hasLeader n2", fires: ignored(during: 10...20),
+      nearly: ignored(during: 10...11)),
+    Example(
+      claim: "LeftOut guessed current explains LeftOut n3", fires: ignored(during: 10...20),
+      nearly: ignored(during: 10...20).then { $0.campaign(2, term: 3, at: 21) }),
+    Example(claim: "OldLastEntry inferred lacksEntries n3", fires: asking(in: 518), nearly: asking(in: 14)),
     Example(
       claim: "LeaderInOffice inferred current leads n1", fires: healthy.then { $0.idle([2], at: 60) },
       nearly: healthy.then {

@@ -34,6 +34,10 @@ extension Claim {
     case .voters:
       let names = words.names(subjects.compactMap(\.server))
       return "the \(isPlural ? "voters" : "only voter") \(be)\(names)"
+    case .tally:
+      let needed = says.count ?? 0
+      return
+        "\(who) needs \(needed) of at most \(2 &* needed &- 1) voters, and its last count found fewer that answer"
     case .elected: return "\(who) became leader" + (says.term.map { " in term \($0)" } ?? "")
     case .leadershipEnded:
       let phrase = (fact as? ClusterHistory.LeadershipEnd)?.phrase(words) ?? "\(probably)lost leadership"
@@ -60,6 +64,11 @@ extension Claim {
     case .cutOff:
       return "\(who) \(cannot) reach \(others)"
         + (says.count.map { ", which leaves it no majority of the \($0) voters" } ?? "")
+    case .hasLeader: return "\(who) \(has) a leader"
+    case .lacksEntries:
+      let (count, last) = (says.count ?? 0, says.term?.rawValue ?? 0)
+      return "\(who) asked for votes in\(term) with a last entry of term \(last &- UInt64(count)), "
+        + "so it has had no working leader for about \(words.count(count, "term"))"
     case .lacksLeader: return "\(who) \(has) no leader"
     case .noLeader: return "the cluster \(probably)has no leader"
     case .noQuorum:
@@ -68,12 +77,16 @@ extension Claim {
         "the cluster \(probably)\(isCurrent ? "has" : "had") no quorum, with at most \(left) of \(voters) voters"
     case .bareMajority:
       return "one more failure \(probably)\(isCurrent ? "stops" : "would have stopped") the cluster"
+    case .keepsLosingLeader, .keepsFailing:
+      let (subject, fault) = kind == .keepsFailing ? (who, "failing") : ("the cluster", "losing its leader")
+      return
+        "\(subject) \(verb("keeps", "keep", "kept")) \(fault) (\(words.times(says.count ?? 0)) in \(words.duration(during.length)))"
     case .refusesWrites: return "the cluster \(probably)\(isCurrent ? "refuses" : "refused") writes"
     case .acceptsWrites: return "writes are \(probably)possible"
     case .noProgress: return (fact as? ProgressFailure)?.headline(words) ?? ""
     case .suffers:
       let text =
-        says.cause.map { Cause.sentence($0.says, subjects, reporters: says.others, address: nil, words) }
+        says.cause.map { $0.statement(about: subjects, reporters: says.others, address: nil, words) }
         ?? ""
       return (isGuess ? "probably, " : "") + (text.hasSuffix(".") ? String(text.dropLast()) : text)
     case .explains: return "the cause is \(probably)this: \(words.escaped(says.cause?.summary ?? ""))"
@@ -90,6 +103,15 @@ extension Claim {
 }
 
 extension Cause {
+  /// What the cause says about some servers; the values of one line are stated only if it is about a single one.
+  func statement(about subjects: [Party], reporters: [Party], address: String?, _ words: any Wording)
+    -> String
+  {
+    let text = Self.sentence(says, subjects, reporters: reporters, address: address, words)
+    guard subjects.count <= 1, !detail.isEmpty else { return text }
+    return text + " " + detail.map { $0.isValue ? words.quotation($0.text) : words.escaped($0.text) }.joined()
+  }
+
   /// A text with placeholders, about particular servers.
   static func sentence(
     _ template: String, _ subjects: [Party], reporters: [Party], address: String?,

@@ -11,6 +11,8 @@ package struct Proposition: Hashable, Sendable {
     /// The other logged an error about the subject.
     case reported
     case voters
+    /// When the subject last counted, fewer voters answered than the `count` that it needs.
+    case tally
     case elected
     case leadershipEnded
     /// The time without a leader before the subject's leadership is within the bounds of the claim's fact.
@@ -32,12 +34,18 @@ package struct Proposition: Hashable, Sendable {
     case unreachable
     /// The subject cannot reach the others, whichever end is at fault. With `count`, it lacks a majority of so many voters.
     case cutOff
+    /// The subject knows a leader, which is the other if its lines name it.
+    case hasLeader
     case lacksLeader
+    /// The subject asked for votes in `term`, with a last entry that was `count` terms older.
+    case lacksEntries
     case noLeader
     /// Without the subjects, fewer than a majority of the `count` voters are left.
     case noQuorum
     /// Without the subjects, at most a bare majority of the `count` voters is left.
     case bareMajority
+    /// It has happened `count` times, and is expected again.
+    case keepsLosingLeader, keepsFailing
     case refusesWrites
     case acceptsWrites
     /// The subject did not take a step that Raft requires, which the claim's fact describes.

@@ -6,13 +6,13 @@ package struct Rule: Sendable {
   ///
   /// A rule may use the claims of those before it.
   package static let all: [Rule] = [
-    .sharedEvents, .latestConfiguration, .risingTerms, .stillReported,
+    .sharedEvents, .latestConfiguration, .polledVoters, .risingTerms, .stillReported,
     .processEnded, .refusedAfterLastLine, .noShutdownMessage, .refusedWhileRunning, .smallerStateAtRestart,
     .oneIDTwoLogs, .stoppedAtEachStart, .leftSealed,
     .endOfLeadership, .outageBounds, .leaderStalled, .failedLinks, .addedWithoutAnswer, .runningButSilent,
-    .noLeaderKnown,
+    .refusedForLeader, .noLeaderKnown, .oldLastEntry,
     .leaderInOffice, .ownErrors, .unansweredCandidate, .signOfLife, .votersLeft,
-    .lastError, .faultOfTheServer, .missingVoters, .requiredStep,
+    .lastError, .faultOfTheServer, .missingVoters, .recurringFault, .leftOut, .requiredStep,
   ]
 
   package let name: String

@@ -13,7 +13,10 @@ package struct StateSummary {
   package private(set) var sentences: [Sentence] = []
 
   /// - Parameter isLive: whether the logs are still growing.
-  package init(_ ledger: Ledger, _ history: ClusterHistory, _ words: any Wording, isLive: Bool = false) {
+  package init(
+    _ ledger: Ledger, _ history: ClusterHistory, _ situation: Situation, _ words: any Wording,
+    isLive: Bool = false
+  ) {
     (self.ledger, self.history, self.words) = (ledger, history, words)
     guard !history.isReplaced else {
       sentences = [Sentence(text: "A later lifetime of the cluster has replaced this one.", claims: [])]
@@ -30,18 +33,25 @@ package struct StateSummary {
       let text = "\(when) \(words.list(clauses.map(\.text), "and"))."
       sentences.append(Sentence(text: text, claims: clauses.flatMap(\.claims)))
     }
-    if ledger.current(.leads, .noLeader, .noQuorum).isEmpty, case let lacking = ledger.current(.lacksLeader),
-      !lacking.isEmpty,
+    for (servers, leader) in situation.otherSides {
+      let state = leader.map { ", in which \($0.clause(words))" } ?? ""
+      let text = "\(words.few(servers)) \(servers.count == 1 ? "is" : "are") in another cluster\(state)."
+      sentences.append(Sentence(text: text, claims: []))
+    }
+    if ledger.current(.leads, .hasLeader, .noLeader, .noQuorum).isEmpty,
+      case let lacking = ledger.current(.lacksLeader),
+      !lacking.isEmpty, situation.otherSides.isEmpty,
       history.servers.count(where: { $0.state != .down }) != lacking.count || history.finalState.voters == nil
     {
       sentences.append(Sentence(text: "It is unknown whether the others have a leader.", claims: lacking))
     }
-    sentences += (margin + ledger.all(.termRose, .clockOffset).prefix(2)).map {
-      let hint =
-        $0.kind == .termRose
-        ? " A slow disk or network, or a short election timeout, usually causes that many." : ""
-      return Sentence(text: clause(of: $0).asSentenceStart + "." + hint, claims: [$0])
-    }
+    sentences +=
+      (margin + ledger.all(.lacksEntries).prefix(1) + ledger.all(.termRose, .clockOffset).prefix(2)).map {
+        let hint =
+          $0.kind == .termRose
+          ? " A slow disk or network, or a short election timeout, usually causes that many." : ""
+        return Sentence(text: clause(of: $0).asSentenceStart + "." + hint, claims: [$0])
+      }
     sentences += unknowns
   }
 
@@ -63,13 +73,17 @@ package struct StateSummary {
       return [Sentence(text: "there is \(none.isGuess ? "probably " : "")no leader", claims: [none])]
     }
     guard let leads = ledger.current(.leads).first else {
-      return lastKnownLeader + joined(ledger.current(.lacksLeader))
+      return lastKnownLeader + joined(ledger.current(.hasLeader, .lacksLeader))
     }
-    return leads.isGuess ? lastKnownLeader : [Sentence(text: leads.clause(words), claims: [leads])]
+    let isVouchedFor = !ledger.current(.hasLeader).isEmpty
+    return leads.isGuess && !isVouchedFor
+      ? lastKnownLeader : [Sentence(text: leads.clause(words), claims: [leads])]
   }
 
   private var lastKnownLeader: [Sentence] {
-    guard let last = ledger.all(.elected).last, last.extent != .ended, let leader = last.subject else {
+    guard let last = ledger.all(.elected, .leads).first(where: { $0.extent != .ended }),
+      let leader = last.subject
+    else {
       return []
     }
     let term = last.says.term.map { " (term \($0))" } ?? ""
@@ -98,6 +112,9 @@ package struct StateSummary {
   private var margin: [Claim] {
     let lost =
       ledger.current(.noQuorum, .refusesWrites) + ledger.current(.cutOff).filter { $0.says.count != nil }
+      + ledger.all(.tally).filter {
+        ledger.current(.leads).isEmpty && !ledger.current(.lacksLeader, about: $0.subject).isEmpty
+      }
     return Array(
       (lost.isEmpty && ledger.current(.noLeader).isEmpty ? ledger.current(.bareMajority) : lost).prefix(1))
   }

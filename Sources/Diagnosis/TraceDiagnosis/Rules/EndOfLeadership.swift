@@ -5,7 +5,8 @@ extension Rule {
     name: "EndOfLeadership", summary: "why a leader left office",
     meaning: """
       A reason that the leader logs itself holds if it came before its successor's election. A crash is as certain as the end of \
-      its process. That a leader fell silent is always a guess, because only its followers' elections suggest it.
+      its process. That a leader fell silent is always a guess, because only its followers' elections suggest it. A server that \
+      steps down or transfers leadership led until then, also if no line shows its election.
       """
   ) { seen, ledger in
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
@@ -25,10 +26,19 @@ extension Rule {
         from: process.asList + [elected],
         assuming: seen.doubt(about: end), lines: end.lines, fact: end)
     }
+    for led in seen.history.unplacedLeaders.suffix(Thresholds.detail) where led.reason != nil {
+      ledger.conclude(
+        Proposition(.leadershipEnded, [.server(led.server)], term: led.term),
+        during: seen.moment(led.lines.first),
+        from: [], assuming: led.doubt == nil && led.witness == nil ? nil : .ledUntilThen, lines: led.lines,
+        fact: led)
+    }
   }
 }
 
 extension Assumption {
+  static let ledUntilThen = Assumption(
+    "it led until that line, and no longer", confirm: "Add more of that server's log.")
   static let noticedAtOnce = Assumption(
     "the leader had not been replaced before it noticed", confirm: "Add its successor's log for that time.")
   static let successorIsAnother = Assumption(

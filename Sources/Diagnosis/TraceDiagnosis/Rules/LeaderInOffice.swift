@@ -6,55 +6,118 @@ extension Rule {
     meaning: """
       No line shows the end of the last leadership, a later term's leader or a failure to reach the leader. It still leads if its \
       own log reaches the end, or if the logs of enough voters are there that one of them would show the next election. Otherwise \
-      it is only the last known leader.
+      it is only the last known leader. So is a leader that a later line names without a term, unless voters keep turning a \
+      candidate down for it.
       """
   ) { seen, ledger in
-    guard let incumbent = seen.incumbent, let elected = ledger.all(.elected).last,
-      case let leader = Party.server(incumbent.leader),
-      ledger.current(.down, .unreachable, .removed, about: leader).isEmpty,
-      seen.group.servers.contains(where: { $0.segments.last?.leader == incumbent.leader }),
-      case let own = seen.record(of: leader)?.segments.last, own?.role == nil || own?.leads == true
-    else { return }
-    let voters = ledger.current(.voters).first
-    let members = voters?.says.subjects ?? seen.group.participants.map(Party.server)
-    let against = Set(ledger.current(.lacksLeader, .down).compactMap(\.subject)).intersection(members)
-    let lacksQuorum = members.count - against.count < Quorum.majority(of: members.count)
-    // A leader does not step down at once when a majority is gone, but the majority's candidates have replaced it.
-    guard !lacksQuorum || ledger.current(.lacksLeader).isEmpty else { return }
+    if let incumbent = seen.incumbent, let elected = ledger.all(.elected).last {
+      let office = Office(server: incumbent.leader, term: incumbent.term, seen: seen, ledger: ledger)
+      guard !office.isVacated else { return }
+      let (leader, isWatched) = (office.leader, office.isWatched)
+      let logs = ledger.all(.logShows).filter { isWatched || $0.subject == leader }
+      let clocks = isWatched && incumbent.term != nil ? [] : ledger.clocksAtEnd(of: leader, seen)
+      let isCertain = office.isClaimed && (office.isLoggedToEnd || isWatched) && !office.isInDoubt
+      ledger.conclude(
+        Proposition(.leads, [leader], term: incumbent.term), during: Interval(elected.during.begin, seen.end),
+        .current, from: [elected] + logs + clocks, assuming: isCertain ? nil : .noLaterElection)
+    } else if let last = seen.lastNamedLeader, let server = last.leader,
+      !Office(server: server, term: nil, seen: seen, ledger: ledger).isVacated
+    {
+      let refusals = ledger.current(.hasLeader).filter { $0.says.others == [.server(server)] }
+      ledger.conclude(
+        Proposition(.leads, [.server(server)]),
+        during: refusals.first?.during ?? seen.moment(last.stamp.position),
+        refusals.isEmpty ? .open : .current, from: refusals, assuming: .noLaterElection,
+        lines: [last.stamp.position])
+    }
+  }
+}
 
-    let log = seen.coverage.logs[leader]
-    let isDoubted = ledger.reports.contains {
+/// What speaks for and against the last known leader being in office when the logs end.
+private struct Office {
+  let server: ServerID
+  let term: Term?
+  let seen: Observations
+  let ledger: Ledger
+
+  var leader: Party { .server(server) }
+  private var own: Segment? { seen.record(of: leader)?.segments.last }
+  private var lastStates: [Segment] { seen.group.servers.compactMap(\.segments.last) }
+  private var lastLine: Int64 { seen.coverage.logs[leader]?.last.time ?? .min }
+  private var voters: [Party] {
+    ledger.current(.voters).first?.says.subjects ?? seen.group.participants.map(Party.server)
+  }
+
+  /// Whether its own log ends with it as the leader.
+  var isClaimed: Bool { own?.leads == true }
+
+  /// Whether it is gone, has another role, or has been given up.
+  var isVacated: Bool {
+    let isGone = !ledger.current(.down, .unreachable, .removed, about: leader).isEmpty
+    // A leader does not step down at once when a majority is gone, but the majority's candidates have replaced it.
+    let isAbandoned =
+      !lastStates.contains { $0.leader == server } || !hasQuorum && !ledger.current(.lacksLeader).isEmpty
+    return isGone || isAbandoned || own?.role != nil && !isClaimed
+  }
+
+  /// Whether it lacks a quorum, a peer fails to reach it, or a follower is in a later term.
+  var isInDoubt: Bool {
+    let isMissed = ledger.reports.contains {
       $0.problem.culprit == leader && $0.problem.effect.isNetworkFailure && $0.problem.status != .ended
-        && $0.during.end >= log?.last.time ?? .min
+        && $0.during.end >= lastLine
     }
-    let hasLaterTerm = incumbent.term.map { term in
-      seen.group.servers.contains {
-        $0.segments.last.map { $0.term ?? .zero > term && !$0.isCampaigning } == true
-      }
-    }
-    // Some programs report the loss of a quorum only as an error.
-    let isAtEnd =
-      seen.seesErrors && log.map { $0.isComplete || seen.coverage.isNearEnd($0.last.time) } == true
-    // A leader that was left without a majority after its log ends may have stepped down.
-    let away = Set(ledger.all(.down).filter { $0.during.end > log?.last.time ?? .min }.compactMap(\.subject))
+    let isOvertaken = lastStates.contains { !$0.isCampaigning && $0.term ?? .zero > term ?? Term(.max) }
+    return !hasQuorum || isMissed || isOvertaken
+  }
+
+  /// Whether its own log would show a step-down, which some programs report only as an error.
+  var isLoggedToEnd: Bool {
+    seen.seesErrors
+      && seen.coverage.logs[leader].map { $0.isComplete || seen.coverage.isNearEnd(lastLine) } == true
+  }
+
+  /// Whether the other logs would show a successor after its own has ended.
+  var isWatched: Bool {
+    let hasAllLines =
+      seen.evidence.hasAllLogs && voters.allSatisfy { seen.coverage.logs[$0]?.hasRoutineLines == true }
     // After a later campaign it may lead another term, which not every program's followers log.
-    let isChallenged = seen.group.servers.contains { server in
-      server.segments.last(where: \.isCampaigning).map {
-        seen.time($0.begin, of: server.server) > log?.last.time ?? .min
-      } == true
+    let isChallenged = seen.group.servers.contains { record in
+      record.segments.last(where: \.isCampaigning).map { seen.time($0.begin, of: record.server) > lastLine }
+        == true
     }
-    let isWatched =
-      seen.seesErrors && seen.evidence.hasAllLogs && !isChallenged
-      && members.count { !away.contains($0) } >= Quorum.majority(of: members.count)
-      && members.allSatisfy { seen.coverage.logs[$0]?.hasRoutineLines == true }
-    let isCertain =
-      own?.leads == true && (isAtEnd || isWatched) && !isDoubted && !lacksQuorum && hasLaterTerm != true
-    let logs = ledger.all(.logShows).filter { isWatched || $0.subject == leader }
-    let clocks = isWatched && incumbent.term != nil ? [] : ledger.clocksAtEnd(of: leader, seen)
-    ledger.conclude(
-      Proposition(.leads, [leader], term: incumbent.term), during: Interval(elected.during.begin, seen.end),
-      .current,
-      from: [elected] + logs + clocks, assuming: isCertain ? nil : .noLaterElection)
+    // A leader that was left without a majority may have stepped down.
+    let keptQuorum = hasMajority(without: ledger.all(.down).filter { $0.during.end > lastLine })
+    return seen.seesErrors && hasAllLines && !isChallenged && keptQuorum
+  }
+
+  private var hasQuorum: Bool { hasMajority(without: ledger.current(.lacksLeader, .down)) }
+
+  private func hasMajority(without absent: [Claim]) -> Bool {
+    Set(voters).subtracting(absent.compactMap(\.subject)).count >= Quorum.majority(of: voters.count)
+  }
+}
+
+extension Observations {
+  /// Whether the witness has the role, the term and the leader of a sighting until its log ends.
+  func stands(_ sighting: LeaderSighting) -> Bool {
+    guard let last = group.history(of: sighting.witness)?.segments.last else { return true }
+    return last.isUp && !last.isCampaigning && last.leader == sighting.leader ?? last.leader
+      && last.begin.position.file == sighting.stamp.position.file && !sighting.stamp.isAbove(last.begin)
+  }
+
+  /// The latest sighting without a term, if it shows a leader in office after all leaderships of the history.
+  fileprivate var lastNamedLeader: LeaderSighting? {
+    func order(_ one: LeaderSighting) -> (Int64, SourcePosition) {
+      (time(one.stamp, of: one.witness), one.stamp.position)
+    }
+    let known = history.leaderships.last.map { $0.end?.moment.commonLatest ?? time($0.start) }
+    guard let last = group.looseSightings.filter({ $0.leader != nil }).max(by: { order($0) < order($1) }),
+      order(last).0 > known ?? .min, stands(last)
+    else { return nil }
+    switch last.kind {
+    case .leading, .followed, .refusal, .heard: return last
+    case .leaving, .lost, .handedOver, .answered: return nil
+    }
   }
 }
 

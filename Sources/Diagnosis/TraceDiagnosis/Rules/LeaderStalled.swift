@@ -1,25 +1,20 @@
+import TraceCore
+
 extension Rule {
   static let leaderStalled = Rule(
     name: "LeaderStalled", summary: "a leader that stalls is replaced",
     meaning: """
       A server reports a stall or a slow write when it ends, so the stall began as much earlier as it lasted. If the leader's own \
       log shows a stall as its leadership ended, that is the cause. If a delay of half a second or more only overlaps the \
-      change, that is a guess.
+      change, that is a guess. So is a stall of a leader that loses all its followers at once, and only briefly.
       """
   ) { seen, ledger in
-    let delays = ledger.reports.filter {
-      $0.problem.effect == .slows && $0.problem.longest ?? 0 >= Thresholds.stall
-        && $0.problem.cause?.measure != .request
-        && $0.problem.cause?.warnings.contains("ClockSkew") != true
-    }
+    let delays = ledger.reports.filter(\.problem.mayCostLeadership)
     var changes = ledger.all(.leadershipEnded).filter { claim in
-      (claim.fact as? ClusterHistory.LeadershipEnd).map {
-        !$0.reason.isPlanned && $0.reason != .killed && $0.reason != .fatalError
-          && !$0.isReelectionOfOnlyVoter
-      } == true
+      claim.endReason.map { !$0.isPlanned && $0 != .killed && $0 != .fatalError } == true
+        && (claim.fact as? ClusterHistory.LeadershipEnd)?.isReelectionOfOnlyVoter != true
     }
-    for lost in seen.history.unplacedLeaders where lost.isLost && (lost.witness != nil || lost.reason != nil)
-    {
+    for lost in seen.history.unplacedLeaders where lost.isLost && lost.witness != nil {
       let (party, moment) = (Party.server(lost.server), seen.moment(lost.lines.first))
       guard delays.contains(where: { $0.problem.reporter == party }),
         ledger.all(.leadershipEnded, about: party, during: moment).isEmpty
@@ -36,7 +31,10 @@ extension Rule {
           }
       }
       let end = (change.fact as? ClusterHistory.LeadershipEnd).flatMap { $0.reason == .stalled ? $0 : nil }
-      guard end != nil || !own.isEmpty else { continue }
+      guard end != nil || !own.isEmpty else {
+        ledger.explainBriefSilence(before: change, of: party, seen)
+        continue
+      }
       let disk = own.filter { $0.problem.cause?.measure == .disk }
       let shown = !disk.isEmpty ? disk : end != nil ? own : own.mostSpecific
       let length = end?.stall ?? shown.compactMap(\.problem.longest).max() ?? 0
@@ -53,7 +51,53 @@ extension Rule {
   }
 }
 
+extension Claim {
+  /// Why a leadership ended.
+  fileprivate var endReason: EndReason? {
+    (fact as? ClusterHistory.LeadershipEnd)?.reason ?? (fact as? UnplacedLeader)?.reason
+  }
+}
+
+extension Ledger {
+  /// Whether a report is only the brief silence for which a leader stepped down, and no failure of a link.
+  func explainsStepDown(_ report: Report) -> Bool {
+    all(.suffers, about: report.problem.reporter, during: report.during).contains {
+      $0.says.cause == Cause.followersSilent && $0.premises.contains(report.observed.id)
+    }
+  }
+
+  /// Blames a leader that lost its quorum, if several followers stopped answering just then and nothing else failed.
+  fileprivate mutating func explainBriefSilence(before change: Claim, of leader: Party, _ seen: Observations)
+  {
+    guard change.endReason == .quorumLost, seen.record(of: leader)?.segments.last?.isCampaigning != true
+    else { return }
+    let near = reports.filter {
+      $0.problem.effect.isAboutLink && $0.during.overlaps(change.during, slack: Thresholds.retry)
+    }
+    let followers = near.compactMap(\.problem.culprit).uniqued
+    guard followers.count > 1, near.period.length < Thresholds.failure,
+      near.period.overlaps(change.during, slack: Thresholds.reaction),
+      near.allSatisfy({ $0.problem.reporter == leader && $0.problem.cause == Cause.noAnswer }),
+      followers.allSatisfy({ all(.down, about: $0, during: change.during).isEmpty })
+    else { return }
+    let cause = conclude(
+      Proposition(.suffers, [leader], others: [leader], cause: .followersSilent), during: near.period,
+      from: near.map(\.observed), assuming: .oneFault)
+    explain(change, by: cause)
+  }
+}
+
+extension Problem {
+  /// Whether its lines state a delay of the process that is long enough to hold up heartbeats.
+  var mayCostLeadership: Bool {
+    effect == .slows && longest ?? 0 >= Thresholds.stall && cause?.measure != .request
+      && cause?.warnings.contains("ClockSkew") != true
+  }
+}
+
 extension Assumption {
+  fileprivate static let oneFault = Assumption(
+    "its followers did not all fail at once", confirm: "Add their logs.")
   static let delayedHeartbeats = Assumption(
     "the delay held up the leader's heartbeats",
     confirm: "Check whether earlier changes of leader also followed such delays.")

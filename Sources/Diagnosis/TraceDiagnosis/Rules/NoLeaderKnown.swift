@@ -7,64 +7,90 @@ extension Rule {
       This is a statement about one server, and says nothing about the others. It holds at the end if the server's last attempt \
       or report is that recent, and no line shows it with a leader afterwards. If its log ends earlier than the others, or a \
       later term has been led by it, its state at the end is unknown. A leader that stepped down probably has no leader if \
-      the logs of all servers show no successor.
+      the logs of all servers show no successor. So has a server without a log \
+      whose vote requests are turned down again and again.
       """
   ) { seen, ledger in
-    let reports = Dictionary(
-      grouping: ledger.reports.filter { $0.problem.effect == .noLeader && $0.current != nil }
-    ) {
-      $0.problem.reporter
-    }
-    for party in seen.coverage.writers where ledger.current(.down, about: party).isEmpty {
-      let last = seen.record(of: party)?.segments.last
-      guard last?.leader == nil else { continue }
-      let own = reports[party] ?? []
-      guard let server = party.server, let last, last.isCampaigning else {
-        if !own.isEmpty, !seen.belongToEndedElection(own, of: party), !seen.hasStart(after: own.period.end) {
-          ledger.conclude(
-            Proposition(.lacksLeader, [party]), during: Interval(own.period.begin, seen.end), .current,
-            from: own.support)
-        } else if last?.isUp == true, let left = ledger.all(.leadershipEnded).last, left.subject == party,
-          seen.isLastLeadership(left)
-        {
-          ledger.conclude(
-            Proposition(.lacksLeader, [party]), during: Interval(left.during.begin, seen.end), .current,
-            from: [left],
-            assuming: .noLaterElection, fact: left.fact)
-        }
-        continue
+    let reports = ledger.reports.filter { $0.problem.effect == .noLeader && $0.current != nil }
+    let elections = seen.group.servers.compactMap { OngoingElection($0, seen.group) }
+    let lasting = elections.contains(where: \.isLasting) ? elections : []
+    for party in seen.coverage.writers {
+      let (record, says) = (seen.record(of: party), Proposition(.lacksLeader, [party]))
+      if let past = record.flatMap({ LeaderlessReports($0, seen.history) }) {
+        let period = seen.moment(past.lines.first).union(seen.moment(past.lines.last))
+        ledger.conclude(
+          says, during: period, from: [], assuming: .noLaterElection, lines: past.lines, fact: past)
       }
-      if let term = last.term,
-        seen.history.leaderships.last(where: { $0.leader == server })?.term ?? .zero > term,
-        seen.history.leaderships.last?.reference.resets == 0
+      let (last, own) = (record?.segments.last, reports.filter { $0.problem.reporter == party })
+      guard last?.leader == nil, ledger.current(.down, about: party).isEmpty else { continue }
+      if let server = party.server, let last, last.isCampaigning {
+        ledger.addCandidate(server, in: last, lasting.first { $0.server == server }, own, seen)
+      } else if !own.isEmpty, !seen.belongToEndedElection(own, of: party),
+        !seen.hasStart(after: own.period.end)
       {
-        continue
+        ledger.conclude(says, during: Interval(own.period.begin, seen.end), .current, from: own.support)
+      } else if last?.isUp == true, let left = ledger.all(.leadershipEnded).last, left.subject == party,
+        seen.isLastLeadership(left)
+      {
+        ledger.conclude(
+          says, during: Interval(left.during.begin, seen.end), .current, from: [left],
+          assuming: .noLaterElection, fact: left.fact)
       }
-      let election = seen.history.ongoingElections.first { $0.server == server }
-      let lines = election?.lines ?? [last.begin.position, last.last.position]
-      let attempt = max(seen.time(last.last, of: server), own.map(\.during.end).max() ?? .min)
-      let observed = ledger.observe(
-        Proposition(.lacksLeader, [party]), during: Interval(seen.time(lines.first), attempt), .open,
-        lines: lines,
-        fact: election)
-      let isComplete = seen.coverage.logs[party]?.isComplete == true
-      guard isComplete || seen.coverage.isNearEnd(attempt, within: seen.coverage.retry(of: party)) else {
-        continue
-      }
+    }
+    for refusal in ledger.current(.hasLeader) {
+      guard let election = refusal.fact as? OngoingElection, case let party = Party.server(election.server),
+        seen.record(of: party) == nil, ledger.current(.lacksLeader, .down, .removed, about: party).isEmpty
+      else { continue }
       ledger.conclude(
-        observed.says, during: Interval(observed.during.begin, seen.end), .current,
-        from: [observed] + own.map(\.observed)
-          + ledger.clocksAtEnd(of: party, besides: seen.candidates, seen),
-        assuming: isComplete || seen.coverage.isNearEnd(attempt) ? nil : .noRecovery, fact: election)
+        Proposition(.lacksLeader, [party]), during: refusal.during, .current, from: [refusal], fact: election)
     }
   }
 }
 
-extension Observations {
-  fileprivate var candidates: [Party] {
-    group.servers.filter { $0.segments.last?.isCampaigning == true }.map { .server($0.server) }
+extension Ledger {
+  /// The servers that have long tried to be elected when their logs end.
+  package var ongoingElections: [OngoingElection] {
+    all(.lacksLeader).compactMap { claim in
+      var election = claim.fact as? OngoingElection
+      election?.isWholeCluster = current(.noLeader).first?.isGuess == false
+      return election
+    }.uniqued
   }
 
+  package var leaderlessReports: [LeaderlessReports] {
+    all(.lacksLeader).compactMap { $0.fact as? LeaderlessReports }
+  }
+
+  /// Whether a server's lack of a leader is more than an ordinary election in which its log happens to end.
+  package func isLasting(_ lack: Claim) -> Bool {
+    lack.fact != nil || premises(of: lack).contains { $0.kind == .reported }
+  }
+
+  /// Adds that a server has no leader when its log ends in a campaign, and when all logs end if that is soon after.
+  fileprivate mutating func addCandidate(
+    _ server: ServerID, in last: Segment, _ election: OngoingElection?, _ reports: [Report],
+    _ seen: Observations
+  ) {
+    let (party, leaderships) = (Party.server(server), seen.history.leaderships)
+    let led = leaderships.last { $0.leader == server }?.term
+    if let term = last.term, let led, led > term, leaderships.last?.reference.resets == 0 { return }
+    let lines = election?.lines ?? [last.begin.position, last.last.position]
+    let attempt = reports.map(\.during.end).reduce(seen.time(last.last, of: server), max)
+    let observed = observe(
+      Proposition(.lacksLeader, [party]), during: Interval(seen.time(lines.first), attempt), .open,
+      lines: lines, fact: election)
+    let isAtEnd = seen.coverage.logs[party]?.isComplete == true || seen.coverage.isNearEnd(attempt)
+    guard isAtEnd || seen.coverage.isNearEnd(attempt, within: seen.coverage.retry(of: party)) else { return }
+    let candidates = seen.group.servers.filter { $0.segments.last?.isCampaigning == true }
+    let clocks = clocksAtEnd(of: party, besides: candidates.map { .server($0.server) }, seen)
+    conclude(
+      observed.says, during: Interval(observed.during.begin, seen.end), .current,
+      from: [observed] + reports.map(\.observed) + clocks, assuming: isAtEnd ? nil : .noRecovery,
+      fact: election)
+  }
+}
+
+extension Observations {
   /// Whether a server started well after a time, and so may have restored the majority.
   fileprivate func hasStart(after time: Int64) -> Bool {
     evidence.lifetimes.values.contains { $0.last?.start?.time ?? .min > time &+ Thresholds.reaction }

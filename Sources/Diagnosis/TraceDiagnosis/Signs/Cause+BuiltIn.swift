@@ -6,6 +6,8 @@ extension Cause {
   static var shutDown: Cause? { CauseTable.builtIn["ShutDown"] }
   static var paused: Cause? { CauseTable.builtIn["Paused"] }
   static var partition: Cause? { CauseTable.builtIn["NetworkPartition"] }
+  static var leftOut: Cause? { CauseTable.builtIn["LeftOut"] }
+  static var followersSilent: Cause? { CauseTable.builtIn["FollowersSilentAtOnce"] }
   static var noAnswer: Cause? { CauseTable.builtIn["NoAnswer"] }
   static var notListening: Cause? { CauseTable.builtIn["NotListening"] }
   static var loopbackAddress: Cause? { CauseTable.builtIn["LoopbackAddress"] }
@@ -13,6 +15,7 @@ extension Cause {
   static var noLeader: Cause? { CauseTable.builtIn["NoLeader"] }
   static var joinFailed: Cause? { CauseTable.builtIn["JoinFailed"] }
   static var sealed: Cause? { CauseTable.builtIn["Sealed"] }
+  static var sealedOnRequest: Cause? { CauseTable.builtIn["SealedOnRequest"] }
   static var peerSealed: Cause? { CauseTable.builtIn["PeerSealed"] }
   static var neverStarted: Cause? { CauseTable.builtIn["NeverStarted"] }
   static var stoppedAfterStart: Cause? { CauseTable.builtIn["StoppedAfterStart"] }

@@ -8,6 +8,21 @@ package struct LeaderlessReports: ServerFact {
   package var duration: DurationBounds
   package var lines: [SourcePosition] = []
 
+  /// The reports since the server's last leader; also its failed requests, if the logs show no leader at all.
+  package init?(_ record: ServerRecord, _ history: ClusterHistory) {
+    var runs: [(first: Stamp, last: Stamp, count: Int)] = []
+    if history.leaderships.isEmpty, history.unplacedLeaders.isEmpty, history.unnamedLeaders.isEmpty {
+      runs = record.troubles.filter { [.leaderUnknown, .readDropped, .proposalDropped].contains($0.trouble) }
+        .map { ($0.first, $0.last, $0.reports) }
+    } else if let denials = record.denials, denials.count > 1, record.segments.last?.isCampaigning == false {
+      runs = [(denials.first, denials.last, denials.count)]
+    }
+    guard let first = runs.first?.first, let last = runs.last?.last else { return nil }
+    (server, count) = (record.server, runs.reduce(0) { $0 + $1.count })
+    duration = DurationBounds(lower: first.bounds(to: last).lower, clock: server)
+    lines = [first.position, last.position].uniqued
+  }
+
   package func sentence(_ words: any Wording) -> String {
     "\(words.name(server)) reported \(words.times(count))\(words.duration(duration, after: "over")) that it had no leader."
   }

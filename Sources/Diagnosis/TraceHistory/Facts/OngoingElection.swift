@@ -9,9 +9,15 @@ package struct OngoingElection: ServerFact {
   package var duration: DurationBounds
   /// Whether the other voters are too few to have a leader.
   package var isWholeCluster = false
+  /// The voter whose lines show the attempts, if the candidate has no log.
+  package var voter: ServerID?
   package var lines: [SourcePosition] = []
 
   package func sentence(_ words: any Wording) -> String {
+    if let voter {
+      return
+        "\(words.name(voter)) had a leader, and turned down \(words.name(server)) \(words.times(attempts))."
+    }
     let time = duration.lower.value.map { "the last \(words.duration($0)) of its log" }
     guard attempts > 1 else {
       return
@@ -19,5 +25,42 @@ package struct OngoingElection: ServerFact {
     }
     return
       "\(words.name(server)) tried at least \(words.times(attempts)) to be elected \(time.map { "in \($0)" } ?? "at the end of its log"), without success."
+  }
+}
+
+extension OngoingElection {
+  /// The series of attempts with which a log ends, each soon after the one before: silence is not an outage.
+  package init?(_ record: ServerRecord, _ group: GroupRecord) {
+    guard let last = record.segments.last, last.isCampaigning,
+      let since = record.segments.indices.reversed().prefix(while: record.isWithoutLeader).last
+    else { return nil }
+    let timeouts = record.milestones.filter { if case .campaign = $0.kind { true } else { false } }
+    let failures = record.troubles.filter { $0.trouble == .quorumMissing }.flatMap { [$0.first, $0.last] }
+    let all = Set(group.campaigns(of: record.server).map(\.begin) + timeouts.map(\.stamp) + failures).filter {
+      $0.position.file == record.last?.position.file && !$0.isAbove(record.segments[since].begin)
+    }
+    var series: [Stamp] = []
+    for stamp in all.sorted(by: { $1.isAbove($0) }) {
+      let pause = series.last.flatMap { stamp.duration(to: $0).value }
+      if pause ?? 0 > Thresholds.longestTimeout { break }
+      if pause ?? .max < Thresholds.instant { series.removeLast() }
+      series.append(stamp)
+    }
+    guard let first = series.last, let latest = series.first else { return nil }
+    let isSoon = latest.duration(to: last.lastAlive).value ?? .max <= Thresholds.longestTimeout
+    self.init(record.server, attempts: series.count, from: first, to: isSoon ? last.lastAlive : latest)
+    term = last.term
+  }
+
+  package init(_ server: ServerID, attempts: Int, from first: Stamp, to last: Stamp, voter: ServerID? = nil) {
+    (self.server, self.attempts, self.voter) = (server, attempts, voter)
+    duration = DurationBounds(lower: first.bounds(to: last).lower, clock: voter ?? server)
+    lines = [first.position, last.position].uniqued
+  }
+
+  /// Whether it takes more attempts or more time than an ordinary election.
+  package var isLasting: Bool {
+    attempts > Thresholds.repetitions
+      || duration.lower.value ?? 0 >= Thresholds.usualTimeout * (attempts > 1 ? 1 : 2)
   }
 }

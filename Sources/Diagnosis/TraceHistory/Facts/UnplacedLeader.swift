@@ -3,6 +3,8 @@ package import TraceEvidence
 
 /// A server that is known to have led, but whose election is not logged, so it cannot be ordered among the other leaders.
 package struct UnplacedLeader: ServerFact {
+  package enum Doubt: Sendable { case leadership, end }
+
   package var server: ServerID
   /// The follower that names the leader, or nil if the leader's own lines show it.
   package var witness: ServerID?
@@ -17,6 +19,10 @@ package struct UnplacedLeader: ServerFact {
   /// Why the leadership ended.
   package var reason: ClusterHistory.EndReason?
   package var disruptor: Disruptor?
+  /// The target of a transfer.
+  package var heir: ServerID?
+  /// What is only probable.
+  package var doubt: Doubt?
   /// How long the leader had no contact with a quorum, in nanoseconds.
   package var silence: Int64?
   package var timeWithoutLeader: DurationBounds?
@@ -28,13 +34,16 @@ package struct UnplacedLeader: ServerFact {
       timeWithoutLeader.flatMap { words.duration($0) }.map { " It then had no leader for \($0)." } ?? ""
     if let witness {
       guard isLost else { return "\(words.name(witness)) followed leader \(leader) in an unknown term." }
+      if reason == .transfer { return "\(leader) was leader, and told \(words.name(witness)) to take over." }
       let when = witnessTerm.map { ", in term \($0)" } ?? ""
       return "\(words.name(witness)) lost contact with its leader, \(leader)\(when).\(rest)"
     }
     let range = possibleTerms.map { "a term between \($0.lowerBound) and \($0.upperBound)" }
-    let led = "\(leader) was leader in \(range ?? words.term(term))."
+    let led =
+      "\(leader) was \(doubt == .leadership ? "probably " : "")leader in \(range ?? words.term(term))."
     guard let reason else { return led }
     let lease = silence.map { " after \(words.duration($0)) without contact" } ?? ""
-    return "\(led) It \(reason.phrase)\(disruptor?.phrase(words) ?? "")\(lease).\(rest)"
+    let peer = disruptor?.phrase(words) ?? heir.map { " to \(words.name($0))" } ?? ""
+    return "\(led) It \(doubt == .end ? "probably " : "")\(reason.phrase)\(peer)\(lease).\(rest)"
   }
 }

@@ -25,9 +25,6 @@ public struct ClusterHistory: Sendable {
   /// The leaders that cannot be placed among the leaderships, because no line shows their election.
   package internal(set) var unplacedLeaders: [UnplacedLeader] = []
   package internal(set) var unnamedLeaders: [UnnamedLeader] = []
-  /// The servers that are still trying to be elected when their logs end.
-  package var ongoingElections: [OngoingElection] = []
-  package internal(set) var leaderlessReports: [LeaderlessReports] = []
   /// Each server's `ServerRestart`s in order, each preceded by its `TermLoss` and `LogLoss`, if any.
   package var restarts: [any Fact] = []
 
@@ -86,7 +83,5 @@ public struct ClusterHistory: Sendable {
     relocate(&shortages)
     relocate(&unplacedLeaders)
     relocate(&unnamedLeaders)
-    relocate(&ongoingElections)
-    relocate(&leaderlessReports)
   }
 }

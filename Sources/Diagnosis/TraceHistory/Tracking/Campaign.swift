@@ -80,7 +80,7 @@ package struct Campaign {
 
 extension Milestone {
   /// The candidate and the term of a vote request that the server received.
-  var request: (candidate: ServerID, term: Term?)? {
+  package var request: (candidate: ServerID, term: Term?)? {
     switch kind {
     case .decided(let vote, _) where !vote.isPreVote: (vote.candidate, vote.term.value)
     case .heard(let candidate, isPreVote: false, let term, _): (candidate, term.value)

@@ -6,7 +6,7 @@ struct ExcerptAnalysis {
   private static let eventMaximum = 100
 
   let evidence: GroupEvidence
-  let history: ClusterHistory
+  let ledger: Ledger
   /// The facts of all answers.
   let facts: [any Fact]
 
@@ -27,7 +27,7 @@ struct ExcerptAnalysis {
     return [any Fact](
       joining: facts.all(Outsider.self), Array(failed.filter(\.namesCause).prefix(2)),
       isExplained ? [] : servers.compactMap(lastRefusals),
-      history.ongoingElections, reports, Array(failed.filter { !$0.namesCause && $0.votes != nil }.prefix(1)))
+      ledger.ongoingElections, reports, Array(failed.filter { !$0.namesCause && $0.votes != nil }.prefix(1)))
   }
 
   private func lastRefusals(of record: ServerRecord) -> VoteRefusals? {

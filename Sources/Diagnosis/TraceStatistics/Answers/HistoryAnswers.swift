@@ -5,10 +5,10 @@ struct HistoryAnswers {
   private var group: GroupRecord { analysis.evidence.group }
   private var history: ClusterHistory { analysis.history }
 
-  var noLeader: StatisticsAnswer {
+  func noLeader(_ ledger: Ledger) -> StatisticsAnswer {
     let facts = [any Fact](
-      joining: history.unplacedLeaders, history.unnamedLeaders, history.outages, history.leaderlessReports,
-      history.ongoingElections)
+      joining: history.unplacedLeaders, history.unnamedLeaders, history.outages, ledger.leaderlessReports,
+      ledger.ongoingElections)
     var missing = group.leaderTerms.isEmpty ? [Lack.leaders] : []
     guard !facts.isEmpty else { return .notObservable(.noLeader, missing + group.missingLogs) }
     missing += analysis.outages.missing

@@ -7,7 +7,7 @@ struct FollowerLosses {
     var at: Sighting
     /// The follower had heard from the leader within this many election timeouts, if its program guarantees that.
     var timeouts: Int?
-    /// The last message from the leader, if the follower logs enough of them (`signMinimum`) to omit none.
+    /// The last message from the leader, if the follower logs enough of them to omit none.
     var lastSign: Sighting?
     /// Whether it only turned to another leader, which does not show that it missed this one.
     var isChangeOfLeader = false
@@ -26,12 +26,6 @@ struct FollowerLosses {
     let follower: ServerID
     @Compact var stamp: Stamp
   }
-
-  /// A candidate may give up this long before the winner logs its election, in nanoseconds.
-  private static let electionMaximum: Int64 = 1_000_000_000
-  /// The shortest election timeout in use, in nanoseconds (Raft §9.3).
-  private static let timeoutMinimum: Int64 = 150_000_000
-  private static let signMinimum = 10
 
   private let clock: CommonClock
   /// By leader, in the order of the common clock.
@@ -52,7 +46,8 @@ struct FollowerLosses {
           !isNewProcess, !record.onlyDoubtsLeader(in: i)
         {
           let sign =
-            record.segments[i - 1].leaderSigns >= Self.signMinimum ? record.segments[i - 1].leaderSign : nil
+            record.segments[i - 1].leaderSigns >= Thresholds.leaderSigns
+            ? record.segments[i - 1].leaderSign : nil
           own.append((lost, .loses(timeouts: nil, lastSign: sign, isChangeOfLeader: leader != nil), begin))
         }
         if let leader {
@@ -101,7 +96,7 @@ struct FollowerLosses {
           guard case .again = one.outcome, next.transferredBy == nil else { return nil }
           return one.begin.duration(to: next.begin).value
         }
-    }.filter { $0 >= timeoutMinimum }.min()
+    }.filter { $0 >= Thresholds.shortestTimeout }.min()
   }
 
   /// The followers that were without a leader at the end of a period, with the moments at which they lost it, in order.
@@ -113,7 +108,7 @@ struct FollowerLosses {
       guard let time = sighting.time, time <= end ?? .max else { break }
       let known = losses.firstIndex { $0.at.server == sighting.server }
       switch entry.change {
-      case .mayFollow where end.map({ $0 &- time <= Self.electionMaximum }) ?? false: break
+      case .mayFollow where end.map({ $0 &- time <= Thresholds.usualTimeout }) ?? false: break
       case .follows, .mayFollow: if let known { losses.remove(at: known) }
       case .loses(let timeouts, let sign, let isChange):
         guard let known else {
@@ -125,7 +120,7 @@ struct FollowerLosses {
           continue
         }
         // The line that names the lost leader may come just after the change of role.
-        if time &- (losses[known].at.time ?? 0) < Self.timeoutMinimum {
+        if time &- (losses[known].at.time ?? 0) < Thresholds.shortestTimeout {
           losses[known].timeouts = losses[known].timeouts ?? timeouts
           losses[known].isChangeOfLeader = losses[known].isChangeOfLeader && isChange
         }

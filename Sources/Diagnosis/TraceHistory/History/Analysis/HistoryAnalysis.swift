@@ -17,17 +17,16 @@ package struct HistoryAnalysis {
 
   package init(_ group: GroupRecord, _ hosts: HostEvidence) {
     evidence = GroupEvidence(group, hosts)
-    history.unplacedLeaders = UnplacedLeaders(group).all
+    let unplaced = UnplacedLeaders(group)
+    history.unplacedLeaders = unplaced.all
     outages = OutageAnalysis(evidence, hasUnplacedLeaders: !history.unplacedLeaders.isEmpty)
     history.restarts = evidence.restarts
     history.initialMembers = evidence.membership.initialMembers
     history.membershipChanges = evidence.membership.changes.map(\.change)
-    history.ongoingElections = OngoingElections(group: group).all
     let last = readLeaderships()
     if history.leaderships.isEmpty, history.unplacedLeaders.isEmpty {
-      history.unnamedLeaders = UnnamedLeaders(group: group).all
+      history.unnamedLeaders = unplaced.unnamed
     }
-    history.leaderlessReports = group.servers.compactMap(leaderlessReports)
     history.finalOutage = outages.finalOutage(after: last)
     history.servers = group.participants.map { server in
       ClusterHistory.Server(
@@ -77,28 +76,5 @@ package struct HistoryAnalysis {
   private static func inOrderOfTime(_ rivals: [LeaderTerm]) -> [LeaderTerm] {
     guard rivals.count > 1, rivals.allSatisfy(\.begin.time.isKnown) else { return rivals }
     return rivals.sorted { $0.begin.time.value?.nanoseconds ?? 0 < $1.begin.time.value?.nanoseconds ?? 0 }
-  }
-
-  /// The reports of a server that it has no leader, unless it shows one afterwards.
-  private func leaderlessReports(of record: ServerRecord) -> LeaderlessReports? {
-    let showsLeaders =
-      !history.leaderships.isEmpty || !history.unplacedLeaders.isEmpty || !history.unnamedLeaders.isEmpty
-    if showsLeaders {
-      guard let last = record.segments.last, last.isUp, last.leader == nil, !last.isCampaigning,
-        let denials = record.denials, denials.count > 1
-      else { return nil }
-      return LeaderlessReports(
-        server: record.server, count: denials.count,
-        duration: DurationBounds(lower: denials.first.bounds(to: denials.last).lower, clock: record.server),
-        lines: [denials.first.position, denials.last.position])
-    }
-    let spells = record.troubles.filter {
-      [.leaderUnknown, .readDropped, .proposalDropped].contains($0.trouble)
-    }
-    guard let first = spells.first?.first, let last = spells.last?.last else { return nil }
-    return LeaderlessReports(
-      server: record.server, count: spells.reduce(0) { $0 + $1.reports },
-      duration: DurationBounds(lower: first.bounds(to: last).lower, clock: record.server),
-      lines: [first.position, last.position].uniqued)
   }
 }

@@ -5,11 +5,6 @@ import TraceCore
 /// Raft §5.1, §5.2; dissertation §3.10, §4.2.3, §6.2. A reason precedes its effect: what the leader logs after its successor's
 /// election is only how it learned of the change.
 struct LeaderEndAnalysis {
-  /// A vote request may reach the old leader this long after the other votes have decided the election, in nanoseconds.
-  private static let deliveryMaximum: Int64 = 150_000_000
-  /// Peers may first try to reach a dead leader this long after they have replaced it, in nanoseconds.
-  private static let discoveryMaximum: Int64 = 1_000_000_000
-
   private let evidence: GroupEvidence
   private let led: LeaderTerm
   private let next: LeaderTerm?
@@ -114,7 +109,7 @@ struct LeaderEndAnalysis {
   // MARK: - The reason
 
   private var reasonOfLast: EndReason? {
-    if removal != nil || isRemovedByOwnLines, led.end != nil || removal != nil { return .removed }
+    if removal != nil || led.end != nil && isRemovedByOwnLines { return .removed }
     if led.end != nil, let own = led.endReason { return led.isLeadershipTransfer ? .transfer : own }
     if let process { return Self.reason(for: process) }
     guard majorityLoss != nil else { return nil }
@@ -172,8 +167,8 @@ struct LeaderEndAnalysis {
   ///
   /// If that election seems to precede the leader's own, their clocks differ and show no order.
   private func isAfterElection(_ line: Sighting, _ election: Sighting) -> Bool {
-    clock.isLater(line, than: election, by: Self.deliveryMaximum)
-      && !clock.isLater(begin, than: election, by: Self.discoveryMaximum)
+    clock.isLater(line, than: election, by: Thresholds.delivery)
+      && !clock.isLater(begin, than: election, by: Thresholds.usualTimeout)
   }
 
   /// Whether the leader was still in office after it had been replaced, and noticed that only later.
@@ -183,14 +178,14 @@ struct LeaderEndAnalysis {
     return record.troubles.contains { spell in
       let report = clock.sighting(spell.first, of: led.leader)
       return spell.trouble == .quorumMissing && clock.isLater(report, than: begin)
-        && !clock.isLater(report, than: election, by: ServerRecord.pauseMaximum)
+        && !clock.isLater(report, than: election, by: Thresholds.longestTimeout)
     }
   }
 
   /// Whether the leader had lost its majority of followers well before it saw a higher term.
   private var hadLostMajority: Bool {
     guard let majorityLoss, let ownEnd, !led.endIsLate else { return false }
-    return clock.isLater(ownEnd, than: majorityLoss, by: Self.deliveryMaximum)
+    return clock.isLater(ownEnd, than: majorityLoss, by: Thresholds.delivery)
   }
 
   /// The campaign of another server for the next term.
@@ -209,7 +204,7 @@ struct LeaderEndAnalysis {
   // MARK: - The evidence
 
   private func findProcessEnd() -> Lifetime? {
-    let limit = election?.time.map { $0 &+ Self.discoveryMaximum }
+    let limit = election?.time.map { $0 &+ Thresholds.usualTimeout }
     guard led.witness == led.leader else {
       guard group.history(of: led.leader) == nil, begin.time != nil,
         let end = evidence.peers.end(of: led.leader, after: begin, until: limit)
@@ -251,7 +246,7 @@ struct LeaderEndAnalysis {
       else { return false }
       // A leader that was removed after it had failed did not end for that reason.
       return ([election, process?.ended, ownEnd].compactMap { $0 }).allSatisfy {
-        !clock.isLater(sighting, than: $0, by: Self.deliveryMaximum)
+        !clock.isLater(sighting, than: $0, by: Thresholds.delivery)
       }
     }?.at
   }
@@ -267,11 +262,9 @@ struct LeaderEndAnalysis {
       if !voters.isEmpty { return !voters.contains(led.leader) }
     }
     return record.votelessReports.contains { spell in
-      spell.peer == nil && spell.first.position.file == led.begin.position.file
-        && spell.first.position > led.begin.position
-        && (led.end.map { spell.first.position <= $0.position } ?? true)
+      spell.peer == nil && led.begin.isAbove(spell.first) && led.end?.isAbove(spell.first) != true
         && !(election.map {
-          clock.isLater(clock.sighting(spell.first, of: led.leader), than: $0, by: Self.deliveryMaximum)
+          clock.isLater(clock.sighting(spell.first, of: led.leader), than: $0, by: Thresholds.delivery)
         } ?? false)
     }
   }
@@ -294,14 +287,10 @@ struct LeaderEndAnalysis {
   private func isDropped(by successor: ServerID) -> Bool {
     guard let record = group.history(of: successor),
       case let reports = record.votelessReports.filter({ $0.peer == led.leader }),
-      !reports.isEmpty, let end = firstAttempt?.begin.position,
+      !reports.isEmpty, let end = firstAttempt?.begin,
       let begin = record.segments.first(where: { $0.leader == led.leader && $0.term == led.term })?.begin
-        .position
     else { return false }
-    return begin.file == end.file
-      && reports.contains {
-        $0.first.position.file == end.file && $0.first.position > begin && $0.first.position < end
-      }
+    return reports.contains { begin.isAbove($0.first) && $0.first.isAbove(end) }
   }
 
   /// When the leader ended its leadership or was replaced, by the common clock.
@@ -349,7 +338,7 @@ struct LeaderEndAnalysis {
       {
         serving.append(request)
       }
-    case .removed: serving += [removal?.earlier(by: Self.deliveryMaximum) ?? own(led.lastSign)]
+    case .removed: serving += [removal?.earlier(by: Thresholds.delivery) ?? own(led.lastSign)]
     case .shutdown: serving.append(process?.serving ?? own(led.lastSign))
     case .killed, .fatalError: serving += [own(led.lastSign), process?.serving]
     case .quorumLost: serving += [own(led.last), lastQuorum]
@@ -385,13 +374,15 @@ struct LeaderEndAnalysis {
   /// Whether the leader noticed its lost quorum so late that it may have been paused, which leaves its timers meaningless.
   private var isPausedAtEnd: Bool {
     guard let ownEnd, let election else { return false }
-    return clock.isLater(ownEnd, than: election, by: Self.discoveryMaximum)
+    return clock.isLater(ownEnd, than: election, by: Thresholds.usualTimeout)
   }
 
   /// Two heartbeat intervals, which a report of a late heartbeat does not include in its delay.
   ///
   /// An interval is at most a fifth of the election timeout, which is taken as one second if unknown.
-  private var heartbeatAllowance: Int64 { (evidence.followers.timeoutMaximum ?? 1_000_000_000) / 5 * 2 }
+  private var heartbeatAllowance: Int64 {
+    (evidence.followers.timeoutMaximum ?? Thresholds.usualTimeout) / 5 * 2
+  }
 
   /// The last moment at which the leader is shown to have had a quorum.
   private var lastQuorum: Sighting? {

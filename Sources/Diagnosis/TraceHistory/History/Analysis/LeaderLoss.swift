@@ -47,6 +47,23 @@ extension ServerRecord {
     return segment.leaderlessSince
   }
 
+  /// Whether the server had no leader throughout a segment.
+  ///
+  /// A follower that names no leader may have one, unless its election timer expires soon and it does not report losing one.
+  func isWithoutLeader(in place: Int) -> Bool {
+    let segment = segments[place]
+    guard segment.isUp, segment.leader == nil, !hidesTerms(in: place) else { return false }
+    let showsLeader = troubles.contains {
+      ($0.endsLeadership || $0.trouble == .leaderLost && $0.peer != nil) && segment.begin.isAbove($0.first)
+        && segment.end?.isAbove($0.first) != true
+    }
+    if showsLeader { return false }
+    if segment.leaderlessSince == segment.begin { return true }
+    let next = segments[(place + 1)...].first { $0.role != .follower || $0.leader != nil }
+    guard let next, next.isCampaigning else { return false }
+    return segment.begin.duration(to: next.begin).value ?? 0 <= Thresholds.longestTimeout / 2
+  }
+
   /// The last loss of a leader that the server reports between two lines; nil if it is that of `known`.
   private func reportedLoss(
     of known: ServerID? = nil, from begin: Stamp, to end: Stamp

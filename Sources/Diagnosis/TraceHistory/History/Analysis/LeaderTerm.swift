@@ -37,9 +37,9 @@ package struct LeaderTerm {
   var endIsLate = false
   /// The last line in which the server acted as leader; used if `end` may be much later than the real end.
   @CompactOptional var lastLed: Stamp?
-  package var transfer: (to: ServerID?, at: Stamp)?
+  @OutOfLine package var transfer: (to: ServerID?, at: Stamp)?
   /// The stall that the leader reported as its leadership ended.
-  var standstill: Standstill?
+  @OutOfLine var standstill: Standstill?
   /// The number of term regressions before this leadership, as after disks were wiped or restored.
   package var turn = 0
   /// False if the program logs no terms; `term` is then zero, and `turn` gives the order.
@@ -84,7 +84,7 @@ extension LeaderTerm {
         return last
       }
       // The next process may log diagnostics before it logs its start.
-      return end.flatMap { trouble.duration(to: $0).value } ?? .max < 1_000_000_000 ? last : trouble
+      return end.flatMap { trouble.duration(to: $0).value } ?? .max < Thresholds.step ? last : trouble
     }
   }
 
@@ -112,7 +112,7 @@ extension LeaderTerm {
 
   /// Whether it ended by leadership transfer: soon after TimeoutNow, the leader stepped down or saw the target's higher term.
   var isLeadershipTransfer: Bool {
-    guard let transfer, let end, transfer.at.bounds(to: end).lower.value ?? 0 < Self.transferMaximum
+    guard let transfer, let end, transfer.at.bounds(to: end).lower.value ?? 0 < Thresholds.settling
     else {
       return false
     }
@@ -123,10 +123,8 @@ extension LeaderTerm {
     }
   }
 
-  /// How long a leader waits for a transfer before it aborts it, in nanoseconds: one election timeout.
-  private static let transferMaximum: Int64 = 5_000_000_000
-
-  init(_ history: ServerRecord, _ segment: Segment, next: Segment?) {
+  init(_ history: ServerRecord, segment place: Int) {
+    let (segment, next) = (history.segments[place], history.segments[(place + 1)...].first)
     leader = history.server
     term = segment.ledTerm ?? .zero
     begin = segment.begin
@@ -145,7 +143,7 @@ extension LeaderTerm {
     if let next {
       ending = history.ending(of: segment, at: next)
       standstill = history.standstill(until: next.begin)
-      let trouble = history.trouble(endingLeadershipFrom: segment.begin, to: next.begin)
+      let trouble = history.stepDown(in: segment, until: next.begin)
       lostQuorum = trouble?.trouble == .quorumLost
       if case .steppedDown = ending, let trouble, trouble.trouble == .laterTerm {
         ending = .higherTerm(trouble.peer, isFromCandidate: true, term: nil)
@@ -176,6 +174,11 @@ extension ServerRecord {
     return milestones[segment.firstMilestone..<end]
   }
 
+  /// The last report of why the server lost the leadership of a segment.
+  func stepDown(in segment: Segment, until end: Stamp) -> Sign? {
+    troubles.last { $0.endsLeadership && $0.first.isAtOrAbove(end) && !$0.last.isAtOrAbove(segment.begin) }
+  }
+
   /// A leadership transfer that the server logs after stepping down and before it campaigns or restarts.
   fileprivate func transfer(loggedFrom next: Segment) -> (to: ServerID?, at: Stamp)? {
     var transfer: (to: ServerID?, at: Stamp)?
@@ -191,10 +194,11 @@ extension ServerRecord {
 
   /// How the line that begins the next segment ends a leadership.
   fileprivate func ending(of segment: Segment, at next: Segment) -> LeaderTerm.Ending {
-    let term = segment.term ?? .zero
+    // No term is known to be higher than an unknown one.
+    let term = segment.term ?? Term(.max)
     var ending = LeaderTerm.Ending.steppedDown(termIsShown: next.termIsShown)
     if let before = termBeforeCampaign(at: next) {
-      return .steppedDown(termIsShown: before <= term)
+      return .steppedDown(termIsShown: segment.term != nil && before <= term)
     }
     // If the previous line is a vote request with a higher term, that request ended the leadership.
     if !next.termIsShown, next.firstMilestone > segment.firstMilestone,

@@ -1,6 +1,6 @@
 import TraceCore
 
-/// Collects the leaderships that the servers' lines show, and orders them.
+/// Joins the sightings of each leader and term into one leadership, and orders these.
 ///
 /// The order is by term unless some server's term regressed, as after disks were wiped or restored. Then each server's lines give
 /// the order, and terms only order the remaining leaderships.
@@ -23,13 +23,15 @@ struct LeaderTerms {
   private var places: [Key: [Int]] = [:]
 
   /// All leaderships, sorted by `rank` and then by the leader's name.
-  static func all(_ servers: [ServerRecord], _ symbols: TraceSymbols) -> [LeaderTerm] {
+  ///
+  /// - Parameter sightings: those of each server.
+  static func all(_ sightings: [[LeaderSighting]], by servers: [ServerRecord], _ symbols: TraceSymbols)
+    -> [LeaderTerm]
+  {
     var leaderTerms = LeaderTerms()
     let falls = servers.map { $0.falls(symbols) }
-    for (history, falls) in zip(servers, falls) { leaderTerms.addOwn(of: history, falls) }
-    for history in servers { leaderTerms.addFollowed(by: history) }
-    for history in servers { leaderTerms.addHeard(by: history) }
-    leaderTerms.addAssumed(by: servers)
+    for i in servers.indices { leaderTerms.addOwn(sightings[i], of: servers[i], falls[i]) }
+    leaderTerms.addWitnessed(sightings.joined())
     if falls.contains(where: { $0.last ?? 0 > 0 }) { leaderTerms.order(by: servers, falls) }
     leaderTerms.all.sort {
       $0.rank != $1.rank
@@ -38,13 +40,49 @@ struct LeaderTerms {
     return leaderTerms.all
   }
 
-  private mutating func addOwn(of history: ServerRecord, _ falls: [Int]) {
+  /// The leaderships of a program that logs no terms, in the order of their timestamps.
+  ///
+  /// Empty for an excerpt of one server's log, whose leaders may have had any predecessors and successors.
+  static func termless(_ sightings: [[LeaderSighting]], by servers: [ServerRecord], _ clocks: HostClocks)
+    -> [LeaderTerm]
+  {
+    guard servers.allSatisfy({ $0.segments.allSatisfy { $0.term == nil } }),
+      servers.count > 1
+        || servers.contains(where: { $0.logsProcessesApart || $0.milestones.contains(where: \.isStart) })
+    else { return [] }
+    let logged = Set(servers.filter { $0.segments.contains(where: \.leads) }.map(\.server))
+    let all = zip(servers, sightings).flatMap { record, own in
+      own.flatMap { seen -> [LeaderTerm] in
+        if case .leading(let i) = seen.kind { return record.announcedLeaderships(in: i) }
+        guard case .followed = seen.kind, let leader = seen.leader, !logged.contains(leader) else {
+          return []
+        }
+        return [LeaderTerm(leader: leader, term: .zero, begin: seen.stamp, witness: seen.witness)]
+      }
+    }
+    guard all.allSatisfy(\.begin.time.isKnown) else { return [] }
+    func time(_ led: LeaderTerm) -> Int64 { clocks.time(of: led.begin, by: led.witness) }
+    var ordered: [LeaderTerm] = []
+    for var led in all.sorted(by: { time($0) < time($1) }) {
+      if let last = ordered.last, last.leader == led.leader {
+        // Several followers name one leader, and a leader may announce itself twice.
+        if led.witness != led.leader { continue }
+        if time(led) &- time(last) < Thresholds.usualTimeout, last.end == led.end { continue }
+      }
+      (led.hasTerm, led.turn) = (false, ordered.count)
+      ordered.append(led)
+    }
+    return ordered
+  }
+
+  private mutating func addOwn(_ sightings: [LeaderSighting], of history: ServerRecord, _ falls: [Int]) {
     var turns: [Term: (turn: Int, place: Int)] = [:]
-    for (i, segment) in history.segments.enumerated() {
+    for seen in sightings {
       // Some programs are in term 0 until they hear of another one; only a leader's own line proves that term 0 had a leader.
-      guard let term = segment.ledTerm, term > .zero || segment.termIsShown else { continue }
-      let leaderTerm = LeaderTerm(
-        history, segment, next: i + 1 < history.segments.count ? history.segments[i + 1] : nil)
+      guard case .leading(let i) = seen.kind, let term = seen.term,
+        term > .zero || history.segments[i].termIsShown
+      else { continue }
+      let leaderTerm = LeaderTerm(history, segment: i)
       if let known = turns[term], known.turn == falls[i] {
         all[known.place].extend(by: leaderTerm)
       } else {
@@ -55,45 +93,24 @@ struct LeaderTerms {
     }
   }
 
-  private mutating func addFollowed(by history: ServerRecord) {
-    for segment in history.segments where segment.leaderTermIsShown && !segment.leaderIsAssumed {
-      guard let leader = segment.leader, leader != history.server, let term = segment.term else {
-        continue
-      }
-      add(leader, term, segment.begin, history)
+  /// Adds the leaders that only other servers show; one that they only assume must have no rival in its term.
+  private mutating func addWitnessed(_ sightings: some Collection<LeaderSighting>) {
+    let assumed = LeaderSighting.Kind.followed(isAssumed: true)
+    var leaders: [Term?: ServerID] = [:]
+    var contested: Set<Term?> = []
+    for seen in sightings {
+      if leaders[seen.term] ?? seen.leader != seen.leader { contested.insert(seen.term) }
+      leaders[seen.term] = seen.leader
     }
-  }
-
-  /// Adds the leaders that servers only assume, unless another leader is shown or assumed for the same term.
-  private mutating func addAssumed(by servers: [ServerRecord]) {
-    var leaders: [Term?: Set<ServerID?>] = [:]
-    for leaderTerm in all { leaders[leaderTerm.term, default: []].insert(leaderTerm.leader) }
-    for segment in servers.lazy.flatMap(\.segments) where segment.leaderIsAssumed {
-      leaders[segment.term, default: []].insert(segment.leader)
-    }
-    for history in servers {
-      for segment in history.segments where segment.leaderIsAssumed {
-        guard let leader = segment.leader, let term = segment.term, leaders[term]?.count == 1 else {
-          continue
-        }
-        add(leader, term, segment.begin, history)
+    for kind in [.followed(isAssumed: false), .heard, assumed] {
+      for seen in sightings where seen.kind == kind && !(kind == assumed && contested.contains(seen.term)) {
+        guard let leader = seen.leader, let term = seen.term, term > .zero,
+          case let key = Key(leader: leader, term: term), places[key] == nil
+        else { continue }
+        places[key] = [all.count]
+        all.append(LeaderTerm(leader: leader, term: term, begin: seen.stamp, witness: seen.witness))
       }
     }
-  }
-
-  private mutating func addHeard(by history: ServerRecord) {
-    for heard in history.heardLeaders where heard.leader != history.server {
-      add(heard.leader, heard.term, heard.stamp, history)
-    }
-  }
-
-  private mutating func add(
-    _ leader: ServerID, _ term: Term, _ begin: Stamp, _ history: ServerRecord
-  ) {
-    let key = Key(leader: leader, term: term)
-    guard term > .zero, places[key] == nil else { return }
-    places[key] = [all.count]
-    all.append(LeaderTerm(leader: leader, term: term, begin: begin, witness: history.server))
   }
 
   /// Sorts the leaderships topologically by the servers' lines, then by term, and counts the term regressions.
@@ -162,10 +179,7 @@ struct LeaderTerms {
       guard let term = segment.ledTerm, let own = places[Key(leader: server, term: term)] else {
         return nil
       }
-      return own.last {
-        all[$0].begin.position.file == segment.begin.position.file
-          && all[$0].begin.position <= segment.begin.position
-      } ?? own.first
+      return own.last { all[$0].begin.isAtOrAbove(segment.begin) } ?? own.first
     }
     guard segment.leaderTermIsShown, let leader = segment.leader, let term = segment.term,
       let known = places[Key(leader: leader, term: term)], known.count == 1
@@ -175,6 +189,21 @@ struct LeaderTerms {
 }
 
 extension ServerRecord {
+  /// Without terms, a leader may be replaced without a line, so each of its announcements begins a leadership.
+  fileprivate func announcedLeaderships(in place: Int) -> [LeaderTerm] {
+    let announcements = milestones(of: segments[place], next: segments[(place + 1)...].first).filter {
+      if case .role(.leader) = $0.kind { true } else { false }
+    }
+    let begins = ([segments[place].begin] + announcements.map(\.stamp)).uniqued
+    return begins.map { begin in
+      let isLast = begin.duration(to: begins[begins.count - 1]).value ?? 0 < Thresholds.usualTimeout
+      var led = LeaderTerm(leader: server, term: .zero, begin: begin, witness: server, last: begin)
+      if isLast { led = LeaderTerm(self, segment: place) }
+      (led.begin, led.lastLed) = (begin, begin)
+      return led
+    }
+  }
+
   /// The number of term regressions up to each segment; without a restart or a new file, a lower term is only a late line.
   fileprivate func falls(_ symbols: TraceSymbols) -> [Int] {
     var (count, isNewIncarnation) = (0, false)

@@ -8,9 +8,6 @@ import TraceCore
 /// The beginning of a log gives no bound, unless the cluster begins there. One server's time without a leader
 /// is not an outage, because that server may be partitioned.
 package struct OutageAnalysis {
-  /// A shorter time in which one server knew no leader is not worth a remark, in nanoseconds.
-  private static let unawarenessMinimum: Int64 = 100_000_000
-
   private let evidence: GroupEvidence
   /// The terms that had a leader; nil if others may have had one too.
   private let ledTerms: Set<Term>?
@@ -47,7 +44,7 @@ package struct OutageAnalysis {
         serving.append(clock.sighting(sign, of: led.witness))
       }
       serving.removeAll { sign in
-        earlier.end.stopped.contains { clock.isLater(sign, than: $0, by: Self.unawarenessMinimum) }
+        earlier.end.stopped.contains { clock.isLater(sign, than: $0, by: Thresholds.drift) }
       }
       serving += earlier.end.serving
     }
@@ -57,7 +54,7 @@ package struct OutageAnalysis {
     let first = limitBelow(&outage, led, earlier, lost: lost, end)
     if let lost, outage.atLeast == nil, !isContested(led, earlier?.led),
       let time = lost.stamp.bounds(to: end.stamp).lower.value,
-      time >= Self.unawarenessMinimum
+      time >= Thresholds.drift
     {
       outage.unaware = DurationBounds(lower: .known(time), clock: led.witness)
     }

@@ -1,0 +1,39 @@
+import TraceCore
+
+extension Rule {
+  static let oldLastEntry = Rule(
+    name: "OldLastEntry",
+    summary: "a term far above a candidate's last entry shows a long time without a leader",
+    meaning: """
+      Each leader appends an entry of its term (Raft §8). If a candidate's last entry is many terms old, none of these terms had \
+      a leader that replicated to it, however short the logs are. This says nothing about the other servers.
+      """
+  ) { seen, ledger in
+    var requests: [ServerID: (term: Term, entry: Term, line: SourcePosition)] = [:]
+    for record in seen.group.servers {
+      for milestone in record.milestones {
+        var (candidate, term, log) = (
+          milestone.request?.candidate, milestone.request?.term, milestone.comparison?.candidateLog
+        )
+        if case .asked(_, _, let asked, let own) = milestone.kind {
+          (candidate, term, log) = (record.server, asked.value ?? milestone.term, own)
+        }
+        guard let candidate, let term, let entry = log?.term.value, term >= requests[candidate]?.term ?? term
+        else { continue }
+        requests[candidate] = (term, entry, milestone.stamp.position)
+      }
+    }
+    for server in seen.group.participants {
+      guard let (term, entry, line) = requests[server], entry > .zero, entry < term,
+        case let gap = term.rawValue - entry.rawValue, gap > Thresholds.unshownTerms,
+        seen.group.history(of: server)?.segments.last?.leader == nil,
+        seen.history.leaderships.last?.term ?? .zero < term
+      else { continue }
+      // Logs that reach back to that entry's term show the whole story.
+      guard seen.group.leaders[entry] == nil else { continue }
+      ledger.conclude(
+        Proposition(.lacksEntries, [.server(server)], term: term, count: Int(clamping: gap)),
+        during: seen.moment(line), .open, from: [], lines: [line])
+    }
+  }
+}
