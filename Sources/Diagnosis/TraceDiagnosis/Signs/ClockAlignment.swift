@@ -84,8 +84,10 @@ package struct ClockAlignment {
   private mutating func add(_ track: ServerTrack, _ symbols: TraceSymbols) {
     let server = symbols.canonical(track.server)
     guard events[server]?.count ?? 0 < Thresholds.clockKeys else { return }
-    for failure in track.links.failures where failure.symptom == .closed {
-      add(.departure(symbols.canonical(failure.peer)), failure.first.position, of: server)
+    for failure in track.troubles.linkFailures where failure.symptom == .closed {
+      if let peer = failure.peer {
+        add(.departure(symbols.canonical(peer)), failure.first.position, of: server)
+      }
     }
     if case .start(let state)? = track.milestones.first?.kind, state.currentTerm.value ?? .zero == .zero,
       state.currentTerm.isKnown || state.lastLogIndex == .known(.zero)

@@ -10,7 +10,7 @@ package struct LogIdentities {
     var tracks: [ServerTrack] = []
     var files: [FileErrors] = []
 
-    var failures: [LinkFailure] { tracks.flatMap(\.links.failures) }
+    var failures: [Sign] { tracks.flatMap(\.troubles.linkFailures) }
     var errors: [ErrorGroup] { files.flatMap(\.groups) }
     var lastTime: Int64? { files.compactMap { $0.last?.time }.max() }
 
@@ -22,7 +22,7 @@ package struct LogIdentities {
         default: false
         }
       }
-      let panics = tracks.flatMap(\.troubles.spells).filter { $0.trouble == .panic }
+      let panics = tracks.flatMap(\.troubles.all).filter { $0.trouble == .panic }
       return (stops.map(\.stamp) + panics.map(\.first)).compactMap(\.time.value?.nanoseconds)
         + files.flatMap(\.exits).map(\.latestTime)
     }
@@ -32,7 +32,7 @@ package struct LogIdentities {
   private struct Peer {
     let server: ServerID
     let hosts: Set<String>
-    let failures: [LinkFailure]
+    let failures: [Sign]
     /// The servers whose logs mention it, none of which it can be.
     let reporters: Set<ServerID>
   }
@@ -88,7 +88,7 @@ package struct LogIdentities {
   private mutating func matchFailedPeers(
     _ tracks: [ServerTrack], _ byPath: [String: [ServerTrack]], _ files: [FileID: FileErrors]
   ) {
-    guard tracks.contains(where: { !$0.links.failures.isEmpty }) else { return }
+    guard tracks.contains(where: { !$0.troubles.linkFailures.isEmpty }) else { return }
     findLogs(tracks, byPath, files)
     guard logs.contains(where: { symbols.isNamedByFile($0.server) }) else { return }
     findPeers()
@@ -135,12 +135,12 @@ package struct LogIdentities {
 
   private mutating func findPeers() {
     let symbols = symbols
-    let failures = Dictionary(grouping: logs.flatMap(\.failures)) { symbols.canonical($0.peer) }
+    let failures = Dictionary(grouping: logs.flatMap(\.failures)) { $0.peer.map(symbols.canonical) }
     let mentions = logs.map { log in
-      let named = log.tracks.flatMap { $0.troubles.spells.compactMap(\.peer) } + log.failures.map(\.peer)
+      let named = log.tracks.flatMap { $0.troubles.all.compactMap(\.peer) }
       return Set(named.map(symbols.canonical))
     }
-    let strangers = Set(failures.keys).subtracting(logs.map(\.server)).sorted()
+    let strangers = Set(failures.keys.compactMap { $0 }).subtracting(logs.map(\.server)).sorted()
     guard strangers.count <= Thresholds.clockServers else { return }
     let errors = logs.flatMap(\.errors)
     peers = strangers.map { server in

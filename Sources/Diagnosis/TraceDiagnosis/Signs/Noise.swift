@@ -7,11 +7,90 @@ struct Noise {
   func contains(_ problem: Problem) -> Bool {
     if isFromUnknownProcess(problem) || isCausedByEarlierSession(problem) { return true }
     guard problem.level != .fatal, problem.cause != Cause.memberRemoved else { return false }
+    if problem.isUnrepaired { return involvesFormerMember(problem) }
+    if problem.cause == nil {
+      return problem.level <= .warning && (isNotice(problem) || isDuringShutdown(problem))
+    }
     if problem.effect.isAboutLink {
       return isDuringShutdown(problem) || precedesJoin(problem) || isDuringStartup(problem)
         || involvesFormerMember(problem)
     }
     return problem.effect == .excludes && isDuringShutdown(problem)
+  }
+
+  /// Whether a lack of a quorum or a leader only accompanies the start of its server, or the shutdown of the cluster.
+  func contains(fact: any Fact) -> Bool {
+    guard let first = fact.lines.first, let last = fact.lines.last else { return false }
+    let record = fact.subject.flatMap(seen.group.history)
+    return record.map { awaitsPeers($0, from: first, to: last) } == true
+      || endsWithCluster(record, from: first)
+  }
+
+  /// A server's signs without its noise.
+  ///
+  /// - Parameter problems: the noise among its problems, whose lines a mapping may have read too.
+  func removed(from signs: [Sign], of record: ServerRecord, like problems: [Problem]) -> [Sign] {
+    let start = seen.evidence.lifetimes[record.server]?.first?.start?.stamp
+    return signs.filter { sign in
+      if sign.trouble == .leaderUnknown || sign.trouble == .noVoters || sign.symptom == .closed,
+        start?.duration(to: sign.last).value ?? .max <= Thresholds.retry,
+        awaitsPeers(record, from: sign.first.position, to: sign.last.position)
+      {
+        return false
+      }
+      guard sign.trouble == .peerUnreachable else { return true }
+      let (begin, end) = (seen.time(sign.first, of: record.server), seen.time(sign.last, of: record.server))
+      return sign.symptom != .harmless
+        && seen.departures[record.server]?.explain(sign.symptom, during: sign.period) != true
+        && !problems.contains {
+          $0.effect.isAboutLink && $0.culprit?.server == sign.peer
+            && begin >= $0.interval.begin &- Thresholds.jitter
+            && end <= $0.interval.end &+ Thresholds.jitter
+        }
+    }
+  }
+
+  // MARK: - Start-up
+
+  /// Whether a warning did not hinder the start that it belongs to: the process went on to start Raft, or to find a leader.
+  private func isNotice(_ problem: Problem) -> Bool {
+    guard let record = seen.record(of: problem.reporter), let line = problem.lines.last,
+      let processes = seen.evidence.lifetimes[record.server]
+    else { return false }
+    return processes.contains { process in
+      guard let start = process.start, let time = start.time, start.stamp.position.file == line.file,
+        problem.interval.begin >= time &- Thresholds.startup,
+        problem.interval.end <= time &+ Thresholds.startup
+      else { return false }
+      let startup = Interval(time, min(time &+ Thresholds.settling, process.ended?.time ?? .max))
+      guard line < start.stamp.position else {
+        return process.manner != .fatalError && seen.errors.hadLeader(problem.reporter, during: startup)
+      }
+      // The last words of the previous process may be as close to the start.
+      return !processes.contains {
+        $0.start?.time != time && $0.ended?.time.map { $0 >= problem.interval.begin && $0 <= time } == true
+      }
+    }
+  }
+
+  /// Whether some lines lie between a server's first start and its first leader, when its peers may not be up yet.
+  private func awaitsPeers(_ record: ServerRecord, from first: SourcePosition, to last: SourcePosition)
+    -> Bool
+  {
+    guard record.milestones.contains(where: \.isStart) else { return false }
+    let founded = seen.history.leaderships.first.flatMap {
+      $0.isFirstOfCluster ? $0.start.time?.nanoseconds : nil
+    }
+    let joined = record.segments.first { $0.leader != nil }?.begin.position
+    if let joined, joined.file == last.file, last <= joined {
+      // A follower need not name its leader, so it may have had one since the first election.
+      guard let founded, record.clusterBegin(before: .zero)?.time.value?.nanoseconds ?? .max < founded else {
+        return true
+      }
+      return first.time?.nanoseconds ?? .min <= founded
+    }
+    guard let founded, let end = last.time?.nanoseconds else { return false }
+    return first <= joined ?? first && end &- founded <= Thresholds.step
   }
 
   /// Whether a process that never named itself failed long before the end; it may have been any of the named servers.
@@ -74,15 +153,23 @@ struct Noise {
     return seen.errors.contacts(with: peer).first { $0.line.file == line.file }.map { $0.line > line } == true
   }
 
-  /// Whether the reporter logged a problem only while one of its processes was shutting down.
+  // MARK: - Shutdown
+
+  /// Whether the reporter logged a problem only while it was leaving.
   private func isDuringShutdown(_ problem: Problem) -> Bool {
-    let lifetimes = problem.reporter.server.flatMap { seen.evidence.lifetimes[$0] } ?? []
-    return lifetimes.contains { lifetime in
-      guard lifetime.manner == .shutdown, let request = lifetime.serving?.time, let end = lifetime.ended?.time
-      else { return false }
-      return problem.interval.begin >= request &- Thresholds.jitter
-        && problem.interval.end <= end &+ Thresholds.reaction
-    }
+    guard let server = problem.reporter.server else { return false }
+    let shift = seen.evidence.clock.shift(of: server)
+    let period = Interval(problem.interval.begin &- shift, problem.interval.end &- shift)
+    return seen.departures[server]?.explain(problem.effect, during: period) == true
+  }
+
+  /// Whether all servers stop, and a line is so late that its server cannot have found another leader.
+  private func endsWithCluster(_ record: ServerRecord?, from line: SourcePosition) -> Bool {
+    let servers = seen.group.servers
+    guard servers.allSatisfy({ $0.segments.last?.isUp != true }), let begin = line.time,
+      let end = (record.map { [$0] } ?? servers).compactMap({ $0.segments.last?.begin.time.value }).max()
+    else { return false }
+    return end.nanoseconds &- begin.nanoseconds <= Thresholds.longestTimeout
   }
 
   /// Whether a link failed only after one of its ends had been removed from the cluster.

@@ -7,7 +7,9 @@ struct Observations {
   /// The last leadership, unless a line shows its end.
   let incumbent: ClusterHistory.Leadership?
   let coverage: Coverage
-  let errors: ProblemBuilder
+  private(set) var errors: ProblemBuilder
+  /// For the servers that report anything.
+  private(set) var departures: [ServerID: Departures] = [:]
   /// False for a group whose servers log errors, but which is not the main group to which those are assigned.
   let seesErrors: Bool
   /// Whether the input has no log besides those of this cluster.
@@ -31,6 +33,10 @@ struct Observations {
     coverage = Coverage(evidence, files, allFiles: allFiles, directory, isReplaced: isReplaced)
     errors = ProblemBuilder(groups, evidence, directory, coverage)
     seesAllLogs = files.count >= allFiles.count
+    for record in group.servers where !groups.isEmpty || !record.troubles.isEmpty {
+      departures[record.server] = Departures(record)
+    }
+    errors.dismiss(Noise(seen: self))
     for exit in files.flatMap(\.exits).sorted(by: { $0.latestTime < $1.latestTime }) where !isReplaced {
       let named = exit.server.map(group.symbols.canonical)
       let writers =
@@ -88,8 +94,7 @@ struct Observations {
     }
     enterElections(into: &ledger)
     enterRemovals(into: &ledger)
-    let noise = Noise(seen: self)
-    for problem in errors.problems where !noise.contains(problem) {
+    for problem in errors.problems where !problem.isNoise {
       ledger.observe(
         Proposition(.reported, problem.culprit.asList, others: [problem.reporter], cause: problem.cause),
         during: problem.interval, problem.status == .ended ? .ended : .open, lines: problem.lines,
@@ -109,13 +114,6 @@ struct Observations {
         during: moment(leadership.start),
         leadership.start == incumbent?.start ? .open : .ended, lines: [leadership.start])
     }
-    // An excerpt of a program without terms has no leaderships, but its server may name a leader.
-    guard history.leaderships.isEmpty, group.servers.count == 1, let last = group.servers[0].segments.last,
-      last.isUp, let leader = last.leader
-    else { return }
-    ledger.observe(
-      Proposition(.elected, [.server(leader)]), during: moment(last.begin.position), .open,
-      lines: [last.begin.position])
   }
 
   private func enterRemovals(into ledger: inout Ledger) {

@@ -31,6 +31,10 @@ package struct Problem: Hashable, Sendable {
   package internal(set) var recovery: SourcePosition?
   /// Whether a link's other end is a server of the cluster, and not a client or another service.
   package internal(set) var isWithinCluster = true
+  /// Whether healthy servers log this too, so that it is counted and is no evidence.
+  var isNoise = false
+  /// Whether a mapping has made signs of its lines.
+  var isMapped = false
   /// Whether all lines have the wording of the first.
   var isUniform = true
   /// Whether `text` comes from an earlier line, whose numbers may differ.
@@ -62,6 +66,7 @@ package struct Problem: Hashable, Sendable {
     (count, level, interval) = (count + other.count, max(level, other.level), interval.union(other.interval))
     if takesText { (text, hasEarlierText, lines[0]) = (other.text, other.hasEarlierText, other.lines[0]) }
     longest = [longest, other.longest].compactMap { $0 }.max()
+    (isNoise, isMapped) = (isNoise && other.isNoise, isMapped || other.isMapped)
     delays += other.delays
     address = address ?? other.address
     if other.status == .ongoing { status = .ongoing }

@@ -12,7 +12,7 @@ struct ProblemBuilder {
   }
 
   /// A line that may show recovery from a problem.
-  private typealias Sign = Coverage.Mark
+  private typealias Mark = Coverage.Mark
 
   private let evidence: GroupEvidence
   private let directory: PeerDirectory
@@ -21,19 +21,21 @@ struct ProblemBuilder {
   /// Whether the logs have no error at all, as a trace of events has none.
   let isEmpty: Bool
   /// The lines that show a connection working, by the peer.
-  private var connections: [Party: [Sign]] = [:]
+  private var connections: [Party: [Mark]] = [:]
   /// The lines at which a connection was lost, which show that the peer had accepted it.
-  private var closings: [Party: [Sign]] = [:]
+  private var closings: [Party: [Mark]] = [:]
   /// The lines that show a server with a leader.
-  private var leaderSigns: [Party: [Sign]] = [:]
+  private var leaderSigns: [Party: [Mark]] = [:]
   /// The first lines of processes that start Raft only later.
-  private var starts: [Party: [Sign]] = [:]
+  private var starts: [Party: [Mark]] = [:]
   /// The times of fatal lines, from the buffered lines that their process wrote as it ended.
   private var exitTimes: [SourcePosition: Int64] = [:]
   /// The lines that end a latched cause, such as one that clears an alarm.
-  private var endings: [Cause: [Sign]] = [:]
+  private var endings: [Cause: [Mark]] = [:]
   private(set) var problems: [Problem] = []
   private(set) var otherErrors: [Problem] = []
+  /// The bursts of each wording without a cause, until the noise among them is known.
+  private var unexplained: [[Problem]] = []
 
   init(_ errors: [ErrorGroup], _ evidence: GroupEvidence, _ directory: PeerDirectory, _ coverage: Coverage) {
     (self.evidence, self.directory, self.coverage, isEmpty) = (evidence, directory, coverage, errors.isEmpty)
@@ -43,10 +45,19 @@ struct ProblemBuilder {
     }
     var bursts: [Key: [Problem]] = [:]
     var keys: [Key] = []
+    var troubles: [SourcePosition: TroubleReport.Trouble] = [:]
+    for record in evidence.group.servers where !errors.isEmpty {
+      // A panic is what follows from an error, and not its kind.
+      for sign in record.troubles where sign.trouble != .panic {
+        (troubles[sign.first.position], troubles[sign.last.position]) = (sign.trouble, sign.trouble)
+      }
+    }
     for error in errors where error.match?.side != .ending && error.match?.cause.isProblem != false {
-      let parts = error.bursts.map { problem($0, of: error) }
+      let trouble = error.bursts.compactMap { troubles[$0.first.position] ?? troubles[$0.last.position] }
+        .first
+      let parts = error.bursts.map { problem($0, of: error, mappedTo: trouble) }
       guard let first = parts.first, let cause = first.cause else {
-        otherErrors += Self.merged(parts).asList
+        unexplained.append(parts)
         continue
       }
       let key = Key(
@@ -56,12 +67,23 @@ struct ProblemBuilder {
       bursts[key, default: []] += parts
     }
     problems = keys.flatMap { fold(bursts[$0] ?? []) }.sorted { $0.interval.begin < $1.interval.begin }
-    // Merge the errors of one reporter and wording; `.address` only wraps the wording as part of the key.
-    otherErrors = Dictionary(grouping: otherErrors) { [$0.reporter, .address(Problem.form(of: $0.text))] }
-      .values
+  }
+
+  /// Marks the noise, and sums the errors without a cause by their reporters and wordings.
+  mutating func dismiss(_ noise: Noise) {
+    for i in problems.indices { problems[i].isNoise = noise.contains(problems[i]) }
+    let sums = unexplained.compactMap { bursts in
+      var sum = Self.merged(bursts)
+      sum?.isNoise = bursts.allSatisfy(noise.contains(_:))
+      return sum
+    }
+    // `.address` only wraps the wording as part of the key.
+    let all = Dictionary(grouping: sums) { [$0.reporter, .address(Problem.form(of: $0.text))] }.values
       .compactMap(Self.merged).sorted {
         ($0.level, $0.count, $1.lines[0]) > ($1.level, $1.count, $0.lines[0])
       }
+    (otherErrors, unexplained) = (all.filter { !$0.isNoise }, [])
+    problems += all.filter(\.isNoise)
   }
 
   /// The lines of other servers that show a party running and answering, in order.
@@ -77,6 +99,10 @@ struct ProblemBuilder {
   /// Whether a party's own log shows it with a leader before a time.
   func hadLeader(_ party: Party, before time: Int64) -> Bool {
     leaderSigns[party]?.contains { $0.time < time } == true
+  }
+
+  func hadLeader(_ party: Party, during period: Interval) -> Bool {
+    leaderSigns[party]?.contains { $0.time >= period.begin && $0.time <= period.end } == true
   }
 
   func hadLeader(_ party: Party, after time: Int64) -> Bool {
@@ -105,13 +131,13 @@ struct ProblemBuilder {
       if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
         let reporter = directory.reporter(of: error)
         closings[peer, default: []] += error.bursts.map {
-          Sign(time: time(of: $0.first, reporter), line: $0.first.position)
+          Mark(time: time(of: $0.first, reporter), line: $0.first.position)
         }
       }
       guard let match = error.match, match.side == .ending || !match.cause.isProblem else { continue }
       let reporter = directory.reporter(of: error)
       let signs = error.bursts.flatMap { [$0.first, $0.last] }.map {
-        Sign(time: time(of: $0, reporter), line: $0.position)
+        Mark(time: time(of: $0, reporter), line: $0.position)
       }
       if match.side == .ending {
         endings[match.cause, default: []] += signs
@@ -124,8 +150,8 @@ struct ProblemBuilder {
       }
     }
     for record in evidence.group.servers {
-      func sign(_ stamp: Stamp) -> Sign {
-        Sign(time: evidence.clock.sighting(stamp, of: record.server).time ?? end, line: stamp.position)
+      func sign(_ stamp: Stamp) -> Mark {
+        Mark(time: evidence.clock.sighting(stamp, of: record.server).time ?? end, line: stamp.position)
       }
       let led = record.segments.filter { $0.isUp && $0.leader != nil }
       leaderSigns[.server(record.server), default: []] += led.map { sign($0.begin) }
@@ -166,15 +192,18 @@ struct ProblemBuilder {
     if case .address(let address) = party { .address(PeerDirectory.host(of: address)) } else { party }
   }
 
-  private func problem(_ burst: ErrorGroup.Burst, of error: ErrorGroup) -> Problem {
+  private func problem(
+    _ burst: ErrorGroup.Burst, of error: ErrorGroup, mappedTo trouble: TroubleReport.Trouble?
+  ) -> Problem {
     let (reporter, peer) = (directory.reporter(of: error), directory.peer(of: error))
     var problem = Problem(
-      cause: error.match?.cause ?? (error.level == .fatal ? Cause.fatalError : nil), reporter: reporter,
+      cause: error.match?.cause
+        ?? (error.level == .fatal ? Cause.fatalError : trouble.flatMap(SignKinds.cause)), reporter: reporter,
       level: error.level,
       text: error.text, count: burst.count, longest: burst.longest,
       lines: [burst.first.position, burst.last.position].uniqued,
       interval: Interval(time(of: burst.first, reporter), time(of: burst.last, reporter)))
-    problem.longestPause = burst.longestPause
+    (problem.longestPause, problem.isMapped) = (burst.longestPause, trouble != nil)
     if let longest = burst.longest {
       problem.delays = [Interval(problem.interval.begin &- longest, problem.interval.end)]
     }
@@ -201,10 +230,10 @@ struct ProblemBuilder {
   }
 
   /// The lines that would end a problem, in order.
-  private func signs(for problem: Problem) -> [Sign] {
+  private func signs(for problem: Problem) -> [Mark] {
     guard let cause = problem.cause else { return [] }
     if cause.isLatched { return (endings[cause] ?? []).sorted { $0.time < $1.time } }
-    var signs: [Sign] = []
+    var signs: [Mark] = []
     switch cause.effect {
     case .cuts, .refused, .silent, .closed:
       guard let culprit = problem.culprit else { return leaderSigns[problem.reporter] ?? [] }
@@ -215,7 +244,7 @@ struct ProblemBuilder {
     }
     // A restart ends a problem; if it is still there, the new process has one of its own.
     let starts = problem.culprit?.server.flatMap { evidence.lifetimes[$0] }?.compactMap(\.start) ?? []
-    if cause.effect != .stops { signs += starts.map { Sign(time: $0.time ?? end, line: $0.stamp.position) } }
+    if cause.effect != .stops { signs += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) } }
     return signs.sorted { $0.time < $1.time }
   }
 
@@ -225,7 +254,7 @@ struct ProblemBuilder {
     let signs = signs(for: ordered[0])
     // Refusals before a lost connection and after it have different causes.
     let losses = ordered[0].effect == .refused ? ordered[0].culprit.flatMap { closings[$0] } ?? [] : []
-    func recovery(of problem: Problem) -> Sign? {
+    func recovery(of problem: Problem) -> Mark? {
       let last = problem.lines[problem.lines.count - 1]
       return signs[signs.partitioningIndex { $0.time >= problem.interval.end }...].first { sign in
         sign.time > problem.interval.end || sign.line.file == last.file && sign.line > last
@@ -267,7 +296,7 @@ struct ProblemBuilder {
   }
 
   /// Whether the lines may report requests or probes that failed before the peer recovered.
-  private func isStale(_ problem: Problem, after recovery: Sign?) -> Bool {
+  private func isStale(_ problem: Problem, after recovery: Mark?) -> Bool {
     guard let recovery, problem.effect.isAboutLink, problem.effect != .closed else { return false }
     return problem.interval.end &- recovery.time <= Thresholds.staleReport
       && problem.interval.length <= problem.longestPause &* 2 &+ Thresholds.jitter

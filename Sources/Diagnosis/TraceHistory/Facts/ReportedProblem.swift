@@ -17,20 +17,13 @@ package struct ReportedProblem: ServerFact {
   package var detail: NameID?
   package var lines: [SourcePosition] = []
 
-  package init(
-    server: ServerID, trouble: TroubleReport.Trouble, peers: [ServerID] = [], reports: Int? = nil,
-    total: Int? = nil, longest: Int64? = nil, index: LogIndex? = nil, detail: NameID? = nil,
-    lines: [SourcePosition] = []
-  ) {
-    self.server = server
-    self.trouble = trouble
-    self.peers = peers
-    self.reports = reports
-    self.total = total
-    self.longest = longest
-    self.index = index
-    self.detail = detail
-    self.lines = lines
+  /// The sum of one or more signs of one trouble.
+  package init(_ signs: [Sign], of server: ServerID) {
+    let sum = signs.dropFirst().reduce(into: signs[0]) { $0.extend(by: $1) }
+    (self.server, trouble, peers) = (server, sum.trouble, signs.compactMap(\.peer).uniqued)
+    (reports, total) = (sum.reports, sum.count > 0 ? sum.count : nil)
+    (longest, index, detail) = (sum.longest, sum.index, sum.detail)
+    lines = [sum.longestAt.position, sum.last.position].uniqued
   }
 
   package var isNotable: Bool {
@@ -81,7 +74,8 @@ package struct ReportedProblem: ServerFact {
     case .notVoter where peers.isEmpty: return "reported that it is not a voter"
     case .notVoter: return "rejected \(them), which is not a voter in its configuration"
     case .noVoters: return "could not start an election because it knows no voters"
-    case .quorumMissing where peers.isEmpty: return "reported that it cannot reach a quorum"
+    case .quorumMissing where peers.isEmpty:
+      return "reported that it cannot reach a quorum" + (total.map { " of \($0) voters" } ?? "")
     case .quorumMissing: return "lacked a quorum and got no answer from \(them)"
     case .misdirected where peers.isEmpty: return "received messages for another server or cluster"
     case .misdirected: return "and \(them) disagree on a server or cluster ID"

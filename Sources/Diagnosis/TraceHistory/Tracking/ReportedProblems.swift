@@ -8,26 +8,11 @@ extension GroupRecord {
   }
 
   private func problems(of record: ServerRecord, _ trouble: TroubleReport.Trouble) -> [ReportedProblem] {
-    var sums: [TroubleSpell] = []
-    let ends = trouble == .peerUnreachable ? record.processBoundaries : []
-    for spell in record.troubles where spell.trouble == trouble && !isCausedByProcessEnd(spell, ends) {
-      guard period.overlaps([spell.first.position, spell.last.position]) else { continue }
-      if let i = sums.firstIndex(where: { $0.peer == spell.peer }) {
-        sums[i].extend(by: spell)
-      } else {
-        sums.append(spell)
-      }
+    let signs = record.troubles.filter {
+      $0.trouble == trouble && period.overlaps([$0.first.position, $0.last.position])
     }
-    sums.sort { a, b in
-      guard let first = a.peer, let second = b.peer else { return a.peer == nil && b.peer != nil }
-      return isBefore(first, second)
-    }
-    return sums.map { sum in
-      ReportedProblem(
-        server: record.server, trouble: trouble, peers: sum.peer.asList, reports: sum.reports,
-        total: sum.count > 0 ? sum.count : nil,
-        longest: sum.longest, index: sum.index, detail: sum.detail,
-        lines: [sum.longestAt.position, sum.last.position].uniqued)
-    }
+    let byPeer = Dictionary(grouping: signs, by: \.peer)
+    let peers: [ServerID?] = signs.compactMap(\.peer).uniqued.sorted(by: isBefore)
+    return ([nil] + peers).compactMap { byPeer[$0] }.map { ReportedProblem($0, of: record.server) }
   }
 }

@@ -33,13 +33,13 @@ package struct ServerRecord {
   var replication = ReplicationTimes()
   package var times: [TimeQuality] = []
   /// In the order of its lines.
-  package var troubles: [TroubleSpell] = []
+  package var troubles: [Sign] = []
   var panics: [SourcePosition] = []
   /// The panics that have no timestamp of their own.
   var undatedPanics: Set<SourcePosition> = []
   /// The reports that the server or a peer has no vote.
-  package var votelessReports: [TroubleSpell] = []
-  package var linkFailures: [LinkFailure] = []
+  package var votelessReports: [Sign] = []
+  package var linkFailures: [Sign] = []
   /// For each line that ends a process, the request to stop before it.
   var stopRequests: [SourcePosition: Stamp] = [:]
   /// Every request to stop, in order.
@@ -54,7 +54,7 @@ package struct ServerRecord {
   var denials: Contact?
   /// Whether any of its events were guessed from the wording of its log.
   package var isGuess = false
-  var standstills: [TroubleSpell] = []
+  package var standstills: [Sign] = []
   package var applies: [ApplyProgress] = []
   package var snapshots: [SnapshotTransfers] = []
   package var cuts: [LogCut] = []
@@ -104,25 +104,13 @@ package struct ServerRecord {
     applies.append(track.applies)
     snapshots.append(track.snapshots)
     cuts += track.cuts
-    var symptoms = LinkSymptoms()
-    troubles += track.troubles.spells.map { spell in
-      var spell = spell
-      spell.peer = spell.peer.map(canonical)
-      if spell.trouble == .peerUnreachable || spell.trouble == .lateHeartbeat {
-        spell.symptom = spell.detail.map { symptoms.symptom(of: $0, symbols) }
-      }
-      return spell
-    }
-    panics += track.troubles.spells.filter { $0.trouble == .panic }.map(\.first.position)
+    var signs = track.troubles.all
+    for i in signs.indices where symbols.hasUnions { signs[i].peer = signs[i].peer.map(canonical) }
+    troubles += signs
+    panics += signs.filter { $0.trouble == .panic }.map(\.first.position)
     undatedPanics.formUnion(track.undatedPanics)
-    votelessReports += troubles.suffix(track.troubles.spells.count).filter {
-      [.notVoter, .memberRemoved].contains($0.trouble)
-    }
-    linkFailures += track.links.failures.map { failure in
-      var failure = failure
-      failure.peer = canonical(failure.peer)
-      return failure
-    }
+    votelessReports += signs.filter { $0.trouble == .notVoter || $0.trouble == .memberRemoved }
+    if !track.troubles.isLent { linkFailures += signs.filter(\.isLinkFailure) }
     stopRequests.merge(track.process.stopRequests) { $1 }
     requestsToStop += track.process.requests
     logsProcessesApart = logsProcessesApart || track.process.precedesGroup
@@ -130,7 +118,7 @@ package struct ServerRecord {
     ownClusters.merge(track.process.ownClusters) { $1 }
     if !track.segments.isEmpty { denials = track.denials }
     isGuess = isGuess || track.isGuess
-    standstills += track.troubles.spells.filter(Self.isStandstill)
+    standstills += track.troubles.all.filter(Self.isStandstill)
     times.append(track.times)
     if track.lastLogAt != nil {
       (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isFromDisk)

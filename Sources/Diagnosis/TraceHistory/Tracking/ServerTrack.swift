@@ -1,3 +1,4 @@
+import LoggedErrors
 package import TraceCore
 
 /// The summary of one server's lines about one group in one file: segments, milestones and totals.
@@ -30,7 +31,7 @@ package struct ServerTrack {
   var rejections = AppendRejections()
   var electionTimer = ElectionTimerWatch()
   var replication = ReplicationTimes()
-  package var troubles = DiagnosticLog()
+  package var troubles = SignLog()
   package var applies = ApplyProgress()
   var snapshots = SnapshotTransfers()
   var cuts: [LogCut] = []
@@ -50,7 +51,6 @@ package struct ServerTrack {
   /// The last reply with a higher term than the server's own.
   var lastAnswer: (from: ServerID, term: Term)?
   var process = ProcessMarks()
-  package var links = LinkLog()
   /// The panics that have no timestamp of their own.
   var undatedPanics: [SourcePosition] = []
   /// The lines since its last leader in which the server reports that it has none.
@@ -98,10 +98,12 @@ package struct ServerTrack {
   /// Frees the largest parts, which the analysis of other groups does not need.
   mutating func releaseHistory() { (segments, milestones, contacts, named) = ([], [], Contacts(), [:]) }
 
-  mutating func consider(_ event: TraceEvent) {
+  /// - Parameter symptom: how a connection failed, if the event reports that.
+  mutating func consider(_ event: TraceEvent, symptom: Cause.Effect? = nil) {
     let stamp = Stamp(event)
     if case .troubleReported(let report) = event.kind {
-      return report.trouble == .leaderAssumed ? assume(report.peer.value, event) : note(report, stamp)
+      return report.trouble == .leaderAssumed
+        ? assume(report.peer.value, event) : note(report, symptom, stamp)
     }
     eventCount += 1
     if first == nil { first = stamp }
@@ -144,13 +146,14 @@ package struct ServerTrack {
   }
 
   /// Records a diagnostic, which shows that the server is alive but implies nothing about its role or term.
-  private mutating func note(_ report: TroubleReport, _ stamp: Stamp) {
+  private mutating func note(_ report: TroubleReport, _ symptom: Cause.Effect?, _ stamp: Stamp) {
     // A setting is logged before the start, and may be that of the next process.
     if stamp.time.isKnown, report.trouble != .electionTimeout { lastTrouble = stamp }
     switch report.trouble {
     case .memberAdded where !report.peer.isKnown: join(at: stamp)
-    case .panic where !stamp.time.isKnown && undatedPanics.count < DiagnosticLog.spellMaximum:
+    case .panic where !stamp.time.isKnown && undatedPanics.count < SignLog.maximum:
       undatedPanics.append(stamp.position)
+    case .quorumMissing: if let voter = report.peer.value { note(voter, stamp) }
     case .snapshotNeeded:
       return snapshots.note(to: report.peer.value ?? server, upTo: report.index.value, isReport: true, stamp)
     case .stopRequested:
@@ -163,7 +166,15 @@ package struct ServerTrack {
     }
     // A runtime's panic message has no timestamp, so it takes that of the previous line.
     let time = stamp.time.or(report.trouble == .panic ? lastLine?.time ?? .unknown : .unknown)
-    troubles.add(report, Stamp(position: stamp.position, time: time), eventCount: eventCount)
+    var sign = Sign(report, Stamp(position: stamp.position, time: time))
+    sign.symptom = symptom
+    // A server that has just changed its role may find a connection closed that it has not used for a long time.
+    if symptom == .closed, let current {
+      sign.isPrompt =
+        !current.isCampaigning
+        && (role == nil || current.begin.duration(to: stamp).value ?? 0 > Thresholds.jitter)
+    }
+    troubles.add(sign, eventCount: eventCount)
     if report.trouble != .panic, report.trouble != .electionTimeout, stamp.time.isKnown, !segments.isEmpty {
       segments[segments.count - 1].lastTrouble = stamp
     }
@@ -171,21 +182,6 @@ package struct ServerTrack {
       let lag = UInt64(exactly: count), lag <= commit.rawValue
     else { return }
     applies.note(applied: LogIndex(commit.rawValue - lag), commit: commit, stamp)
-  }
-
-  /// Records a failed connection to a peer.
-  mutating func note(_ report: TroubleReport, symptom: LinkSymptom, _ stamp: Stamp) {
-    guard let peer = report.peer.value, !process.isStopping(at: stamp) else { return }
-    // A server that has just changed its role may find a connection closed that it has not used for a long time.
-    let isPrompt = current.map {
-      !$0.isCampaigning && ($0.role == nil || $0.begin.duration(to: stamp).value ?? 0 > 500_000_000)
-    }
-    let silence = report.duration.value.map { Int64(clamping: $0) }
-    links.add(
-      LinkFailure(
-        peer: peer, symptom: silence == nil ? symptom : .silent, first: stamp, last: stamp, silence: silence,
-        isPrompt: isPrompt ?? true,
-        error: report.detail.value))
   }
 
   mutating func add(_ kind: Milestone.Kind, _ stamp: Stamp) {
@@ -260,6 +256,9 @@ package struct ServerTrack {
     // Growing in larger steps copies less, and memory that is reserved but not used costs nothing.
     if segments.count == segments.capacity, segments.count >= 64 {
       segments.reserveCapacity(4 * segments.count)
+    } else if segments.count < 8 {
+      // Small arrays share their pages, and a fleet has one for each replica.
+      segments.reserveCapacity(segments.count + 1)
     }
     segments.append(segment)
   }

@@ -1,3 +1,4 @@
+import LoggedErrors
 package import TraceCore
 
 /// Passes each event to the track of its server, group and file.
@@ -9,7 +10,8 @@ package struct TrackRecorder {
   private var placesInFile: [FileGroup: [Int]] = [:]
   private var lastPlace: (key: HistoryKey, place: Int)?
   private var commands = AppliedCommands()
-  private var symptoms = LinkSymptoms()
+  /// A log repeats its errors, and classifying one searches all causes.
+  private var symptoms: [NameID: Cause.Effect] = [:]
   /// The files in which processes log their starts outside of their groups.
   private var filesWithProcessStarts: Set<FileID> = []
 
@@ -27,15 +29,17 @@ package struct TrackRecorder {
     {
       tracks[place].prepareForStart(at: Stamp(event))
     }
-    tracks[place].consider(event)
+    if case .troubleReported(let report) = event.kind, report.trouble == .peerUnreachable {
+      let symptom = report.duration.isKnown ? .silent : report.detail.value.map { self.symptom(of: $0) }
+      tracks[place].consider(event, symptom: symptom)
+    } else {
+      tracks[place].consider(event)
+    }
     if dialect.isGuess {
       tracks[place].isGuess = true
       commands.consider(event)
     }
     switch event.kind {
-    case .troubleReported(let report) where report.trouble == .peerUnreachable:
-      let symptom = report.detail.value.map { symptoms.symptom(of: $0, symbols) }
-      tracks[place].note(report, symptom: symptom ?? .unknown, Stamp(event))
     case .troubleReported(let report) where report.trouble == .stopRequested: passToGroups(event, from: place)
     case .start, .stop: if !dialect.isComplete { passToGroups(event, from: place) }
     default: break
@@ -45,6 +49,20 @@ package struct TrackRecorder {
         !$0.isEmpty
       }
     }
+  }
+
+  /// How a connection failed, by the words of the operating system or the runtime.
+  private mutating func symptom(of error: NameID) -> Cause.Effect {
+    if let known = symptoms[error] { return known }
+    // The table's phrases include the colon that precedes an error in a line.
+    var effect = CauseTable.builtIn.match(": \(symbols[error])".utf8)?.cause.effect ?? .symptom
+    if !effect.isAboutLink, effect != .harmless,
+      ["timeout", "timed out", "deadline"].contains(where: symbols[error].lowercased().contains)
+    {
+      effect = .silent
+    }
+    symptoms[error] = effect
+    return effect
   }
 
   /// Passes a start or an end that a process logs outside of its groups to each of them.

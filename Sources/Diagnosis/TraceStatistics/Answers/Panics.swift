@@ -16,7 +16,7 @@ struct Panics {
     return StatisticsAnswer(.panics, facts, missing: group.missingLogs)
   }
 
-  private func fact(_ panic: TroubleSpell, _ history: ServerRecord) -> ServerPanic {
+  private func fact(_ panic: Sign, _ history: ServerRecord) -> ServerPanic {
     var fact = ServerPanic(server: history.server, detail: panic.detail, lines: [panic.first.position])
     // A panic about missing entries gives the index that the log should have had, and how many entries it lacks up to there.
     guard let index = panic.index, let missing = UInt64(exactly: panic.count), missing > 0,

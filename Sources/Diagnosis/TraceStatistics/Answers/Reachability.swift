@@ -116,7 +116,7 @@ struct Reachability {
     let unreachable = record.linkFailures.filter { failure in
       failure.last.position.file == begin.file && failure.last.position > begin
         && campaign.end.map { failure.first.position < $0.position } ?? true
-    }.map(\.peer).uniqued.sorted(by: group.isBefore)
+    }.compactMap(\.peer).uniqued.sorted(by: group.isBefore)
     let voters = Set(group.voters + unreachable + [record.server]).count
     return unreachable.count > 1 && voters - unreachable.count < Quorum.majority(of: voters)
       ? unreachable : []

@@ -25,8 +25,8 @@ struct Stalls {
         wasShown = true
         let mean = duration / Int64(segment.sendings)
         guard let silence = segment.silence, mean > 0, silence.duration / mean >= Self.factor,
-          silence.duration >= 1_000_000_000, segment.end != nil,
-          silence.to.duration(to: segment.last).value.map({ $0 < ServerRecord.awakening }) ?? false
+          silence.duration >= Thresholds.usualTimeout, segment.end != nil,
+          silence.to.duration(to: segment.last).value.map({ $0 < Thresholds.step }) ?? false
         else { continue }
         findings.append(
           SilentLeader(
@@ -51,19 +51,19 @@ struct Stalls {
       group.latest == nil ? history.troubles.filter { $0.trouble == .lateHeartbeat }.compactMap(\.peer) : []
     let peers = (group.voters + late).uniqued.filter { $0 != history.server }
     guard peers.count > 1 else { return [] }
-    let ends = history.processBoundaries
     return [TroubleReport.Trouble.lateHeartbeat, .peerUnreachable].compactMap { trouble in
       // `open` holds the concurrent reports, one per peer; `times` gains one whenever they cover all peers.
-      var times: [TroubleSpell] = []
-      var open: [TroubleSpell] = []
-      for spell in history.troubles
-      where spell.trouble == trouble && spell.peer != nil && indicatesSilence(spell)
-        && !group.isCausedByProcessEnd(spell, ends)
-      {
-        open.removeAll { $0.peer == spell.peer || !isTogether($0, spell) }
-        open.append(spell)
+      var times: [Sign] = []
+      var open: [Sign] = []
+      for sign in history.troubles
+      where sign.trouble == trouble && sign.peer != nil && [nil, .closed, .silent].contains(sign.symptom) {
+        guard let period = sign.period else { continue }
+        open.removeAll {
+          $0.peer == sign.peer || !period.overlaps($0.period ?? period, slack: Thresholds.step)
+        }
+        open.append(sign)
         guard peers.allSatisfy({ peer in open.contains { $0.peer == peer } }) else { continue }
-        times.append(spell)
+        times.append(sign)
         open = []
       }
       guard let first = times.first, let last = times.last else { return nil }
@@ -71,16 +71,5 @@ struct Stalls {
         server: history.server, trouble: trouble, peers: peers, count: times.count,
         lines: [first.first.position, last.first.position].uniqued)
     }
-  }
-
-  /// Whether the logged error, if there is one, is a timeout or a broken connection.
-  private func indicatesSilence(_ spell: TroubleSpell) -> Bool {
-    [nil, .closed, .silent].contains(spell.symptom)
-  }
-
-  /// Whether two runs of reports overlap, or are a second apart at most.
-  private func isTogether(_ earlier: TroubleSpell, _ later: TroubleSpell) -> Bool {
-    guard let end = earlier.last.time.value, let begin = later.first.time.value else { return false }
-    return begin <= end || earlier.last.duration(to: later.first).value ?? .max <= 1_000_000_000
   }
 }

@@ -129,7 +129,7 @@ struct Timers {
   private func troubles(longerThan timeout: Int64) -> [LongDelay] {
     group.servers.compactMap { history in
       var setting = timeout
-      var worst: (spell: TroubleSpell, timeout: Int64)?
+      var worst: (spell: Sign, timeout: Int64)?
       for spell in history.troubles {
         guard let length = spell.longest else { continue }
         if spell.trouble == .electionTimeout { setting = length }

@@ -5,7 +5,7 @@ package struct HostEvidence {
   /// The last line of each server.
   private(set) var lastLines: [ServerID: Stamp] = [:]
   /// The failed connections that processes report outside of any group, by the peer.
-  private(set) var linkFailures: [ServerID: [(reporter: ServerID, failure: LinkFailure)]] = [:]
+  private(set) var linkFailures: [ServerID: [(reporter: ServerID, failure: Sign)]] = [:]
   /// The servers that have lines outside of any group.
   private(set) var hosts: Set<ServerID> = []
 
@@ -38,9 +38,10 @@ package struct HostEvidence {
     hosts = Set(outside.map { symbols.canonical($0.server) })
     let owners = Self.owners(ofHostsAmong: hosts, symbols)
     for track in outside {
-      for var failure in track.links.failures {
-        failure.peer = owners[symbols[failure.peer]] ?? symbols.canonical(failure.peer)
-        linkFailures[failure.peer, default: []].append((symbols.canonical(track.server), failure))
+      for var failure in track.troubles.linkFailures {
+        guard let peer = failure.peer.map({ owners[symbols[$0]] ?? symbols.canonical($0) }) else { continue }
+        failure.peer = peer
+        linkFailures[peer, default: []].append((symbols.canonical(track.server), failure))
       }
     }
   }

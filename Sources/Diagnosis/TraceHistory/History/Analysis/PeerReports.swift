@@ -7,17 +7,12 @@ import TraceCore
 struct PeerReports {
   /// A series of failures of one server to reach another.
   struct Report {
-    var failure: LinkFailure
+    var failure: Sign
     var first: Sighting
     var last: Sighting
 
     var reporter: ServerID { first.server }
   }
-
-  /// Peers log a closed connection within this time, in nanoseconds.
-  private static let closingDelay: Int64 = 250_000_000
-  /// Connections that close within this time of each other have one cause, in nanoseconds.
-  private static let burst: Int64 = 2_000_000_000
 
   private let group: GroupRecord
   private let clock: CommonClock
@@ -27,7 +22,7 @@ struct PeerReports {
 
   init(_ group: GroupRecord, _ hosts: HostEvidence, _ clock: CommonClock) {
     (self.group, self.clock, connections) = (group, clock, hosts.connections)
-    var departures: [ServerID: [Int64]] = [:]
+    var departures: [ServerID: Departures] = [:]
     let own = group.servers.flatMap { record in
       record.linkFailures.map { (reporter: record.server, failure: $0) }
     }
@@ -35,26 +30,17 @@ struct PeerReports {
       group.symbols.isUnnamed(group.group) ? [] : hosts.hosts.union(group.participants).sorted()
     for (reporter, failure) in own + subjects.flatMap({ hosts.linkFailures[$0] ?? [] })
     where failure.first.time.isKnown && reporter != failure.peer {
-      // A server that shuts down or is removed loses its connections to peers that are still running.
-      if failure.symptom == .closed, let time = failure.first.time.value?.nanoseconds {
-        let own = departures[reporter] ?? group.history(of: reporter).map(Self.departures) ?? []
-        departures[reporter] = own
-        let next = own[own.partitioningIndex { $0 >= time &- Self.burst }...].first
-        if next.map({ $0 <= time &+ Self.closingDelay }) == true { continue }
+      guard let peer = failure.peer else { continue }
+      if failure.symptom == .closed {
+        departures[reporter] = departures[reporter] ?? group.history(of: reporter).map(Departures.init)
+        if departures[reporter]?.explain(.closed, during: failure.period) == true { continue }
       }
-      reports[failure.peer, default: []].append(
+      reports[peer, default: []].append(
         Report(
           failure: failure, first: clock.sighting(failure.first, of: reporter),
           last: clock.sighting(failure.last, of: reporter)))
     }
     reports = reports.mapValues { $0.sorted { $0.first.time ?? 0 < $1.first.time ?? 0 } }
-  }
-
-  /// The times at which a server shut down or reported its removal, by its own clock and in order.
-  private static func departures(of record: ServerRecord) -> [Int64] {
-    let stops = record.milestones.filter { if case .stop = $0.kind { true } else { false } }.map(\.stamp)
-    let removals = record.votelessReports.filter { $0.peer ?? record.server == record.server }.map(\.first)
-    return (stops + removals).compactMap(\.time.value?.nanoseconds).sorted()
   }
 
   /// The reports about a server that overlap a period of the common clock.
@@ -80,11 +66,13 @@ struct PeerReports {
       $0.failure.symptom == .closed && $0.first.time ?? 0 > since
         && $0.first.time ?? 0 <= refusal?.time ?? .max && !isMutual($0)
     }
-    let lastBurst = closings.filter { (closings.last?.first.time ?? 0) &- ($0.first.time ?? 0) <= Self.burst }
+    let lastBurst = closings.filter {
+      (closings.last?.first.time ?? 0) &- ($0.first.time ?? 0) <= Thresholds.reaction
+    }
     guard let closing = lastBurst.first else { return refusal.map { (nil, $0) } }
     // Something still listens if connections are closed again and again.
     if refusal == nil, lastBurst.count < closings.count || !closing.failure.isPrompt { return nil }
-    return (closing.failure.isPrompt ? closing.first.earlier(by: Self.closingDelay) : nil, closing.first)
+    return (closing.failure.isPrompt ? closing.first.earlier(by: Thresholds.closing) : nil, closing.first)
   }
 
   /// The last moment at which a leader shows that it was still in contact with a follower that it then lost.
@@ -99,7 +87,7 @@ struct PeerReports {
       return report.first.earlier(by: silence)
     }
     return own.first.flatMap {
-      $0.failure.symptom == .closed && $0.failure.isPrompt ? $0.first.earlier(by: Self.closingDelay) : nil
+      $0.failure.symptom == .closed && $0.failure.isPrompt ? $0.first.earlier(by: Thresholds.closing) : nil
     }
   }
 
@@ -121,16 +109,16 @@ struct PeerReports {
     all.contains { other in
       other.reporter == refusal.reporter && other.failure.symptom == .silent && other.failure.silence == nil
         && (other.last.time ?? 0) > (refusal.first.time ?? 0)
-        && (other.first.time ?? 0) &- (refusal.last.time ?? 0) <= Self.burst
+        && (other.first.time ?? 0) &- (refusal.last.time ?? 0) <= Thresholds.reaction
     }
   }
 
   /// Whether the peer reported the same connection as lost, so that it was running.
   private func isMutual(_ report: Report) -> Bool {
     let time = report.first.time ?? 0
-    return about(report.reporter, from: time &- Self.closingDelay, until: time &+ Self.closingDelay).contains
-    {
-      $0.reporter == report.failure.peer
-    }
+    return about(report.reporter, from: time &- Thresholds.closing, until: time &+ Thresholds.closing)
+      .contains {
+        $0.reporter == report.failure.peer
+      }
   }
 }

@@ -4,8 +4,6 @@ import TraceCore
 ///
 /// Both lines come from one server, so one clock gives the interval. The order does not prove a cause.
 struct PrecursorSearch {
-  /// An older report cannot explain the loss, because no election timeout in use is much longer; in nanoseconds.
-  private static let window: Int64 = 5_000_000_000
   /// Besides a panic, the problems that can keep a leader from reaching its followers, most significant first.
   private static let leaderProblems: [TroubleReport.Trouble] = [
     .diskFailed, .slowDisk, .stalled, .lateHeartbeat, .peerUnreachable,
@@ -19,7 +17,12 @@ struct PrecursorSearch {
     self.group = group
     for history in group.servers where !history.troubles.isEmpty {
       periods[history.server] = IntervalIndex(history.troubles.indices) { number in
-        Self.times(of: history.troubles[number]).map { Interval($0.begin, $0.last) }
+        // A reported duration may put the beginning before the first line.
+        let sign = history.troubles[number]
+        guard let period = sign.period, let logged = sign.longestAt.time.value?.nanoseconds else {
+          return nil
+        }
+        return Interval(min(period.begin, logged &- (sign.longest ?? 0)), period.end)
       }
     }
   }
@@ -48,7 +51,7 @@ struct PrecursorSearch {
     if let line = history.panics.last(where: { isWithin(leaderTerm, $0, end) }),
       let panic = history.troubles.last(where: { $0.trouble == .panic && $0.first.position == line })
     {
-      return reportedPrecursor([panic], of: history)
+      return Precursor(problem: ReportedProblem([panic], of: history.server), lines: [line])
     }
     for trouble in Self.leaderProblems {
       let found = precursor(of: history, before: deathOrEnd(leaderTerm, end)) { $0.trouble == trouble }
@@ -74,40 +77,14 @@ struct PrecursorSearch {
   }
 
   private func precursor(
-    of history: ServerRecord, before end: Stamp, where isRelevant: (TroubleSpell) -> Bool
+    of history: ServerRecord, before end: Stamp, where isRelevant: (Sign) -> Bool
   ) -> Precursor? {
     guard let time = end.time.value?.nanoseconds, let periods = periods[history.server] else { return nil }
-    let near = periods.numbers(overlapping: Interval(time, time), slack: Self.window)
-      .map { history.troubles[$0] }.filter { isRelevant($0) && distance(of: $0, to: end) != nil }
-    guard let last = near.last, let distance = distance(of: last, to: end) else { return nil }
-    var precursor = reportedPrecursor(near, of: history)
-    precursor.distance = distance
-    precursor.lines.append(end.position)
-    return precursor
-  }
-
-  /// Nanoseconds from the problem to `end`, 0 if it lasted until then; nil if they are too far apart or have no timestamps.
-  private func distance(of spell: TroubleSpell, to end: Stamp) -> Int64? {
-    guard let end = end.time.value?.nanoseconds, let (begin, last) = Self.times(of: spell) else { return nil }
-    guard begin <= end, case let distance = end.subtractingReportingOverflow(last), !distance.overflow,
-      distance.partialValue <= Self.window
-    else { return nil }
-    return max(0, distance.partialValue)
-  }
-
-  /// When a problem began, which a reported duration may put before its first line, and the time of its last line.
-  private static func times(of spell: TroubleSpell) -> (begin: Int64, last: Int64)? {
-    guard let first = spell.first.time.value?.nanoseconds, let last = spell.last.time.value?.nanoseconds
-    else { return nil }
-    return (min(first, (spell.longestAt.time.value?.nanoseconds ?? first) &- (spell.longest ?? 0)), last)
-  }
-
-  private func reportedPrecursor(_ spells: [TroubleSpell], of history: ServerRecord) -> Precursor {
-    let last = spells[spells.count - 1]
-    let problem = ReportedProblem(
-      server: history.server, trouble: last.trouble, peers: spells.compactMap(\.peer).uniqued,
-      reports: spells.reduce(0) { $0 + $1.reports }, longest: spells.compactMap(\.longest).max(),
-      detail: spells.last { $0.detail != nil }?.detail)
-    return Precursor(problem: problem, lines: [last.last.position])
+    let near = periods.numbers(overlapping: Interval(time &- Thresholds.settling, time), slack: 0)
+      .map { history.troubles[$0] }.filter(isRelevant)
+    guard let last = near.map(\.last).max(by: { $0.isBefore($1) }) else { return nil }
+    return Precursor(
+      problem: ReportedProblem(near, of: history.server), distance: last.duration(to: end).value ?? 0,
+      lines: [last.position, end.position])
   }
 }

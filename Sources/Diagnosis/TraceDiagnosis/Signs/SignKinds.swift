@@ -1,0 +1,70 @@
+import TraceCore
+
+/// Joins the two vocabularies, so that a line means the same whether a mapping or the table of causes recognizes it.
+enum SignKinds {
+  /// The troubles and causes of which each implies the other.
+  private static let synonyms: [TroubleReport.Trouble: String] = [
+    .slowDisk: "SlowDisk", .lateHeartbeat: "LateHeartbeats", .clockDifference: "ClockOffset",
+    .leaderUnknown: "NoLeader", .noVoters: "NeverBootstrapped",
+  ]
+  private static let causes = synonyms.merging([
+    .slowApply: "SlowRequests", .slowRead: "SlowRequests", .readDropped: "NoLeader",
+    .proposalDropped: "NoLeader",
+    .quorumLost: "NoQuorum",
+  ]) { $1 }
+  private static let troubles = Dictionary(uniqueKeysWithValues: zip(synonyms.values, synonyms.keys)).merging(
+    [
+      "DiskFull": .diskFailed, "ReadOnlyDisk": .diskFailed, "ClusterIDMismatch": .misdirected,
+    ]) { $1 }
+
+  static func cause(of trouble: TroubleReport.Trouble) -> Cause? {
+    causes[trouble].flatMap { CauseTable.builtIn[$0] }
+  }
+
+  static func trouble(of problem: Problem) -> TroubleReport.Trouble? {
+    guard problem.effect.isNetworkFailure else { return problem.cause.flatMap { troubles[$0.name] } }
+    return problem.isWithinCluster && problem.culprit?.server != nil ? .peerUnreachable : nil
+  }
+}
+
+extension Observations {
+  var groupWithAllSigns: GroupRecord {
+    var group = group
+    let (noise, problems) = (Noise(seen: self), Dictionary(grouping: errors.problems, by: \.reporter.server))
+    for (i, record) in self.group.servers.enumerated() {
+      let own = problems[record.server] ?? []
+      var signs = record.troubles
+      for problem in own where !problem.isNoise && problem.level > .routine {
+        guard let sign = Sign(problem, group.symbols) else { continue }
+        if !problem.isMapped {
+          // Other parts of a program repeat what Raft reports about a link, in vaguer words.
+          let isKnown =
+            sign.trouble == .peerUnreachable && record.linkFailures.contains { $0.peer == sign.peer }
+          if !isKnown { signs.append(sign) }
+        } else if problem.cause?.isPermanent == true,
+          let j = signs.firstIndex(where: { $0.first.position == problem.lines[0] })
+        {
+          signs[j].detail = signs[j].detail ?? sign.detail
+        }
+      }
+      if signs.count > record.troubles.count { signs.sort { $0.first.isBeforeInLog($1.first) } }
+      group.servers[i].troubles = noise.removed(from: signs, of: record, like: own.filter(\.isNoise))
+    }
+    return group
+  }
+}
+
+extension Sign {
+  /// Nil if the problem is no trouble of the server that logged it.
+  fileprivate init?(_ problem: Problem, _ symbols: TraceSymbols) {
+    guard let trouble = SignKinds.trouble(of: problem),
+      problem.effect.isAboutLink || problem.culprit == problem.reporter
+    else { return nil }
+    let stamps = problem.lines.map { Stamp(position: $0, time: $0.time.map { .known($0) } ?? .unknown) }
+    self.init(TroubleReport(trouble), stamps[0])
+    (last, reports, longest) = (stamps[stamps.count - 1], problem.count, problem.longest)
+    // The trouble's name is vaguer than the reason in the line.
+    if problem.effect == .stops || problem.effect.isAboutLink { detail = symbols.name(problem.text) }
+    if problem.culprit != problem.reporter { (peer, symptom) = (problem.culprit?.server, problem.effect) }
+  }
+}

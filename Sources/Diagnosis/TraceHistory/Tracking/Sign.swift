@@ -1,0 +1,63 @@
+package import LoggedErrors
+package import TraceCore
+
+/// A run of lines in which a server reports one trouble with itself or with one peer.
+package struct Sign {
+  package var trouble: TroubleReport.Trouble
+  package var peer: ServerID?
+  package var first: Stamp
+  package var last: Stamp
+  /// How many lines report it.
+  package var reports = 1
+  /// The sum of the counts in these lines; of tallies, the last count.
+  package var count = 0
+  /// The longest duration that they report, in nanoseconds, and its line.
+  package var longest: Int64?
+  package var longestAt: Stamp
+  /// For how long the first line says that the peer had not responded, in nanoseconds.
+  let silence: Int64?
+  package var index: LogIndex?
+  /// The program's own words in the latest report.
+  package var detail: NameID?
+  /// How a connection failed, by the table of causes; harmless if the server closed it itself, nil if the lines do not say.
+  package var symptom: Cause.Effect?
+  /// Whether the connection was in use, so that its failure is reported when it happens.
+  var isPrompt = true
+
+  package init(_ report: TroubleReport, _ stamp: Stamp) {
+    (trouble, peer) = (report.trouble, report.peer.value)
+    (first, last, longestAt) = (stamp, stamp, stamp)
+    (count, index, detail) = (report.count.value ?? 0, report.index.value, report.detail.value)
+    longest = report.duration.value.map { Int64(clamping: $0) }
+    silence = report.trouble == .peerUnreachable ? longest : nil
+  }
+
+  /// From the first line to the last, by the server's own clock; nil without timestamps.
+  package var period: Interval? {
+    guard let begin = first.time.value, let end = last.time.value else { return nil }
+    return Interval(begin.nanoseconds, end.nanoseconds)
+  }
+
+  var isLinkFailure: Bool { trouble == .peerUnreachable && peer != nil }
+
+  /// The size of a quorum, if the lines are tallies that fell short of it.
+  package var votesNeeded: Int? { trouble == .quorumMissing && count > 0 ? count : nil }
+
+  /// Whether this is a problem that a leader reports as it steps down.
+  var endsLeadership: Bool { trouble == .quorumLost || trouble == .laterTerm }
+
+  /// Why a leader that reports it steps down; nil for other problems.
+  var endReason: EndReason? { endsLeadership ? (trouble == .quorumLost ? .quorumLost : .higherTerm) : nil }
+
+  /// Adds the lines of a sign that began later.
+  mutating func extend(by later: Sign) {
+    if later.last.position.file != last.position.file || later.last.position >= last.position {
+      (last, detail) = (later.last, later.detail ?? detail)
+    }
+    reports += later.reports
+    count = later.votesNeeded ?? Int(clamping: Int128(count) + Int128(later.count))
+    if let duration = later.longest, duration > longest ?? -1 {
+      (longest, longestAt) = (duration, later.longestAt)
+    }
+  }
+}

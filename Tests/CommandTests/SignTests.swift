@@ -1,0 +1,53 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("An error line means the same everywhere, and noise is no evidence", .serialized)
+struct SignTests {
+  /// A line of etcd, some seconds after 10:00:10.
+  private func line(_ seconds: Int, _ level: String, _ message: String, _ fields: String = "") -> String {
+    #"{"level":"\#(level)","ts":"2025-04-09T10:00:\#(10 + seconds).100Z","caller":"etcdserver/server.go:1","msg":"\#(message)"\#(fields)}"#
+  }
+
+  private func start(_ seconds: Int) -> [String] {
+    [
+      line(seconds, "info", "3fa1c07be2d94a15 became follower at term 9"),
+      line(
+        seconds, "info",
+        "newRaft 3fa1c07be2d94a15 [peers: [], term: 9, commit: 5, applied: 0, lastindex: 5, lastterm: 9]"),
+    ]
+  }
+
+  private func report(_ lines: [String], _ command: String = "check") throws -> String {
+    let sandbox = try Sandbox()
+    try sandbox.write(lines.joined(separator: "\n") + "\n", to: "etcd.log")
+    return try sandbox.run("raft-trace \(command) etcd.log").output.split(whereSeparator: \.isWhitespace)
+      .joined(separator: " ")
+  }
+
+  @Test("a warning that a start outlives is only counted, unless it comes again later")
+  func notice() throws {
+    let log = [line(0, "warn", "odd setting")] + start(1)
+    #expect(try !report(log).contains("odd setting"))
+    #expect(try report(log, "check --details").contains("odd setting"))
+    #expect(try report(log + [line(30, "warn", "odd setting")]).contains("odd setting"))
+    #expect(try report([line(0, "error", "odd setting")] + start(1)).contains("odd setting"))
+  }
+
+  @Test("a crash loop quotes its panic, and not the warning with which each process begins")
+  func crashLoop() throws {
+    let text = try report(
+      [0, 20, 40].flatMap {
+        [line($0, "warn", "odd setting")] + start($0) + [line($0 + 1, "panic", "lost my marbles")]
+      })
+    #expect(text.contains("lost my marbles") && !text.contains("odd setting"), "\(text)")
+  }
+
+  @Test("stats counts a line that only the table of causes recognizes, and one that both recognize once")
+  func counts() throws {
+    let full = line(9, "error", "cannot write a lease", #","error":"no space left on device""#)
+    let slow = [20, 30].map { line($0, "warn", "slow fdatasync", #","took":"2s""#) }
+    let text = try report(start(0) + [full] + slow, "stats --details")
+    #expect(text.contains("failed to write to its disk"), "\(text)")
+    #expect(text.contains("reported slow disk writes (twice,"), "\(text)")
+  }
+}
