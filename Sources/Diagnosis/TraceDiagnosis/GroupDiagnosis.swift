@@ -2,22 +2,40 @@ package import TraceCore
 
 /// The diagnosis of one group: its ledger, and the history and the situation that are read from it.
 package struct GroupDiagnosis {
-  package let ledger: Ledger
+  package private(set) var ledger: Ledger
   /// The history with the state at the end, and with its guesses marked.
-  package private(set) var history: ClusterHistory
+  package let history: ClusterHistory
   private var seen: Observations
   private let files: [FileErrors]?
 
   /// - Parameters:
+  ///   - analysis: what the lines show; its history is replaced by the diagnosed one.
   ///   - errors: the errors of the cluster's logs; nil unless this is its main group.
   ///   - allFiles: what was kept of each log of the input.
-  package init(_ analysis: HistoryAnalysis, errors: [FileErrors]?, allFiles: [FileID: FileErrors]) {
+  ///   - isDrawn: whether the timelines need all roles, and not only the latest.
+  package init(
+    _ analysis: inout HistoryAnalysis, errors: [FileErrors]?, allFiles: [FileID: FileErrors], isDrawn: Bool
+  ) {
     seen = Observations(analysis, errors ?? [], allFiles: allFiles)
-    (ledger, history, files) = (Ledger(seen), analysis.history, errors)
-    history.take(ledger, seen)
-    // The two lists differ only in their marks of guesses, and are long after an election storm.
-    seen.history.leaderships = history.leaderships
+    // The list is long after an election storm, and marking would copy it if it were shared.
+    analysis.history.leaderships = []
+    for i in seen.history.leaderships.indices {
+      let graded = seen.graded(seen.history.leaderships[i])
+      (seen.history.leaderships[i].end, seen.history.leaderships[i].outageBefore) = graded
+    }
+    let isEndGuessed = seen.history.leaderships.last?.end?.isGuess == true
+    seen.history.finalOutage?.isGuess = isEndGuessed
+    (ledger, files, analysis.history) = (Ledger(seen), errors, seen.history)
+    ledger.timelines = Timelines(ledger, seen, analysis, detail: isDrawn ? .max : Thresholds.detail)
+    history = ClusterHistory(ledger, seen)
+    analysis.history = history
   }
+
+  /// The group with the signs that the rules have read: also those that only the table of causes recognizes, and no noise.
+  package var groupWithAllSigns: GroupRecord { seen.groupWithAllSigns }
+
+  /// Whether a fact is part of the normal start or shutdown of a cluster.
+  package func isNoise(_ fact: any Fact) -> Bool { Noise(seen: seen).contains(fact: fact) }
 
   /// The incidents and the errors; nil unless this is the main group of a cluster.
   ///

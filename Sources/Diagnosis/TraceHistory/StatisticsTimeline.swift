@@ -22,6 +22,8 @@ public struct StatisticsTimeline: Sendable {
     /// From its first line to the line that ended it, or the server's last one.
     public var begin: Stamp
     public var end: Stamp
+    /// The index of the leadership in which a server with a log is followed.
+    package var leadership: Int?
   }
 
   public struct Lane: Sendable {
@@ -30,15 +32,6 @@ public struct StatisticsTimeline: Sendable {
     public var restarts: [Stamp]
     /// The lines at which its process panicked.
     public var panics: [Stamp]
-    package var pauses: [Pause] = []
-  }
-
-  /// A period in which a process did nothing, by its own report.
-  package struct Pause: Sendable {
-    /// The line that reports it, just after its end.
-    package var report: SourcePosition
-    /// In nanoseconds.
-    package var length: Int64
   }
 
   /// A period without a leader, by the clock of one server.
@@ -58,8 +51,6 @@ public struct StatisticsTimeline: Sendable {
   public var shifts: [Int64]
   /// Whether every line has a time; otherwise the diagram is laid out by term.
   public var hasTimes: Bool
-  /// The last line of any of the servers, whichever group it is about.
-  package var lastLine: Stamp?
 }
 
 extension StatisticsTimeline {
@@ -69,40 +60,19 @@ extension StatisticsTimeline {
     let (group, clock) = (analysis.evidence.group, analysis.evidence.clock)
     lanes = group.servers.map { record in
       Lane(
-        server: record.server, spans: LaneBuilder(record, analysis).spans,
+        server: record.server, spans: analysis.spans(of: record.server),
         restarts: analysis.history.server(record.server)?.processes.dropFirst().compactMap(\.start).map(
           Stamp.init(at:)) ?? [],
-        panics: record.troubles.filter { $0.trouble == .panic }.map(\.first),
-        pauses: record.standstills.map { Pause(report: $0.longestAt.position, length: $0.longest ?? 0) })
+        panics: record.troubles.filter { $0.trouble == .panic }.map(\.first))
     }
     gaps = analysis.outages.gaps
-    lastLine = analysis.evidence.lastLine?.stamp
     shifts = lanes.map { clock.shift(of: $0.server) }
     hasTimes = !lanes.isEmpty && group.servers.allSatisfy { $0.times.allSatisfy { $0.withTime == $0.count } }
     for leader in group.withoutLog {
-      let spans = Self.spans(ofLeaderWithoutLog: leader, analysis)
+      let spans = analysis.spans(of: leader)
       guard !spans.isEmpty else { continue }
       lanes.append(Lane(server: leader, spans: spans, restarts: [], panics: []))
       shifts.append(0)
-    }
-  }
-
-  /// The times in which the first server that names a leader follows it, by the common clock.
-  private static func spans(ofLeaderWithoutLog leader: ServerID, _ analysis: HistoryAnalysis) -> [Span] {
-    let (group, clock) = (analysis.evidence.group, analysis.evidence.clock)
-    return analysis.history.leaderships.filter { $0.leader == leader }.flatMap { leadership in
-      group.servers.compactMap { record -> Span? in
-        guard let first = record.firstSegment(at: leadership.start),
-          let place = (first..<record.segments.count).prefix(while: {
-            record.segments[$0].begin.position == leadership.start
-          })
-          .first(where: { record.segments[$0].leader == leader })
-        else { return nil }
-        let (span, shift) = (record.span(of: place), clock.shift(of: record.server))
-        return Span(
-          state: .followed, term: leadership.term, begin: span.begin.shifted(by: shift),
-          end: span.end.shifted(by: shift))
-      }
     }
   }
 }

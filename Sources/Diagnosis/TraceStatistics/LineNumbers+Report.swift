@@ -11,6 +11,7 @@ extension LineNumbers {
     group.history.relocate(turned)
     group.situation?.relocate(turned)
     group.ledger?.relocate(turned)
+    group.timelines.relocate(turned)
     for i in group.timeline.lanes.indices { turn(&group.timeline.lanes[i]) }
     group.timeline.gaps = group.timeline.gaps.map { gap in
       StatisticsTimeline.Gap(from: turned(gap.from), to: turned(gap.to), server: gap.server)
@@ -31,7 +32,6 @@ extension LineNumbers {
     }
     lane.restarts = lane.restarts.map(turned)
     lane.panics = lane.panics.map(turned)
-    for i in lane.pauses.indices { lane.pauses[i].report = turned(lane.pauses[i].report) }
   }
 
   private func turned(_ stamp: Stamp) -> Stamp {

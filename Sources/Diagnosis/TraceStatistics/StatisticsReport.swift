@@ -20,6 +20,8 @@ public struct StatisticsReport: Sendable {
     /// What happened to the group, in the whole trace.
     public var history: ClusterHistory
     public var timeline: StatisticsTimeline
+    /// What the pictures draw, which is kept even if the ledger is not.
+    package var timelines = Timelines()
     /// The indices of the leaderships that began in the time window, and of the one in office when it began.
     package var shownLeaderships: [Int] = []
     /// The value that a library user assigned to `leaders`, which overrides the computed one.
@@ -39,7 +41,9 @@ public struct StatisticsReport: Sendable {
 
     /// The state when the logs end; nil for any group but a cluster's main one.
     package func state(_ words: any Wording, isLive: Bool = false) -> StateSummary? {
-      situation == nil ? nil : ledger.map { StateSummary($0, history, words, isLive: isLive) }
+      situation.flatMap { situation in
+        ledger.map { StateSummary($0, history, situation, words, isLive: isLive) }
+      }
     }
 
     /// The most serious first.

@@ -94,6 +94,7 @@ struct Stats: Subcommand {
     StatisticsReport, TraceInput
   ) {
     var options = window.statistics
+    options.includesTimeline = timeline != nil
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
     var collector = StatisticsCollector(symbols: symbols, options: options)
     let trace = try input.analyze(symbols: symbols) { collector.consider($0, dialect: $1.dialect) }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import Testing
 
 @testable import TraceDiagrams

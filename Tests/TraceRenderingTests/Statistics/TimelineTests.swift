@@ -51,6 +51,26 @@ struct TimelineTests {
     #expect(!svg.contains("clocks differ"))
   }
 
+  @Test("The axis and a lasting downtime reach the last line, although that is no event")
+  func lastLine() throws {
+    let logs = [
+      "elm": [("00:02", "RabbitMQ metadata store: candidate -> leader in term: 1 machine version: 2")],
+      "fir": [
+        ("00:03", "RabbitMQ metadata store: detected a new leader {rabbitmq_metadata,rabbit@elm} in term 1"),
+        ("00:40", "node rabbit@elm down: connection_closed"), ("05:41", "stopping because a process died"),
+      ],
+    ]
+    let sources = logs.sorted { $0.key < $1.key }.map { name, lines in
+      let text = ([("00:01", " node           : rabbit@\(name)")] + lines).map {
+        "2031-04-08 09:\($0).100000+00:00 [info] <0.311.0> \($1)\n"
+      }
+      return ByteSource(bytes: Array(text.joined().utf8), name: name + ".log")
+    }
+    let svg = try #require(TimelinePage(try TraceChecker.check(sources: sources), filter: EventFilter()))
+      .drawing.svg
+    #expect(svg.contains("probably down for 5 min 1 s, until the logs end") && !svg.contains("at most"))
+  }
+
   @Test("A leadership without a duration still shows its term")
   func briefLeader() throws {
     let svg = try page([

@@ -8,12 +8,14 @@ package struct ProcessStop: ServerFact {
   package var isLastLine = false
   /// Whether the line is the crash itself, as in the trace of a test.
   package var isCrash = false
+  /// Whether the line only says that the server is sealed, so that its process may still run.
+  package var isSeal = false
   package var lines: [SourcePosition] = []
 
   package func sentence(_ words: any Wording) -> String {
     let name = words.name(server)
     switch manner {
-    case .shutdown: return "\(name) shut down."
+    case .shutdown: return isSeal ? "\(name) was sealed." : "\(name) shut down."
     case .fatalError: return "\(name) ended with a fatal error."
     case _ where isCrash: return "\(name) crashed."
     default:

@@ -54,7 +54,9 @@ extension Cause {
   /// Whether it is that row, in any of its variants.
   var isFailedJoin: Bool { name == Cause.joinFailed?.name }
 
-  var isEndOfProcess: Bool { isRequestedStop || [Cause.killed, .stoppedAfterStart, .fatalError].contains(self) }
+  var isEndOfProcess: Bool {
+    isRequestedStop || [Cause.killed, .stoppedAfterStart, .fatalError].contains(self)
+  }
   var isRequestedStop: Bool { self == Cause.shutDown || self == Cause.sealedOnRequest }
 }
 

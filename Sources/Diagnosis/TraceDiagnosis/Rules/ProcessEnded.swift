@@ -58,11 +58,23 @@ private struct ProcessEnded {
   ) {
     guard let server = party.server else { return }
     let restart = next.flatMap { $0.start ?? $0.serving }
+    // A peer's line dates the end only if the two clocks can be compared.
+    let clocks = [party, .server(ended.server)]
+    let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks)
+    let shown = isDated ? ended : process.serving ?? ended
+    var stop = ProcessStop(
+      server: server, manner: manner, isLastLine: !isDated, isCrash: process.isCrashLogged,
+      lines: [shown.stamp.position])
     var premises: [Claim] = []
     if let exit = process.exit, manner != .shutdown || exit.manner == .stopped {
       premises.append(observe(exit, since: min(seen.time(ended), seen.end), in: &ledger))
     } else if manner != .killed || process.isCrashLogged {
-      let cause = manner == .shutdown ? Cause.shutDown : manner == .killed ? .killed : .fatalError
+      // Such a program logs the same last lines whether it is only sealed or also ends.
+      stop.isSeal =
+        next == nil && seen.coverage.logs[party]?.startsSealed == true
+        && seen.errors.start(of: party, after: seen.time(ended)) == nil
+      let request = stop.isSeal ? Cause.sealedOnRequest : .shutDown
+      let cause = manner == .shutdown ? request : manner == .killed ? .killed : .fatalError
       let own = [process.serving, ended].compactMap { $0 }.filter {
         $0.server == server && $0.stamp != restart?.stamp
       }
@@ -72,13 +84,6 @@ private struct ProcessEnded {
           during: Interval(seen.time(own.first ?? ended), seen.time(own.last ?? ended)),
           lines: own.map(\.stamp.position)))
     }
-    // A peer's line dates the end only if the two clocks can be compared.
-    let clocks = [party, .server(ended.server)]
-    let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks)
-    let shown = isDated ? ended : process.serving ?? ended
-    var stop = ProcessStop(
-      server: server, manner: manner, isLastLine: !isDated, isCrash: process.isCrashLogged,
-      lines: [shown.stamp.position])
     guard let restart else {
       // Peers may notice the end long after the fatal line.
       let fatal = reports.last {
@@ -234,6 +239,26 @@ extension [Report] {
 }
 
 extension Observations {
+  /// A server's processes as the claims leave them, without those that may belong to another server with its ID.
+  func processes(of server: ServerID, _ ledger: Ledger) -> [ClusterHistory.Process] {
+    let lifetimes = evidence.lifetimes[server] ?? []
+    var all: [ClusterHistory.Process] = []
+    for (i, lifetime) in lifetimes.enumerated() {
+      all.append(lifetime.process)
+      all[i].end?.isGuess = lifetime.manner == .killed && doubtAboutKill(of: lifetime, server) != nil
+      if mayBeTwoServers(server, lifetime, lifetimes.dropFirst(i + 1).first) {
+        all[i].end = nil
+        return all
+      }
+    }
+    guard let last = lifetimes.last, let line = last.ended?.stamp.position, !isReplaced else { return all }
+    let down = ledger.all(.down).last { $0.subject == .server(server) && $0.lines.contains(line) }
+    if down == nil, last.isShownByPeers { all[all.count - 1].end = nil }
+    all[all.count - 1].end?.isSeal = (down?.fact as? ProcessStop)?.isSeal == true
+    let sign = down.flatMap { ledger.premises(of: $0).first { $0.kind == .runs } }
+    return all + sign.map { ClusterHistory.Process(start: $0.lines.first, end: nil) }.asList
+  }
+
   /// Whether a server was asked to stop long after a fatal error and with no start between, so that a second process failed.
   fileprivate func isOutlived(_ report: Report) -> Bool {
     let processes = report.problem.reporter.server.flatMap { evidence.lifetimes[$0] } ?? []

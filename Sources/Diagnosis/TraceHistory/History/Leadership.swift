@@ -10,6 +10,10 @@ extension ClusterHistory {
       public let term: Term?
       /// How often the group's terms had been reset before, as after disks were wiped or restored.
       public let resets: Int
+
+      package init(leader: ServerID, term: Term?, resets: Int) {
+        (self.leader, self.term, self.resets) = (leader, term, resets)
+      }
     }
 
     public let reference: Reference

@@ -29,5 +29,7 @@ extension ClusterHistory {
     public internal(set) var moment: Moment
     /// Whether the manner, or the end itself, is only probable.
     public package(set) var isGuess = false
+    /// Whether the shutdown is only that of Raft, in a server that was sealed.
+    package var isSeal = false
   }
 }

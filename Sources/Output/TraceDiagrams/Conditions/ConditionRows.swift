@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// The rows of a sequence diagram, in Mermaid and in SVG, with the changes of condition among them.

@@ -1,43 +1,9 @@
+package import RaftTraceChecker
 import TraceFormat
 
 /// What every view shows of a server at one moment, and whether that is a fact, a guess or unknown.
 package struct ServerCondition: Hashable, Sendable {
-  /// Ordered by importance: a timeline draws the later case if two share a pixel.
-  package enum State: String, CaseIterable, Sendable {
-    case unknown
-    case follower
-    case learner
-    /// A follower that knows no leader.
-    case leaderless
-    case candidate
-    case removed
-    /// Its process ended at an unknown time in this period.
-    case possiblyDown
-    /// A leader that its followers stopped hearing.
-    case silent
-    /// It cannot reach a majority.
-    case cutOff
-    /// Its peers cannot reach it.
-    case unreachable
-    case paused
-    case down
-    case leader
-
-    package var word: String {
-      switch self {
-      case .unknown: "role unknown"
-      case .leaderless: "follower"
-      case .possiblyDown: "possibly down"
-      case .cutOff: "cut off"
-      default: rawValue
-      }
-    }
-
-    /// Whether it is known or guessed to keep the server from taking part.
-    var isFault: Bool { [.removed, .silent, .cutOff, .unreachable, .paused, .down].contains(self) }
-
-    package var isUnknown: Bool { self == .unknown || self == .possiblyDown }
-  }
+  package typealias State = ServerTimeline.Condition
 
   package let state: State
   package let isGuess: Bool
@@ -54,6 +20,18 @@ package struct ServerCondition: Hashable, Sendable {
     case .cutOff: word + " from a majority"
     case .paused: word + " or stalled"
     default: word
+    }
+  }
+}
+
+extension ServerTimeline.Condition {
+  package var word: String {
+    switch self {
+    case .unknown, .up: "role unknown"
+    case .leaderless: "follower"
+    case .possiblyDown: "possibly down"
+    case .cutOff: "cut off"
+    default: rawValue
     }
   }
 }

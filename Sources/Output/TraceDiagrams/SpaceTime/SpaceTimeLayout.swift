@@ -1,3 +1,5 @@
+import RaftTraceChecker
+
 /// Gives coordinates to a scene, relative to the top of its lanes.
 ///
 /// The space between two lanes is a column, and so is the space on either side. Every text is wrapped to one column and placed below

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 extension SpaceTimeScene.Band {

@@ -1,22 +1,23 @@
 import RaftTraceChecker
 
-/// Turns the history's periods without a leader into bars: a certain part, and before it a possible one.
+/// Draws the cluster's periods without a leader, and before each the time that the bounds of its outage leave open.
 struct OutageBars {
   /// An upper bound this close to the lower bound is always drawn, in nanoseconds.
   private static let looseness: Int64 = 2_000_000_000
 
   private(set) var bars: [TimelineScene.Bar] = []
   private let history: ClusterHistory
+  private let cluster: ClusterTimeline
   private let clock: TimelineClock
   private let words: StatisticsSentences
 
-  init(_ history: ClusterHistory, _ clock: TimelineClock, _ words: StatisticsSentences) {
-    (self.history, self.clock, self.words) = (history, clock, words)
+  init(_ group: StatisticsReport.Group, _ clock: TimelineClock, _ words: StatisticsSentences) {
+    (history, cluster, self.clock, self.words) = (group.history, group.timelines.cluster, clock, words)
     guard clock.scale == .time else { return }
     for index in history.leaderships.indices where history.leaderships[index].rivals.isEmpty {
       add(before: index)
     }
-    if let outage = history.finalOutage { addFinal(outage) }
+    addFinal(history.finalOutage)
   }
 
   /// Adds the outage before a leadership, measured back from its end so that the bars match their label.
@@ -24,7 +25,8 @@ struct OutageBars {
     let leadership = history.leaderships[index]
     let outage = leadership.outageBefore
     guard let end = outage.end.flatMap({ clock.at($0, of: leadership.leader) }) else { return }
-    let certain = min(outage.atLeast ?? 0, end &- clock.range.lowerBound)
+    let none = cluster.leaders.overlapping(Interval(end &- 1, end)).first { $0.condition == .nobody }
+    let certain = none.map { end &- clock.range(of: $0.during).lowerBound } ?? 0
     guard let previous = leadership.predecessor.map({ history.leaderships[$0] }) else {
       return add(outage, possible: end &- certain, certain: end &- certain, end: end, ["no leader yet"])
     }
@@ -58,37 +60,39 @@ struct OutageBars {
     }
   }
 
-  private mutating func addFinal(_ outage: ClusterHistory.Outage) {
-    let (earliest, latest) = clock.bounds(of: outage.start, of: outage.previous?.leader)
+  private mutating func addFinal(_ outage: ClusterHistory.Outage?) {
+    guard cluster.atEnd.leader?.condition ?? .nobody == .nobody else { return }
+    let last = cluster.atEnd.leader
+    let bounds = outage.map { clock.bounds(of: $0.start, of: $0.previous?.leader) }
     let end = clock.range.upperBound
-    let certain = history.finalState.hasLeader == false ? latest ?? end : end
+    let certain = last.map { clock.range(of: $0.during).lowerBound } ?? end
     let elected = history.leaderships.last.flatMap { clock.at($0.start, of: $0.leader) } ?? .min
-    guard let possible = earliest.flatMap({ $0 > elected ? $0 : nil }) ?? latest else { return }
+    let possible = bounds?.earliest.flatMap { $0 > elected ? $0 : nil } ?? bounds?.latest ?? certain
     let length = DurationWords.rough(end &- (certain < end ? certain : possible))
-    let none = (history.finalState.guesses.contains(.leader) ? "probably " : "") + "no leader"
+    let none = (last?.isGuess == true ? "probably " : "") + "no leader"
     let labels =
       certain < end
       ? ["\(none) for \(length), until the logs end", "\(none) until the end", none]
       : ["no later leader is shown in the last \(length)", "no later leader"]
     add(
-      outage, isGuess: history.finalState.guesses.contains(.leader), possible: min(possible, certain),
+      outage, isGuess: last?.isGuess, possible: min(possible, certain),
       certain: certain, end: end, labels)
   }
 
   private mutating func add(
-    _ outage: ClusterHistory.Outage, isGuess: Bool? = nil, possible: Int64, certain: Int64, end: Int64,
+    _ outage: ClusterHistory.Outage?, isGuess: Bool? = nil, possible: Int64, certain: Int64, end: Int64,
     _ labels: [String]
   ) {
-    let title = words.sentence(outage)
+    let title = outage.map { words.sentence($0) } ?? labels[0]
     for (style, from, to) in [
       (TimelineStyle.possibleOutage, possible, certain),
-      (.outage(isGuess: isGuess ?? outage.isGuess), certain, end),
+      (.outage(isGuess: isGuess ?? (outage?.isGuess == true)), certain, end),
     ]
     where from < to {
       bars.append(
         TimelineScene.Bar(
           style: style, from: from, to: to, labels: to == end ? labels : [], title: title,
-          line: outage.end ?? outage.lines.last))
+          line: outage?.end ?? outage?.lines.last))
     }
   }
 }

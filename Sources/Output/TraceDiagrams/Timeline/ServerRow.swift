@@ -56,6 +56,7 @@ struct ServerRow {
   ) {
     let (symbol, verb, brief): (DiagramSymbol, String, String) =
       switch ending.manner {
+      case .shutdown where ending.isSeal: (.stop, "is sealed", "sealed")
       case .shutdown: (.stop, "shuts down", "stops")
       case .fatalError: (.crash, "exits with a fatal error", "fatal error")
       case .killed where ending.isGuess: (.crash, "probably crashes or is killed", "probably killed")
@@ -75,7 +76,8 @@ struct ServerRow {
     guard downtime.state == .down else {
       let length = DurationWords.rough(downtime.to &- downtime.from, roundingUp: true)
       let at = ending.manner == .killed ? downtime.to : downtime.from
-      return pin(symbol, at, ["\(verb); down for at most \(length)", brief], verb, line: line)
+      return pin(
+        symbol, at, [isLast ? verb : "\(verb); down for at most \(length)", brief], verb, line: line)
     }
     let lengths =
       ["\(verb); \(downtime.condition.word) for \(downtime.length)"]

@@ -56,7 +56,7 @@ package struct TimelineClock {
     case .time:
       // The error lines of an incident need not be events, so they may lie outside all lanes.
       let errors = group.incidents.flatMap(\.evidence).flatMap { $0.lines }
-      cover(marked + timeline.lastLine.asList.map(\.position) + errors)
+      cover(marked + errors, until: group.timelines.end)
     case .terms(let terms): range = 0...Int64(terms.count) * TimelineScene.termWidth
     case .lines, .states: break
     }
@@ -96,6 +96,11 @@ package struct TimelineClock {
     return min(max(time.nanoseconds &+ (writer.map(shift) ?? 0), range.lowerBound), range.upperBound)
   }
 
+  /// The part of the axis that a period of the common clock covers.
+  func range(of period: Interval) -> ClosedRange<Int64> {
+    (period.begin...max(period.begin, period.end)).clamped(to: range)
+  }
+
   package func bounds(of moment: ClusterHistory.Moment, of server: ServerID?) -> (
     earliest: Int64?, latest: Int64?
   ) {
@@ -106,12 +111,13 @@ package struct TimelineClock {
   }
 
   /// Sets the range of times; a further line widens it unless its timestamp is a stray one.
-  private mutating func cover(_ lines: [SourcePosition]) {
+  private mutating func cover(_ lines: [SourcePosition], until end: Int64) {
     let all = stretches.values.joined().flatMap { [$0.from, $0.to] }
     var (first, last) = (all.min() ?? 0, all.max() ?? 0)
-    for line in lines where replacements[line] == nil {
-      guard let own = line.time?.nanoseconds else { continue }
-      let time = own &+ (owners[line.file].map(shift) ?? 0)
+    let further = lines.filter { replacements[$0] == nil }.compactMap { line in
+      line.time.map { $0.nanoseconds &+ (owners[line.file].map(shift) ?? 0) }
+    }
+    for time in further + [max(end, last)] {
       // `StrayTimes` needs three distinct times, so the nearer end of the range is given a neighbour.
       let times = time < first ? [time, first, first &+ 1] : [last &- 1, last, time]
       if StrayTimes.places(in: times).isEmpty { (first, last) = (min(first, time), max(last, time)) }

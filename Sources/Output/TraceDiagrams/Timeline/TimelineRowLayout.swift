@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Places the shapes and text of one row of a timeline.

@@ -88,7 +88,7 @@ package struct TimelineScene {
     let clock = TimelineClock(group, marked: marked)
     self.clock = clock
     range = clock.range
-    outages = Row(name: "cluster", bars: OutageBars(group.history, clock, words).bars)
+    outages = Row(name: "cluster", bars: OutageBars(group, clock, words).bars)
     servers = ServerPeriods.all(in: group, clock).map { ServerRow($0, group.history, clock, words).row }
       .sorted { NaturalOrder.isBefore($0.name, $1.name) }
     guard clock.scale == .time else { return }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// What a bar of a timeline stands for.
@@ -77,14 +78,14 @@ extension ServerCondition {
   var look: BarLook {
     let (look, pale): (BarLook, String?) =
       switch state {
-      case .unknown: (.unknown(Palette.darkGrey), nil)
+      case .unknown, .up: (.unknown(Palette.darkGrey), nil)
       case .possiblyDown: (.unknown(Palette.darkGrey, thickness: 16), nil)
       case .follower: (BarLook(Palette.colour(of: Role.follower), thickness: 5), Palette.paleBlue)
       case .learner: (BarLook(Palette.colour(of: Role.learner), thickness: 3), Palette.palePurple)
       case .leaderless: (BarLook(Palette.paleBlue, thickness: 9), nil)
       case .candidate: (BarLook(Palette.colour(of: Role.candidate), thickness: 12), Palette.paleOrange)
       case .removed: (BarLook(Palette.faintGrey, thickness: 16), nil)
-      case .silent: (BarLook(Palette.changed, thickness: 16), nil)
+      case .silent, .failing: (BarLook(Palette.changed, thickness: 16), nil)
       case .cutOff, .unreachable: (BarLook(Palette.lightPurple, thickness: 16), Palette.palePurple)
       case .paused: (BarLook(Palette.yellow, border: Palette.darkGrey, thickness: 16), nil)
       case .down: (BarLook(Palette.darkGrey, thickness: 16), Palette.paleGrey)

@@ -166,7 +166,7 @@
 /**
  * A server's role, or the condition that replaces it (`ServerCondition` in Swift).
  * It is `campaigning` if the trace does not show whether it is a candidate or a pre-candidate.
- * @typedef {'follower'|'pre-candidate'|'candidate'|'campaigning'|'leader'|'learner'|'removed'|'down'|'possibly down'|'silent'|'paused'|'unreachable'|'cut off'} Role
+ * @typedef {'follower'|'pre-candidate'|'candidate'|'campaigning'|'leader'|'learner'|'removed'|'down'|'possibly down'|'silent'|'failing'|'paused'|'unreachable'|'cut off'} Role
  */
 
 /**

@@ -3,7 +3,7 @@ import { band, symbol } from './diagram-shapes.js';
 import { html, svg } from './dom.js';
 import { roleClasses, roleWords, staysOpen } from './run.js';
 
-const ORDER = ['leader', 'candidate',  'follower', 'learner', 'down', 'paused', 'unreachable', 'cut off', 'silent', 'removed', 'possibly down', null];
+const ORDER = ['leader', 'candidate',  'follower', 'learner', 'down', 'paused', 'unreachable', 'cut off', 'silent', 'failing', 'removed', 'possibly down', null];
 
 /**
  * @param {string} text

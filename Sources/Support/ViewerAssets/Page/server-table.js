@@ -16,6 +16,7 @@ const COLUMNS = /** @type {[string, number, (state: State) => string|number|null
 
 /** @type {Map<string|null, string>} */
 const HINTS = new Map([
+  ['failing', 'It runs, but logs errors with which it cannot take part.'],
   ['possibly down', 'Its process ended, and the trace does not show when.'], ['silent', 'Its followers stopped hearing it: it is paused, cut off or down.'],
   ['unreachable', 'Its peers cannot reach it.'], ['cut off', 'It cannot reach a majority.'],
 ]);

@@ -20,12 +20,12 @@ const LOOKS = {
   leader: ['leader', 0.86, 'ink-on-colour'],  down: ['ink-muted', 0.8, 'surface'], possiblyDown: ['ink-muted', 0.8],
   removed: ['surface-hover', 0.8], silent: ['highlight', 0.8], paused: ['bar-paused', 0.8, 'ink-on-colour'], outage: ['bad', 0.8, 'ink-on-mark'],
   possibleOutage: ['bad', 0.8], unreachable: ['bar-unreachable', 0.8], cutOff: ['bar-unreachable', 0.8],
-  problem: ['bar-problem', 0.8], read: ['bar-leaderless', 0.8], write: ['border', 0.8],
+  failing: ['highlight', 0.8], problem: ['bar-problem', 0.8], read: ['bar-leaderless', 0.8], write: ['border', 0.8],
 };
 /** The styles of periods about which little is known. */
 const UNKNOWN = ['unknown', 'possiblyDown', 'possibleOutage'];
 /** The styles whose colours are pale already. */
-const PALE = ['silent', 'problem', 'unreachable', 'cutOff'];
+const PALE = ['silent', 'failing', 'problem', 'unreachable', 'cutOff'];
 const PIN_COLOURS = new Map([['crash', 'bad'], ['membership', 'accent']]);
 
 /**

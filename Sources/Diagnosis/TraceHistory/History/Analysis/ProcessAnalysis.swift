@@ -31,15 +31,6 @@ package struct Lifetime {
 /// Raft Figure 2 (persistent state). A term or an entry that a line showed need not have been on disk, so a loss is not a
 /// violation.
 struct ProcessAnalysis {
-  /// A process may log problems this long before its start, and Raft events this long after a panic, in nanoseconds.
-  private static let overlap: Int64 = 1_000_000_000
-
-  /// A process accepts connections within this time of its start, in nanoseconds.
-  private static let startupMaximum: Int64 = 3_000_000_000
-
-  /// A process that cannot write stops its groups within this time, in nanoseconds.
-  private static let disablingMaximum: Int64 = 10_000_000_000
-
   private let record: ServerRecord
   private let clock: CommonClock
   private let peers: PeerReports
@@ -54,7 +45,11 @@ struct ProcessAnalysis {
     _ record: ServerRecord, lastLine: Stamp?, exits: [ProcessExit], _ clock: CommonClock, _ peers: PeerReports
   ) {
     (self.record, self.clock, self.peers, self.exits) = (record, clock, peers, exits)
-    panics = record.troubles.filter { $0.trouble == .panic }.map(\.first)
+    // A line that is both a panic and a stop ends only Raft.
+    let stops = Set(
+      record.milestones.lazy.filter { if case .stop = $0.kind { true } else { false } }.map(\.stamp.position))
+    let failures = record.troubles.filter { $0.trouble == .panic }.map(\.first)
+    panics = failures.filter { !stops.contains($0.position) }
     var current = Lifetime()
     // `twin` is the first of several milestones that report the same start.
     var twin: Int?
@@ -72,7 +67,8 @@ struct ProcessAnalysis {
         let start = record.milestones[first].stamp
         if start != record.first { restart(current, at: start, place: i, recovered) }
         (current, hasLeft) = (Lifetime(start: sighting(start)), false)
-      case .stop where current.manner == nil && followsDiskFailure(stamp, of: current):
+      case .stop
+      where current.manner == nil && (failures.contains(stamp) || followsDiskFailure(stamp, of: current)):
         current.raftStopped = current.raftStopped ?? sighting(stamp)
       case .stop where current.manner == nil || hasLeft:
         hasLeft = followsRemoval(stamp)
@@ -106,13 +102,13 @@ struct ProcessAnalysis {
     let lastLine = lines.compactMap { $0 }.max { $0.isBeforeInLog($1) }
     let logged = loggedExit(ofProcessAt: lastLine, before: next)
     let end = lifetime.ended?.stamp ?? logged?.stamp
-    let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Self.overlap }
+    let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Thresholds.step }
     // A process that is asked to stop much later has outlived the panic, which was that of a second process.
     let request = lifetime.manner == .shutdown ? lifetime.serving?.stamp : nil
     let fatal = own.first { panic in
       !failedStarts.contains(panic)
-        && request.flatMap { panic.duration(to: $0).value } ?? 0 <= Self.disablingMaximum
-        && (next != nil || lastRaftLine.flatMap { panic.duration(to: $0).value } ?? 0 <= Self.overlap)
+        && request.flatMap { panic.duration(to: $0).value } ?? 0 <= Thresholds.shutdown
+        && (next != nil || lastRaftLine.flatMap { panic.duration(to: $0).value } ?? 0 <= Thresholds.step)
     }
     if let fatal {
       (lifetime.manner, lifetime.serving, lifetime.ended) = (.fatalError, sighting(fatal), sighting(fatal))
@@ -147,7 +143,7 @@ struct ProcessAnalysis {
     }
     lifetimes.append(lifetime)
     for panic in failedStarts
-    where lifetimes.last?.ended?.stamp.duration(to: panic).value ?? .max > Self.overlap {
+    where lifetimes.last?.ended?.stamp.duration(to: panic).value ?? .max > Thresholds.step {
       lifetimes.append(Lifetime(manner: .fatalError, serving: sighting(panic), ended: sighting(panic)))
     }
   }
@@ -166,7 +162,7 @@ struct ProcessAnalysis {
     (lifetime.exit, lifetime.isShownByPeers) = (exit, false)
     let logged = sighting(exit.stamp)
     let lead = lifetime.ended?.time.map { (logged.time ?? $0) &- $0 } ?? -1
-    if isDatedByPeers, 0...Self.disablingMaximum ~= lead { return }
+    if isDatedByPeers, 0...Thresholds.shutdown ~= lead { return }
     // The next start may be within the same second.
     let time = exit.latestTime &- (isDatedByPeers ? 0 : max(lead, 0))
     lifetime.ended = sighting(Stamp(position: exit.position, time: .known(WallTime(nanoseconds: time))))
@@ -188,7 +184,7 @@ struct ProcessAnalysis {
     (record.logsProcessesApart || process.start == nil) && record.stopRequests[stop.position] == nil
       && record.troubles.contains {
         $0.trouble == .diskFailed && !stop.isBeforeInLog($0.first)
-          && $0.last.duration(to: stop).value ?? 0 < Self.disablingMaximum
+          && $0.last.duration(to: stop).value ?? 0 < Thresholds.shutdown
       }
   }
 
@@ -197,7 +193,7 @@ struct ProcessAnalysis {
     record.stopRequests[stop.position] == nil
       && record.votelessReports.contains {
         $0.peer == nil && !stop.isBeforeInLog($0.first)
-          && $0.first.duration(to: stop).value ?? .max < Self.overlap
+          && $0.first.duration(to: stop).value ?? .max < Thresholds.step
       }
   }
 
@@ -205,11 +201,11 @@ struct ProcessAnalysis {
   private func hasNeverListened(_ lifetime: Lifetime) -> Bool {
     guard let begin = lifetime.start?.time else { return false }
     let follows = !lifetimes.isEmpty && record.segments.last?.leader != nil
-    let outlivesStartup = (lifetime.serving?.time ?? begin) &- begin > 2 * Self.startupMaximum
+    let outlivesStartup = (lifetime.serving?.time ?? begin) &- begin > 2 * Thresholds.startup
     guard follows || outlivesStartup && record.segments.last?.isCampaigning == true else { return false }
     let reports = peers.about(record.server, from: begin, until: nil)
     let refusals = reports.filter { $0.failure.symptom == .refused }
-    let started = begin &+ 2 * Self.startupMaximum
+    let started = begin &+ 2 * Thresholds.startup
     return refusals.contains { $0.first.time ?? 0 <= started && (follows || $0.last.time ?? 0 > started) }
       && !reports.contains { $0.failure.symptom == .closed && $0.first.time ?? 0 > begin }
   }
@@ -217,7 +213,7 @@ struct ProcessAnalysis {
   /// Whether peers failed to reach a process only while it may not have been listening yet.
   private func isOnlyRefusedAtStart(_ lifetime: Lifetime) -> Bool {
     guard let begin = (lifetime.start ?? record.first.map(sighting))?.time else { return false }
-    return peers.about(record.server, from: begin &+ Self.startupMaximum, until: nil).isEmpty
+    return peers.about(record.server, from: begin &+ Thresholds.startup, until: nil).isEmpty
   }
 
   private mutating func restart(_ earlier: Lifetime, at start: Stamp, place: Int, _ recovered: Observation) {
@@ -229,7 +225,7 @@ struct ProcessAnalysis {
       .map { segments[$0] }
     // A diagnostic just before the start may already come from the new process.
     let alive = before.map {
-      $0.lastAlive.duration(to: start).value ?? .max < Self.overlap ? $0.last : $0.lastAlive
+      $0.lastAlive.duration(to: start).value ?? .max < Thresholds.step ? $0.last : $0.lastAlive
     }
     finish(earlier, lastRaftLine: before?.last, alive: alive, next: start)
 
@@ -268,7 +264,7 @@ extension ProcessExit {
 
 extension Stamp {
   /// Whether this line precedes another one of the same server: by its place in the same file, or else by its timestamp.
-  func isBeforeInLog(_ other: Stamp) -> Bool {
+  package func isBeforeInLog(_ other: Stamp) -> Bool {
     position.file == other.position.file ? position < other.position : isBefore(other)
   }
 }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Writes the lines of one file as `FileLinesData` of Sources/Support/ViewerAssets/Page/data.js.

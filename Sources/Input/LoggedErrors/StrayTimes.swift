@@ -8,7 +8,7 @@ package enum StrayTimes {
   /// The indices of the stray timestamps among one server's timestamps, which are in line order.
   ///
   /// Consecutive equal timestamps count as one, because a line can yield several events.
-  static func places(in times: [Int64?]) -> Set<Int> {
+  package static func places(in times: [Int64?]) -> Set<Int> {
     var runs: [(time: Int128, places: [Int])] = []
     for case (let place, let time?) in times.enumerated() {
       if runs.last?.time != Int128(time) { runs.append((Int128(time), [])) }
@@ -52,7 +52,7 @@ package enum StrayTimes {
   }
 
   /// The timestamps, with each missing or stray one replaced by the one before it, or else by the first.
-  static func repaired(_ times: [Int64?]) -> [Int64?] {
+  package static func repaired(_ times: [Int64?]) -> [Int64?] {
     let strays = places(in: times)
     var latest = times.indices.first { times[$0] != nil && !strays.contains($0) }.flatMap { times[$0] }
     return times.indices.map { place in

@@ -1,0 +1,277 @@
+import TraceCore
+
+/// Lays the claims about a server over the roles that lines show; a worse fault covers a lesser one.
+struct ServerTimelineBuilder {
+  private typealias Period = ServerTimeline.Period
+  private typealias Condition = ServerTimeline.Condition
+
+  private let party: Party
+  private let ledger: Ledger
+  private let seen: Observations
+  private let processes: [ClusterHistory.Process]
+  private var periods: [Period] = []
+  private var downtimes: [Int: Period] = [:]
+  /// The times that replace stray timestamps.
+  private var repairs: [SourcePosition: Int64] = [:]
+
+  var timeline: ServerTimeline {
+    ServerTimeline(party: party, periods: joined, health: health, processes: processes, downtimes: downtimes)
+  }
+
+  init(_ party: Party, _ spans: [StatisticsTimeline.Span], _ ledger: Ledger, _ seen: Observations) {
+    (self.party, self.ledger, self.seen) = (party, ledger, seen)
+    processes = party.server.map { seen.processes(of: $0, ledger) } ?? []
+    addRoles(spans)
+    let (health, role) = (health, finalRole(after: spans.last))
+    if let last = periods.last { periods.cover(with: role.part(from: last.during.end)) }
+    for silence in silences { periods.cover(with: silence) }
+    if health.condition == .failing { periods.cover(with: health, sparing: [.leader]) }
+    for fault in pauses + addDowntimes() + removals { periods.cover(with: fault) }
+    for link in failedLinks { periods.cover(with: link, sparing: [.leader, .down, .paused, .removed]) }
+
+    // These three say more about a server that has neither a known fault nor the leadership.
+    let isRefined = [.silent, .cutOff, .possiblyDown].contains(periods.last?.condition)
+    guard health.condition.isFault || role.condition == .leader || !isRefined else { return }
+    let final = health.condition.isFault ? health : role
+    if periods.last?.condition != final.condition || periods.last?.isGuess != final.isGuess {
+      periods.append(final.part(from: max(seen.end, periods.last?.during.end ?? .min)))
+    }
+  }
+
+  private func claims(_ kind: Proposition.Kind) -> [Claim] {
+    ledger.all(kind, about: party, during: Interval(.min, .max)).filter { $0.says.subjects == [party] }
+  }
+
+  private func period(
+    _ condition: Condition, _ from: Int64, _ to: Int64, isGuess: Bool = false, line: SourcePosition?
+  ) -> Period {
+    Period(condition: condition, during: Interval(from, max(from, to)), isGuess: isGuess, line: line)
+  }
+
+  /// Converts a time from the clock of a line's writer to the common clock.
+  private func time(_ time: WallTime?, by line: SourcePosition?) -> Int64? {
+    guard let time, var line else { return nil }
+    if let repaired = repairs[line] { return repaired }
+    line.time = time
+    let own = seen.record(of: party).flatMap { $0.files.contains(line.file) ? $0.server : nil }
+    let common = own.map { time.nanoseconds &+ seen.evidence.clock.shift(of: $0) } ?? seen.time(line)
+    return min(common, seen.end)
+  }
+
+  private func bounds(_ moment: ClusterHistory.Moment?) -> (earliest: Int64?, latest: Int64?) {
+    (time(moment?.earliest, by: moment?.lines.first), time(moment?.latest, by: moment?.lines.last))
+  }
+
+  /// The periods with equal neighbours joined, except the downtimes of two processes.
+  private var joined: [Period] {
+    periods.reduce(into: []) { joined, period in
+      var period = period
+      if let last = joined.last, last.during.end >= period.during.begin,
+        (last.condition, last.isGuess, last.term) == (period.condition, period.isGuess, period.term),
+        last.condition != .down || last.line == period.line
+      {
+        (period.during, period.line) = (last.during.union(period.during), last.line)
+        joined.removeLast()
+      }
+      joined.append(period)
+    }
+  }
+
+  // MARK: - When the logs end
+
+  private var health: Period {
+    let leads = !ledger.current(.leads, about: party).isEmpty
+    let claims = ledger.current(.removed, .down, .unreachable, .failing, .cannotJoin, .runs, about: party)
+    guard let claim = claims.first(where: { !leads || $0.kind == .runs }) else {
+      return period(.unknown, seen.end, seen.end, line: nil)
+    }
+    let conditions: [Proposition.Kind: Condition] = [
+      .removed: .removed, .down: .down, .unreachable: .unreachable, .runs: .up,
+    ]
+    var health = Period(conditions[claim.kind] ?? .failing, by: claim)
+    // The claim is only that the server logs errors, and the condition adds that they keep it from working.
+    health.isGuess = claim.isGuess || claim.kind == .failing
+    health.line = health.line ?? ledger.derivation(of: [claim]).last { $0.fact is Problem }?.lines.last
+    return health
+  }
+
+  /// The role after the server's last line about Raft, which only a claim carries to the end of the logs.
+  private func finalRole(after last: StatisticsTimeline.Span?) -> Period {
+    var role = period(.unknown, .min, seen.end, line: last?.begin.position)
+    guard let claim = ledger.current(.leads, .lacksLeader, .runs, about: party).first else { return role }
+    role.condition =
+      switch (claim.kind, last?.state) {
+      case (.leads, _): .leader
+      case (.lacksLeader, .candidate): .candidate
+      case (.lacksLeader, _): .leaderless
+      case (_, .follower), (_, .leaderless): .follower
+      case (_, .learner): .learner
+      default: .up
+      }
+    (role.isGuess, role.claim) = (claim.isGuess, claim.id)
+    if role.condition != .up { role.term = claim.kind == .leads ? claim.says.term : last?.term }
+    return role
+  }
+
+  // MARK: - Roles
+
+  private mutating func addRoles(_ spans: [StatisticsTimeline.Span]) {
+    let stamps = spans.flatMap { [$0.begin, $0.end] }
+    let shift = seen.record(of: party).map { seen.evidence.clock.shift(of: $0.server) } ?? 0
+    let logged = stamps.map { $0.time.value.map { $0.nanoseconds &+ shift } }
+    let times = StrayTimes.repaired(logged).compactMap { $0 }
+    guard !times.isEmpty else { return }
+    for i in StrayTimes.places(in: logged) { repairs[stamps[i].position] = times[i] }
+    for i in spans.indices.sorted(by: { times[2 * $0] < times[2 * $1] }) {
+      let condition = Condition(rawValue: spans[i].state.rawValue) ?? .leader
+      var role = period(condition, times[2 * i], times[2 * i + 1], line: spans[i].begin.position)
+      role = role.part(from: periods.last?.during.end ?? .min)
+      role.term = spans[i].term
+      switch spans[i].state {
+      case .followed: periods += followed(role, spans[i].leadership).filter { $0.during.length > 0 }
+      case .leaderless: periods += withoutNamedLeader(role)
+      // The line of a stop only begins the downtime that follows it.
+      case .down where role.during.length == 0: break
+      default: periods.append(role)
+      }
+    }
+  }
+
+  /// A leadership that only followers show is a fact up to its earliest possible end, and then a guess.
+  ///
+  /// Followers notice the loss of a leader only after a timeout, so the last part is not even a guess.
+  private func followed(_ role: Period, _ leadership: Int?) -> [Period] {
+    var (probable, unknown) = (role, role)
+    (probable.isGuess, unknown.condition) = (true, .unknown)
+    guard let leadership else { return [probable] }
+    guard let end = seen.history.leaderships[leadership].end else {
+      return [ledger.current(.leads, about: party).first?.isGuess == false ? role : probable]
+    }
+    let served = bounds(end.moment).earliest ?? .min
+    let missed = max(served, role.during.end &- Thresholds.present)
+    return [role.part(to: served), probable.part(from: served, to: missed), unknown.part(from: missed)]
+  }
+
+  /// A follower that starts no election beside a leader has found it, which some systems never log.
+  private func withoutNamedLeader(_ role: Period) -> [Period] {
+    let all = seen.history.leaderships
+    let first = all.partitioningIndex { $0.end?.moment.commonLatest ?? .max > role.during.begin }
+    guard let office = all[first...].prefix(2).first(where: { $0.leader != party.server }),
+      case var found = role.part(from: seen.time(office.start)), found.during.length > Thresholds.present,
+      !claims(.lacksLeader).contains(where: { $0.during.overlaps(found.during, slack: -Thresholds.present) })
+    else { return [role] }
+    found.condition = .follower
+    return [role.part(to: found.during.begin), found].filter { $0.during.length > 0 }
+  }
+
+  // MARK: - Faults
+
+  /// A leader that its followers stopped hearing is silent until it logs another role, which is always a guess.
+  private var silences: [Period] {
+    claims(.leadershipEnded).compactMap { claim in
+      guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent,
+        let from = bounds(end.moment).latest
+      else { return nil }
+      let next = periods.overlapping(Interval(from, .max)).first {
+        ![.unknown, .up].contains($0.condition) && ($0.condition != .leader || $0.term != end.leadership.term)
+      }
+      return period(.silent, from, next?.during.begin ?? seen.end, isGuess: true, line: end.lines.first)
+    }
+  }
+
+  private var pauses: [Period] {
+    (seen.record(of: party)?.standstills ?? []).compactMap { pause in
+      let line = pause.longestAt.position
+      return time(line.time, by: line).map { period(.paused, $0 &- (pause.longest ?? 0), $0, line: line) }
+    }
+  }
+
+  private var removals: [Period] {
+    let changes = seen.history.membershipChanges.filter { $0.server == party.server }
+    let times = changes.map { seen.time($0.lines.first) } + [seen.end]
+    return claims(.removed).map { Period(.removed, by: $0) }.filter { _ in changes.last?.kind != .removed }
+      + changes.indices.filter { changes[$0].kind == .removed }.map {
+        period(.removed, times[$0], times[$0 + 1], line: changes[$0].lines.first)
+      }
+  }
+
+  /// The claims that the server is down, and the time between two processes that they leave open.
+  private mutating func addDowntimes() -> [Period] {
+    var downs = Dictionary(claims(.down).map { ($0.lines.first, $0) }) { first, _ in first }
+    var gaps: [Period] = []
+    for (i, process) in processes.enumerated() {
+      let next = processes.dropFirst(i + 1).first.map {
+        time($0.start?.time, by: $0.start) ?? bounds($0.end?.moment).earliest
+      }
+      guard let end = process.end, let until = next ?? seen.end else { continue }
+      let claim = end.moment.lines.first { downs[$0] != nil }.flatMap { downs.removeValue(forKey: $0) }
+      if let earliest = bounds(end.moment).earliest { continueRole(until: earliest) }
+      var gap = gap(after: end, claim, until: until)
+      // Only a claim keeps a server down until the logs end.
+      if next == nil, claim == nil, !gap.isEmpty {
+        (gap[0].condition, gap[0].isGuess) = (.possiblyDown, false)
+      }
+      downtimes[i] = gap.first { $0.during.length > 0 }
+      gaps += gap
+    }
+    return gaps + downs.values.sorted { $0.id < $1.id }.map { Period(.down, by: $0) }
+  }
+
+  /// A follower keeps its role after its last line, as long as its peers show that it ran.
+  private mutating func continueRole(until time: Int64) {
+    let i = periods.partitioningIndex { $0.during.begin >= time } - 1
+    guard i > 0, periods[i].condition == .unknown, [.follower, .learner].contains(periods[i - 1].condition)
+    else { return }
+    periods[i].during.begin = min(time, periods[i].during.end)
+    periods[i - 1].during.end = periods[i].during.begin
+  }
+
+  /// The downtime after a process as far as its claim covers it, and the unknown rest until the next process.
+  private func gap(after end: ClusterHistory.ProcessEnd, _ claim: Claim?, until next: Int64) -> [Period] {
+    let ((earliest, latest), line) = (bounds(end.moment), end.moment.lines.last)
+    let dated = claim.flatMap { $0.during.length > 0 || $0.extent != .ended ? $0 : nil }
+    guard let shown = latest ?? earliest else { return [] }
+    let (from, to) = (dated?.during.begin ?? shown, min(claim?.during.end ?? next, next))
+    // A process that has started runs, although Raft may start much later.
+    let hasStarted = claim.map(ledger.premises)?.contains { $0.kind == .started } == true
+    let rest = period(hasStarted ? .unknown : .possiblyDown, to, next, line: line)
+    guard from < to else {
+      // Only the next start shows the end, so the server may have been down since its last sign of life.
+      let sign = periods.overlapping(Interval(.min, to)).last { ![.unknown, .down].contains($0.condition) }
+      return [period(.possiblyDown, max(earliest ?? to, sign?.during.end ?? .min), to, line: line), rest]
+    }
+    // Without a claim that dates the end, a peer's line shows it only if the two clocks agree.
+    let isOwnLine = [.shutdown, .fatalError].contains(end.manner) || earliest == latest
+    var down = period(.down, from, to, isGuess: dated?.isGuess ?? !isOwnLine, line: line)
+    down.claim = claim?.id
+    // The downtime of a killed process is only a lower bound, unless its end is known to within 5% of it.
+    down.isLowerBound =
+      !hasStarted && to < next
+      || end.manner == .killed && earliest.map { from &- $0 > (to &- from) / 20 } != false
+    return [down, rest]
+  }
+
+  /// The periods in which the server was unreachable or cut off from a majority, the guesses first.
+  private var failedLinks: [Period] {
+    let voters =
+      ledger.current(.voters).first?.says.subjects.count
+      ?? max(seen.group.participants.count, Thresholds.usualVoters)
+    let cutOff = claims(.cutOff).filter {
+      $0.says.count != nil || voters - $0.says.others.count < Quorum.majority(of: voters)
+    }
+    let unanswered = claims(.suffers).filter {
+      $0.says.cause == Cause.partition && ledger.premises(of: $0).first?.kind == .lacksLeader
+    }
+    let links = (unanswered + cutOff + claims(.unreachable)).map { claim in
+      var link = Period(claim.kind == .unreachable ? .unreachable : .cutOff, by: claim)
+      link.line = ledger.derivation(of: [claim]).first { $0.kind == .reported }?.lines.first ?? link.line
+      if claim.isCurrent { link.during.end = seen.end }
+      // The last errors may be about probes that failed before the recovery, so the claim has a shorter, certain length.
+      var certain = link.part(to: claim.says.nanoseconds.map { link.during.begin &+ $0 } ?? .max)
+      certain.isLowerBound = certain.during.end < seen.end
+      link.isGuess = true
+      return claim.isGuess ? [link] : [certain, link.part(from: certain.during.end)]
+    }.joined()
+    return links.filter(\.isGuess) + links.filter { !$0.isGuess }
+  }
+}

@@ -1,0 +1,28 @@
+package import TraceCore
+
+/// What the ledger ends in: one answer for each moment, about each server and about the cluster.
+package struct Timelines: Sendable {
+  package private(set) var servers: [ServerTimeline] = []
+  package private(set) var cluster = ClusterTimeline()
+  /// The time of the last line of any kind.
+  package private(set) var end: Int64 = 0
+
+  package init() {}
+
+  /// - Parameter detail: how many of the latest roles of each server, and of the latest leaderships, get periods.
+  init(_ ledger: Ledger, _ seen: Observations, _ analysis: HistoryAnalysis, detail: Int) {
+    servers = (seen.group.participants.map(Party.server) + seen.coverage.writers).uniqued.map { party in
+      let spans = party.server.map { analysis.spans(of: $0, last: detail) } ?? []
+      return ServerTimelineBuilder(party, spans, ledger, seen).timeline
+    }
+    end = seen.end
+    cluster = ClusterTimeline(ledger, seen, self, detail: detail)
+  }
+
+  package subscript(party: Party) -> ServerTimeline? { servers.first { $0.party == party } }
+
+  package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
+    for i in servers.indices { servers[i].periods.relocate(move) }
+    cluster.leaders.relocate(move)
+  }
+}
