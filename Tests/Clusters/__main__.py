@@ -80,7 +80,7 @@ def score_command(options: argparse.Namespace) -> bool:
 
 
 def excerpts_command(options: argparse.Namespace) -> bool:
-    settings = Options(find_executable(options.binary), options.seed, options.count, options.keep, options.days)
+    settings = Options(find_executable(options.binary), options.seed, options.count, options.keep, options.days, options.outputs_every)
     return try_all(options.recordings, settings, jobs=options.jobs, verbose=options.verbose)
 
 
@@ -133,6 +133,9 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--count", type=positive, default=12, help="the number of excerpts per recording (default: 12)")
     command.add_argument("--jobs", type=positive, default=2, help="the number of recordings at a time (default: 2)")
     command.add_argument("--verbose", action="store_true", help="list false claims, wrong guesses, differences and omissions")
+    command.add_argument(
+        "--outputs-every", type=positive, default=1, metavar="N", help="compare the screen and the picture of only every Nth excerpt"
+    )
     command.add_argument("--days", action="store_true", help="also stretch each recording over days, and cut its last day")
     command.add_argument("--keep", type=Path, metavar="DIR", help="save each excerpt with an error, and its first screen")
 

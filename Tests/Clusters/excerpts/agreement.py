@@ -28,18 +28,20 @@ def kinds_in_headline(screen: str) -> set[str]:
     return {kind for kind, phrase in phrases.items() if re.search(phrase, headline.split(": ")[0])}
 
 
-def disagreements(report: JSON, screen: str, status: int, page: str) -> Iterator[str]:
+def disagreements(report: JSON, screen: str = "", status: int | None = None, page: str | None = None) -> Iterator[str]:
+    """Compares the parts of the report with each other, and with those other outputs that are given."""
     claims, warnings = report.get("claims", []), report.get("warnings", [])
     for kind in sorted(kinds_in_headline(screen) - {each["kind"] for each in claims if each["isCurrent"]}):
         yield f"the headline says {kind}, and no claim does"
-    if (status == 1) != (report.get("verdict") == "violates" or any(each["name"] == FAILING for each in warnings)):
+    fails = report.get("verdict") == "violates" or any(each["name"] == FAILING for each in warnings)
+    if status is not None and (status == 1) != fails:
         yield f"--fail-on {FAILING} exits with {status}"
-    pictures = picture.read(page)
-    if not pictures and any(len(each.get("leaderships", [])) > 1 for each in report.get("history", [])):
+    pictures = picture.read(page or "")
+    if page is not None and not pictures and any(len(each.get("leaderships", [])) > 1 for each in report.get("history", [])):
         yield "the leader changed, and the viewer has no timeline"
     for group in sorted({each["group"] for each in claims}):
         own = [each for each in claims if each["group"] == group]
-        yield from contradictions(own)
+        yield from contradictions(own, clocks_agree=all(each["kind"] != "clockOffset" for each in claims))
         for history in (each for each in report.get("history", []) if each["group"] == group):
             yield from compare_history(history, own)
             yield from compare_warnings([each for each in warnings if each["group"] == group], own, history)

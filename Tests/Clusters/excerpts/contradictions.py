@@ -13,11 +13,11 @@ IN_GROUP = {("leads", "noLeader"), ("leads", "noQuorum")} | {
 FOR_SERVER = {("down", "runs"), ("down", "leads"), ("down", "lacksLeader"), ("leads", "lacksLeader"), ("leads", "removed")}
 
 
-def contradictions(claims: list[JSON]) -> Iterator[str]:
+def contradictions(claims: list[JSON], *, clocks_agree: bool) -> Iterator[str]:
     """Takes the claims of one group."""
     pairs = [pair for pair in permutations([each for each in claims if each["isCurrent"]], 2) if clash_at_end(*pair)]
     # Evidence has the time of each server's own clock.
-    if not any(each["kind"] == "clockOffset" for each in claims):
+    if clocks_agree:
         pairs += [
             (each, election)
             for election in claims

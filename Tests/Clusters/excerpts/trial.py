@@ -38,6 +38,7 @@ class Options:
     count: int
     keep: Path | None
     stretches: bool
+    outputs_every: int
 
 
 @dataclass
@@ -85,7 +86,10 @@ def try_recording(options: Options, recording: Path) -> list[Trial]:
             claims = claims_of(report or {}, whole_report, excerpt, facts)
             grade_all(claims, Case(facts, excerpt), trial)
             trial.advice = advice_of(report or {}, whole_report, excerpt, facts)
-            screen = compare_outputs(options.binary, excerpt, report, trial) if report else ""
+            if report and position % options.outputs_every == 0:
+                screen = compare_outputs(options.binary, excerpt, report, trial)
+            else:
+                screen, trial.disagreements = "", list(agreement.disagreements(report or {}))
             if excerpt.kind == "whole" and report:
                 whole_report, whole_claims = report, claims
                 trial.screen, trial.omissions = count_first_screen(report, screen, facts)
