@@ -41,10 +41,13 @@ public struct Diagnosis: Sendable {
     return isOutranked ? nil : incident
   }
 
-  /// The warnings that no incident explains.
+  /// The warnings that say more than the sentence about the state at the end.
+  package var notableWarnings: [ClusterWarning] { warnings.filter { !$0.isAboutOneElection } }
+
+  /// The notable warnings that no incident explains.
   package var unexplainedWarnings: [ClusterWarning] {
     let incidents = incidents.filter { !$0.isRoutine }
-    return warnings.filter { !$0.isExplained(by: incidents) }
+    return notableWarnings.filter { !$0.isExplained(by: incidents) }
   }
 
   /// Adds the tests that failed according to the files themselves.

@@ -24,7 +24,14 @@ public struct ClusterWarning: Hashable, Sendable {
 
   /// "probably " if the facts are ends of leaderships whose reasons are all guessed, and otherwise empty.
   var probably: String {
-    facts.allSatisfy { ($0 as? ClusterHistory.LeadershipEnd)?.isGuess == true } ? "probably " : ""
+    facts.allSatisfy {
+      ($0 as? ClusterHistory.LeadershipEnd)?.isGuess == true || ($0 as? UnplacedLeader)?.doubt != nil
+    } ? "probably " : ""
+  }
+
+  /// Whether it says only that the logs end in an election, which may be an ordinary one.
+  package var isAboutOneElection: Bool {
+    facts.allSatisfy { ($0 as? StatedClaim)?.claim.kind == .lacksLeader }
   }
 
   /// The first claim, about the subjects of all that are like it.
