@@ -130,7 +130,7 @@ import Testing
       + "for pre-vote (term 1, live 0, dead 1), at least 2 nodes should respond. failure count 2"
     #expect(
       try events("nuraft", keeper) == [
-        #"detail="total 1 nodes (including this node) responded for pre-vote (…" trouble=quorumMissing"#
+        #"count=2 detail="total 1 nodes (including this node) responded for pre-vote (…" trouble=quorumMissing"#
       ])
     let range =
       "W310104 12:52:46.406039 47 kv/a.go:1 ⋮ [n3,s3,r2/2:‹/x›] 7  now tripped: lost quorum (down: (n1,s1):1,(n2,s2):3); "

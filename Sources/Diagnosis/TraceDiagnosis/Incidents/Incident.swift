@@ -15,6 +15,8 @@ package struct Incident: Sendable {
     case cutOff
     /// The server runs, and logs errors about a fault of its own.
     case failing
+    /// The server fails again and again, and works in between.
+    case intermittent
     /// The server restarted with less state than it had.
     case lostState
     case removed
@@ -27,6 +29,8 @@ package struct Incident: Sendable {
     }
   }
 
+  package typealias MissingVoter = (party: Party, fault: Claim, explanation: Claim?)
+
   /// Nil if the logs show the effect and no cause.
   package internal(set) var cause: Cause?
   package internal(set) var impact = Impact.none
@@ -38,6 +42,8 @@ package struct Incident: Sendable {
   package internal(set) var reporters: [Party] = []
   /// The servers that the impact is about; empty for the whole cluster.
   package internal(set) var victims: [Party] = []
+  /// The voters whose faults together explain a missing leader, in the order in which they failed.
+  package internal(set) var missingVoters: [MissingVoter] = []
   package internal(set) var address: String?
   /// How long the impact of an incident that has ended lasted at least, in nanoseconds.
   package internal(set) var atLeast: Int64?
@@ -62,6 +68,15 @@ package struct Incident: Sendable {
   var interval = Interval(0, 0)
   /// How far the servers' own timestamps may be from the common clock of `interval`, in nanoseconds.
   var clockShift: Int64 = 0
+  var endOfLogs: Int64?
+  /// Whether a line shows the end. Otherwise it is only the last sign of the incident.
+  package internal(set) var isEndShown = false
+
+  /// When it ended, on the group's common clock; nil if it is ongoing, or without timestamps.
+  package var end: WallTime? { isOngoing || interval.end == 0 ? nil : WallTime(nanoseconds: interval.end) }
+
+  /// The time from its end to that of the logs, in nanoseconds; nil in a lifetime that was replaced.
+  package var age: Int64? { end == nil ? nil : endOfLogs.map { Interval(min(interval.end, $0), $0).length } }
 
   /// Whether the cause is only probable.
   package var isGuess: Bool { assumption != nil }
@@ -100,12 +115,13 @@ package struct Incident: Sendable {
     guard let claim = effects.first(where: { $0.isGuess == isEffectGuess }) ?? effects.first else {
       return nil
     }
-    if impact == .leaderChange {
+    if claim.kind == .leadershipEnded {
       let reason = cause == nil ? (claim.fact as? ClusterHistory.LeadershipEnd)?.cause(words) : nil
       return "\(words.names(victims)) lost leadership" + (reason.map { ": \($0)" } ?? "")
     }
     let length = atLeast.flatMap { $0 >= Interval.second ? " for at least \(words.duration($0))" : nil } ?? ""
-    return claim.tense(isCurrent: isOngoing).clause(words, about: victims.isEmpty ? nil : victims) + length
+    return claim.tense(isCurrent: isOngoing, others: effects.flatMap(\.says.others).uniqued).clause(
+      words, about: victims.isEmpty ? nil : victims) + length
   }
 
   /// The effect and the cause in one clause.
@@ -114,7 +130,7 @@ package struct Incident: Sendable {
     let isRepetition =
       cause == Cause.memberRemoved && impact == .removed || cause == Cause.noLeader && impact == .noLeader
       || cause == Cause.joinFailed && impact == .cannotJoin || impact == .split
-    let isQualified = isEffectGuess && impact != .leaderChange
+    let isQualified = isEffectGuess && effects.first?.kind != .leadershipEnded
     let summary =
       isRepetition
       ? nil : cause.map { (isGuess && !isQualified ? "probably " : "") + words.escaped($0.summary) }
@@ -129,7 +145,7 @@ package struct Incident: Sendable {
   /// The cause as a sentence.
   package func explanation(_ words: any Wording) -> String? {
     cause.map {
-      Cause.sentence($0.says, culprits, reporters: reporters, address: address, words).asSentenceStart
+      $0.statement(about: culprits, reporters: reporters, address: address, words).asSentenceStart
     }
   }
 
@@ -170,7 +186,9 @@ package struct Incident: Sendable {
   ///
   /// The shutdown with which the logs end comes after every fault, and before mere slowness and symptoms.
   package var rank: Int {
-    let place = Impact.allCases.firstIndex(of: impact) ?? 0
+    // A cluster that keeps losing its leader fails writes, which one absent server does not.
+    let failsWrites = impact == .leaderChange && isOngoing && cause != nil
+    let place = Impact.allCases.firstIndex(of: failsWrites ? .refusesWrites : impact) ?? 0
     let isMinor = isVague || cause?.effect == .slows || cause?.effect.isNetworkFailure == true
     let tier =
       isRoutine

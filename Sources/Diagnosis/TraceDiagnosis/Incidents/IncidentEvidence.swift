@@ -45,9 +45,11 @@ struct IncidentEvidence {
       incident.isRoutine = false
     }
     let isExplained = incident.cause != Cause.fatalError && !incident.isVague
+    // A warning that a process outlived is no evidence beside the line with which it ended.
+    let level: LogLevel = quotations.first?.level == .fatal ? .error : .routine
     let unexplained = seen.errors.otherErrors.filter { error in
       !incident.isRoutine && (!isExplained || !seen.evidence.hasAllLogs && seen.incumbent == nil)
-        && error.interval.overlaps(incident.interval, slack: Thresholds.reaction)
+        && error.level >= level && error.interval.overlaps(incident.interval, slack: Thresholds.reaction)
     }.prefix(3)
     let (first, rest) = (Array(quotations.prefix(1)), Array(quotations.dropFirst()))
     incident.evidence =
@@ -57,8 +59,12 @@ struct IncidentEvidence {
         Array(unexplained.prefix(2)))
       : [any Fact](joining: first, Array(unexplained.prefix(1)), events, Array(unexplained.dropFirst()), rest)
     // If no error names the cause, the line of systemd or the kernel is the best evidence.
+    // So is the end of the voter that took the majority away, beside errors about those that failed before.
+    let isOneOfSeveral = incident.missingVoters.contains { !incident.culprits.contains($0.party) }
     if first.first?.cause != incident.cause,
-      let place = incident.evidence.firstIndex(where: { $0 is LoggedExit })
+      let place = incident.evidence.firstIndex(where: {
+        $0 is LoggedExit || isOneOfSeveral && $0 is ProcessStop
+      })
     {
       let exit = incident.evidence.remove(at: place)
       incident.evidence.insert(exit, at: 0)
@@ -76,11 +82,16 @@ struct IncidentEvidence {
   /// The errors that show the same period from another side, although no claim of the incident rests on them.
   private func supporting(_ incident: Incident) -> [Problem] {
     let isSilentCause =
-      incident.cause.map { $0 == Cause.killed || $0 == Cause.shutDown || $0.effect == .slows } ?? true
+      incident.cause.map { $0 == Cause.killed || $0.isRequestedStop || $0.effect == .slows } ?? true
     let lacksLeader = ledger.current(.leads).isEmpty
     return reports.lazy.filter { $0.during.overlaps(incident.interval, slack: Thresholds.reaction) }.filter {
       report in
       let problem = report.problem
+      if problem.level == .fatal, problem.cause == incident.cause {
+        // In a crash loop, the first fatal line would misdate the later downtimes that have ended.
+        return incident.culprits.contains(problem.reporter)
+          && (incident.isOngoing || problem.interval.begin >= incident.interval.begin &- Thresholds.reaction)
+      }
       if problem.effect.isNetworkFailure {
         return isSilentCause && incident.impact != .noLeader && problem.isWithinCluster
           && problem.isContinuous

@@ -16,7 +16,8 @@ struct IncidentQuery {
     .down: .down,
     .unreachable: .cutOff, .cutOff: .cutOff, .failing: .failing, .cannotJoin: .cannotJoin,
     .lostState: .lostState,
-    .removed: .removed, .leadershipEnded: .leaderChange,
+    .removed: .removed, .leadershipEnded: .leaderChange, .keepsLosingLeader: .leaderChange,
+    .keepsFailing: .intermittent,
   ]
 
   let ledger: Ledger
@@ -26,15 +27,26 @@ struct IncidentQuery {
 
   /// The most serious first.
   var incidents: [Incident] {
+    let series = history.finalState.hasShutDown ? [] : ledger.current(.keepsLosingLeader, .keepsFailing)
+    let repeated = Set(series.flatMap(occurrences).map(\.id))
     let effects = ledger.all(
       .refusesWrites, .down, .unreachable, .cutOff, .failing, .cannotJoin, .lostState, .removed,
       .leadershipEnded
-    ).filter(isOwnEffect)
-    var drafts = joined((missingLeaders + effects).map(draft))
+    ).filter { isOwnEffect($0) && !repeated.contains($0.id) }
+    var drafts = joined((missingLeaders + series + effects).map(draft))
     if history.finalState.hasShutDown { drafts.removeAll { $0.incident.isOngoing && $0.incident.isPlanned } }
     drafts += withoutEffect(besides: drafts)
     return drafts.map(finish).sorted {
       ($0.rank, $1.interval.length, $1.interval.begin) < ($1.rank, $0.interval.length, $0.interval.begin)
+    }
+  }
+
+  /// The past effects for which a claim about a recurring fault stands; one with a reason of its own stays an incident.
+  private func occurrences(of claim: Claim) -> [Claim] {
+    guard claim.kind == .keepsLosingLeader || claim.kind == .keepsFailing else { return [] }
+    let causes = [nil, Cause.noAnswer, ledger.cause(of: claim)?.says.cause]
+    return ledger.premises(of: claim).filter {
+      !$0.isCurrent && causes.contains(ledger.cause(of: $0)?.says.cause)
     }
   }
 
@@ -60,9 +72,8 @@ struct IncidentQuery {
   private var missingLeaders: [Claim] {
     guard !history.finalState.hasShutDown else { return [] }
     // A quorum that was lost long after the leader is not the outage.
-    let since = ledger.current(.lacksLeader).map(\.during.begin).min() ?? .max
     let cluster = ledger.current(.noLeader, .noQuorum).filter {
-      $0.kind == .noLeader || $0.during.begin &- Thresholds.staleReport <= since
+      $0.kind == .noLeader || $0.during.begin &- Thresholds.staleReport <= ledger.outageBegin
     }
     // The only voter's own end says more than that the cluster has no leader.
     if let claim = cluster.first(where: { ledger.explanation(of: $0) != nil }) ?? cluster.first {
@@ -91,8 +102,18 @@ struct IncidentQuery {
     incident.atLeast = effect.isCurrent ? nil : effect.says.nanoseconds
     incident.isEffectGuess = effect.isGuess
     incident.assumption = explanation.flatMap { ledger.doubt(aboutCauseIn: $0) }
-    incident.isPlanned = incident.cause == Cause.shutDown || incident.cause == Cause.memberRemoved
-    return Draft(incident: incident, effects: [effect], causes: cause.asList)
+    incident.isPlanned = incident.cause?.isRequestedStop == true || incident.cause == Cause.memberRemoved
+    if incident.impact == .noLeader { incident.missingVoters = explanation.map(missingVoters) ?? [] }
+    return Draft(incident: incident, effects: [effect] + occurrences(of: effect), causes: cause.asList)
+  }
+
+  private func missingVoters(in explanation: Claim) -> [Incident.MissingVoter] {
+    ledger.premises(of: explanation).filter { [.down, .unreachable, .cutOff].contains($0.kind) }.flatMap {
+      fault in
+      (fault.kind == .cutOff ? fault.says.others : fault.says.subjects).map {
+        ($0, fault, ledger.explanation(of: fault))
+      }
+    }
   }
 
   // MARK: - Several claims in one incident
@@ -139,7 +160,8 @@ struct IncidentQuery {
     var (main, rest) = (draft.incident, other.incident)
     if weight(rest) < weight(main) { swap(&main, &rest) }
     if weight(rest) == weight(main), rest.effects[0].kind == main.effects[0].kind,
-      main.effects[0].kind != .cutOff || rest.effects[0].says.others == main.effects[0].says.others
+      main.effects[0].kind != .cutOff || rest.victims == main.victims
+        || main.effects.allSatisfy({ $0.says.others == rest.effects[0].says.others })
     {
       main.victims = (main.victims + rest.victims).uniqued
       main.atLeast = main.atLeast.flatMap { own in rest.atLeast.map { min(own, $0) } }
@@ -199,11 +221,15 @@ struct IncidentQuery {
   private func finish(_ draft: Draft) -> Incident {
     var incident = draft.incident
     incident.clockShift = seen.evidence.clock.largestShift
+    incident.endOfLogs = seen.isReplaced ? nil : seen.end
+    incident.isEndShown = (draft.effects.isEmpty ? draft.causes : draft.effects).allSatisfy {
+      $0.extent == .ended
+    }
     incident.isRoutine =
       !incident.isOngoing && (incident.impact == .down || incident.impact == .leaderChange)
-      && (incident.cause == nil || incident.cause == Cause.killed || incident.cause == Cause.shutDown)
+      && (incident.cause == nil || incident.cause == Cause.killed || incident.cause?.isRequestedStop == true)
     incident.isLastAct =
-      incident.cause == Cause.shutDown && incident.isOngoing && incident.impact == .down
+      incident.cause?.isRequestedStop == true && incident.isOngoing && incident.impact == .down
       && draft.effects.allSatisfy { seen.coverage.isNearEnd($0.during.begin, within: Thresholds.shutdown) }
     evidence.add(to: &incident, effects: draft.effects, causes: draft.causes)
     return incident

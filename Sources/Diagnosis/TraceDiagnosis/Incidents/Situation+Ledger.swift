@@ -29,6 +29,15 @@ extension Situation {
     if period.isUnbounded, let first = times.min(), let last = times.max() { self.period = first...last }
     problems = seen.errors.problems.filter { period.overlaps($0.lines) }
     otherErrors = seen.errors.otherErrors.filter { period.overlaps($0.lines) }
+    if seen.seesAllLogs, files.reduce(0, { $0 + Int($1.last?.position.line ?? 0) }) <= Thresholds.pasteLines {
+      let named = incidents.map(\.cause)
+      let rest = problems.filter {
+        $0.status != .ended && !$0.isNoise && $0.level > .routine && !named.contains($0.cause)
+      }
+      restOfPaste = rest.map(\.cause).uniqued.compactMap { cause in
+        ProblemBuilder.merged(rest.filter { $0.cause == cause })
+      }
+    }
     droppedCount = files.reduce(0) { $0 + $1.droppedCount }
     readRates(files, seen.group)
     readWhatIsNeeded(ledger, seen.evidence, history)

@@ -4,7 +4,7 @@ package import TraceCore
 ///
 /// A process logs its errors for all its Raft groups, so only a cluster's main group has a situation.
 package struct Situation: Sendable {
-  /// The errors that have a cause, folded into problems, in order.
+  /// The errors that have a cause, folded into problems, in order; then the noise without a cause.
   package var problems: [Problem] = []
   /// The errors that no row of the `CauseTable` explains: fatal ones first, then by level and frequency.
   package var otherErrors: [Problem] = []
@@ -14,11 +14,15 @@ package struct Situation: Sendable {
   package var incidents: [Incident] = []
   /// The facts about elections in a short log excerpt; empty for other input.
   package var excerptFacts: [any Fact] = []
+  /// For a few lines, the problems that have not ended and that no incident shows; nil for other input.
+  package var restOfPaste: [Problem]?
   package var rates: [(party: Party, rates: ErrorRates)] = []
   /// The server to recover from, if the quorum is lost.
   package var survivor: BestSurvivor?
   /// The servers whose logs would show more about the worst incident.
   package var missingLogs: [Party] = []
+  /// The clusters of the input from which another cluster ID separates this one, each with the claim about its leader.
+  package var otherSides: [(servers: [ServerID], leader: Claim?)] = []
   /// The names of the programs that wrote the logs, as far as their lines show them.
   package var programs: [String] = []
   /// From the first line of the logs to the last; nil without timestamps, or if the user chose a period.
@@ -48,6 +52,7 @@ package struct Situation: Sendable {
     for i in otherErrors.indices { otherErrors[i].relocate(move) }
     for i in incidents.indices { incidents[i].relocate(move) }
     for i in excerptFacts.indices { excerptFacts[i].relocate(move) }
+    for i in (restOfPaste ?? []).indices { restOfPaste?[i].relocate(move) }
     survivor?.relocate(move)
   }
 }

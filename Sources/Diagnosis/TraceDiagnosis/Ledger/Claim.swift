@@ -58,9 +58,11 @@ package struct Claim: Sendable {
     }
   }
 
-  /// The claim as an announcement words it once it has ended.
-  func tense(isCurrent: Bool) -> Claim {
-    Claim(
+  /// The claim as an announcement words it once it has ended, with the other parties of all that it stands for.
+  func tense(isCurrent: Bool, others: [Party]) -> Claim {
+    var says = says
+    says.others = others
+    return Claim(
       id: id, says: says, basis: basis, during: during, extent: isCurrent ? extent : .ended, lines: lines,
       fact: fact)
   }

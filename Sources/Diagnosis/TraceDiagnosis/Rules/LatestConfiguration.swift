@@ -48,18 +48,24 @@ extension Observations {
     return !isOutdated && !isTooSmall && !isContradicted
   }
 
-  /// Whether a member's last line about the voters is later than the configuration that counts, and differs from it.
+  /// Whether, after the configuration that counts, one of its learners was elected or a member logged other voters.
   private var isContradicted: Bool {
     let voters = Set(evidence.membership.voters() ?? [])
     let since = evidence.membership.changes.compactMap(\.at.time).reduce(
       evidence.membership.configurationLine?.time ?? .max, max)
-    return group.servers.contains { record in
-      guard !evidence.membership.isRemoved(record.server), let last = record.memberships.last,
-        case .configuration(let id, _) = last.kind, time(last.stamp, of: record.server) >= since
-      else { return false }
-      let own = Set(group.symbols[id].voters.map(group.symbols.canonical))
-      return !own.isEmpty && own != voters
+    let hasElectedLearner = history.leaderships.contains {
+      !voters.contains($0.leader) && evidence.membership.isKnown($0.leader)
+        && !evidence.membership.isRemoved($0.leader)
+        && time($0.start) >= min(since, end)
     }
+    return hasElectedLearner
+      || group.servers.contains { record in
+        guard !evidence.membership.isRemoved(record.server), let last = record.memberships.last,
+          case .configuration(let id, _) = last.kind, time(last.stamp, of: record.server) >= since
+        else { return false }
+        let own = Set(group.symbols[id].voters.map(group.symbols.canonical))
+        return !own.isEmpty && own != voters
+      }
   }
 
   fileprivate var wouldShowMembershipChange: Bool {

@@ -5,8 +5,9 @@ extension Rule {
     name: "MissingVoters", summary: "a cause explains a missing leader only if it takes away the majority",
     meaning: """
       One dead peer of three does not explain a missing leader, and neither does a shutdown that came after the leader was lost. \
-      The faults of peers are the cause if they came first and leave fewer than a majority. That is a guess if no configuration \
-      is logged. A server's own fault explains why it has no leader itself. Other faults are listed as also seen.
+      The faults of peers explain it together if they came first and leave fewer than a majority. If they differ, the cause is \
+      the one that took the majority away. That is a guess if the voters are unknown. \
+      A server's own fault explains why it has no leader itself. Other faults are listed as also seen.
       """
   ) { seen, ledger in
     for effect in ledger.current(.noLeader, .noQuorum, .lacksLeader) {
@@ -53,7 +54,7 @@ private struct MissingVoters {
 
   /// The faults that have not ended and that came first, each with the peers that it takes away.
   private var faults: [(claim: Claim, lost: [Party])] {
-    let since = ledger.current(.lacksLeader).map(\.during.begin).min() ?? .max
+    let since = min(ledger.outageBegin, effect.kind == .lacksLeader ? effect.during.begin : .max)
     return ledger.all(.down, .unreachable, .cutOff).filter { $0.extent != .ended && $0.says.count == nil }
       .compactMap { claim in
         guard let subject = claim.subject else { return nil }
@@ -84,7 +85,7 @@ private struct MissingVoters {
         || faults.contains(where: { $0.claim.kind == .cutOff })
     else { return nil }
     let voters = ledger.current(.voters).first
-    let faults = faults
+    var faults = faults.sorted { $0.claim.during.begin < $1.claim.during.begin }
     let named = (seen.group.participants.map(Party.server) + leaderless + faults.flatMap(\.lost)).uniqued
     let members = voters?.says.subjects ?? named
     func isEnough(_ faults: [(claim: Claim, lost: [Party])]) -> Bool {
@@ -94,21 +95,24 @@ private struct MissingVoters {
       let size = voters == nil && !hasLostQuorum ? max(members.count, Thresholds.usualVoters) : members.count
       return size - count < Quorum.majority(of: size)
     }
+    faults.removeAll { !$0.lost.contains { members.contains($0) || $0.server == nil } }
     let causes = faults.compactMap { ledger.cause(of: $0.claim) }
     let sufficient = causes.filter { cause in
       isEnough(faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause })
     }
-    // If no cause is enough by itself, the last fault took the majority away.
-    guard isEnough(faults),
-      let cause = sufficient.mostSpecific ?? causes.max(by: { $0.during.begin < $1.during.begin })
+    if sufficient.isEmpty, case let lasting = faults.filter(\.claim.isCurrent), isEnough(lasting) {
+      faults = lasting
+    }
+    // If no cause is enough by itself, it is that of the fault which took the majority away.
+    guard let last = faults.indices.first(where: { isEnough(Array(faults[...$0])) }),
+      let cause = sufficient.mostSpecific ?? faults[...last].compactMap({ ledger.cause(of: $0.claim) }).last
     else { return nil }
-    let used =
-      sufficient.isEmpty
-      ? faults : faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause }
+    let own = faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause }
+    let used = sufficient.isEmpty ? faults : own
     let isNamed = voters != nil && used.allSatisfy { $0.lost.allSatisfy { $0.server != nil } }
     return Candidate(
       cause: cause,
-      support: used.map(\.claim) + used.compactMap { ledger.explanation(of: $0.claim) } + voters.asList,
+      support: used.map(\.claim) + own.compactMap { ledger.explanation(of: $0.claim) } + voters.asList,
       assumption: !isNamed ? .noOtherVoters : used.allSatisfy(\.claim.isCurrent) ? nil : .noRecovery)
   }
 
@@ -151,6 +155,18 @@ private struct MissingVoters {
     return causes.mostSpecific.map {
       Candidate(cause: $0, assumption: $0.assumption ?? (leader == nil ? .onlyVisibleFault : .sameFault))
     }
+  }
+}
+
+extension Ledger {
+  /// Since when servers lack a leader, apart from those that were left out while the others still had one.
+  var outageBegin: Int64 {
+    let lastLed = self.all(.leadershipEnded).last?.during.begin
+    let (all, absent) = (current(.lacksLeader), current(.unreachable, .removed).map(\.subject))
+    let others = all.filter {
+      !absent.contains($0.subject) && $0.during.begin &+ Thresholds.retry >= lastLed ?? .min
+    }
+    return (others.isEmpty ? all : others).map(\.during.begin).min() ?? .max
   }
 }
 

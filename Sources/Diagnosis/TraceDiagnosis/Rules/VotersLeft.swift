@@ -7,8 +7,8 @@ extension Rule {
     meaning: """
       Voters that are down, or that the leader cannot reach, give an upper bound on the failures that the cluster survives. If \
       fewer than a majority is left, there is no quorum. If the voters that are down or have no leader leave no majority, and no \
-      leader is in office, the cluster has no leader. That writes are possible is only ever a guess. Without a logged \
-      configuration, none of this is stated.
+      leader is in office, the cluster has no leader. That writes are possible is only ever a guess. Without the \
+      voters, none of this is stated.
       """
   ) { seen, ledger in
     guard let voters = ledger.current(.voters).first ?? ledger.all(.voters).last else { return }
@@ -96,9 +96,14 @@ private struct VotersLeft {
       return true
     }
     let (down, leaderless) = (ledger.current(.down), ledger.current(.lacksLeader))
-    // The suspect's own side may be the majority, so only the leader's failures count.
+    // The suspects' own side may be the majority, unless a leader misses them, or they are few and all the rest miss them.
+    let suspects = each(ledger.current(.unreachable))
+    let rest = members.filter { member in !(down + suspects).contains { $0.subject == member } }
+    let isRestLeaderless =
+      suspects.count < majority && !rest.isEmpty && rest.allSatisfy(leaderless.compactMap(\.subject).contains)
     let lost = ledger.current(.unreachable).filter { claim in
-      leads?.subject.map(claim.says.others.contains) == true
+      leads?.subject.map(claim.says.others.contains)
+        ?? (isRestLeaderless && rest.allSatisfy(claim.says.others.contains))
         || ledger.premises(of: claim).first?.says.cause?.effect == .refused
     }
     let blocking = members.count - majority + 1
@@ -107,11 +112,18 @@ private struct VotersLeft {
     }
     if conclude(.noQuorum, from: each(down + lost), needing: blocking) { return }
     _ = conclude(.bareMajority, from: each(down + lost), needing: blocking - 1)
-    for cut in ledger.current(.cutOff)
-    where leads == nil && members.count(where: cut.says.others.contains) >= blocking {
-      var says = cut.says
-      says.count = members.count
-      ledger.conclude(says, during: cut.during, .current, from: [cut, voters])
+    for member in members where leads == nil {
+      let (cuts, gone) = (
+        ledger.current(.cutOff, about: member), each(down + lost).filter { $0.subject != member }
+      )
+      let absent = members.filter((cuts.flatMap(\.says.others) + gone.compactMap(\.subject)).contains)
+      guard !cuts.isEmpty, absent.count >= blocking else { continue }
+      // A server needs a majority of the voters that it knows itself.
+      let known = ledger.premises(of: voters).first { $0.says.others == [member] } ?? voters
+      ledger.conclude(
+        Proposition(.cutOff, [member], others: absent, count: members.count),
+        during: Interval((cuts + gone).map(\.during.begin).max() ?? seen.end, seen.end), .current,
+        from: cuts + gone + [known])
     }
     let running = each(ledger.current(.runs)).filter { claim in
       !(lost + leaderless).contains { $0.subject == claim.subject }

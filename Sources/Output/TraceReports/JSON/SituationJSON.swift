@@ -28,6 +28,16 @@ struct SituationJSON {
     writer.member("reporters", incident.reporters.map(name))
     if let address = incident.address { writer.member("address", words.quotation(address)) }
     writer.member("atLeast", incident.atLeast)
+    writer.member("end", incident.end?.iso8601)
+    writer.member("age", incident.age)
+    if !incident.missingVoters.isEmpty {
+      writer.objects("missingVoters", incident.missingVoters) { element, voter in
+        element.member("server", name(voter.party))
+        element.member("claim", voter.fault.id)
+        element.member("cause", voter.explanation?.says.cause?.name)
+        element.guessed(["server": voter.fault.isGuess, "cause": voter.explanation?.isGuess == true])
+      }
+    }
     writer.member("says", incident.headline(words))
     writer.member("because", incident.explanation(words))
     writer.member("action", incident.action(words))
@@ -43,6 +53,7 @@ struct SituationJSON {
     writer.member("claims", (incident.effects + incident.explanations).map(\.id).uniqued)
     writer.guessed([
       "cause": incident.isGuess, "impact": incident.isEffectGuess, "isOngoing": incident.isEffectGuess,
+      "end": incident.end != nil && !incident.isEndShown, "age": incident.age != nil && !incident.isEndShown,
     ])
     writer.objects("findings", incident.evidence) { element, fact in
       element.member("says", words.sentence(fact))

@@ -47,9 +47,10 @@ rules:
       - event: configurationInUse
   - line: "[RaftManager id={server}] Completed transition to {_:text}epoch={currentTerm}, {_:text}votedKey={_:word}(id={after.votedFor}, {_:text} from null{_:rest}"
     event: start
-  - line: "[RaftManager id={server}] Completed transition to Unattached{_:text}epoch={currentTerm}, {_:text}voters=[], {_:text} from null{_:rest}"
+  - line: "[RaftManager id={server}] Completed transition to Unattached{_:text}epoch={$stored}, {_:text}voters=[], {_:text} from null{_:rest}"
     events:
       - event: start
+        set: {currentTerm: $stored}
       - event: troubleReported
         set: {trouble: noVoters}
   - line:

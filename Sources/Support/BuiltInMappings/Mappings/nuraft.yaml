@@ -281,10 +281,7 @@ rules:
   - line: "will yield the leadership of this node"
     event: troubleReported
     set: {trouble: quorumLost}
-  - line: "{detail}, at least {count} nodes should respond{_}"
-    event: troubleReported
-    set: {trouble: quorumMissing}
-  - line: ["{detail}. failure count {_:int}", "{detail} nodes should respond{_}"]
+  - line: ["{detail}, at least {count} nodes should respond{_}", "{detail}. failure count {_:int}", "{detail} nodes should respond{_}"]
     event: troubleReported
     set: {trouble: quorumMissing}
   - line: "too many busy connections: {_}"

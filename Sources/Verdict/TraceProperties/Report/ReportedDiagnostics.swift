@@ -15,6 +15,8 @@ public struct ReportedDiagnostics: Sendable {
   /// The first lines that seem to show a server's second vote in a term.
   public private(set) var secondVotes: [SourcePosition] = []
   private var counts: [TroubleReport.Trouble: Int] = [:]
+  /// A line has one report for each voter that it misses.
+  private var lastTally: SourcePosition?
   /// The servers that were asked to stop; when all are, the last leader is expected to lose its quorum.
   private var stopping: Set<ServerID> = []
 
@@ -26,6 +28,10 @@ public struct ReportedDiagnostics: Sendable {
   mutating func consider(_ event: TraceEvent) {
     if event.isStart { stopping.remove(event.server) }
     guard case .troubleReported(let report) = event.kind else { return }
+    if report.trouble == .quorumMissing, report.peer.isKnown {
+      guard event.position != lastTally else { return }
+      lastTally = event.position
+    }
     if report.trouble == .secondVote, secondVotes.count < Self.secondVoteMaximum {
       secondVotes.append(event.position)
     }

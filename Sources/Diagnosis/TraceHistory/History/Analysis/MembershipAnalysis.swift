@@ -105,13 +105,13 @@ package struct MembershipAnalysis {
       case let start = clock.sighting(first, of: record.server),
       group.history(of: led.witness)?.clusterBegin(before: .zero) != nil,
       clock.isLater(
-        start, than: clock.sighting(led.begin, of: led.witness), by: UsedConfiguration.replayMaximum)
+        start, than: clock.sighting(led.begin, of: led.witness), by: Thresholds.reaction)
     else { return nil }
     let wasMissed = group.servers.contains { other in
       other.troubles.contains {
         $0.peer == record.server
           && clock.isLater(
-            start, than: clock.sighting($0.first, of: other.server), by: UsedConfiguration.replayMaximum)
+            start, than: clock.sighting($0.first, of: other.server), by: Thresholds.reaction)
       }
     }
     return wasMissed
@@ -126,7 +126,7 @@ package struct MembershipAnalysis {
     let fromReports = reports.map { report -> (entry: Entry, stamp: Stamp) in
       let leads = record.segments.last { !report.first.isBeforeInLog($0.begin) }?.leads ?? false
       let sinceStart = starts.last { !report.first.isBeforeInLog($0) }?.duration(to: report.first).value
-      let isReplay = !leads && report.peer != nil && sinceStart ?? .max <= UsedConfiguration.replayMaximum
+      let isReplay = !leads && report.peer != nil && sinceStart ?? .max <= Thresholds.reaction
       let isAdded = report.trouble == .memberAdded
       return (
         .report(report.peer ?? record.server, isAdded: isAdded, isFromLeader: leads, isReplay: isReplay),
@@ -185,7 +185,7 @@ package struct MembershipAnalysis {
       // A follower that joins replays the additions of earlier members.
       let first = group.history(of: server)?.segments.first { $0.leader != nil }?.begin
       let tookPart = first.map {
-        clock.isLater(sighting, than: clock.sighting($0, of: server), by: UsedConfiguration.replayMaximum)
+        clock.isLater(sighting, than: clock.sighting($0, of: server), by: Thresholds.reaction)
       }
       if !isFromLeader, statuses[server] == nil, tookPart == true { return }
     }

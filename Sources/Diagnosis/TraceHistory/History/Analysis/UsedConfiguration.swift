@@ -2,11 +2,6 @@ package import TraceCore
 
 /// A configuration with which a server took part in its group.
 package struct UsedConfiguration {
-  /// A configuration that a follower replaces within this time is a replayed one, in nanoseconds.
-  private static let replayStep: Int64 = 1_000_000
-  /// A process replays its log within this time after its start, in nanoseconds.
-  static let replayMaximum: Int64 = 2_000_000_000
-
   package var id: ConfigurationID
   package var index: LogIndex?
   package var term: Term?
@@ -36,9 +31,11 @@ package struct UsedConfiguration {
       case .configuration(let id, let index):
         // Drop a configuration that was only replayed; one that the server had shown before gets more time.
         let step = used.last?.stamp.bounds(to: milestone.stamp).upper.value ?? .max
-        if takesPart, !leads, step <= replayStep * (wasShown ? 100 : 1) { used.removeLast() }
+        if takesPart, !leads, step <= (wasShown ? Thresholds.drift : Thresholds.loggerDelay) {
+          used.removeLast()
+        }
         wasShown = !shown.insert(id).inserted
-        let isEarly = start?.duration(to: milestone.stamp).value ?? .max <= replayMaximum
+        let isEarly = start?.duration(to: milestone.stamp).value ?? .max <= Thresholds.reaction
         let configuration = UsedConfiguration(
           id: id, index: index, term: milestone.term, stamp: milestone.stamp, previous: previous,
           isFromLeader: leads,

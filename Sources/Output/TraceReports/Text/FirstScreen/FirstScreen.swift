@@ -33,8 +33,9 @@ package struct FirstScreen {
     (incident, cluster) = (diagnosis.leadingIncident, diagnosis.cluster)
     let others = Self.others(in: cluster, besides: incident)
     listed = (others, others.filter { !($0.isRoutine && $0.evidence.contains { $0 is Failover }) })
-    let open = incident == nil ? diagnosis.warnings : diagnosis.unexplainedWarnings
-    shownWarnings = incident == nil || limits.warnings == .max ? diagnosis.warnings.withoutIncidents : open
+    let open = incident == nil ? diagnosis.notableWarnings : diagnosis.unexplainedWarnings
+    let brief = incident == nil ? open.withoutIncidents : open
+    shownWarnings = limits.warnings == .max ? diagnosis.warnings.withoutIncidents : brief
     isSuspected = open.contains { $0.kind.category == .suspectedViolation }
     words = StatisticsSentences(whole.context)
     rows = EventRows(whole.context.symbols)
@@ -157,8 +158,13 @@ package struct FirstScreen {
     }
     // Unexplained errors matter if no incident has the headline, and a leader or a server's log is missing.
     let lacksLeader = cluster.history.finalState.hasLeader != true && !cluster.history.finalState.hasShutDown
+    // A report on a few lines must not tell less than they do.
+    let isUnexplainedPaste =
+      cluster.situation?.restOfPaste != nil
+      && incident.map { $0.isVague || $0.isGuess || $0.isPlanned } != false
     let needsDigest =
-      incident == nil && (lacksLeader || cluster.history.servers.contains { $0.files.isEmpty })
+      isUnexplainedPaste
+      || incident == nil && (lacksLeader || cluster.history.servers.contains { $0.files.isEmpty })
     let shown = [any Fact](joining: incident?.evidence ?? [], warningList.shownFacts(of: shownWarnings))
     let digest = section {
       if needsDigest { situation.writeDigest(besides: shown.flatMap { $0.lines }, to: &$0) }
@@ -223,13 +229,13 @@ package struct FirstScreen {
   private func outcome(but: String) -> String {
     if mixesRuns || isUndecided { return "" }
     if let incident { return "\(but) \(incident.headline(words))" }
-    let worst = diagnosis.warnings.first
+    let worst = diagnosis.notableWarnings.first
     if let worst, worst.kind == .testFailed,
       let step = diagnosis.warnings.lazy.compactMap(\.missingStep).first
     {
       return "\(but) \(worst.outcome(words)): \(step.headline(words))"
     }
-    let outage = diagnosis.warnings.first { $0.kind == .leaderless }
+    let outage = diagnosis.notableWarnings.first { $0.kind == .leaderless }
     if let warning = worst?.kind.category == .noLeader ? outage ?? worst : worst {
       return "\(but) \(warning.outcome(words))"
     }

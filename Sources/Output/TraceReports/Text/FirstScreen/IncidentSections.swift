@@ -119,7 +119,9 @@ struct IncidentSections {
   /// - Parameter shown: the lines that the screen has explained already.
   func writeDigest(besides shown: [SourcePosition], to page: inout TextPage) {
     let isQuiet = situation.incidents.isEmpty && group.history.leaderships.isEmpty
-    let explained = limits.errors == .max ? situation.problems : isQuiet ? situation.outsideProblems : []
+    let explained =
+      limits.errors == .max
+      ? situation.problems : situation.restOfPaste ?? (isQuiet ? situation.outsideProblems : [])
     let all = (situation.otherErrors + explained).filter { !$0.lines.contains(where: shown.contains) }
     guard !all.isEmpty, limits.errors > 0 else { return }
     let last = all.max { Self.precedes($0.lines.last, $1.lines.last) }
@@ -128,9 +130,9 @@ struct IncidentSections {
     let title =
       limits.errors == .max
       ? "Warnings and errors"
-      : situation.otherErrors.isEmpty
+      : all.allSatisfy({ !$0.isWithinCluster })
         ? "Errors that name no known peer"
-        : shown.isEmpty ? "Errors without a known cause" : "Other errors"
+        : !shown.isEmpty ? "Other errors" : explained.isEmpty ? "Errors without a known cause" : "Errors"
     page.paragraph(
       rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
     write(chosen, to: &page)

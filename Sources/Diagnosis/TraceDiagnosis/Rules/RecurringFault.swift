@@ -1,0 +1,117 @@
+import TraceCore
+
+extension Rule {
+  static let recurringFault = Rule(
+    name: "RecurringFault", summary: "a fault that recurs until the logs end is probably not over",
+    meaning: """
+      A server failed, or the cluster lost a running leader, at least three times with at most ten minutes in between, and the \
+      logs end before the next time is overdue. The cause is that of most of these times. If different leaders fell silent in \
+      turn without noticing it themselves, they probably stalled.
+      """
+  ) { seen, ledger in
+    guard seen.seesErrors, seen.end != 0, !seen.group.servers.contains(where: \.isComplete) else { return }
+    let losses = (ledger.lostLeaders(seen) + ledger.stalledLeaders(seen)).series(until: seen.end)
+    ledger.conclude(.keepsLosingLeader, from: losses, seen)
+    let counted = Set(losses.flatMap(\.claims).map(\.id))
+    let faults = ledger.all(.down, .unreachable).filter { !counted.contains($0.id) }
+      .map { Occurrence(claims: [$0], during: $0.during, cause: ledger.cause(of: $0)?.says.cause) }
+      .filter { $0.cause != nil && $0.cause?.isRequestedStop != true }
+    for party in faults.map(\.party).uniqued where ledger.current(.removed, about: party).isEmpty {
+      ledger.conclude(.keepsFailing, from: faults.filter { $0.party == party }.series(until: seen.end), seen)
+    }
+  }
+}
+
+extension Assumption {
+  static let recursAgain = Assumption(
+    "it was not repaired after the last time", confirm: "Add later lines of the logs.")
+}
+
+/// One time at which a server failed.
+private struct Occurrence {
+  var claims: [Claim]
+  var during: Interval
+  var cause: Cause?
+
+  var party: Party? { claims[0].subject }
+}
+
+extension [Occurrence] {
+  /// The separate occurrences that follow each other closely until a time; empty if they are too few, or have stopped.
+  fileprivate func series(until end: Int64) -> [Occurrence] {
+    var (series, longest): ([Occurrence], Int64) = ([], 0)
+    for next in sorted(by: { $0.during.begin < $1.during.begin }) {
+      let gap = series.last.map { next.during.begin &- $0.during.end } ?? .max
+      guard gap > Thresholds.jitter else {
+        series[series.count - 1].claims += next.claims
+        series[series.count - 1].during = series[series.count - 1].during.union(next.during)
+        continue
+      }
+      if gap > Thresholds.recurrence {
+        (series, longest) = ([], 0)
+      } else {
+        longest = Swift.max(longest, gap)
+      }
+      series.append(next)
+    }
+    guard series.count >= Thresholds.repetitions, let last = series.last?.during else { return [] }
+    return end &- last.end <= 2 * longest && last.length <= Thresholds.recurrence ? series : []
+  }
+}
+
+extension Ledger {
+  /// The unplanned ends of leaderships whose leaders kept running.
+  fileprivate func lostLeaders(_ seen: Observations) -> [Occurrence] {
+    let ends = all(.leadershipEnded)
+    let areInTurn = Set(ends.suffix(Thresholds.repetitions).map(\.subject)).count > 1
+    return ends.compactMap { claim in
+      guard let reason = (claim.fact as? ClusterHistory.LeadershipEnd)?.reason, let party = claim.subject,
+        [.silent, .stalled, .quorumLost, .higherTerm].contains(reason),
+        all(.down, about: party, during: claim.during).isEmpty
+      else { return nil }
+      let claims = [claim] + all(.unreachable, about: party, during: claim.during)
+      let row = claims.lazy.compactMap { cause(of: $0)?.says.cause }.first
+      let hasStalled =
+        areInTurn && reason == .silent && row == Cause.noAnswer && seen.record(of: party) != nil
+      return Occurrence(claims: claims, during: claim.during, cause: hasStalled ? .paused : row)
+    }
+  }
+
+  /// The times at which a follower gave up a leader that reports a delay, even if that leader stayed in office.
+  fileprivate func stalledLeaders(_ seen: Observations) -> [Occurrence] {
+    let slow = reports.filter(\.problem.mayCostLeadership)
+    return seen.group.servers.flatMap { record in
+      let segments = record.segments.suffix(slow.isEmpty ? 0 : Thresholds.detail)
+      return zip(segments, segments.dropFirst()).compactMap { before, after -> Occurrence? in
+        guard let leader = before.leader, after.isCampaigning else { return nil }
+        let during = Interval(
+          seen.time(after.begin, of: record.server), seen.time(after.last, of: record.server))
+        return slow.first {
+          $0.problem.reporter == .server(leader) && $0.problem.delays.contains { $0.overlaps(during) }
+        }
+        .map { Occurrence(claims: [$0.observed], during: during, cause: $0.problem.cause) }
+      }
+    }
+  }
+
+  fileprivate mutating func conclude(
+    _ kind: Proposition.Kind, from series: [Occurrence], _ seen: Observations
+  ) {
+    guard let first = series.first else { return }
+    let period = Interval(first.during.begin, seen.end)
+    let says = Proposition(kind, kind == .keepsFailing ? first.party.asList : [], count: series.count)
+    let effect = conclude(
+      says, during: period, .current, from: series.flatMap(\.claims), assuming: .recursAgain)
+    let groups = Dictionary(grouping: series) { $0.cause }.values
+    guard let most = groups.first(where: { 2 * $0.count > series.count }), let row = most[0].cause else {
+      return
+    }
+    let shown = most.flatMap(\.claims).compactMap { $0.kind == .reported ? $0 : cause(of: $0) }
+    let common = conclude(
+      Proposition(
+        .suffers, most.compactMap(\.party).uniqued, others: shown.flatMap(\.says.others).uniqued, cause: row),
+      during: period, .open, from: shown + most.flatMap(\.claims).compactMap(explanation),
+      assuming: kind == .keepsFailing ? nil : .sameFault)
+    explain(effect, by: common)
+  }
+}

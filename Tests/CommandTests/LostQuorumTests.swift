@@ -1,0 +1,58 @@
+import Foundation
+import RaftTraceTestSupport
+import Testing
+
+@Suite("Lost quorums, recurring faults and two cluster IDs", .serialized)
+struct LostQuorumTests {
+  private func run(_ command: String, in folder: String) throws -> String {
+    try Sandbox().run("cd Tests/Fixtures/Quorum/\(folder) && \(command)").output
+      .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  @Test(arguments: [
+    (
+      "tally", ["cannot reach maple-1 and maple-2, which leaves it no majority of the 3 voters"],
+      "8201 is unreachable"
+    ),
+    (
+      "../Reports/quote-shows-prefix-not-message", ["server 5 needs 2 of at most 3 voters"],
+      "the cluster has no"
+    ),
+    ("two-voters", ["no leader: no route to host", "no majority of the 2 voters"], "Also seen"),
+    ("elected-learner", ["vc leads term 5 and va is unreachable"], "no quorum"),
+    ("no-voters", ["k7.log:4 server 7 could not start an election because it knows no voters"], "CONFORMS"),
+    (
+      "two-cluster-ids", ["m3 has no leader", "m1 and m2 are in another cluster, in which m2 leads term 3"],
+      "add the log"
+    ),
+    ("three-faults", ["at most 2 of 5 voters", "Cause: n5 shut down", "Start n5"], "Also seen"),
+    ("stalling-leaders", ["probably keeps losing its leader (5 times", "stalled"], "was unreachable"),
+    (
+      "down-and-starved",
+      ["losing its leader (8 times", "n3 sent its heartbeats late", "n2 is down: read-only"], "n3 is down"
+    ),
+  ])
+  func report(folder: String, said: [String], unsaid: String) throws {
+    let text = try run("raft-trace check *", in: folder)
+    #expect(said.allSatisfy(text.contains) && !text.contains(unsaid), "\(text)")
+  }
+
+  @Test(arguments: ["/Voter maple-2/d", "s/maple-2/maple-1/g", "s/votesNeeded=2/votesNeeded=3/"])
+  func aTallyProvesNothingIfTooFewRequestsFailed(edit: String) throws {
+    let text = try run("sed '\(edit)' maple-0.log | raft-trace check -", in: "tally")
+    #expect(
+      text.contains("has no leader") && !text.contains("3 voters") && !text.contains("last count"), "\(text)")
+  }
+
+  @Test func jsonHasTheMissingVotersAndTheEndOfAnIncident() throws {
+    let text = try run("raft-trace check --json *", in: "three-faults")
+    let report = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
+    let incidents = try #require(report?["incidents"] as? [[String: Any]])
+    let voters = incidents.first?["missingVoters"] as? [[String: Any]]
+    #expect(voters?.map { $0["cause"] as? String } == ["Killed", "NetworkPartition", "ShutDown"])
+    #expect(incidents.first?["end"] == nil)
+    let stall = try #require(incidents.first { $0["cause"] as? String == "Paused" })
+    #expect((stall["end"] as? String)?.hasPrefix("2026-12-21T18:38:2") == true)
+    #expect((stall["age"] as? Int).map { $0 / 3_600_000_000_000 } == 30)
+  }
+}
