@@ -11,7 +11,7 @@ extension Rule {
       let starts = seen.evidence.lifetimes[at.server]?.compactMap(\.start?.time) ?? []
       guard let unreachable = ledger.current(.unreachable, about: party).first, seen.record(of: party) == nil,
         unreachable.during.begin >= time &- Thresholds.jitter,
-        seen.errors.contacts(with: party).isEmpty, seen.errors.hadLeader(witness, before: time),
+        seen.errors.contacts(with: party).isEmpty, seen.errors.hadLeader(witness, in: ..<time),
         !starts.contains(where: { $0 <= time && time &- $0 <= Thresholds.startup }),
         let log = seen.coverage.logs[witness], log.hasRoutineLines
       else { continue }

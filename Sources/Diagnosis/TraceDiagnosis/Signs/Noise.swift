@@ -64,7 +64,8 @@ struct Noise {
       else { return false }
       let startup = Interval(time, min(time &+ Thresholds.settling, process.ended?.time ?? .max))
       guard line < start.stamp.position else {
-        return process.manner != .fatalError && seen.errors.hadLeader(problem.reporter, during: startup)
+        return process.manner != .fatalError
+          && seen.errors.hadLeader(problem.reporter, in: startup.begin...startup.end)
       }
       // The last words of the previous process may be as close to the start.
       return !processes.contains {
@@ -116,7 +117,6 @@ struct Noise {
   /// Whether a link failed only until its peer was started for the first time, or joined.
   private func isDuringStartup(_ problem: Problem) -> Bool {
     guard problem.status != .ongoing else { return false }
-    if problem.effect == .refused, precedesFirstConnection(problem) { return true }
     // Without the peer's log, the reporter's own start is used instead.
     let peer = problem.culprit.flatMap(seen.record)
     guard let record = peer ?? seen.record(of: problem.reporter),
@@ -132,25 +132,18 @@ struct Noise {
       && (joined != nil || problem.status == .ended)
   }
 
-  /// Whether a server without stored state was refused only until it joined a cluster.
+  /// Whether a server without stored state was refused only until it joined or first connected, which needs no second clock.
   private func precedesJoin(_ problem: Problem) -> Bool {
-    problem.effect == .refused && problem.culprit.flatMap(seen.record) == nil
-      && !seen.errors.hadLeader(problem.reporter, before: problem.interval.end)
-      && seen.errors.hadLeader(problem.reporter, before: .max)
-      && seen.errors.problems.contains { $0.effect == .empty && $0.reporter == problem.reporter }
-  }
-
-  /// Whether a new cluster's server was refused only until it first connected to its peer.
-  ///
-  /// This needs no second clock.
-  private func precedesFirstConnection(_ problem: Problem) -> Bool {
-    guard let peer = problem.culprit, let line = problem.lines.last,
-      !seen.errors.hadLeader(problem.reporter, before: problem.interval.begin),
-      seen.errors.problems.contains(where: {
-        $0.effect == .empty && $0.reporter == problem.reporter && $0.lines[0] < line
-      })
+    let (errors, reporter) = (seen.errors, problem.reporter)
+    guard problem.effect == .refused, let line = problem.lines.last,
+      !errors.hadLeader(reporter, in: ..<problem.interval.begin),
+      let empty = errors.problems.first(where: { $0.effect == .empty && $0.reporter == reporter })
     else { return false }
-    return seen.errors.contacts(with: peer).first { $0.line.file == line.file }.map { $0.line > line } == true
+    let contact = problem.culprit.map(errors.contacts)?.first { $0.line.file == line.file }
+    if let contact, empty.lines[0] < line, line < contact.line, problem.status != .ongoing { return true }
+    return problem.culprit.flatMap(seen.record) == nil
+      && !errors.hadLeader(reporter, in: ..<problem.interval.end)
+      && errors.hadLeader(reporter, in: problem.interval.end...)
   }
 
   // MARK: - Shutdown

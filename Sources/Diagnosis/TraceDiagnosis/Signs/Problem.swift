@@ -66,7 +66,7 @@ package struct Problem: Hashable, Sendable {
     (count, level, interval) = (count + other.count, max(level, other.level), interval.union(other.interval))
     if takesText { (text, hasEarlierText, lines[0]) = (other.text, other.hasEarlierText, other.lines[0]) }
     longest = [longest, other.longest].compactMap { $0 }.max()
-    (isNoise, isMapped) = (isNoise && other.isNoise, isMapped || other.isMapped)
+    isMapped = isMapped || other.isMapped
     delays += other.delays
     address = address ?? other.address
     if other.status == .ongoing { status = .ongoing }

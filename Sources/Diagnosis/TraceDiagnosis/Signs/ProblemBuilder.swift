@@ -25,7 +25,7 @@ struct ProblemBuilder {
   /// The lines at which a connection was lost, which show that the peer had accepted it.
   private var closings: [Party: [Mark]] = [:]
   /// The lines that show a server with a leader.
-  private var leaderSigns: [Party: [Mark]] = [:]
+  private var leaderMarks: [Party: [Mark]] = [:]
   /// The first lines of processes that start Raft only later.
   private var starts: [Party: [Mark]] = [:]
   /// The times of fatal lines, from the buffered lines that their process wrote as it ended.
@@ -35,12 +35,12 @@ struct ProblemBuilder {
   private(set) var problems: [Problem] = []
   private(set) var otherErrors: [Problem] = []
   /// The bursts of each wording without a cause, until the noise among them is known.
-  private var unexplained: [[Problem]] = []
+  private var unexplained: [[Party]: [Problem]] = [:]
 
   init(_ errors: [ErrorGroup], _ evidence: GroupEvidence, _ directory: PeerDirectory, _ coverage: Coverage) {
     (self.evidence, self.directory, self.coverage, isEmpty) = (evidence, directory, coverage, errors.isEmpty)
     if !errors.isEmpty {
-      readSigns(errors)
+      readMarks(errors)
       readFailedStarts(errors)
     }
     var bursts: [Key: [Problem]] = [:]
@@ -57,7 +57,8 @@ struct ProblemBuilder {
         .first
       let parts = error.bursts.map { problem($0, of: error, mappedTo: trouble) }
       guard let first = parts.first, let cause = first.cause else {
-        unexplained.append(parts)
+        // `.address` only wraps the wording as part of the key.
+        unexplained[[parts[0].reporter, .address(Problem.form(of: error.text))], default: []] += parts
         continue
       }
       let key = Key(
@@ -72,17 +73,12 @@ struct ProblemBuilder {
   /// Marks the noise, and sums the errors without a cause by their reporters and wordings.
   mutating func dismiss(_ noise: Noise) {
     for i in problems.indices { problems[i].isNoise = noise.contains(problems[i]) }
-    let sums = unexplained.compactMap { bursts in
+    let all = unexplained.values.compactMap { bursts in
       var sum = Self.merged(bursts)
       sum?.isNoise = bursts.allSatisfy(noise.contains(_:))
       return sum
-    }
-    // `.address` only wraps the wording as part of the key.
-    let all = Dictionary(grouping: sums) { [$0.reporter, .address(Problem.form(of: $0.text))] }.values
-      .compactMap(Self.merged).sorted {
-        ($0.level, $0.count, $1.lines[0]) > ($1.level, $1.count, $0.lines[0])
-      }
-    (otherErrors, unexplained) = (all.filter { !$0.isNoise }, [])
+    }.sorted { (a: Problem, b: Problem) in (a.level, a.count, b.lines[0]) > (b.level, b.count, a.lines[0]) }
+    (otherErrors, unexplained) = (all.filter { !$0.isNoise }, [:])
     problems += all.filter(\.isNoise)
   }
 
@@ -96,17 +92,13 @@ struct ProblemBuilder {
     starts[party]?.filter { $0.time > time }.min { $0.time < $1.time }
   }
 
-  /// Whether a party's own log shows it with a leader before a time.
-  func hadLeader(_ party: Party, before time: Int64) -> Bool {
-    leaderSigns[party]?.contains { $0.time < time } == true
-  }
-
-  func hadLeader(_ party: Party, during period: Interval) -> Bool {
-    leaderSigns[party]?.contains { $0.time >= period.begin && $0.time <= period.end } == true
+  /// Whether a party's own log shows it with a leader in a period.
+  func hadLeader(_ party: Party, in period: some RangeExpression<Int64>) -> Bool {
+    leaderMarks[party]?.contains { period.contains($0.time) } == true
   }
 
   func hadLeader(_ party: Party, after time: Int64) -> Bool {
-    leaderSigns[party]?.contains { $0.time > time } == true
+    leaderMarks[party]?.contains { $0.time > time } == true
   }
 
   /// The last line that shows a party's process starting before it starts Raft.
@@ -126,7 +118,7 @@ struct ProblemBuilder {
       .time ?? end
   }
 
-  private mutating func readSigns(_ errors: [ErrorGroup]) {
+  private mutating func readMarks(_ errors: [ErrorGroup]) {
     for error in errors {
       if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
         let reporter = directory.reporter(of: error)
@@ -136,39 +128,39 @@ struct ProblemBuilder {
       }
       guard let match = error.match, match.side == .ending || !match.cause.isProblem else { continue }
       let reporter = directory.reporter(of: error)
-      let signs = error.bursts.flatMap { [$0.first, $0.last] }.map {
+      let marks = error.bursts.flatMap { [$0.first, $0.last] }.map {
         Mark(time: time(of: $0, reporter), line: $0.position)
       }
       if match.side == .ending {
-        endings[match.cause, default: []] += signs
+        endings[match.cause, default: []] += marks
       } else if match.cause.effect == .started {
-        starts[reporter, default: []] += signs
+        starts[reporter, default: []] += marks
       } else if match.cause.effect == .led {
-        leaderSigns[reporter, default: []] += signs
+        leaderMarks[reporter, default: []] += marks
       } else if match.cause.effect == .connected, let peer = directory.peer(of: error) {
-        connections[Self.withoutPort(peer), default: []] += signs
+        connections[Self.withoutPort(peer), default: []] += marks
       }
     }
     for record in evidence.group.servers {
-      func sign(_ stamp: Stamp) -> Mark {
+      func mark(_ stamp: Stamp) -> Mark {
         Mark(time: evidence.clock.sighting(stamp, of: record.server).time ?? end, line: stamp.position)
       }
       let led = record.segments.filter { $0.isUp && $0.leader != nil }
-      leaderSigns[.server(record.server), default: []] += led.map { sign($0.begin) }
+      leaderMarks[.server(record.server), default: []] += led.map { mark($0.begin) }
       // A refused vote shows only that the server's timer has not expired since it heard from the leader.
       let refusals = Set(
         record.milestones.compactMap { if case .decided = $0.kind { $0.stamp.position } else { nil } })
       for segment in led where segment.leader != record.server && !refusals.contains(segment.begin.position) {
         if let leader = segment.leader {
-          connections[.server(leader), default: []].append(sign(segment.begin))
+          connections[.server(leader), default: []].append(mark(segment.begin))
         }
       }
       for (peer, contact) in record.contacts.answered {
-        connections[.server(peer), default: []].append(sign(contact.last))
+        connections[.server(peer), default: []].append(mark(contact.last))
       }
       // A leader learns of a higher term from a reply.
-      for spell in record.troubles where spell.trouble == .laterTerm {
-        if let peer = spell.peer { connections[.server(peer), default: []].append(sign(spell.last)) }
+      for sign in record.troubles where sign.trouble == .laterTerm {
+        if let peer = sign.peer { connections[.server(peer), default: []].append(mark(sign.last)) }
       }
     }
   }
@@ -230,33 +222,33 @@ struct ProblemBuilder {
   }
 
   /// The lines that would end a problem, in order.
-  private func signs(for problem: Problem) -> [Mark] {
+  private func marks(for problem: Problem) -> [Mark] {
     guard let cause = problem.cause else { return [] }
     if cause.isLatched { return (endings[cause] ?? []).sorted { $0.time < $1.time } }
-    var signs: [Mark] = []
+    var marks: [Mark] = []
     switch cause.effect {
     case .cuts, .refused, .silent, .closed:
-      guard let culprit = problem.culprit else { return leaderSigns[problem.reporter] ?? [] }
-      signs = (connections[Self.withoutPort(culprit)] ?? []) + (leaderSigns[culprit] ?? [])
-    case .stops, .excludes, .empty, .symptom: signs = problem.culprit.flatMap { leaderSigns[$0] } ?? []
-    case .noLeader: signs = (leaderSigns[problem.reporter] ?? []) + (connections[problem.reporter] ?? [])
+      guard let culprit = problem.culprit else { return leaderMarks[problem.reporter] ?? [] }
+      marks = (connections[Self.withoutPort(culprit)] ?? []) + (leaderMarks[culprit] ?? [])
+    case .stops, .excludes, .empty, .symptom: marks = problem.culprit.flatMap { leaderMarks[$0] } ?? []
+    case .noLeader: marks = (leaderMarks[problem.reporter] ?? []) + (connections[problem.reporter] ?? [])
     default: return []
     }
     // A restart ends a problem; if it is still there, the new process has one of its own.
     let starts = problem.culprit?.server.flatMap { evidence.lifetimes[$0] }?.compactMap(\.start) ?? []
-    if cause.effect != .stops { signs += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) } }
-    return signs.sorted { $0.time < $1.time }
+    if cause.effect != .stops { marks += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) } }
+    return marks.sorted { $0.time < $1.time }
   }
 
   /// Joins the bursts of one cause, reporter and culprit, unless recovery or a long pause separates them.
   private func fold(_ bursts: [Problem]) -> [Problem] {
     let ordered = bursts.sorted { ($0.interval.begin, $0.lines[0]) < ($1.interval.begin, $1.lines[0]) }
-    let signs = signs(for: ordered[0])
+    let marks = marks(for: ordered[0])
     // Refusals before a lost connection and after it have different causes.
     let losses = ordered[0].effect == .refused ? ordered[0].culprit.flatMap { closings[$0] } ?? [] : []
     func recovery(of problem: Problem) -> Mark? {
       let last = problem.lines[problem.lines.count - 1]
-      return signs[signs.partitioningIndex { $0.time >= problem.interval.end }...].first { sign in
+      return marks[marks.partitioningIndex { $0.time >= problem.interval.end }...].first { sign in
         sign.time > problem.interval.end || sign.line.file == last.file && sign.line > last
       }
     }
@@ -266,7 +258,7 @@ struct ProblemBuilder {
     for var burst in ordered {
       // The limit on memory joins old bursts, which may hide a recovery.
       if burst.longestPause > ErrorGroup.pause, burst.cause?.isLatched != true {
-        let next = signs[signs.partitioningIndex { $0.time > burst.interval.begin }...].first
+        let next = marks[marks.partitioningIndex { $0.time > burst.interval.begin }...].first
         burst.isContinuous = burst.longestPause <= pause && next?.time ?? .max >= burst.interval.end
       }
       if let last = result.last, last.isContinuous == burst.isContinuous,

@@ -3,7 +3,7 @@ import TraceCore
 
 /// The periods in which a server ends its own connections, so that their failures say nothing about its peers.
 package struct Departures {
-  /// By the server's own clock. An abrupt departure only closes connections; in a shutdown, new ones fail too.
+  /// By the server's own clock; an abrupt departure only closes connections, and in a shutdown new ones fail too.
   private let periods: [(during: Interval, isAbrupt: Bool)]
   private let index: IntervalIndex
 

@@ -73,36 +73,26 @@ struct Reachability {
 
   /// The series of campaigns that no server answered, and during which the candidate heard from no server.
   private func isolations(of record: ServerRecord) -> [Isolation] {
-    var result: [Isolation] = []
-    var run: [(campaign: Campaign, silent: [ServerID])] = []
-    func close() {
-      defer { run = [] }
-      guard run.count >= 2, let first = run.first?.campaign.begin, let last = run.last?.campaign else {
-        return
-      }
-      let end = last.end ?? last.begin
-      result.append(
-        Isolation(
-          server: record.server, attempts: run.count, asked: run.flatMap(\.silent).uniqued,
-          duration: DurationBounds(exactly: first.duration(to: end), clock: record.server),
-          lines: [first.position, end.position]))
-    }
+    var runs: [[(campaign: Campaign, silent: [ServerID])]] = [[]]
     let signs = record.milestones.filter { $0.isSign(ofOthersThan: record.server) }.map(\.stamp.position)
     var passed = 0
     for campaign in group.campaigns(of: record.server) {
-      if let last = run.last?.campaign {
-        while passed < signs.count, signs[passed] <= last.begin.position { passed += 1 }
-        if last.showsContact(before: campaign)
-          || passed < signs.count && signs[passed] <= campaign.begin.position
-        {
-          close()
-        }
-      }
       let silent = silentVoters(of: campaign, record)
-      if silent.isEmpty { close() } else { run.append((campaign, silent)) }
+      if let last = runs.last?.last?.campaign {
+        while passed < signs.count, signs[passed] <= last.begin.position { passed += 1 }
+        let hasHeard = passed < signs.count && signs[passed] <= campaign.begin.position
+        if silent.isEmpty || hasHeard || last.showsContact(before: campaign) { runs.append([]) }
+      }
+      if !silent.isEmpty { runs[runs.count - 1].append((campaign, silent)) }
     }
-    close()
-    return result
+    return runs.filter { $0.count > 1 }.map { run in
+      let (first, last) = (run[0].campaign.begin, run[run.count - 1].campaign)
+      let end = last.end ?? last.begin
+      return Isolation(
+        server: record.server, attempts: run.count, asked: run.flatMap(\.silent).uniqued,
+        duration: DurationBounds(exactly: first.duration(to: end), clock: record.server),
+        lines: [first.position, end.position])
+    }
   }
 
   /// The voters of a campaign that got no reply; empty if it got one.

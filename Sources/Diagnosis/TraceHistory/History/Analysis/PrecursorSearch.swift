@@ -48,7 +48,11 @@ struct PrecursorSearch {
 
   private func ofLeader(_ leaderTerm: LeaderTerm, _ end: Stamp) -> Precursor? {
     guard let history = group.history(of: leaderTerm.leader) else { return nil }
-    if let line = history.panics.last(where: { isWithin(leaderTerm, $0, end) }),
+    // Positions in the file are compared, because a panic message may have no timestamp.
+    let line = history.panics.last {
+      $0.file == end.position.file && $0 < end.position && $0 > leaderTerm.begin.position
+    }
+    if let line,
       let panic = history.troubles.last(where: { $0.trouble == .panic && $0.first.position == line })
     {
       return Precursor(problem: ReportedProblem([panic], of: history.server), lines: [line])
@@ -61,11 +65,6 @@ struct PrecursorSearch {
       if trouble != .peerUnreachable || !isQuorumLeft { return found }
     }
     return nil
-  }
-
-  /// Compares positions in the file, because a panic message may have no timestamp.
-  private func isWithin(_ leaderTerm: LeaderTerm, _ line: SourcePosition, _ end: Stamp) -> Bool {
-    line.file == end.position.file && line < end.position && line > leaderTerm.begin.position
   }
 
   /// The leader's last line if its process crashed, otherwise `end`.
