@@ -19,12 +19,7 @@ package struct GroupDiagnosis {
     seen = Observations(analysis, errors ?? [], allFiles: allFiles)
     // The list is long after an election storm, and marking would copy it if it were shared.
     analysis.history.leaderships = []
-    for i in seen.history.leaderships.indices {
-      let graded = seen.graded(seen.history.leaderships[i])
-      (seen.history.leaderships[i].end, seen.history.leaderships[i].outageBefore) = graded
-    }
-    let isEndGuessed = seen.history.leaderships.last?.end?.isGuess == true
-    seen.history.finalOutage?.isGuess = isEndGuessed
+    seen.markGuesses()
     (ledger, files, analysis.history) = (Ledger(seen), errors, seen.history)
     ledger.timelines = Timelines(ledger, seen, analysis, detail: isDrawn ? .max : Thresholds.detail)
     history = ClusterHistory(ledger, seen)

@@ -57,6 +57,7 @@ struct TimelineTests {
       "elm": [("00:02", "RabbitMQ metadata store: candidate -> leader in term: 1 machine version: 2")],
       "fir": [
         ("00:03", "RabbitMQ metadata store: detected a new leader {rabbitmq_metadata,rabbit@elm} in term 1"),
+        ("00:40", "rabbit on node rabbit@elm down"),
         ("00:40", "node rabbit@elm down: connection_closed"), ("05:41", "stopping because a process died"),
       ],
     ]

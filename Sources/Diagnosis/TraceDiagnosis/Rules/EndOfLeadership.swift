@@ -10,7 +10,7 @@ extension Rule {
       """
   ) { seen, ledger in
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
-      guard let end = seen.graded(seen.history.leaderships[place]).end else { continue }
+      guard let end = seen.history.leaderships[place].end else { continue }
       let time = end.moment.commonLatest ?? seen.time(end.lines.last)
       let manner =
         [EndReason.killed: Cause.killed, .shutdown: .shutDown, .fatalError: .fatalError][end.reason] ?? nil
@@ -50,14 +50,15 @@ extension Assumption {
 }
 
 extension Observations {
-  /// A leadership's end and the outage before it, with their guesses marked.
-  func graded(_ leadership: ClusterHistory.Leadership)
-    -> (end: ClusterHistory.LeadershipEnd?, outage: ClusterHistory.Outage)
-  {
-    var (end, outage) = (leadership.end, leadership.outageBefore)
-    end?.isGuess = leadership.end.flatMap(doubt) != nil
-    outage.isGuess = doubt(aboutOutageBefore: leadership) != nil
-    return (end, outage)
+  /// Marks the ends of leaderships and the outages that are guesses.
+  mutating func markGuesses() {
+    for i in history.leaderships.indices {
+      let leadership = history.leaderships[i]
+      let isGuess = leadership.end.flatMap(doubt) != nil
+      history.leaderships[i].end?.isGuess = isGuess
+      history.leaderships[i].outageBefore.isGuess = doubt(aboutOutageBefore: leadership) != nil
+      history.finalOutage?.isGuess = isGuess
+    }
   }
 
   /// What must be assumed for the reason of a leadership's end; nil if the logs prove it.

@@ -10,7 +10,7 @@ extension Rule {
     let ends = Dictionary(ledger.all(.leadershipEnded).map { ($0.says.count, $0) }) { first, _ in first }
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       let leadership = seen.history.leaderships[place]
-      guard case let outage = seen.graded(leadership).outage, let previous = outage.previous,
+      guard case let outage = leadership.outageBefore, let previous = outage.previous,
         outage.atLeast ?? 0 > 0 || outage.atMost ?? 0 > 0
       else { continue }
       let end = ends[leadership.predecessor].flatMap { $0.isGuess && !outage.isGuess ? nil : $0 }

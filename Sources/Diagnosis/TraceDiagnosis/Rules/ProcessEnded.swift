@@ -13,18 +13,18 @@ extension Rule {
     let duplicates = seen.startsOfDuplicates
     for (server, process, next) in seen.detailedProcesses
     where !duplicates.contains(where: { $0.line == process.start?.stamp.position }) {
+      let rule = ProcessEnded(party: .server(server), seen: seen, reports: reports)
       if let stop = process.raftStopped, process.manner == nil || process.ended?.stamp != stop.stamp {
-        ProcessEnded.addStopOfRaft(stop, until: process.ended, seen, &ledger)
+        rule.addStopOfRaft(stop, until: process.ended, to: &ledger)
       }
       guard let manner = process.manner, let ended = process.ended ?? process.serving,
         !process.isShownByPeers || manner != .killed, !seen.mayBeTwoServers(server, process, next)
       else { continue }
-      guard next != nil || !ProcessEnded.affectsOneGroup(server, process, reports, seen) else {
-        ProcessEnded.addStopOfRaft(ended, until: nil, seen, &ledger)
-        continue
+      if next == nil, rule.affectsOneGroup(process) {
+        rule.addStopOfRaft(ended, until: nil, to: &ledger)
+      } else {
+        rule.add(process, manner, ended, next, to: &ledger)
       }
-      ProcessEnded(party: .server(server), seen: seen, reports: reports).add(
-        process, manner, ended, next, to: &ledger)
     }
     for report in reports
     where report.problem.level == .fatal
@@ -200,13 +200,8 @@ private struct ProcessEnded {
   }
 
   /// Adds that a process went on without Raft, or without one of its groups.
-  static func addStopOfRaft(
-    _ stop: Sighting, until end: Sighting?, _ seen: Observations, _ ledger: inout Ledger
-  ) {
-    let party = Party.server(stop.server)
-    guard ledger.reports.allSatisfy({ $0.problem.culprit != party || $0.problem.effect != .stops }) else {
-      return
-    }
+  func addStopOfRaft(_ stop: Sighting, until end: Sighting?, to ledger: inout Ledger) {
+    guard reports.allSatisfy({ $0.problem.culprit != party || $0.problem.effect != .stops }) else { return }
     let period = Interval(seen.time(stop), end.map(seen.time) ?? seen.end)
     ledger.observe(
       Proposition(.failing, [party]), during: period, end == nil ? .open : .ended,
@@ -214,14 +209,10 @@ private struct ProcessEnded {
   }
 
   /// Whether only one of a server's Raft groups ended with an error, and no line shows that its process did.
-  static func affectsOneGroup(
-    _ server: ServerID, _ process: Lifetime, _ reports: [Report], _ seen: Observations
-  )
-    -> Bool
-  {
+  func affectsOneGroup(_ process: Lifetime) -> Bool {
     process.manner == .fatalError && process.exit == nil && !seen.group.symbols.isUnnamed(seen.group.group)
-      && reports.refusals(of: .server(server)).isEmpty
-      && !reports.contains { $0.problem.level == .fatal && $0.problem.reporter == .server(server) }
+      && reports.refusals(of: party).isEmpty
+      && !reports.contains { $0.problem.level == .fatal && $0.problem.reporter == party }
   }
 }
 

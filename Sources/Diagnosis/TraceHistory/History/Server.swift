@@ -22,7 +22,7 @@ extension ClusterHistory {
     /// Its logs; empty if only other servers name it.
     public internal(set) var files: [FileID]
     /// In order; the server restarted between any two.
-    public package(set) var processes: [Process]
+    public package(set) var processes: [Process] = []
     public package(set) var state = State.unknown
     /// Whether the state is only probable.
     public package(set) var isStateGuess = false

@@ -41,9 +41,6 @@ package struct GroupEvidence {
       group.withoutLog.isEmpty && (group.latest != nil || hosts.hosts.union(group.participants).count > 2)
   }
 
-  /// The last line of any server.
-  package var lastLine: Sighting? { group.servers.compactMap { lastLines[$0.server] }.latest }
-
   /// The process of a server that wrote one of its lines.
   func lifetime(of server: ServerID, at line: Stamp) -> Lifetime? {
     guard let all = lifetimes[server] else { return nil }

@@ -29,9 +29,7 @@ package struct HistoryAnalysis {
     }
     history.finalOutage = outages.finalOutage(after: last)
     history.servers = group.participants.map { server in
-      ClusterHistory.Server(
-        id: server, files: group.history(of: server)?.files ?? [],
-        processes: evidence.lifetimes[server]?.map(\.process) ?? [])
+      ClusterHistory.Server(id: server, files: group.history(of: server)?.files ?? [])
     }
     if let (led, analysis) = last.last, last.count == 1, analysis.reason == nil, !group.mayHaveSuccessor(led)
     {

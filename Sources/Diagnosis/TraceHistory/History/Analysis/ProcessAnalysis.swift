@@ -283,6 +283,6 @@ extension ServerRecord {
       }),
       segment.last == segment.begin, segment.end == milestones[place + 1].stamp
     else { return false }
-    return segment.begin.duration(to: milestones[place + 1].stamp).value.map { $0 < 1_000_000_000 } ?? false
+    return segment.begin.duration(to: milestones[place + 1].stamp).value ?? .max < Thresholds.step
   }
 }
