@@ -98,9 +98,9 @@ struct GroupAnalysis {
         needs: .requests)
     case .commitLatency: CommitLatency(group: group).answer
     case .replicationLag: ReplicationLag(group: group).answer
-    case .quorumMargin: QuorumMargin(group, analysis.history).answer
-    case .lostEntries: LostEntries(group, missingEntries).answer
-    case .membership: MembershipTimeline(group, analysis.history).answer
+    case .quorumMargin: QuorumMargin(group: group, history: analysis.history).answer
+    case .lostEntries: LostEntries(group: group, missing: missingEntries).answer
+    case .membership: MembershipTimeline(group: group, history: analysis.history).answer
     case .timers: Timers(group: group).answer
     case .churn: Churn(group: group, history: analysis.history, options: options).answer
     case .panics: Panics(group: group).answer

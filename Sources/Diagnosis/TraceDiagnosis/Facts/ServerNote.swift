@@ -1,13 +1,17 @@
-import TraceCore
+package import TraceCore
 
-/// The lines of a server from which a rule concluded a cause that no error names.
-struct ServerNote: Fact {
+/// The lines of a server that show something which no error names.
+package struct ServerNote: Fact {
   let party: Party
   /// The rest of a sentence that begins with the server's name.
   let predicate: String
-  var lines: [SourcePosition]
+  package var lines: [SourcePosition]
 
-  var subject: ServerID? { party.server }
+  package init(party: Party, predicate: String, lines: [SourcePosition]) {
+    (self.party, self.predicate, self.lines) = (party, predicate, lines)
+  }
 
-  func sentence(_ words: any Wording) -> String { "\(words.name(party)) \(predicate)." }
+  package var subject: ServerID? { party.server }
+
+  package func sentence(_ words: any Wording) -> String { "\(words.name(party)) \(predicate)." }
 }

@@ -45,15 +45,11 @@ package struct ClockAlignment {
     let numbers = LineNumbers(symbols: symbols)
     var contacts: [ServerID: [(peer: ServerID, line: SourcePosition, time: Int64)]] = [:]
     for error in errors {
-      // Some programs log their empty state apart from their start.
-      if error.match?.cause.effect == .empty, error.first.position.line <= Thresholds.startLines,
-        let reporter = directory.reporter(of: error).server
-      {
-        newServers.insert(reporter)
-      }
-      guard let effect = error.match?.cause.effect, effect == .connected || effect == .led,
-        let reporter = directory.reporter(of: error).server
+      guard let effect = error.match?.cause.effect, let reporter = directory.reporter(of: error).server
       else { continue }
+      // Some programs log their empty state apart from their start.
+      if effect == .empty, error.first.position.line <= Thresholds.startLines { newServers.insert(reporter) }
+      guard effect == .connected || effect == .led else { continue }
       for line in error.bursts.map({ numbers.turned($0.first.position) }) {
         if effect == .led { add(.arrival(reporter), line, of: reporter) }
         guard effect == .connected, let peer = directory.peer(of: error)?.server, let time = line.time else {
@@ -102,8 +98,7 @@ package struct ClockAlignment {
       })
     for milestone in track.milestones.prefix(Thresholds.clockKeys) {
       let line = milestone.stamp.position
-      if case .configuration(let id, _) = milestone.kind, founders[server] == nil, !symbols[id].voters.isEmpty
-      {
+      if let id = milestone.configuration, founders[server] == nil, !symbols[id].voters.isEmpty {
         founders[server] = symbols[id].voters.map(symbols.canonical) == [server]
       }
       switch milestone.kind {
@@ -139,11 +134,8 @@ package struct ClockAlignment {
     let distinct = events.sorted { $0.key < $1.key }.map { server, lines in
       // A server logs its own arrival in several steps, of which a peer may share any. Other repetitions match at many offsets.
       let distinct = lines.map { key, own in
-        (
-          key,
-          Self.distinctEvents(
-            own, gap: key == .arrival(server) ? Thresholds.coincidence : Thresholds.reaction)
-        )
+        let gap = key == .arrival(server) ? Thresholds.coincidence : Thresholds.reaction
+        return (key, Self.distinctEvents(own, gap: gap))
       }
       return ClockRelation.Events(
         server: server, lines: Dictionary(uniqueKeysWithValues: distinct),

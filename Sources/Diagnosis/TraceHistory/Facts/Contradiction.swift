@@ -3,43 +3,31 @@ package import TraceEvidence
 
 /// Two guessed events that cannot both be true.
 package struct Contradiction: Fact {
-  package var first: Statement
-  package var firstServer: ServerID
-  package var second: Statement
-  package var secondServer: ServerID
-  package var lines: [SourcePosition] = []
+  package private(set) var witnesses: [Witness]
 
-  init(_ first: Witness, _ second: Witness) {
-    (self.first, firstServer) = (first.statement, first.server)
-    (self.second, secondServer) = (second.statement, second.server)
-    lines = [first.position, second.position]
-  }
+  init(_ first: Witness, _ second: Witness) { witnesses = [first, second] }
 
   /// Pairs each term's first election or vote with the first one that differs from it.
   package static func all(among witnesses: [Witness]) -> [Contradiction] {
-    // An entry becomes nil once its term has a contradiction.
-    var firsts: [Term: Witness?] = [:]
+    let term = { (witness: Witness) in Contradiction(witness, witness).term }
+    var firsts = Dictionary(witnesses.map { (term($0), $0) }) { first, _ in first }
     let all = witnesses.compactMap { witness -> Contradiction? in
-      guard let term = Contradiction(witness, witness).term else { return nil }
-      guard let known = firsts[term] else {
-        firsts[term] = witness
-        return nil
-      }
-      guard let first = known, first.server != witness.server || first.statement != witness.statement else {
-        return nil
-      }
-      firsts[term] = .some(nil)
+      guard let key = term(witness), let first = firsts[key],
+        first.server != witness.server || first.statement != witness.statement
+      else { return nil }
+      firsts[key] = nil
       return Contradiction(first, witness)
     }
     return Array(all.prefix(100))
   }
 
-  package var witnesses: [Witness] {
-    [
-      Witness(position: lines[0], server: firstServer, statement: first),
-      Witness(position: lines[1], server: secondServer, statement: second),
-    ]
+  package var lines: [SourcePosition] {
+    get { witnesses.map(\.position) }
+    set { for (i, line) in zip(witnesses.indices, newValue) { witnesses[i].position = line } }
   }
+
+  package var servers: [ServerID] { witnesses.map(\.server) }
+  private var first: Statement { witnesses[0].statement }
 
   package var isBetweenLeaders: Bool { if case .becameLeader = first { true } else { false } }
 
@@ -50,7 +38,7 @@ package struct Contradiction: Fact {
     }
   }
 
-  package var subject: ServerID? { if case .voted = first { firstServer } else { nil } }
+  package var subject: ServerID? { if case .voted = first { servers[0] } else { nil } }
   package var needsAllLines: Bool { true }
 
   package func sentence(_ words: any Wording) -> String {

@@ -22,11 +22,9 @@ struct ElectionWatch {
 
   /// Consecutive elections in which another candidate refused its vote, and the times between them.
   private struct Splits {
-    var first: Stamp
-    var last: Stamp
+    var elections: Repetition
     var term: Term
     var rival: ServerID?
-    var count = 1
     var waits: ClosedRange<Int64>?
   }
 
@@ -79,8 +77,9 @@ struct ElectionWatch {
     guard campaign.isHeard, campaign.won == nil,
       let rival = campaign.refusals.intersection(campaign.rivals).min()
     else { return }
-    var run = splits ?? Splits(first: campaign.begin, last: stamp, term: campaign.term, count: 0)
-    (run.last, run.term, run.rival, run.count) = (stamp, campaign.term, rival, run.count + 1)
+    var run = splits ?? Splits(elections: Repetition(campaign.begin), term: campaign.term)
+    run.elections.add(stamp)
+    (run.term, run.rival) = (campaign.term, rival)
     if let wait = campaign.begin.duration(to: stamp).value {
       run.waits = min(wait, run.waits?.lowerBound ?? wait)...max(wait, run.waits?.upperBound ?? wait)
     }
@@ -152,11 +151,12 @@ struct ElectionWatch {
     let failures = uncounted.asList + unasked.asList
     guard let splits else { return failures }
     let isEqual = splits.waits.map { $0.upperBound / 11 <= $0.lowerBound / 10 } ?? false
-    guard splits.count >= (isEqual ? Self.equalSplitMinimum : Self.splitMinimum) else { return failures }
+    guard splits.elections.count >= (isEqual ? Self.equalSplitMinimum : Self.splitMinimum) else {
+      return failures
+    }
     var failure = ProgressFailure(
       isEqual ? .equalTimeouts : .splitVotes, of: server, peer: splits.rival, in: splits.term,
-      count: splits.count,
-      lines: [splits.first.position, splits.last.position])
+      count: splits.elections.count, lines: splits.elections.lines)
     failure.waits = splits.waits
     return failures + [failure]
   }

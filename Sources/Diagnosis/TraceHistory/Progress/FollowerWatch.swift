@@ -153,9 +153,7 @@ struct FollowerWatch {
     return [
       failure(.entriesRejected, rejections) { $0.repetition.isLasting },
       failure(.commitIgnored, shownCommits) { $0.repetition.isLasting },
-      failure(.applyStalled, applies) {
-        $0.repetition.first.duration(to: $0.repetition.last).value ?? 0 >= Thresholds.step
-      },
+      failure(.applyStalled, applies) { $0.repetition.length ?? 0 >= Thresholds.step },
     ].compactMap { $0 }
   }
 }

@@ -66,7 +66,7 @@ package struct ProgressFailure: ServerFact {
   ) {
     self.init(
       kind, of: server, peer: peer, in: term, count: repetition.count,
-      duration: repetition.first.duration(to: repetition.last).value, lines: repetition.lines)
+      duration: repetition.length, lines: repetition.lines)
     self.indices = indices
   }
 }

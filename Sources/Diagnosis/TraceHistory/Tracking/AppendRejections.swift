@@ -5,7 +5,7 @@ package import TraceCore
 /// Raft §5.3: after a rejection the leader decrements nextIndex. Either side's lines can show this.
 package struct AppendRejections {
   /// Consecutive rejections by one follower in one term.
-  package struct Run {
+  package struct Run: Hashable, Sendable {
     package var leader: ServerID
     package var follower: ServerID
     package var term: Term?

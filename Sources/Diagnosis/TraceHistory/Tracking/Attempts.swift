@@ -1,9 +1,14 @@
 package import TraceCore
 
 /// A server's attempts to be elected that are not `Campaign`s, because no line shows their terms.
-package struct Attempts {
+package struct Attempts: ServerFact {
   package var server: ServerID
-  package var stamps: [Stamp]
+  package var count: Int
+  package var lines: [SourcePosition]
+
+  package func sentence(_ words: any Wording) -> String {
+    "\(words.name(server)) tried to be elected \(words.times(count))."
+  }
 
   /// The attempts from the server's own lines, or from those of the voter that received the most requests.
   static func all(_ servers: [ServerRecord], besides campaigns: [Campaign]) -> [Attempts] {
@@ -25,7 +30,8 @@ package struct Attempts {
         attempts[candidate] = stamps
       }
     }
-    return attempts.filter { !known.contains($0.key) }.map { Attempts(server: $0.key, stamps: $0.value) }
+    return attempts.filter { !known.contains($0.key) }
+      .map { Attempts(server: $0.key, count: $0.value.count, lines: $0.value.firstAndLast.map(\.position)) }
       .sorted { $0.server < $1.server }
   }
 }

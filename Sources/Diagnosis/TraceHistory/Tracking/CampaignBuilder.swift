@@ -193,15 +193,13 @@ struct CampaignBuilder {
   /// Ends a campaign that is known only from its announcement.
   private mutating func endAnnounced(_ outcome: Campaign.Outcome, _ stamp: Stamp?) {
     guard let begin = announced, let term = announcedTerm, open == nil else { return }
-    var own = Campaign(server: server, isPreVote: false, term: term, begin: begin)
-    own.outcome = outcome
-    own.end = stamp
-    done.append(own)
+    open = Campaign(server: server, isPreVote: false, term: term, begin: begin)
+    close(outcome, stamp)
     announced = nil
     announcedTerm = nil
   }
 
-  private mutating func close(_ outcome: Campaign.Outcome, _ stamp: Stamp) {
+  private mutating func close(_ outcome: Campaign.Outcome, _ stamp: Stamp?) {
     guard var own = open else { return }
     own.outcome = outcome
     own.end = stamp

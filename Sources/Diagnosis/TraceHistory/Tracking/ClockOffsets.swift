@@ -5,18 +5,7 @@ package import TraceCore
 /// A message is received after it is sent, so each direction bounds the offset on one side. Contradictory bounds, as after a
 /// clock was set, are discarded. A small contradiction is treated as drift or rounding, with the offset between the two bounds.
 package struct ClockOffsets {
-  package struct Bounds {
-    /// Clock of the second server minus that of the first, in nanoseconds.
-    package var lower: Int64?
-    package var upper: Int64?
-
-    package var isConsistent: Bool {
-      guard let lower, let upper else { return false }
-      return lower <= upper
-    }
-  }
-
-  private struct Pair: Hashable {
+  struct Pair: Hashable {
     var from: ServerID
     var to: ServerID
   }
@@ -36,7 +25,7 @@ package struct ClockOffsets {
 
   init(_ servers: [ServerRecord]) {
     // Deriving the bounds through third servers takes cubic time.
-    guard servers.count <= 64 else { return }
+    guard servers.count <= Thresholds.clockServers else { return }
     pairVotes(servers)
     pairEntries(servers)
     close(over: servers.map(\.server))
@@ -74,7 +63,7 @@ package struct ClockOffsets {
     for (key, arrival) in received {
       guard let to = key.to else { continue }
       let toAll = Sending(from: key.from, to: nil, term: key.term, isRequest: key.isRequest)
-      bound(Pair(from: key.from, to: to), (sent[key] ?? sent[toAll]).flatMap(\.self), arrival)
+      bound(key.from, to, (sent[key] ?? sent[toAll]).flatMap(\.self), arrival)
     }
   }
 
@@ -86,21 +75,18 @@ package struct ClockOffsets {
           let leader = servers.first(where: { $0.server == name })
         else { continue }
         passage.step = .sent
-        bound(
-          Pair(from: name, to: follower.server), leader.replication.firsts[passage]?.earliest, received.latest
-        )
+        bound(name, follower.server, leader.replication.firsts[passage]?.earliest, received.latest)
         passage.step = .acknowledged(by: follower.server)
-        bound(
-          Pair(from: follower.server, to: name), received.earliest, leader.replication.firsts[passage]?.latest
-        )
+        bound(follower.server, name, received.earliest, leader.replication.firsts[passage]?.latest)
       }
     }
   }
 
-  private mutating func bound(_ pair: Pair, _ departure: Int64?, _ arrival: Int64?) {
+  private mutating func bound(_ from: ServerID, _ to: ServerID, _ departure: Int64?, _ arrival: Int64?) {
     guard let departure, let delay = arrival?.subtractingReportingOverflow(departure), !delay.overflow else {
       return
     }
+    let pair = Pair(from: from, to: to)
     delays[pair] = min(delays[pair] ?? .max, delay.partialValue)
   }
 
@@ -110,25 +96,18 @@ package struct ClockOffsets {
       for from in servers where from != middle {
         guard let first = delays[Pair(from: from, to: middle)] else { continue }
         for to in servers where to != middle && to != from {
-          guard let second = delays[Pair(from: middle, to: to)] else { continue }
-          let sum = first.addingReportingOverflow(second)
-          guard !sum.overflow else { continue }
-          let pair = Pair(from: from, to: to)
-          delays[pair] = min(delays[pair] ?? .max, sum.partialValue)
+          bound(from, to, 0 &- first, delays[Pair(from: middle, to: to)])
         }
       }
     }
   }
 
-  /// The second clock minus the first.
-  package func bounds(from first: ServerID, to second: ServerID) -> Bounds {
-    if first == second { return Bounds(lower: 0, upper: 0) }
-    let upper = delays[Pair(from: first, to: second)]
-    let lower = delays[Pair(from: second, to: first)].map { 0 &- $0 }
-    if let lower, let upper, (0...Thresholds.drift).contains(lower &- upper) {
-      return Bounds(lower: upper, upper: lower)
-    }
-    return Bounds(lower: lower, upper: upper)
+  /// The second clock minus the first, in nanoseconds; nil unless both directions bound it consistently.
+  package func bounds(from first: ServerID, to second: ServerID) -> ClosedRange<Int64>? {
+    guard let upper = delays[Pair(from: first, to: second)], let back = delays[Pair(from: second, to: first)],
+      case let lower = 0 &- back, Int128(lower) - Int128(upper) <= Int128(Thresholds.drift)
+    else { return nil }
+    return min(lower, upper)...max(lower, upper)
   }
 
   /// The duration from a line of one server to a line of another, by the clock of the latter.
@@ -138,12 +117,11 @@ package struct ClockOffsets {
       (result.lower, result.upper) = begin.bounds(to: end)
       return result
     }
-    let bounds = bounds(from: first, to: second)
-    guard bounds.isConsistent, let from = begin.time.value, let to = end.time.value else { return result }
-    let difference = to.nanoseconds.subtractingReportingOverflow(from.nanoseconds)
-    guard !difference.overflow else { return result }
-    result.lower = Observed(bounds.upper.map { max(0, difference.partialValue &- $0 &- begin.delayMaximum) })
-    result.upper = Observed(bounds.lower.map { max(0, difference.partialValue &- $0 &+ end.delayMaximum) })
+    guard let bounds = bounds(from: first, to: second), let from = begin.earliest, let to = end.earliest,
+      case let (difference, false) = to.subtractingReportingOverflow(from)
+    else { return result }
+    result.lower = .known(max(0, difference &- bounds.upperBound &- begin.delayMaximum))
+    result.upper = .known(max(0, difference &- bounds.lowerBound &+ end.delayMaximum))
     return result
   }
 }

@@ -5,7 +5,7 @@ package import TraceCore
 /// Raft §5.3, §5.4.2. Only entries of the leader's own term count, because older ones cannot be committed by counting replicas.
 package struct CommitProgress {
   /// A period with one commit index.
-  package struct Stall {
+  package struct Stall: Hashable, Sendable {
     package var term: Term?
     package var commit: LogIndex
     /// The followers that had acknowledged a later entry, and the highest index that all of them had.

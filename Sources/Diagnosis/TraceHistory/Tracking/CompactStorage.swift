@@ -4,7 +4,7 @@ import TraceCore
 
 /// Stores the stamp of an event as its position, which has the same time.
 @propertyWrapper
-package struct Compact {
+package struct Compact: Hashable, Sendable {
   private var position: SourcePosition
 
   package init(wrappedValue: Stamp) { position = wrappedValue.position }

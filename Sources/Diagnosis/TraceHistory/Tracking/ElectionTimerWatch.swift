@@ -8,7 +8,7 @@ package struct ElectionTimerWatch {
   private struct Arrivals {
     var leader: ServerID
     var term: Term?
-    var contact: Contact
+    var contact: Repetition
     var longestPause: Int64 = 0
   }
 
@@ -27,11 +27,10 @@ package struct ElectionTimerWatch {
 
   mutating func hear(from leader: ServerID, in term: Term?, _ stamp: Stamp) {
     guard stamp.time.isKnown else { return }
-    var known = Arrivals(leader: leader, term: term, contact: Contact(stamp))
+    var known = Arrivals(leader: leader, term: term, contact: Repetition(stamp))
     if let arrivals, arrivals.leader == leader, arrivals.term == term { known = arrivals }
     known.longestPause = max(known.longestPause, known.contact.last.duration(to: stamp).value ?? 0)
-    known.contact.count += 1
-    known.contact.last = stamp
+    known.contact.add(stamp)
     arrivals = known
   }
 
@@ -40,8 +39,7 @@ package struct ElectionTimerWatch {
 
   mutating func expire(at stamp: Stamp) {
     defer { arrivals = nil }
-    guard let arrivals, case let heard = arrivals.contact, heard.count > 1,
-      let span = heard.first.duration(to: heard.last).value,
+    guard let arrivals, case let heard = arrivals.contact, heard.count > 1, let span = heard.length,
       let silence = heard.last.bounds(to: stamp).upper.value
     else { return }
     timeouts += 1

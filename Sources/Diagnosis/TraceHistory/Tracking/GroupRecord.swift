@@ -23,9 +23,6 @@ package struct GroupRecord {
   /// The campaigns that only voters' lines show.
   package let heardCampaigns: [Campaign]
   package let attempts: [Attempts]
-  /// The index of each server's last election for a term; pre-votes are excluded.
-  private let campaignPlaces: [Candidacy: Int]
-  private let wins: Set<Candidacy>
   package let offsets: ClockOffsets
   package let clocks: HostClocks
   /// Every server that a membership names.
@@ -44,9 +41,8 @@ package struct GroupRecord {
   package var presumed: Set<ServerID> = []
   private let serverPlaces: [ServerID: Int]
   private let campaignsByServer: [ServerID: [Int]]
-  /// The campaigns that are not pre-votes, by term and by their first line.
+  /// The campaigns that are not pre-votes, by term.
   private let electionsByTerm: [Term?: [Int]]
-  private let electionBegins: Set<SourcePosition>
   private let leaderTermsByLeader: [ServerID: [Int]]
   private let leaderTermsByRank: [LeaderTerm.Rank: [Int]]
 
@@ -70,17 +66,10 @@ package struct GroupRecord {
     campaigns = Campaign.all(servers)
     heardCampaigns = Campaign.heardOf(servers, besides: campaigns)
     attempts = Attempts.all(servers, besides: campaigns + heardCampaigns)
-    var places: [Candidacy: Int] = [:]
-    for (i, campaign) in campaigns.enumerated() where !campaign.isPreVote {
-      if let term = campaign.term { places[Candidacy(group: 0, server: campaign.server, term: term)] = i }
-    }
-    campaignPlaces = places
-    wins = Set(leaderTerms.map { Candidacy(group: 0, server: $0.leader, term: $0.term) })
     let (campaigns, leaderTerms) = (campaigns, leaderTerms)
     let elections = campaigns.indices.filter { !campaigns[$0].isPreVote }
     campaignsByServer = Dictionary(grouping: campaigns.indices) { campaigns[$0].server }
     electionsByTerm = Dictionary(grouping: elections) { campaigns[$0].term }
-    electionBegins = Set(elections.map { campaigns[$0].begin.position })
     leaderTermsByLeader = Dictionary(grouping: leaderTerms.indices) { leaderTerms[$0].leader }
     leaderTermsByRank = Dictionary(grouping: leaderTerms.indices) { leaderTerms[$0].rank }
     offsets = ClockOffsets(servers)
@@ -123,8 +112,15 @@ package struct GroupRecord {
   /// The campaigns for a term that are not pre-votes.
   package func elections(in term: Term) -> [Campaign] { electionsByTerm[term]?.map { campaigns[$0] } ?? [] }
 
-  /// Whether a campaign that is not a pre-vote begins at a line.
-  package func isElection(at stamp: Stamp) -> Bool { electionBegins.contains(stamp.position) }
+  /// The candidates of each term, without pre-votes.
+  package func candidatesByTerm() -> [Term: [ServerID]] {
+    let all = allCampaigns.lazy.compactMap { one in one.isPreVote ? nil : one.term.map { ($0, [one.server]) }
+    }
+    return Dictionary(all, uniquingKeysWith: +).mapValues(\.uniqued)
+  }
+
+  /// Whether the group had a term regression, after which term numbers are ambiguous.
+  package var termsWentBack: Bool { leaderTerms.last?.turn ?? 0 > 0 }
 
   func leaderTerms(of leader: ServerID) -> some Collection<LeaderTerm> {
     (leaderTermsByLeader[leader] ?? []).lazy.map { [leaderTerms] in leaderTerms[$0] }
@@ -136,7 +132,7 @@ package struct GroupRecord {
 
   /// The index in `campaigns` of a server's election for a term.
   package func campaign(of server: ServerID, in term: Term) -> Int? {
-    campaignPlaces[Candidacy(group: 0, server: server, term: term)]
+    electionsByTerm[term]?.last { campaigns[$0].server == server }
   }
 
   /// The pre-vote round that led to a campaign, or else the campaign.
@@ -148,9 +144,7 @@ package struct GroupRecord {
     return round
   }
 
-  package func hasLed(_ server: ServerID, _ term: Term) -> Bool {
-    wins.contains(Candidacy(group: 0, server: server, term: term))
-  }
+  package func hasLed(_ server: ServerID, _ term: Term) -> Bool { leaders[term]?.contains(server) == true }
 
   /// The other servers that led the same term.
   func rivals(of leaderTerm: LeaderTerm) -> [ServerID] {
@@ -232,8 +226,7 @@ package struct GroupRecord {
 
   /// Joins each server's tracks into one record, ordered by first term if all have one, then by timestamp, then by file name.
   private static func join(_ tracks: [ServerTrack], _ symbols: TraceSymbols) -> [ServerRecord] {
-    var byServer: [ServerID: [ServerTrack]] = [:]
-    for track in tracks { byServer[symbols.canonical(track.server), default: []].append(track) }
+    let byServer = Dictionary(grouping: tracks) { symbols.canonical($0.server) }
     return sorted(Set(byServer.keys), symbols).map { server in
       let tracks = byServer[server] ?? []
       let showsTerms = tracks.allSatisfy { $0.firstTerm != nil }
@@ -249,7 +242,7 @@ package struct GroupRecord {
       for track in own where !(isLogged && track.isFromDisk) {
         record.append(track, symbols)
       }
-      for track in own where isLogged && track.isFromDisk { record.appendDisk(track) }
+      for track in own where isLogged && track.isFromDisk { record.appendTotals(of: track) }
       return record
     }
   }
@@ -260,29 +253,17 @@ extension ServerRecord {
   ///
   /// Nil if its lines show neither roles nor configurations, because warnings alone would not show an election in between.
   fileprivate var ownName: ServerID? {
-    let showsChanges = milestones.contains {
-      switch $0.kind {
-      case .role, .configuration: true
-      default: false
-      }
-    }
-    guard showsChanges else { return nil }
+    let showsRole = milestones.contains { if case .role = $0.kind { true } else { false } }
+    guard showsRole || !memberships.isEmpty else { return nil }
     for spell in troubles where spell.endsLeadership {
-      let stretch = segments.last {
-        $0.begin.position.file == spell.first.position.file && $0.begin.position < spell.first.position
-      }
+      let stretch = segments.last { $0.begin.isAbove(spell.first) }
       if let leader = stretch?.leader, leader != server { return leader }
     }
     return nil
   }
 
   /// The memberships that the server shows, in its order.
-  package var configurations: [ConfigurationID] {
-    memberships.compactMap {
-      guard case .configuration(let id, _) = $0.kind else { return nil }
-      return id
-    }
-  }
+  package var configurations: [ConfigurationID] { memberships.compactMap(\.configuration) }
 }
 
 extension Configuration {

@@ -2,12 +2,6 @@ package import TraceCore
 
 /// Tracks replication from a leader's lines: the time from append to commit, and the followers' lag.
 package struct LeaderWork {
-  package struct Lag {
-    package var largest: UInt64 = 0
-    package var largestAt: Stamp
-    package var last: UInt64 = 0
-    package var lastAt: Stamp
-  }
 
   private static let pendingMaximum = 4096
 
@@ -23,7 +17,7 @@ package struct LeaderWork {
   /// The latest server, follower or leader, that stored entries, and their last index.
   var lastStored: (server: ServerID, index: LogIndex)?
   /// For each server, the number of commits whose quorum it completed.
-  package private(set) var quorumMakers: [ServerID: Contact] = [:]
+  package private(set) var quorumMakers: [ServerID: Repetition] = [:]
   /// The intervals between consecutive heartbeats to one follower, with no entries in between.
   package private(set) var heartbeatIntervals = Durations()
   @OutOfLine package private(set) var lastHeartbeat: Stamp?
@@ -59,7 +53,7 @@ package struct LeaderWork {
 
   mutating func commit(through index: LogIndex, _ stamp: Stamp) {
     if let lastStored, lastStored.index >= index, !lags.isEmpty {
-      quorumMakers[lastStored.server, default: Contact(stamp)].count += 1
+      quorumMakers.add(stamp, for: lastStored.server)
     }
     let done = pending.prefix { $0.index <= index }
     for entry in done {
@@ -74,15 +68,6 @@ package struct LeaderWork {
     lastStored = (follower, match)
     // What a leader has sent is in its log.
     guard last != nil || newest > .zero else { return }
-    let last = max(last ?? .zero, newest)
-    let lag = last > match ? last.rawValue - match.rawValue : 0
-    var known = lags[follower] ?? Lag(largestAt: stamp, lastAt: stamp)
-    if lag > known.largest {
-      known.largest = lag
-      known.largestAt = stamp
-    }
-    known.last = lag
-    known.lastAt = stamp
-    lags[follower] = known
+    lags[follower, default: Lag(stamp)].note(match, behind: max(last ?? .zero, newest), stamp)
   }
 }

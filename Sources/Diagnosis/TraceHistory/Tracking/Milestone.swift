@@ -50,5 +50,6 @@ package struct VoterState {
 }
 
 extension Milestone {
+  package var configuration: ConfigurationID? { if case .configuration(let id, _) = kind { id } else { nil } }
   package var isStart: Bool { if case .start = kind { true } else { false } }
 }

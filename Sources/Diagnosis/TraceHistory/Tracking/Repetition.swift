@@ -1,16 +1,19 @@
 package import TraceCore
 
-/// Counts how often something recurred without progress, and decides whether that is more than a burst.
-package struct Repetition {
+/// Counts similar lines, keeps the first and the last, and decides whether they are more than a burst.
+package struct Repetition: Hashable, Sendable {
   private static let countMinimum = 10
   /// Without timestamps, only a higher count distinguishes a fault from messages that were in flight.
   private static let untimedCountMinimum = 30
 
-  package private(set) var count = 0
-  let first: Stamp
-  private(set) var last: Stamp
+  package var count = 0
+  @Compact package var first: Stamp
+  @Compact package var last: Stamp
 
-  init(_ stamp: Stamp) { (first, last) = (stamp, stamp) }
+  init(_ stamp: Stamp) {
+    first = stamp
+    last = stamp
+  }
 
   mutating func add(_ stamp: Stamp) {
     count += 1
@@ -29,9 +32,17 @@ package struct Repetition {
     count >= Self.countMinimum && first.bounds(to: last).lower.value ?? 0 >= Thresholds.settling
   }
 
+  /// In nanoseconds; nil without timestamps.
+  package var length: Int64? { first.duration(to: last).value }
+
   package var lines: [SourcePosition] { [first.position, last.position].uniqued }
 
   package func duration(clock: ServerID) -> DurationBounds {
     DurationBounds(exactly: first.duration(to: last), clock: clock)
   }
+}
+
+extension Array where Element: Hashable {
+  /// The elements that a fact cites of a series, each once.
+  package var firstAndLast: [Element] { (first.asList + last.asList).uniqued }
 }

@@ -51,13 +51,13 @@ package struct ServerRecord {
   /// For each line at which the server joined the group, its first election in the cluster that it had led alone.
   var ownClusters: [SourcePosition: SourcePosition] = [:]
   /// The lines since its last leader in which the server reports that it has none.
-  var denials: Contact?
+  var denials: Repetition?
   /// Whether any of its events were guessed from the wording of its log.
   package var isGuess = false
   package var standstills: [Sign] = []
   package var applies: [ApplyProgress] = []
   package var snapshots: [SnapshotTransfers] = []
-  package var cuts: [LogCut] = []
+  package var cuts: [Truncation] = []
   package var lastLog = LogEnd(index: .unknown, term: .unknown)
   package var lastLogAt: Stamp?
   package var lastConfiguration: ConfigurationID?
@@ -77,15 +77,17 @@ package struct ServerRecord {
     if !files.contains(track.file) { files.append(track.file) }
     isFromDisk = isFromDisk && track.isFromDisk && !track.isComplete
     isComplete = isComplete && track.isComplete
-    eventCount += track.eventCount
-    leftOut += track.leftOut + track.troubles.leftOut
+    appendTotals(of: track)
+    leftOut += track.troubles.leftOut
     let offset = milestones.count
-    memberships += track.milestones.filter { if case .configuration = $0.kind { true } else { false } }
+    memberships += track.milestones.filter { $0.configuration != nil }
     if milestones.isEmpty, segments.isEmpty, !symbols.hasUnions {
       // These arrays are most of the memory of a long run, so they are shared if nothing in them changes.
       (milestones, segments) = (track.milestones, track.segments)
     } else {
-      milestones += track.milestones.map { $0.renamed(canonical) }
+      milestones += track.milestones.map {
+        Milestone(stamp: $0.stamp, term: $0.term, kind: $0.kind.renamed(canonical))
+      }
       segments += track.segments.map { $0.renamed(canonical, offset) }
     }
     for i in segments.count - track.segments.count..<segments.count {
@@ -104,6 +106,7 @@ package struct ServerRecord {
     applies.append(track.applies)
     snapshots.append(track.snapshots)
     cuts += track.cuts
+    for i in cuts.indices.suffix(track.cuts.count) { cuts[i].server = server }
     var signs = track.troubles.all
     for i in signs.indices where symbols.hasUnions { signs[i].peer = signs[i].peer.map(canonical) }
     troubles += signs
@@ -120,44 +123,29 @@ package struct ServerRecord {
     isGuess = isGuess || track.isGuess
     standstills += track.troubles.all.filter(Self.isStandstill)
     times.append(track.times)
-    if track.lastLogAt != nil {
-      (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isFromDisk)
-    }
     if first == nil { first = track.first }
     last = track.last ?? last
     heardLeaders += track.heardLeaders.map { (canonical($0.key.server), $0.key.term, $0.value) }
       .sorted { $0.stamp.position < $1.stamp.position }
-    for id in track.contacts.sent.keys.sorted() {
-      merge(track.contacts.sent[id], &contacts.sent, canonical(id))
-    }
-    for id in track.contacts.received.keys.sorted() {
-      merge(track.contacts.received[id], &contacts.received, canonical(id))
-    }
-    for id in track.contacts.answered.keys.sorted() {
-      merge(track.contacts.answered[id], &contacts.answered, canonical(id))
+    for table in [\Contacts.sent, \.received, \.answered] {
+      for (id, lines) in track.contacts[keyPath: table].sorted(by: { $0.key < $1.key })
+      where canonical(id) != server {
+        contacts[keyPath: table][canonical(id), default: Repetition(lines.first)].count += lines.count
+        contacts[keyPath: table][canonical(id)]?.last = lines.last
+      }
     }
     for id in track.named.keys.sorted() where named[canonical(id)] == nil {
       named[canonical(id)] = track.named[id]
     }
   }
 
-  /// Takes the end of the log from a disk, without any history.
-  mutating func appendDisk(_ track: ServerTrack) {
+  /// Takes the counts and the end of the log, without any history.
+  mutating func appendTotals(of track: ServerTrack) {
     eventCount += track.eventCount
     leftOut += track.leftOut
     if track.lastLogAt != nil {
       (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isFromDisk)
     }
-  }
-
-  private func merge(_ contact: Contact?, _ contacts: inout [ServerID: Contact], _ server: ServerID) {
-    guard let contact, server != self.server else { return }
-    guard let known = contacts[server] else {
-      contacts[server] = contact
-      return
-    }
-    contacts[server]?.count = known.count + contact.count
-    contacts[server]?.last = contact.last
   }
 }
 
@@ -201,14 +189,6 @@ extension ServerRecord {
   func hasPanicked(in segment: Segment) -> Bool {
     guard let end = segment.end?.position, end.file == segment.begin.position.file else { return false }
     return panics.contains { $0 >= segment.begin.position && $0 < end }
-  }
-}
-
-extension Milestone {
-  fileprivate func renamed(_ canonical: (ServerID) -> ServerID) -> Milestone {
-    var milestone = self
-    milestone.kind = kind.renamed(canonical)
-    return milestone
   }
 }
 

@@ -60,10 +60,8 @@ extension ServerTrack {
       noteProgress(stamp)
     case .logTruncated(let index):
       cut(from: index, stamp)
-      lastLog = LogEnd(index: .known(index.previous), term: .unknown)
-      lastLogAt = stamp
-      segments[segments.count - 1].lastIndex = index.previous
-      segments[segments.count - 1].lastIndexAt = stamp
+      lastLog.term = .unknown
+      endLog(at: LogEnd(index: .known(index.previous), term: .unknown), stamp)
     case .persisted(let write):
       if let index = write.lastLogIndex.value, leads {
         work.append(through: index, isSure: false, stamp)
@@ -93,9 +91,8 @@ extension ServerTrack {
 
   /// Counts a line that says only that the server has no leader.
   private mutating func countDenial(_ stamp: Stamp) {
-    denials = denials ?? Contact(stamp)
-    denials?.count += 1
-    denials?.last = stamp
+    denials = denials ?? Repetition(stamp)
+    denials?.add(stamp)
   }
 
   /// Records a start, a request to stop or a stop that the process logged outside of its groups.
@@ -253,6 +250,6 @@ extension ServerTrack {
       lastLog: observation.moment == .before || observation.logEnd.index.isKnown
         ? observation.logEnd : lastLog, logIsShown: observation.logEnd.index.isKnown)
     add(.decided(vote, state), stamp)
-    if vote.candidate != server { contacts.receive(from: vote.candidate, stamp) }
+    if vote.candidate != server { contacts.received.add(stamp, for: vote.candidate) }
   }
 }

@@ -11,7 +11,9 @@ extension ServerTrack {
     // Only a follower truncates its log, so a server last seen in another role has since followed a leader of an unknown term.
     let term = [.leader, .candidate, .preCandidate].contains(self.role) ? nil : segments.certainTerm
     cuts.append(
-      LogCut(first: index, last: end, term: term, commit: max(commit ?? .zero, earlierCommit), stamp: stamp))
+      Truncation(
+        server: server, term: term, first: index, last: end,
+        wasCommitted: max(commit ?? .zero, earlierCommit) >= index, lines: [stamp.position]))
     earlierCommit = min(earlierCommit, index.previous)
   }
 

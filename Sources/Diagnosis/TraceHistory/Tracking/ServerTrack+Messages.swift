@@ -6,7 +6,7 @@ extension ServerTrack {
     guard message.source == server, message.destination != .known(server) else { return }
     if let destination = message.destination.value {
       note(destination, stamp)
-      contacts.send(to: destination, stamp)
+      contacts.sent.add(stamp, for: destination)
     }
     segments[segments.count - 1].noteSending(stamp)
     switch message.body {
@@ -54,8 +54,8 @@ extension ServerTrack {
     }
     if source != server {
       note(source, stamp)
-      contacts.receive(from: source, stamp)
-      if message.body.isResponse { contacts.takeAnswer(of: source, stamp) }
+      contacts.received.add(stamp, for: source)
+      if message.body.isResponse { contacts.answered.add(stamp, for: source) }
       heard = message.term.value.map {
         (source, $0, message.body.type == .requestVoteRequest || message.body.isResponse)
       }

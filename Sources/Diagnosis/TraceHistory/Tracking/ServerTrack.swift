@@ -34,7 +34,7 @@ package struct ServerTrack {
   package var troubles = SignLog()
   package var applies = ApplyProgress()
   var snapshots = SnapshotTransfers()
-  var cuts: [LogCut] = []
+  var cuts: [Truncation] = []
   var times = TimeQuality()
   var lastLog = LogEnd(index: .unknown, term: .unknown)
   @CompactOptional var lastLogAt: Stamp?
@@ -54,7 +54,7 @@ package struct ServerTrack {
   /// The panics that have no timestamp of their own.
   var undatedPanics: [SourcePosition] = []
   /// The lines since its last leader in which the server reports that it has none.
-  @OutOfLine var denials: Contact?
+  @OutOfLine var denials: Repetition?
   var isGuess = false
   /// The last line with a timestamp that reports a problem.
   @OutOfLine private var lastTrouble: Stamp?

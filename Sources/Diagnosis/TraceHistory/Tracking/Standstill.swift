@@ -20,8 +20,7 @@ extension ServerRecord {
         loggedAt &- length < time &+ end.delayMaximum
       else { continue }
       return Standstill(
-        begin: Stamp(
-          position: spell.longestAt.position, time: .known(WallTime(nanoseconds: loggedAt &- length))),
+        begin: spell.longestAt.shifted(by: 0 &- length),
         length: length, isLateHeartbeat: spell.trouble == .lateHeartbeat)
     }
     return nil

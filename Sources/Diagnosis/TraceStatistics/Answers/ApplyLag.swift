@@ -10,34 +10,25 @@ struct ApplyLag {
   let group: GroupRecord
 
   var answer: StatisticsAnswer {
-    var stuck: [ApplyStall] = []
-    var lags: [StateMachineLag] = []
-    var wasShown = false
-    for history in group.servers {
-      for progress in history.applies {
-        guard let last = progress.last else { continue }
-        wasShown = true
-        if let finding = standstill(progress, history.server) { stuck.append(finding) }
-        guard let largest = progress.largest else { continue }
-        lags.append(
-          StateMachineLag(
-            server: history.server, largest: Int(clamping: largest.lag), commitIndex: largest.commit,
-            last: Int(clamping: last.lag), lines: [largest.at.position, last.at.position].uniqued))
-      }
+    let stuck = group.servers.flatMap { record in record.applies.compactMap { standstill($0, record.server) }
     }
+    let lags = group.servers.flatMap { record in
+      record.applies.compactMap(\.lag).map { EntryLag(server: record.server, lag: $0, lines: $0.lines) }
+    }
+    let wasShown = !lags.isEmpty
     // A measured lag makes the server's own reports of lag redundant.
     let slow = group.troubles([.catchUpFailed, .slowApply] + (wasShown ? [] : [.applyBehind]))
     guard wasShown || !slow.isEmpty else { return .notObservable(.applyLag, [.applies]) }
-    return StatisticsAnswer(.applyLag, stuck, lags, slow, missing: group.missingLogs)
+    return StatisticsAnswer(
+      .applyLag, stuck, lags.filter { $0.lag.largest > 0 }, slow, missing: group.missingLogs)
   }
 
   private func standstill(_ progress: ApplyProgress, _ server: ServerID) -> ApplyStall? {
-    guard let longest = progress.longest, longest.reports >= Self.reportMinimum else { return nil }
-    let duration = longest.first.duration(to: longest.last)
-    if let duration = duration.value, duration < Thresholds.step { return nil }
+    guard let longest = progress.longest, case let reports = longest.reports,
+      reports.count >= Self.reportMinimum, reports.length ?? .max >= Thresholds.step
+    else { return nil }
     return ApplyStall(
-      server: server, lastApplied: longest.applied, commitIndex: longest.commit, reports: longest.reports,
-      duration: DurationBounds(lower: duration, clock: server),
-      lines: [longest.first.position, longest.last.position])
+      server: server, stall: longest,
+      duration: DurationBounds(lower: Observed(reports.length), clock: server), lines: reports.lines)
   }
 }

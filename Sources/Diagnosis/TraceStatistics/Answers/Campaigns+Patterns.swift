@@ -45,7 +45,8 @@ extension Campaigns {
 
   /// The servers that started two elections for one term without a restart in between.
   var repeatedTerms: [RepeatedTerm] {
-    group.servers.compactMap { history in
+    let elections = Set(group.campaigns.lazy.filter { !$0.isPreVote }.map(\.begin.position))
+    return group.servers.compactMap { history in
       var last: (term: Term, stamp: Stamp)?
       for milestone in history.milestones {
         if milestone.isStart { last = nil }
@@ -53,8 +54,8 @@ extension Campaigns {
         if case .asked(_, isPreVote: true, _, _) = milestone.kind { last = nil }
         // Only a campaign line that shows the previous term, from which the new term follows, is compared.
         guard case .campaign(nil, let term?) = milestone.kind else { continue }
-        if let last, last.term == term, group.isElection(at: last.stamp),
-          group.isElection(at: milestone.stamp)
+        if let last, last.term == term,
+          elections.isSuperset(of: [last.stamp.position, milestone.stamp.position])
         {
           return RepeatedTerm(
             server: history.server, term: term, lines: [last.stamp.position, milestone.stamp.position])
@@ -107,8 +108,7 @@ extension Campaigns {
       return ends.map(\.0).uniqued.map { reason in
         let lines = ends.filter { $0.0 == reason }.map(\.1.position)
         return FailedCampaign(
-          server: history.server, repetitions: lines.count, cause: reason,
-          lines: [lines[0], lines[lines.count - 1]].uniqued)
+          server: history.server, repetitions: lines.count, cause: reason, lines: lines.firstAndLast)
       }
     }
   }

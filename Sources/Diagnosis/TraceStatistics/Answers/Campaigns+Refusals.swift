@@ -44,8 +44,10 @@ extension Campaigns {
     }
   }
 
-  /// Whether the server reports during the campaign that it is not a voter.
-  func saysThatItHasNoVote(in campaign: Campaign) -> Bool {
+  /// Whether the server's configuration omits it, or it reports during the campaign that it is not a voter.
+  func lacksVote(in campaign: Campaign) -> Bool {
+    let members = campaign.configuration.map { group.symbols[$0].members.map(group.symbols.canonical) } ?? []
+    if !members.isEmpty, !members.contains(campaign.server) { return true }
     let reports = group.history(of: campaign.server)?.votelessReports ?? []
     return reports.contains { spell in
       spell.peer == nil && spell.last.position.file == campaign.begin.position.file
@@ -65,12 +67,9 @@ extension Campaigns {
 
   /// The campaigns that are known only from rejections without a term.
   var termless: [FailedCampaign] {
-    group.attempts.compactMap { attempts in
-      guard let first = attempts.stamps.first, !refusalsWithoutTerm(of: attempts.server).isEmpty else {
-        return nil
-      }
-      var failure = FailedCampaign(server: attempts.server, lines: [first.position])
-      explain(Campaign(server: attempts.server, isPreVote: false, begin: first), &failure)
+    group.attempts.filter { !refusalsWithoutTerm(of: $0.server).isEmpty }.map { attempts in
+      let first = Stamp(position: attempts.lines[0], time: Observed(attempts.lines[0].time))
+      var failure = failure(of: Campaign(server: attempts.server, isPreVote: false, begin: first))
       // Other voters may have granted their votes.
       failure.isOpen = true
       return failure

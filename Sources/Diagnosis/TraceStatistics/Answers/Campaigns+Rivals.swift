@@ -9,17 +9,14 @@ extension Campaigns {
     guard !campaign.isPreVote, let term = campaign.term,
       let winner = group.leaders[term]?.first(where: { $0 != campaign.server })
     else { return nil }
-    guard termsWentBack else { return winner }
+    guard group.termsWentBack else { return winner }
     if case .another(let leader) = campaign.outcome, group.hasLed(leader, term) { return leader }
     return nil
   }
 
   /// The other servers that campaigned in the same term; empty for a pre-vote or after a term regression.
   func rivals(of campaign: Campaign) -> [ServerID] {
-    guard !campaign.isPreVote, !termsWentBack, let term = campaign.term else { return [] }
-    return (rivals[term] ?? []).filter { $0 != campaign.server }.uniqued
+    guard !campaign.isPreVote, !group.termsWentBack, let term = campaign.term else { return [] }
+    return (rivals[term] ?? []).filter { $0 != campaign.server }
   }
-
-  /// Whether the group had a term regression, which `turn` counts.
-  private var termsWentBack: Bool { group.leaderTerms.last?.turn ?? 0 > 0 }
 }

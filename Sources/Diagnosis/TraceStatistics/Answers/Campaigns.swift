@@ -43,11 +43,7 @@ struct Campaigns {
       }
     }
     self.refusals = refusals
-    var rivals: [Term: [ServerID]] = [:]
-    for campaign in group.allCampaigns where !campaign.isPreVote {
-      if let term = campaign.term { rivals[term, default: []].append(campaign.server) }
-    }
-    self.rivals = rivals
+    rivals = group.candidatesByTerm()
     showsRequests = group.campaigns.contains { !$0.asked.isEmpty }
   }
 
@@ -77,7 +73,7 @@ struct Campaigns {
     return campaign.term.map { group.hasLed(campaign.server, $0) } ?? false
   }
 
-  private func failure(of campaign: Campaign) -> FailedCampaign {
+  func failure(of campaign: Campaign) -> FailedCampaign {
     var failure = FailedCampaign(
       server: campaign.server, term: campaign.term, isPreVote: campaign.isPreVote,
       lines: [campaign.begin.position])
@@ -85,9 +81,12 @@ struct Campaigns {
     if case .open = campaign.outcome, failure.cause != .lostToAnother {
       failure.isOpen = true
       if !campaign.asked.isEmpty {
-        (failure.votes, failure.asked) = (
-          campaign.granted.count + 1, Set(campaign.asked + campaign.answered).count + 1
-        )
+        // The end of the log may cut the requests short, unless a reply follows them or other lines show as many voters.
+        let count = Set(campaign.asked + campaign.answered).count + 1
+        let isWhole =
+          !campaign.answered.isEmpty || group.latest != nil && group.voters.count == count
+          || group.campaigns(of: campaign.server).contains { $0.end != nil && $0.asked.count + 1 == count }
+        (failure.votes, failure.asked) = (campaign.granted.count + 1, isWhole ? count : nil)
       }
     }
     return failure
@@ -113,27 +112,15 @@ struct Campaigns {
   }
 
   /// Sets the cause of a failure; the causes are tried from the most specific to the least.
-  func explain(_ campaign: Campaign, _ failure: inout FailedCampaign) {
-    if let id = campaign.configuration {
-      let members = group.symbols[id].members.map(group.symbols.canonical)
-      if !members.isEmpty, !members.contains(campaign.server) {
-        failure.cause = .notInConfiguration
-        return
-      }
-    }
-    if saysThatItHasNoVote(in: campaign) {
-      failure.cause = .notInConfiguration
-      return
-    }
+  private func explain(_ campaign: Campaign, _ failure: inout FailedCampaign) {
+    guard !lacksVote(in: campaign) else { return failure.cause = .notInConfiguration }
     let all = decisions(on: campaign)
     let decisions = all.filter { !$0.vote.isGranted }
     let stales = (decisions + refusalsOfSuccessors(of: campaign)).filter {
       isStale($0) && !wasLost($0, campaign)
     }
     if let stale = stales.first {
-      failure.cause = .staleLog
-      failure.others = stales.map(\.voter).uniqued
-      failure.lines.append(stale.stamp.position)
+      failure.blame(.staleLog, on: stales.map(\.voter), at: [stale.stamp])
       var log = FailedCampaign.StaleLog(
         index: stale.vote.lastLogIndex.value, voterIndex: stale.state.lastLog.index.value,
         deficit: deficit(stale))
@@ -146,15 +133,11 @@ struct Campaigns {
       return
     }
     // If another server won the term, that is the cause, whatever reasons the voters give.
-    if winner(of: campaign) != nil {
-      explainByOutcome(campaign, all, &failure)
-      return
+    if let winner = winner(of: campaign) {
+      return failure.blame(.lostToAnother, on: [winner], at: campaign.end.asList)
     }
     if let split = decisions.first(where: { hasVotedOther($0, campaign) }), !campaign.isPreVote {
-      failure.cause = .splitVote
-      failure.others = [split.state.votedFor.value ?? nil].compactMap { $0 }
-      failure.lines.append(split.stamp.position)
-      return
+      return failure.blame(.splitVote, on: (split.state.votedFor.value ?? nil).asList, at: [split.stamp])
     }
     // If no term ties a rejection to the campaign, one that is minutes away probably answers another campaign.
     let loyal = decisions.filter { decision in
@@ -162,79 +145,55 @@ struct Campaigns {
         campaign.begin.duration(to: decision.stamp).value ?? decision.stamp.duration(to: campaign.begin).value
       return decision.state.leader != nil && decision.state.leader != campaign.server
         && (decision.vote.term.isKnown || decision.state.term != nil
-          || distance ?? 0 <= 5 * ServerRecord.pauseMaximum)
+          || distance ?? 0 <= 5 * Thresholds.longestTimeout)
     }
     if let known = loyal.first {
-      failure.cause = .leaderKnown
-      failure.others = loyal.map(\.voter).uniqued
-      failure.lines.append(known.stamp.position)
-      return
+      return failure.blame(.leaderKnown, on: loyal.map(\.voter), at: [known.stamp])
     }
-    explainByOutcome(campaign, all, &failure)
+    if let (cause, others) = cause(byOutcomeOf: campaign, all) {
+      return failure.blame(cause, on: others, at: campaign.end.asList)
+    }
+    let rejections = campaign.refused + decisions.map { (voter: $0.voter, at: $0.stamp) }
+    failure.blame(
+      .unknown, on: rejections.map(\.voter), at: campaign.end.asList + rejections.prefix(2).map(\.at))
+    failure.lines = failure.lines.uniqued
   }
 
-  private func explainByOutcome(_ campaign: Campaign, _ all: [Refusal], _ failure: inout FailedCampaign) {
-    let decisions = all.filter { !$0.vote.isGranted }
-    if let end = campaign.end { failure.lines.append(end.position) }
-    if let winner = winner(of: campaign) {
-      failure.cause = .lostToAnother
-      failure.others = [winner]
-      return
-    }
-    let rivals = rivals(of: campaign)
-    // Only a rejection proves a split vote, and a rival without a log may have won.
-    if !rivals.isEmpty, !campaign.refused.isEmpty || !decisions.isEmpty {
-      failure.cause = rivals.contains { group.history(of: $0) == nil } ? .rival : .splitVote
-      failure.others = rivals
-      return
-    }
-    switch campaign.outcome {
-    case .restarted, .stopped:
-      failure.cause = .restarted
-      return
-    case .another(let leader):
-      failure.cause = .superseded
-      failure.others = [leader]
-      return
-    case .higherTerm(let by):
-      failure.cause = .superseded
-      failure.others = by.map { [$0] } ?? []
-      return
-    case .won, .again, .gaveUp, .open: break
-    }
+  private func cause(byOutcomeOf campaign: Campaign, _ all: [Refusal]) -> (FailedCampaign.Cause, [ServerID])?
+  {
+    let isRejected = !campaign.refused.isEmpty || all.contains { !$0.vote.isGranted }
     let answered = Set(campaign.answered).union(all.map(\.voter))
     let silent = campaign.asked.filter { !answered.contains($0) }
-    if case .open = campaign.outcome, campaign.refused.isEmpty, decisions.isEmpty {
-      failure.cause = .endNotShown
-      failure.others = silent
-      return
+    let rivals = rivals(of: campaign)
+    // Only a rejection proves a split vote, and a rival without a log may have won.
+    if !rivals.isEmpty, isRejected {
+      return (rivals.contains { group.history(of: $0) == nil } ? .rival : .splitVote, rivals)
     }
-    if campaign.asked.isEmpty, campaign.answered.isEmpty, decisions.isEmpty, showsRequests {
-      failure.cause = .noAnswer
-      return
+    switch campaign.outcome {
+    case .restarted, .stopped: return (.restarted, [])
+    case .another(let leader): return (.superseded, [leader])
+    case .higherTerm(let by): return (.superseded, by.asList)
+    case .open where !isRejected: return (.endNotShown, silent)
+    case .won, .again, .gaveUp, .open: break
+    }
+    if campaign.asked.isEmpty, campaign.answered.isEmpty, !isRejected, showsRequests {
+      return (.noAnswer, [])
     }
     let granted = Set(campaign.granted).union(all.filter(\.vote.isGranted).map(\.voter))
     // The candidate's own vote is not in `granted`.
     let needed = group.majority - 1 - granted.count
-    if needed > 0, silent.count >= needed, campaign.refused.isEmpty {
-      failure.cause = .noAnswer
-      failure.others = silent
-      return
-    }
+    if needed > 0, silent.count >= needed, campaign.refused.isEmpty { return (.noAnswer, silent) }
     // Without a rejection this is not a split vote: the rival may have campaigned later.
-    if !rivals.isEmpty {
-      failure.cause = .rival
-      failure.others = rivals
-      return
-    }
-    if case .again = campaign.outcome, campaign.refused.isEmpty {
-      failure.cause = .timedOut
-      return
-    }
-    failure.cause = .unknown
-    failure.others = (campaign.refused.map(\.voter) + decisions.map(\.voter)).uniqued
-    failure.lines += (campaign.refused.map(\.at) + decisions.map(\.stamp)).prefix(2).map(\.position)
-    failure.lines = failure.lines.uniqued
+    if !rivals.isEmpty { return (.rival, rivals) }
+    if case .again = campaign.outcome, campaign.refused.isEmpty { return (.timedOut, []) }
+    return nil
+  }
+}
+
+extension FailedCampaign {
+  fileprivate mutating func blame(_ cause: Cause, on servers: [ServerID], at stamps: [Stamp]) {
+    (self.cause, others) = (cause, servers.uniqued)
+    lines += stamps.map(\.position)
   }
 }
 

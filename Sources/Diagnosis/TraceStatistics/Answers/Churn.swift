@@ -35,8 +35,7 @@ struct Churn {
     changes.map(\.reason).uniqued.map { reason in
       let own = changes.filter { $0.reason == reason }
       return LeaderChangeCount(
-        reason: reason, count: own.count, total: changes.count,
-        lines: [own.first, own.last].compactMap { $0?.election }.uniqued)
+        reason: reason, count: own.count, total: changes.count, lines: own.map(\.election).firstAndLast)
     }.sorted { $0.count > $1.count }
   }
 
@@ -46,18 +45,13 @@ struct Churn {
       history.last.flatMap { history.first?.duration(to: $0).value }
     }
     guard spans.max() ?? 0 > Interval.day else { return [] }
-    var days: [Int64: DailyLeaderChanges] = [:]
-    for change in changes {
-      guard let time = change.election.time?.nanoseconds else { continue }
-      var day =
-        days[time / Interval.day]
-        ?? DailyLeaderChanges(
-          day: WallTime(nanoseconds: time - time % Interval.day), lines: [change.election])
-      day.total += 1
-      if !change.reason.isPlanned { day.unplanned += 1 }
-      days[time / Interval.day] = day
+    let dated = changes.filter { $0.election.time != nil }
+    let days = Dictionary(grouping: dated) { ($0.election.time?.nanoseconds ?? 0) / Interval.day }
+    return days.sorted { $0.key < $1.key }.map { day, own in
+      DailyLeaderChanges(
+        day: WallTime(nanoseconds: day * Interval.day), total: own.count,
+        unplanned: own.count { !$0.reason.isPlanned }, lines: [own[0].election])
     }
-    return days.sorted { $0.key < $1.key }.map(\.value)
   }
 
   /// Leaders whose followers timed out soon after the election, if there are several and nothing else explains their end.

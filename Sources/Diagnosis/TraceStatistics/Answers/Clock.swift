@@ -13,13 +13,11 @@ struct Clock {
     let hasGap = group.symbols.lifetimes.periods.contains { $0.groups.contains(group.group) }
     for (i, first) in group.servers.enumerated() where !group.offsets.isEmpty {
       for second in group.servers[(i + 1)...] {
-        let bounds = group.offsets.bounds(from: first.server, to: second.server)
-        guard bounds.isConsistent, let lower = bounds.lower, let upper = bounds.upper else { continue }
+        guard let bounds = group.offsets.bounds(from: first.server, to: second.server) else { continue }
         areBounded = true
-        guard lower > Thresholds.drift || upper < -Thresholds.drift else { continue }
+        guard bounds.lowerBound > Thresholds.drift || bounds.upperBound < -Thresholds.drift else { continue }
         offsets.append(
-          ClockOffset(
-            server: second.server, reference: first.server, bounds: lower...upper, isInDoubt: hasGap))
+          ClockOffset(server: second.server, reference: first.server, bounds: bounds, isInDoubt: hasGap))
       }
     }
     guard areBounded || !reports.isEmpty else { return .notObservable(.clock, [.clocks]) }

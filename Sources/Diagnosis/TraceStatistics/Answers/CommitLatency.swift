@@ -18,13 +18,8 @@ struct CommitLatency {
     }
     let stalls = group.servers.flatMap(stalls)
     guard !findings.isEmpty || !stalls.isEmpty else {
-      var lacks: [Lack] = []
-      if !group.showsCommits { lacks.append(.commits) }
-      if lacks.isEmpty
-        || !group.servers.contains(where: { $0.works.contains(where: \.showsAppends) })
-      {
-        lacks.insert(.appends, at: 0)
-      }
+      let showsAppends = group.servers.contains { $0.works.contains(where: \.showsAppends) }
+      var lacks: [Lack] = group.showsCommits ? [.appends] : showsAppends ? [.commits] : [.appends, .commits]
       if !group.hasTimes { lacks.append(.times) }
       return .notObservable(.commitLatency, lacks)
     }
@@ -34,9 +29,8 @@ struct CommitLatency {
   private func stalls(of history: ServerRecord) -> [CommitStall] {
     history.commitStalls.map { stall in
       CommitStall(
-        server: history.server, term: stall.term, commitIndex: stall.commit,
+        server: history.server, stall: stall,
         followers: stall.followers.map(group.symbols.canonical).sorted(by: group.isBefore),
-        acknowledged: stall.acknowledged, count: stall.persistence.count,
         duration: stall.persistence.duration(clock: history.server), lines: stall.persistence.lines)
     }
   }

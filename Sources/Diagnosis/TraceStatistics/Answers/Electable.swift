@@ -9,51 +9,29 @@ struct Electable {
 
   var answer: StatisticsAnswer {
     let voters = group.voters
-    let known = voters.compactMap { server -> (server: ServerID, end: LogEnd, at: Stamp)? in
-      guard let history = group.history(of: server), let at = history.lastLogAt,
-        history.lastLog.index.isKnown || history.lastLog.term.isKnown, !history.logMayHaveGrown
-      else { return nil }
-      return (server, history.lastLog, at)
+    let known = voters.compactMap(group.history).filter {
+      $0.lastLogAt != nil && ($0.lastLog.index.isKnown || $0.lastLog.term.isKnown) && !$0.logMayHaveGrown
     }
     guard known.count >= 2 else { return .notObservable(.electable, [.logEnds] + group.missingLogs) }
-    var findings: [Electability] = []
-    var electable: [ServerID] = []
-    var isOpen = false
-    for own in known {
-      let refusing = known.filter { own.end.isCertainlyBehind($0.end) }
+    let findings = known.compactMap { own -> Electability? in
+      let refusing = known.filter { own.lastLog.isCertainlyBehind($0.lastLog) }
       // `open` counts the voters whose logs are unknown or not comparable, and that could vote either way.
       let open =
         voters.count - known.count
-        + known.filter { $0.server != own.server && !own.end.isComparable(to: $0.end) }.count
+        + known.filter { $0.server != own.server && !own.lastLog.isComparable(to: $0.lastLog) }.count
       let willing = voters.count - refusing.count
-      if willing < group.majority {
-        findings.append(electability(own, betterLogs: refusing.map(\.server)))
-      } else if willing - open >= group.majority {
-        electable.append(own.server)
-        findings.append(electability(own, betterLogs: []))
-      } else {
-        isOpen = true
-      }
+      guard willing < group.majority || willing - open >= group.majority else { return nil }
+      return Electability(
+        server: own.server, lastIndex: own.lastLog.index.value, lastTerm: own.lastLog.term.value,
+        betterLogs: willing < group.majority ? refusing.map(\.server) : [],
+        lines: own.lastLogAt.asList.map(\.position))
     }
-    var idle: IdleElectableServer?
-    if let only = electable.first, electable.count == 1, !isOpen, known.count == voters.count,
-      findings.contains(where: { !$0.betterLogs.isEmpty }),
-      !group.campaigns.contains(where: { $0.server == only })
-    {
-      idle = IdleElectableServer(server: only)
-    }
-    let lacks: [Lack] = isOpen || known.count < voters.count ? [.logEnds] : []
+    let lacks: [Lack] = findings.count < voters.count ? [.logEnds] : []
+    let electable = findings.filter(\.betterLogs.isEmpty).map(\.server)
+    let isIdle = lacks.isEmpty && electable.count == 1 && group.campaigns(of: electable[0]).isEmpty
+    let idle = isIdle ? IdleElectableServer(server: electable[0]) : nil
     return findings.isEmpty
       ? .notObservable(.electable, [.logEnds] + group.missingLogs)
       : StatisticsAnswer(.electable, idle.asList, findings, missing: lacks + group.missingLogs)
-  }
-
-  private func electability(_ own: (server: ServerID, end: LogEnd, at: Stamp), betterLogs: [ServerID])
-    -> Electability
-  {
-    Electability(
-      server: own.server, lastIndex: own.end.index.value, lastTerm: own.end.term.value,
-      betterLogs: betterLogs,
-      lines: [own.at.position])
   }
 }

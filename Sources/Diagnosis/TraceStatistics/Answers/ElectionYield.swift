@@ -16,8 +16,7 @@ struct ElectionYield {
     self.group = group
     let all = LogSighting.all(group.servers)
     termsOfEntries = Set(all.lazy.map(\.end.term))
-    // After a term regression, which `turn` counts, term numbers are ambiguous.
-    sightings = group.leaderTerms.last?.turn ?? 0 > 0 ? [] : all
+    sightings = group.termsWentBack ? [] : all
   }
 
   /// Detects a series of leaders, from `term` on, that appended no more than their no-op entries.

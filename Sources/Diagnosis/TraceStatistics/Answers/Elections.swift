@@ -30,31 +30,24 @@ struct Elections {
       leaders: leaders.count, elections: elections == 0 && !group.attempts.isEmpty ? nil : elections,
       preVoteRounds: preVotes)
     let (storm, logs) = (storm(), ElectionYield(group))
-    let attempts = group.attempts.map { attempts in
-      ElectionAttempts(
-        server: attempts.server, count: attempts.stamps.count,
-        lines: [attempts.stamps.first, attempts.stamps.last].compactMap { $0?.position }.uniqued)
-    }
     let wins = Dictionary(grouping: leaders, by: \.leader)
     let winners = group.participants.compactMap { server in
       wins[server].map { ElectionWins(server: server, count: $0.count, lines: $0[0].line.asList) }
     }
     return StatisticsAnswer(
-      .elections, [count], leaderlessTerms(elections: count.elections ?? 0, logs).asList, storm.asList,
-      storm.flatMap { logs.progress(since: $0.first) }.asList, logs.emptyTerms.asList, winners, attempts,
+      .elections, [count], leaderlessTerms(rises, elections: count.elections ?? 0, logs).asList, storm.asList,
+      storm.flatMap { logs.progress(since: $0.first) }.asList, logs.emptyTerms.asList, winners,
+      group.attempts,
       missing: (group.hasTimes ? [] : [.times]) + group.missingLogs)
   }
 
   /// The terms of the trace that had no leader, and how fast the term rose.
-  private func leaderlessTerms(elections: Int, _ logs: ElectionYield) -> LeaderlessTerms? {
-    let rises = group.servers.compactMap { termRises(of: $0) }
+  private func leaderlessTerms(_ rises: [Rises], elections: Int, _ logs: ElectionYield) -> LeaderlessTerms? {
     guard var lowest = rises.map(\.first.term).min(), let highest = rises.map(\.last.term).max() else {
       return nil
     }
     // Some implementations bootstrap a cluster in term 1 without an election.
-    if lowest == .zero, !group.campaigns.contains(where: { $0.term == Term(1) && !$0.isPreVote }),
-      !group.leaderTerms.contains(where: { $0.term == Term(1) })
-    {
+    if lowest == .zero, group.elections(in: Term(1)).isEmpty, group.leaders[Term(1)] == nil {
       lowest = Term(1)
     }
     guard highest > lowest else { return nil }
@@ -111,25 +104,23 @@ struct Elections {
   /// These are the first leader's term, terms whose leader committed or lasted over a third of the window, and terms that follow
   /// a crash, a planned stop or a leadership transfer.
   private var excused: Set<Term> {
-    var terms = Set(group.leaderTerms.prefix(1).map(\.term))
-    for campaign in group.campaigns where campaign.transferredBy != nil {
-      campaign.term.map { _ = terms.insert($0) }
+    let served = group.leaderTerms.lazy.filter { $0.firstCommit != nil || hasLasted($0) }
+    let transfers = group.campaigns.lazy.filter { $0.transferredBy != nil }
+    let stops = history.ends.lazy.filter {
+      $0.reason.isPlanned || [.killed, .fatalError].contains($0.reason)
     }
-    for leaderTerm in group.leaderTerms {
-      let led = leaderTerm.begin.duration(to: leaderTerm.last ?? leaderTerm.begin).value ?? 0
-      if leaderTerm.firstCommit != nil || led > options.stormWindow / 3 { terms.insert(leaderTerm.term) }
-    }
-    for end in history.ends where end.reason.isPlanned || end.reason == .killed || end.reason == .fatalError {
-      if let term = end.successor?.term { terms.insert(term) }
-    }
-    return terms
+    return Set(group.leaderTerms.prefix(1).map(\.term)).union(served.map(\.term)).union(
+      transfers.compactMap(\.term)
+    ).union(stops.compactMap(\.successor?.term))
+  }
+
+  private func hasLasted(_ led: LeaderTerm) -> Bool {
+    led.begin.duration(to: led.last ?? led.begin).value ?? 0 > options.stormWindow / 3
   }
 
   private func storm() -> ElectionStorm? {
     let excused = excused.sorted()
-    let lasting = group.leaderTerms.compactMap {
-      $0.begin.duration(to: $0.last ?? $0.begin).value ?? 0 > options.stormWindow / 3 ? $0.term : nil
-    }.sorted()
+    let lasting = group.leaderTerms.compactMap { hasLasted($0) ? $0.term : nil }.sorted()
     return group.servers.compactMap { longestStorm(of: $0, excused, lasting: lasting) }.max {
       $0.count < $1.count
     }

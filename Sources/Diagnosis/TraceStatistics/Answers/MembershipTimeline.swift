@@ -4,18 +4,14 @@ import TraceCore
 ///
 /// Raft §6, dissertation chapter 4.
 struct MembershipTimeline {
-  private let group: GroupRecord
-  private let changes: [ClusterHistory.MembershipChange]
-
-  init(_ group: GroupRecord, _ history: ClusterHistory) {
-    (self.group, changes) = (group, history.membershipChanges)
-  }
+  let group: GroupRecord
+  let history: ClusterHistory
 
   var answer: StatisticsAnswer {
     let facts = [any Fact](
       joining: group.troubles(TroubleReport.Trouble.operatorActions + [.noVoters]),
-      group.troubles([.notVoter]).filter(\.isFromNonvoter), outsiders, loopbackAddresses, changes,
-      configurations,
+      group.troubles([.notVoter]).filter(\.isFromNonvoter), outsiders, loopbackAddresses,
+      history.membershipChanges, configurations,
       reports(of: .memberAdded), reports(of: .memberRemoved))
     guard !facts.isEmpty else { return .notObservable(.membership, [.memberships]) }
     return StatisticsAnswer(.membership, facts, missing: group.missingLogs)

@@ -22,8 +22,9 @@ struct MissingEvidence {
     let unnamed = gaps.linesWithoutServer.filter { $0.value > 0 }
     return StatisticsAnswer(
       .missingEvidence,
-      inOrder(Array(unnamed.keys)).map { UnattributedLines(file: $0, count: unnamed[$0] ?? 0) },
-      missing.isEmpty ? peersWithoutLog() : missing, inOrder(gaps.empty).map { FileWithoutEvents(file: $0) },
+      inOrder(Array(unnamed.keys)).map { InputFlaw(kind: .unattributed($0, count: unnamed[$0] ?? 0)) },
+      missing.isEmpty ? peersWithoutLog() : missing,
+      inOrder(gaps.empty).map { InputFlaw(kind: .withoutEvents($0)) },
       group.servers.flatMap(remarks), group.troubles([.linesDropped]))
   }
 
@@ -48,21 +49,18 @@ struct MissingEvidence {
   private func remarks(_ record: ServerRecord) -> [any Fact] {
     var facts: [any Fact] = []
     let (server, times) = (record.server, record.times)
+    func add(_ kind: InputFlaw.Kind, at line: SourcePosition? = nil) {
+      facts.append(InputFlaw(kind: kind, subject: server, lines: line.asList))
+    }
     let files = Set(record.files.map { group.symbols[$0] }).count
-    if files > 1, !record.isFromDisk { facts.append(SplitLog(server: server, files: files)) }
+    if files > 1, !record.isFromDisk { add(.split(files: files)) }
     if record.leftOut > 0 { facts.append(IgnoredEvents(server: server, count: record.leftOut)) }
     let withTime = times.reduce(0) { $0 + $1.withTime }
     let steps = times.reduce(0) { $0 + $1.stepsBack }
-    if withTime == 0, record.eventCount > 0 {
-      facts.append(CoarseTimestamps(server: server, hasSeconds: false))
-    }
-    if withTime >= 5, times.allSatisfy({ $0.fractions == 0 }) {
-      facts.append(CoarseTimestamps(server: server, hasSeconds: true))
-    }
+    if withTime == 0, record.eventCount > 0 { add(.withoutTimes) }
+    if withTime >= 5, times.allSatisfy({ $0.fractions == 0 }) { add(.wholeSeconds) }
     if steps > 0, let largest = times.compactMap(\.largestStepBack).max(by: { $0.duration < $1.duration }) {
-      facts.append(
-        BackwardTimestamps(
-          server: server, count: steps, largestStep: largest.duration, lines: [largest.at.position]))
+      add(.backwardTimes(count: steps, largestStep: largest.duration), at: largest.at.position)
     }
     return facts
   }

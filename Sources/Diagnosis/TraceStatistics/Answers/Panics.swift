@@ -27,17 +27,10 @@ struct Panics {
       $0.isStart && $0.stamp.position.file == panic.first.position.file
         && $0.stamp.position <= panic.first.position
     }
-    if case .start(let recovered)? = start?.kind, let end = recovered.lastHeldIndex,
-      end.rawValue < index.rawValue
-    {
-      fact.wereMissingAtStart = true
-    }
+    guard let start, case .start(let recovered) = start.kind else { return fact }
     // One line can report both the start and the panic.
-    if start?.stamp.position == panic.first.position {
-      fact.wereMissingAtStart = true
-    } else if let start {
-      fact.lines.append(start.stamp.position)
-    }
+    fact.lines = [panic.first.position, start.stamp.position].uniqued
+    fact.wereMissingAtStart = fact.lines.count == 1 || recovered.lastHeldIndex ?? index < index
     return fact
   }
 }

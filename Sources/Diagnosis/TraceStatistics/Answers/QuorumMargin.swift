@@ -5,23 +5,16 @@ import TraceCore
 /// A server counts if it voted for the leader or followed it at any point of the term. The count is a lower bound: the election
 /// itself proves a quorum.
 struct QuorumMargin {
-  private let group: GroupRecord
-  private let shortages: [ClusterHistory.VoterShortage]
-
-  init(_ group: GroupRecord, _ history: ClusterHistory) {
-    (self.group, shortages) = (group, history.shortages)
-  }
+  let group: GroupRecord
+  let history: ClusterHistory
 
   var answer: StatisticsAnswer {
     let followers = followers()
-    let contested = Set(
-      Dictionary(grouping: group.leaderTerms, by: \.term).filter { $0.value.count > 1 }.keys)
     let stable = everybodysTerms(followers)
     let shown = Set(group.servers.flatMap(\.configurations).uniqued.map(voters(of:)))
     let order = Dictionary(uniqueKeysWithValues: zip(group.participants, 0...))
     let findings = group.leaderTerms.compactMap { leaderTerm -> TermParticipation? in
-      guard !contested.contains(leaderTerm.term),
-        let with = followers[leaderTerm.term],
+      guard group.leaders[leaderTerm.term]?.count == 1, let with = followers[leaderTerm.term],
         let voters = voters(of: leaderTerm, stable, shown: shown),
         // A single-voter configuration with other followers is out of date: members were added without a line.
         voters.count > 1 || with.isSubset(of: voters)
@@ -32,7 +25,7 @@ struct QuorumMargin {
         server: leaderTerm.leader, term: leaderTerm.term, count: count, voters: voters.count,
         absent: absent.map { group.participants[$0] }, lines: [leaderTerm.begin.position])
     }
-    let troubles = [any Fact](joining: group.troubles([.quorumMissing]), shortages)
+    let troubles = [any Fact](joining: group.troubles([.quorumMissing]), history.shortages)
     guard !findings.isEmpty || !troubles.isEmpty else {
       let lack = group.leaderTerms.isEmpty ? Lack.leaders : group.latest == nil ? .memberships : .voters
       return .notObservable(.quorumMargin, [lack] + group.missingLogs)
@@ -76,11 +69,7 @@ struct QuorumMargin {
     for milestone in group.history(of: leaderTerm.leader)?.memberships ?? [] {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       if let term = milestone.term, term > leaderTerm.term { break }
-      if let end = leaderTerm.end?.position, milestone.stamp.position.file == end.file,
-        milestone.stamp.position >= end
-      {
-        break
-      }
+      if let end = leaderTerm.end, end.isAbove(milestone.stamp) || end == milestone.stamp { break }
       if milestone.term == leaderTerm.term, let latest, voters(of: latest) != voters(of: id) { return nil }
       latest = id
     }

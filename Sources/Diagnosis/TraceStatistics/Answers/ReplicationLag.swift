@@ -10,16 +10,10 @@ struct ReplicationLag {
   let group: GroupRecord
 
   var answer: StatisticsAnswer {
-    var findings: [FollowerLag] = []
-    for history in group.servers {
-      for work in history.works {
-        for (follower, lag) in work.lags.sorted(by: { group.isBefore($0.key, $1.key) }) {
-          findings.append(
-            FollowerLag(
-              server: history.server, follower: group.symbols.canonical(follower),
-              largest: Int(clamping: lag.largest),
-              last: Int(clamping: lag.last), lines: [lag.largestAt.position, lag.lastAt.position].uniqued))
-        }
+    let findings = group.servers.flatMap { record in
+      record.works.flatMap { $0.lags.sorted { group.isBefore($0.key, $1.key) } }.map { follower, lag in
+        EntryLag(
+          server: record.server, follower: group.symbols.canonical(follower), lag: lag, lines: lag.lines)
       }
     }
     let all = [any Fact](joining: stuckFollowers, snapshots, findings)
@@ -35,11 +29,8 @@ struct ReplicationLag {
         let showsOwn = group.history(of: follower)?.contacts.sent[group.symbols.canonical(run.leader)] != nil
         guard follower == history.server || !showsOwn else { return nil }
         return StuckFollower(
-          server: follower, leader: group.symbols.canonical(run.leader), term: run.term,
-          lowestPrevious: run.previous,
-          lastIndex: run.lastIndex, count: run.rejections.count,
-          duration: run.rejections.duration(clock: history.server),
-          lines: run.rejections.lines)
+          server: follower, leader: group.symbols.canonical(run.leader), run: run,
+          duration: run.rejections.duration(clock: history.server), lines: run.rejections.lines)
       }
     }
   }
@@ -47,22 +38,20 @@ struct ReplicationLag {
   /// One series per receiver, from either its own lines or the senders', because both report the same snapshots.
   private var snapshots: [SnapshotSeries] {
     var most: [ServerID: SnapshotSeries] = [:]
-    var sent: [ServerID: [Contact]] = [:]
+    var sent: [ServerID: [Repetition]] = [:]
     for history in group.servers {
       for (name, (transfers, index)) in history.snapshots.flatMap({ $0.receivers.sorted { $0.key < $1.key } })
       {
         let receiver = group.symbols.canonical(name)
         if receiver != history.server { sent[receiver, default: []].append(transfers) }
         guard transfers.count > most[receiver]?.count ?? 0 else { continue }
-        let time = transfers.first.duration(to: transfers.last)
         let isLoop =
           transfers.count >= Self.loopMinimum
-          && (time.value ?? .max) / Int64(transfers.count - 1) <= Thresholds.snapshotLoop
+          && (transfers.length ?? .max) / Int64(transfers.count - 1) <= Thresholds.snapshotLoop
         most[receiver] = SnapshotSeries(
           server: receiver, count: transfers.count, lastIndex: index,
-          duration: transfers.count > 1 ? DurationBounds(exactly: time, clock: history.server) : nil,
-          isLoop: isLoop,
-          lines: [transfers.first.position, transfers.last.position].uniqued)
+          duration: transfers.count > 1 ? transfers.duration(clock: history.server) : nil,
+          isLoop: isLoop, lines: transfers.lines)
       }
     }
     // Several leaders together may have sent more snapshots than any one log shows.

@@ -34,10 +34,8 @@ struct Timers {
   }
 
   private func setting(of history: ServerRecord) -> TimerSetting? {
-    guard let reported = history.troubles.last(where: { $0.trouble == .electionTimeout && $0.longest != nil })
-    else { return nil }
-    return reported.longest.map {
-      TimerSetting(server: history.server, timeout: $0, lines: [reported.longestAt.position])
+    history.troubles.last { $0.trouble == .electionTimeout && $0.longest != nil }.map {
+      TimerSetting(server: history.server, timeout: $0.longest ?? 0, lines: [$0.longestAt.position])
     }
   }
 
@@ -129,20 +127,18 @@ struct Timers {
   private func troubles(longerThan timeout: Int64) -> [LongDelay] {
     group.servers.compactMap { history in
       var setting = timeout
-      var worst: (spell: Sign, timeout: Int64)?
-      for spell in history.troubles {
-        guard let length = spell.longest else { continue }
-        if spell.trouble == .electionTimeout { setting = length }
-        if [.slowDisk, .stalled, .lateHeartbeat].contains(spell.trouble),
-          length > max(setting, worst?.spell.longest ?? 0)
-        {
-          worst = (spell, setting)
-        }
+      var worst: LongDelay?
+      for sign in history.troubles {
+        guard let length = sign.longest else { continue }
+        if sign.trouble == .electionTimeout { setting = length }
+        guard [.slowDisk, .stalled, .lateHeartbeat].contains(sign.trouble),
+          length > max(setting, worst?.length ?? 0)
+        else { continue }
+        worst = LongDelay(
+          server: history.server, trouble: sign.trouble, length: length, timeout: setting,
+          lines: [sign.longestAt.position])
       }
-      guard let (spell, timeout) = worst else { return nil }
-      return LongDelay(
-        server: history.server, trouble: spell.trouble, length: spell.longest ?? 0, timeout: timeout,
-        lines: [spell.longestAt.position])
+      return worst
     }.sorted { $0.length > $1.length }
   }
 

@@ -21,7 +21,7 @@ extension FlatForm {
         by: $0.onlyCandidate)
     },
     FlatForm(ElectionWins.self) { Finding(kind: .reigns, count: $0.count) },
-    FlatForm(ElectionAttempts.self) { Finding(kind: .attempts, count: $0.count) },
+    FlatForm(Attempts.self) { Finding(kind: .attempts, count: $0.count) },
     FlatForm(RepeatedTerm.self) { Finding(kind: .termRepeated, term: $0.term) },
     FlatForm(SlowLogGrowth.self) {
       Finding(
@@ -161,19 +161,21 @@ extension FlatForm {
     },
     FlatForm(CommitStall.self) {
       Finding(
-        kind: .commitStalled, others: $0.followers, term: $0.term, index: $0.acknowledged,
-        earlierIndex: $0.commitIndex, count: $0.count, duration: $0.duration)
+        kind: .commitStalled, others: $0.followers, term: $0.stall.term, index: $0.stall.acknowledged,
+        earlierIndex: $0.stall.commit, count: $0.stall.persistence.count, duration: $0.duration)
     },
     FlatForm(QuorumCompletion.self) {
       Finding(kind: .quorumMaker, others: [$0.completer], count: $0.count, total: $0.total)
     },
-    FlatForm(FollowerLag.self) {
-      Finding(kind: .replicationLag, others: [$0.follower], count: $0.largest, total: $0.last)
+    FlatForm(EntryLag.self) {
+      Finding(
+        kind: $0.follower == nil ? .applyLag : .replicationLag, others: $0.follower.asList,
+        index: $0.follower == nil ? $0.lag.target : nil, count: $0.lag.largest, total: $0.lag.last)
     },
     FlatForm(StuckFollower.self) {
       Finding(
-        kind: .followerStuck, others: [$0.leader], term: $0.term, index: $0.lowestPrevious,
-        earlierIndex: $0.lastIndex, count: $0.count, duration: $0.duration)
+        kind: .followerStuck, others: [$0.leader], term: $0.run.term, index: $0.run.previous,
+        earlierIndex: $0.run.lastIndex, count: $0.run.rejections.count, duration: $0.duration)
     },
     FlatForm(SnapshotSeries.self) {
       Finding(
@@ -194,12 +196,10 @@ extension FlatForm {
         earlierIndex: $0.leaderEnd.index.next, entryTerm: $0.leaderEnd.term, count: $0.count,
         total: $0.acknowledgements, reason: $0.wereCommitted ? .wasCommitted : nil)
     },
-    FlatForm(StateMachineLag.self) {
-      Finding(kind: .applyLag, index: $0.commitIndex, count: $0.largest, total: $0.last)
-    },
     FlatForm(ApplyStall.self) {
       Finding(
-        kind: .applyStuck, index: $0.commitIndex, earlierIndex: $0.lastApplied, count: $0.reports,
+        kind: .applyStuck, index: $0.stall.commit, earlierIndex: $0.stall.applied,
+        count: $0.stall.reports.count,
         duration: $0.duration)
     },
   ]
@@ -234,7 +234,7 @@ extension FlatForm {
     FlatForm(Contradiction.self) {
       Finding(
         kind: $0.isBetweenLeaders ? .possibleRivals : .troubled,
-        others: $0.isBetweenLeaders ? [$0.firstServer, $0.secondServer] : [], term: $0.term,
+        others: $0.isBetweenLeaders ? $0.servers : [], term: $0.term,
         trouble: $0.subject == nil ? nil : .secondVote, contradiction: $0.witnesses)
     },
     FlatForm(UnloggedStep.self) {
@@ -246,15 +246,19 @@ extension FlatForm {
 
   private static let input: [FlatForm] = [
     FlatForm(MissingLog.self) { Finding(kind: .noLogOf, others: $0.candidates) },
-    FlatForm(FileWithoutEvents.self) { Finding(kind: .fileWithoutEvents, file: $0.file) },
-    FlatForm(UnattributedLines.self) { Finding(kind: .linesWithoutServer, count: $0.count, file: $0.file) },
-    FlatForm(SplitLog.self) { Finding(kind: .severalFiles, count: $0.files) },
-    FlatForm(BackwardTimestamps.self) {
-      Finding(
-        kind: .timeWentBack, count: $0.count,
-        duration: DurationBounds(upper: .known($0.largestStep), clock: $0.server))
+    FlatForm(InputFlaw.self) { flaw in
+      switch flaw.kind {
+      case .withoutEvents(let file): Finding(kind: .fileWithoutEvents, file: file)
+      case .unattributed(let file, let count): Finding(kind: .linesWithoutServer, count: count, file: file)
+      case .split(let files): Finding(kind: .severalFiles, count: files)
+      case .backwardTimes(let count, let step):
+        Finding(
+          kind: .timeWentBack, count: count,
+          duration: flaw.subject.map { DurationBounds(upper: .known(step), clock: $0) })
+      case .wholeSeconds: Finding(kind: .wholeSeconds)
+      case .withoutTimes: Finding(kind: .withoutTimes)
+      }
     },
-    FlatForm(CoarseTimestamps.self) { Finding(kind: $0.hasSeconds ? .wholeSeconds : .withoutTimes) },
     FlatForm(IgnoredEvents.self) { Finding(kind: .leftOut, count: $0.count) },
   ]
 

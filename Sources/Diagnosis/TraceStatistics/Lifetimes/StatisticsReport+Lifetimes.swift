@@ -48,9 +48,17 @@ extension Incident {
   fileprivate init(
     _ split: ClusterLifetime.Split, of beginning: LifetimeBeginning, evidence facts: [any Fact]
   ) {
-    let sign = SplitEvidence(
-      server: split.line.server, isCertain: split.isCertain, lines: [split.line.position])
-    let leader = split.leader.map { OtherLeader(server: $0.server, lines: [$0.position]) }
+    let sign = ServerNote(
+      party: .server(split.line.server),
+      predicate: split.isCertain
+        ? "rejected a message of the other cluster"
+        : "was probably still running in the earlier cluster after the new one had elected a leader",
+      lines: [split.line.position])
+    let leader = split.leader.map {
+      ServerNote(
+        party: .server($0.server), predicate: "became the last leader of the earlier cluster",
+        lines: [$0.position])
+    }
     self.init(
       split, founders: beginning.servers,
       evidence: [any Fact](joining: [beginning, sign], leader.asList, Array(facts.dropFirst())))

@@ -9,9 +9,7 @@ package struct Sighting {
 
   /// The same line as evidence for an earlier moment.
   func earlier(by nanoseconds: Int64) -> Sighting {
-    let own = stamp.time.map { WallTime(nanoseconds: $0.nanoseconds &- nanoseconds) }
-    return Sighting(
-      server: server, stamp: Stamp(position: stamp.position, time: own), time: time.map { $0 &- nanoseconds })
+    Sighting(server: server, stamp: stamp.shifted(by: 0 &- nanoseconds), time: time.map { $0 &- nanoseconds })
   }
 }
 
@@ -25,12 +23,7 @@ extension Sequence<Sighting> {
 /// It starts from the offsets that shared events show, or else from none. Each clock is then shifted by the least amount with
 /// which no message is received before it is sent, and no server follows a leader before its election.
 package struct CommonClock {
-  private struct Pair: Hashable {
-    var leader: ServerID
-    var follower: ServerID
-  }
-
-  private static let serverMaximum = 64
+  private typealias Pair = ClockOffsets.Pair
 
   let offsets: ClockOffsets
   private let hosts: HostClocks
@@ -40,7 +33,7 @@ package struct CommonClock {
 
   init(_ group: GroupRecord) {
     (offsets, hosts) = (group.offsets, group.clocks)
-    guard group.servers.count <= Self.serverMaximum else { return }
+    guard group.servers.count <= Thresholds.clockServers else { return }
     let delays = Self.delays(in: group)
     // The reference clocks come first, because the first server is not shifted.
     let all = group.servers.map(\.server)
@@ -48,13 +41,11 @@ package struct CommonClock {
     for (i, server) in servers.enumerated() {
       var (lower, upper) = (Int64.min, Int64.max)
       for placed in servers[..<i] {
-        var bounds = offsets.bounds(from: placed, to: server)
-        if !bounds.isConsistent {
-          bounds.upper = delays[Pair(leader: placed, follower: server)]
-          bounds.lower = delays[Pair(leader: server, follower: placed)].map { 0 &- $0 }
-        }
-        if let least = bounds.lower { lower = max(lower, least &- shift(of: placed)) }
-        if let most = bounds.upper { upper = min(upper, most &- shift(of: placed)) }
+        let bounds = offsets.bounds(from: placed, to: server)
+        let least = bounds?.lowerBound ?? delays[Pair(from: server, to: placed)].map { 0 &- $0 }
+        let most = bounds?.upperBound ?? delays[Pair(from: placed, to: server)]
+        if let least { lower = max(lower, least &- shift(of: placed)) }
+        if let most { upper = min(upper, most &- shift(of: placed)) }
       }
       // Of the offsets between the two bounds, choose the one closest to the estimate.
       let ahead = min(max(0 &- hosts.shift(of: server), min(lower, upper)), max(lower, upper))
@@ -83,7 +74,7 @@ package struct CommonClock {
         guard let leader = segment.leader, let term = segment.term, let seen = segment.begin.time.value,
           let elected = elections[Candidacy(group: 0, server: leader, term: term)]
         else { continue }
-        let pair = Pair(leader: leader, follower: record.server)
+        let pair = Pair(from: leader, to: record.server)
         delays[pair] = min(delays[pair] ?? .max, seen.nanoseconds &+ segment.begin.delayMaximum &- elected)
       }
     }

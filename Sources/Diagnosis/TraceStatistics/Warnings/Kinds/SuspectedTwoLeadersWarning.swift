@@ -10,7 +10,7 @@ extension WarningKind {
     holdsForGuess: true,
     title: { warning, words in
       (warning.facts[0] as? Contradiction).map {
-        "\(words.names([$0.firstServer, $0.secondServer])) both appear to lead \(words.term($0.term))"
+        "\(words.names($0.servers)) both appear to lead \(words.term($0.term))"
       }
     },
     rule: { evidence in

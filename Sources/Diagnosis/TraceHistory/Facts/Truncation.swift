@@ -1,6 +1,8 @@
 package import TraceCore
 
 /// Entries that a server removed from the end of its log (Raft §5.3).
+///
+/// Losing uncommitted entries is safe, because their clients received no acknowledgement.
 package struct Truncation: ServerFact {
   package var server: ServerID
   package var term: Term?
@@ -10,7 +12,7 @@ package struct Truncation: ServerFact {
   package var wasCommitted: Bool
   package var lines: [SourcePosition] = []
 
-  var count: Int? {
+  package var count: Int? {
     last.flatMap { $0 >= first ? Int(clamping: $0.rawValue - first.previous.rawValue) : nil }
   }
 

@@ -1,0 +1,21 @@
+package import TraceCore
+
+/// The largest and the last number of entries by which one index was behind another.
+package struct Lag: Hashable, Sendable {
+  package private(set) var largest = 0
+  package private(set) var last = 0
+  /// The index that was ahead at the largest lag.
+  package private(set) var target = LogIndex.zero
+  private var largestAt: SourcePosition
+  private var lastAt: SourcePosition
+
+  init(_ stamp: Stamp) { (largestAt, lastAt) = (stamp.position, stamp.position) }
+
+  package var lines: [SourcePosition] { [largestAt, lastAt].uniqued }
+
+  mutating func note(_ index: LogIndex, behind ahead: LogIndex, _ stamp: Stamp) {
+    last = ahead > index ? Int(clamping: ahead.rawValue - index.rawValue) : 0
+    lastAt = stamp.position
+    if last > largest { (largest, target, largestAt) = (last, ahead, stamp.position) }
+  }
+}
