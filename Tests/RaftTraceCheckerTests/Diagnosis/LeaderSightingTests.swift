@@ -50,6 +50,15 @@ import TraceFormat
     #expect(!claims.contains { $0.hasPrefix("LeaderInOffice") })
   }
 
+  @Test func aLostLeaderHasLeftOnlyIfItsFollowerNamesAnother() throws {
+    let hasLeft = try [3, 2].map { server in
+      let loss = "heartbeat timeout reached, starting election: last-leader=10.0.0.\(server):8300"
+      return try Excerpt(lines: [(0, loss), (9, Self.refusal)]).claims()
+        .contains("EndOfLeadership guessed leadershipEnded ?")
+    }
+    #expect(hasLeft == [true, false])
+  }
+
   @Test func onlyABriefSilenceOfTheFollowersPointsToTheLeader() throws {
     let causes = try [[40], [30, 35, 40]].map {
       try Self.stepDown(silentAt: $0).check().diagnosis.leadingIncident?.cause?.name

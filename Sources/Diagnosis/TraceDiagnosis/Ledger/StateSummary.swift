@@ -22,7 +22,11 @@ package struct StateSummary {
       sentences = [Sentence(text: "A later lifetime of the cluster has replaced this one.", claims: [])]
       return
     }
-    let when = isLive ? "Now" : ledger.all(.logShows).count == 1 ? "When the log ends," : "When the logs end,"
+    let when =
+      isLive
+      ? "Now"
+      : ledger.all(.logShows).count == 1 && situation.otherSides.isEmpty
+        ? "When the log ends," : "When the logs end,"
     guard !history.finalState.hasShutDown else {
       sentences = [Sentence(text: "\(when) all servers have shut down.", claims: ledger.current(.down))]
       return
@@ -38,15 +42,18 @@ package struct StateSummary {
       let text = "\(words.few(servers)) \(servers.count == 1 ? "is" : "are") in another cluster\(state)."
       sentences.append(Sentence(text: text, claims: []))
     }
-    if ledger.current(.leads, .hasLeader, .noLeader, .noQuorum).isEmpty,
-      case let lacking = ledger.current(.lacksLeader),
+    let isUndecided = ledger.current(.leads, .hasLeader, .noLeader, .noQuorum).isEmpty
+    if isUndecided, let refusal = ledger.all(.hasLeader).last, let text = refusal.fact?.sentence(words) {
+      sentences.append(Sentence(text: text, claims: [refusal]))
+    } else if isUndecided, case let lacking = ledger.current(.lacksLeader),
       !lacking.isEmpty, situation.otherSides.isEmpty,
       history.servers.count(where: { $0.state != .down }) != lacking.count || history.finalState.voters == nil
     {
       sentences.append(Sentence(text: "It is unknown whether the others have a leader.", claims: lacking))
     }
     sentences +=
-      (margin + ledger.all(.lacksEntries).prefix(1) + ledger.all(.termRose, .clockOffset).prefix(2)).map {
+      (margin.filter { $0.kind != .cutOff || situation.otherSides.isEmpty }
+      + ledger.all(.lacksEntries).prefix(1) + ledger.all(.termRose, .clockOffset).prefix(2)).map {
         let hint =
           $0.kind == .termRose
           ? " A slow disk or network, or a short election timeout, usually causes that many." : ""
@@ -69,15 +76,16 @@ package struct StateSummary {
   }
 
   private var leader: [Sentence] {
-    if let none = ledger.current(.noLeader).first {
-      return [Sentence(text: "there is \(none.isGuess ? "probably " : "")no leader", claims: [none])]
+    let views = joined(ledger.current(.hasLeader, .lacksLeader))
+    guard let id = ledger.timelines.cluster.atEnd.leader?.claim else { return lastKnownLeader + views }
+    let claim = ledger.claims[id]
+    guard claim.kind == .leads else {
+      return [Sentence(text: "there is \(claim.isGuess ? "probably " : "")no leader", claims: [claim])]
     }
-    guard let leads = ledger.current(.leads).first else {
-      return lastKnownLeader + joined(ledger.current(.hasLeader, .lacksLeader))
-    }
-    let isVouchedFor = !ledger.current(.hasLeader).isEmpty
-    return leads.isGuess && !isVouchedFor
-      ? lastKnownLeader : [Sentence(text: leads.clause(words), claims: [leads])]
+    let leads = [Sentence(text: claim.clause(words), claims: [claim])]
+    guard claim.isGuess else { return leads }
+    // A guess that rests only on silence is worded as what was last seen.
+    return ledger.current(.hasLeader).isEmpty ? lastKnownLeader : leads + views
   }
 
   private var lastKnownLeader: [Sentence] {

@@ -26,7 +26,9 @@ extension Rule {
         from: process.asList + [elected],
         assuming: seen.doubt(about: end), lines: end.lines, fact: end)
     }
-    for led in seen.history.unplacedLeaders.suffix(Thresholds.detail) where led.reason != nil {
+    for led in seen.history.unplacedLeaders.suffix(Thresholds.detail) {
+      let successor = led.witness.flatMap(seen.group.history)?.segments.last?.leader
+      guard led.reason != nil || led.isLost && successor ?? led.server != led.server else { continue }
       ledger.conclude(
         Proposition(.leadershipEnded, [.server(led.server)], term: led.term),
         during: seen.moment(led.lines.first),
@@ -50,11 +52,13 @@ extension Assumption {
 }
 
 extension Observations {
-  /// Marks the ends of leaderships and the outages that are guesses.
+  /// Marks the ends of leaderships and the outages that are guesses, and the shutdowns that may be seals.
   mutating func markGuesses() {
     for i in history.leaderships.indices {
       let leadership = history.leaderships[i]
       let isGuess = leadership.end.flatMap(doubt) != nil
+      let isSeal = mayOnlyBeSealed(leadership.leader, at: leadership.end?.moment.commonLatest ?? end)
+      history.leaderships[i].end?.isSeal = isSeal
       history.leaderships[i].end?.isGuess = isGuess
       history.leaderships[i].outageBefore.isGuess = doubt(aboutOutageBefore: leadership) != nil
       history.finalOutage?.isGuess = isGuess

@@ -11,7 +11,7 @@ extension Rule {
   ) { seen, ledger in
     let delays = ledger.reports.filter(\.problem.mayCostLeadership)
     var changes = ledger.all(.leadershipEnded).filter { claim in
-      claim.endReason.map { !$0.isPlanned && $0 != .killed && $0 != .fatalError } == true
+      claim.endReason.map { !$0.isPlanned && $0 != .killed && $0 != .fatalError } != false
         && (claim.fact as? ClusterHistory.LeadershipEnd)?.isReelectionOfOnlyVoter != true
     }
     for lost in seen.history.unplacedLeaders where lost.isLost && lost.witness != nil {

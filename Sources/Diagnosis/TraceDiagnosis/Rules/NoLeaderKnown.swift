@@ -61,11 +61,6 @@ extension Ledger {
     all(.lacksLeader).compactMap { $0.fact as? LeaderlessReports }
   }
 
-  /// Whether a server's lack of a leader is more than an ordinary election in which its log happens to end.
-  package func isLasting(_ lack: Claim) -> Bool {
-    lack.fact != nil || premises(of: lack).contains { $0.kind == .reported }
-  }
-
   /// Adds that a server has no leader when its log ends in a campaign, and when all logs end if that is soon after.
   fileprivate mutating func addCandidate(
     _ server: ServerID, in last: Segment, _ election: OngoingElection?, _ reports: [Report],
@@ -99,9 +94,10 @@ extension Observations {
   /// Whether a leader stepped down, and no log of any server shows a successor.
   fileprivate func isLastLeadership(_ claim: Claim) -> Bool {
     guard let end = claim.fact as? ClusterHistory.LeadershipEnd else { return false }
-    return end.successor == nil && end.isReportedByLeader && end.reason != .removed && evidence.hasAllLogs
-      && history.unplacedLeaders.isEmpty && history.finalOutage != nil
-      && !coverage.isNearEnd(claim.during.begin)
+    let showsEveryLeader = evidence.hasAllLogs && history.unplacedLeaders.isEmpty
+    let isVacant =
+      end.successor == nil && history.finalOutage != nil && !coverage.isNearEnd(claim.during.begin)
+    return showsEveryLeader && isVacant && end.isReportedByLeader && end.reason != .removed
   }
 
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.

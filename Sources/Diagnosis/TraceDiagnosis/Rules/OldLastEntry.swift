@@ -12,13 +12,9 @@ extension Rule {
     var requests: [ServerID: (term: Term, entry: Term, line: SourcePosition)] = [:]
     for record in seen.group.servers {
       for milestone in record.milestones {
-        var (candidate, term, log) = (
-          milestone.request?.candidate, milestone.request?.term, milestone.comparison?.candidateLog
-        )
-        if case .asked(_, _, let asked, let own) = milestone.kind {
-          (candidate, term, log) = (record.server, asked.value ?? milestone.term, own)
-        }
-        guard let candidate, let term, let entry = log?.term.value, term >= requests[candidate]?.term ?? term
+        guard let (candidate, asked, log) = milestone.candidacy(loggedBy: record.server),
+          let term = asked ?? milestone.term, let entry = log.term.value,
+          term >= requests[candidate]?.term ?? term
         else { continue }
         requests[candidate] = (term, entry, milestone.stamp.position)
       }
@@ -35,5 +31,13 @@ extension Rule {
         Proposition(.lacksEntries, [.server(server)], term: term, count: Int(clamping: gap)),
         during: seen.moment(line), .open, from: [], lines: [line])
     }
+  }
+}
+
+extension Milestone {
+  /// The candidate, the term and the last entry of a vote request, whichever end logged it.
+  fileprivate func candidacy(loggedBy server: ServerID) -> (ServerID, Term?, LogEnd)? {
+    if case .asked(_, _, let term, let log) = kind { return (server, term.value, log) }
+    return comparison.map { ($0.candidate, request?.term, $0.candidateLog) }
   }
 }

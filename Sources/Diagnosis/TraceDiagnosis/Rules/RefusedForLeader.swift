@@ -23,7 +23,7 @@ extension Rule {
       guard seen.coverage.isNearEnd(period.end, within: Thresholds.retry) else { continue }
       let says = Proposition(.hasLeader, [.server(voter)], others: run.last.leader.asList.map(Party.server))
       let election = OngoingElection(key[1], attempts: run.count, from: run.first, to: last, voter: voter)
-      let observed = ledger.observe(says, during: period, .open, lines: election.lines)
+      let observed = ledger.observe(says, during: period, .open, lines: election.lines, fact: election)
       // Requests that were queued during a partition arrive all at once.
       guard run.count >= Thresholds.repetitions, period.length >= Thresholds.failure || seen.end == 0,
         ledger.current(.down, about: .server(voter)).isEmpty

@@ -17,9 +17,8 @@ extension Rule {
       let last = lasts.max(by: { $0.term ?? .zero < $1.term ?? .zero }), let high = last.term, low < high,
       case let rise = high.rawValue - low.rawValue, rise >= Thresholds.unshownTerms
     else { return }
-    let elections = seen.group.allCampaigns.lazy.filter { !$0.isPreVote }
-      .compactMap(\.term)
-    let shown = UInt64(Set(elections).union(seen.group.leaders.keys).count { $0 > low && $0 <= high })
+    let shown = UInt64(
+      Set(seen.group.candidatesByTerm().keys).union(seen.group.leaders.keys).count { $0 > low && $0 <= high })
     guard rise - shown >= Thresholds.unshownTerms, shown * 2 < rise else { return }
     ledger.conclude(
       Proposition(.termRose, term: high, count: Int(clamping: rise)),

@@ -9,14 +9,15 @@ package struct OngoingElection: ServerFact {
   package var duration: DurationBounds
   /// Whether the other voters are too few to have a leader.
   package var isWholeCluster = false
-  /// The voter whose lines show the attempts, if the candidate has no log.
+  /// The voter whose lines show the attempts; nil for the candidate's own lines.
   package var voter: ServerID?
   package var lines: [SourcePosition] = []
 
   package func sentence(_ words: any Wording) -> String {
     if let voter {
       return
-        "\(words.name(voter)) had a leader, and turned down \(words.name(server)) \(words.times(attempts))."
+        "A vote for \(words.name(server)) was refused \(words.times(attempts)) "
+        + "by \(words.name(Party.server(voter))), which had a leader."
     }
     let time = duration.lower.value.map { "the last \(words.duration($0)) of its log" }
     guard attempts > 1 else {

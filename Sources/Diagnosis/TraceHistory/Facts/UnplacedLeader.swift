@@ -43,6 +43,8 @@ package struct UnplacedLeader: ServerFact {
       "\(leader) was \(doubt == .leadership ? "probably " : "")leader in \(range ?? words.term(term))."
     guard let reason else { return led }
     let lease = silence.map { " after \(words.duration($0)) without contact" } ?? ""
+    // A process may go on without its Raft group.
+    if reason == .shutdown { return "\(led) It then stopped Raft.\(rest)" }
     let peer = disruptor?.phrase(words) ?? heir.map { " to \(words.name($0))" } ?? ""
     return "\(led) It \(doubt == .end ? "probably " : "")\(reason.phrase)\(peer)\(lease).\(rest)"
   }

@@ -92,6 +92,18 @@ rules:
     event: voteRefused
   - line: "[term {currentTerm} {_:word}]:{_}Leader election vote request: Denying vote to candidate {candidate} for term {term} because replica has last-logged OpId of term: {after.lastLogTerm} index: {after.lastLogIndex}, which is greater than that of the candidate, which has last-logged OpId of term: {lastLogTerm} index: {lastLogIndex}."
     event: voteRefused
+  - line: "[term {_:int} {_:word}]:{_}Leader election vote request: Denying vote to candidate {$asker:word} for term {$asked} because {_}a valid leader to be alive{_}"
+    events:
+      - event: voteRefused
+        set: {candidate: $asker, term: $asked}
+      - event: troubleReported
+        set: {trouble: requestIgnored, peer: $asker}
+  - line: "[term {_:int} {_:word}]:{_}Leader pre-election vote request: Denying vote to candidate {$asker:word} for term {_:int} because {_}a valid leader to be alive{_}"
+    events:
+      - event: preVoteRefused
+        set: {candidate: $asker}
+      - event: troubleReported
+        set: {trouble: requestIgnored, peer: $asker}
   - line: "[term {_:int} {_:word}]:{_}Leader election vote request: Denying vote to candidate {candidate} for term {term} because {_}"
     event: voteRefused
   - line: "[term {_:int} {_:word}]:{_}Leader pre-election vote request: Denying vote to candidate {candidate} {_}"

@@ -182,8 +182,8 @@ rules:
 
   # The server whose entries a follower accepts, or would accept if it had the preceding ones, is the leader of its term.
   - line:
-      - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},'{$leader:word}'} from {_:int}"
-      - "{group:text}: follower did not have entry at {_:int} in {_:int}. Requesting {{{_:text},{$leader:word}} from {_:int}"
+      - "{group:text}: follower did not have entry at {_:int} in {$sent}. Requesting {{{_:text},'{$leader:word}'} from {_:int}"
+      - "{group:text}: follower did not have entry at {_:int} in {$sent}. Requesting {{{_:text},{$leader:word}} from {_:int}"
     event: leaderObserved
     set: {leader: $leader}
   # The sender of append_entries leads the message's term. An abdicating server was leader until now; term and role are separate
@@ -227,6 +227,13 @@ rules:
         set: {currentTerm: $led}
       - event: observed
         set: {after.role: leader}
+  # A leader that has sent an entry of this very term is no old one.
+  - line:
+      - "{group:text}: detected a new leader {{{group.alias:text},'{$named:word}'} in term {$now}"
+      - "{group:text}: detected a new leader {{{group.alias:text},{$named:word}} in term {$now}"
+    where: {$named: $leader, $now: $sent}
+    event: troubleReported
+    set: {trouble: leaderAssumed, peer: $leader, currentTerm: $now}
   # A follower that entered a new term without hearing from its leader names the old leader here, so the line proves only its own
   # term. A member that does not know its queue's name yet begins its lines with its own name.
   - line:

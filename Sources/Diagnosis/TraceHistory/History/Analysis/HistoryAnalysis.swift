@@ -39,10 +39,7 @@ package struct HistoryAnalysis {
 
   /// Adds all leaderships to the history, and returns those of the last term.
   private mutating func readLeaderships() -> [(led: LeaderTerm, end: LeaderEndAnalysis)] {
-    var candidates: [Term: Set<ServerID>] = [:]
-    for campaign in group.allCampaigns where !campaign.isPreVote {
-      if let term = campaign.term { candidates[term, default: []].insert(campaign.server) }
-    }
+    let candidates = group.candidatesByTerm().mapValues { Set($0) }
     let all = group.leaderTerms.isEmpty ? group.termlessLeaders : group.leaderTerms
     var earlier: [(led: LeaderTerm, end: LeaderEndAnalysis)] = []
     var rest = all[...]

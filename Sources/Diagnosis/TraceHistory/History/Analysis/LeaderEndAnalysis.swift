@@ -117,12 +117,9 @@ struct LeaderEndAnalysis {
   }
 
   private func reason(replacedBy next: LeaderTerm) -> EndReason {
-    if let transfer = led.transfer, transfer.to.map({ $0 == next.leader }) ?? true { return .transfer }
-    if [campaign, firstAttempt].contains(where: { $0?.transferredBy == led.leader })
-      || led.isLeadershipTransfer
-    {
-      return .transfer
-    }
+    let isHeir = led.transfer.map { $0.to ?? next.leader == next.leader } == true
+    let wasToldToCampaign = [campaign, firstAttempt].contains { $0?.transferredBy == led.leader }
+    if isHeir || wasToldToCampaign || led.isLeadershipTransfer { return .transfer }
     if removal != nil || isRemovedByOwnLines || isDropped(by: next.leader) { return .removed }
     if let process { return Self.reason(for: process) }
     let isLate = learnedLate
@@ -270,17 +267,13 @@ struct LeaderEndAnalysis {
   }
 
   private func lastConfiguration(of record: ServerRecord) -> ConfigurationID? {
-    for milestone in record.memberships.reversed() {
-      guard case .configuration(let id, _) = milestone.kind else { continue }
-      let (shown, begin) = (milestone.stamp.position, led.begin.position)
-      if let end = led.end?.position, shown.file == end.file,
-        shown > end || shown == end && led.endsWithRestart
-      {
-        continue
-      }
-      return shown.file == begin.file && shown < begin ? nil : id
+    let last = record.memberships.last {
+      (led.endsWithRestart ? led.end?.isAtOrAbove($0.stamp) : led.end?.isAbove($0.stamp)) != true
     }
-    return nil
+    guard let last, !last.stamp.isAbove(led.begin), case .configuration(let id, _) = last.kind else {
+      return nil
+    }
+    return id
   }
 
   /// Whether the successor reports before its campaign that its leader no longer has a vote.

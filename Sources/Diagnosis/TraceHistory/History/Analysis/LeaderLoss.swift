@@ -37,14 +37,9 @@ extension ServerRecord {
   /// The line from which the server certainly had no leader in a segment; a term that it led itself has no other leader.
   private func leaderlessSince(_ place: Int, _ mayBeLed: (Term) -> Bool) -> Stamp? {
     let segment = segments[place]
-    guard !hidesTerms(in: place) else { return nil }
-    if segment.isUp, segment.leader == nil, let term = segment.term, !mayBeLed(term) { return segment.begin }
-    if place > 0, segment.isUp, segment.leader == nil, let led = segments[place - 1].ledTerm,
-      led == segment.term
-    {
-      return segment.begin
-    }
-    return segment.leaderlessSince
+    guard segment.isUp, segment.leader == nil, !hidesTerms(in: place) else { return nil }
+    let hasNoLeader = segment.term.map { !mayBeLed($0) || segments[..<place].last?.ledTerm == $0 }
+    return hasNoLeader == true ? segment.begin : segment.leaderlessSince
   }
 
   /// Whether the server had no leader throughout a segment.

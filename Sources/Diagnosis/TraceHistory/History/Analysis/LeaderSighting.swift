@@ -64,12 +64,14 @@ extension ServerRecord {
         }
       }
     }
+    // A program that reports such refusals has other reasons for the rest.
+    let reportsRefusals = troubles.contains { $0.trouble == .requestIgnored }
     for milestone in milestones {
       switch milestone.kind {
       case .transferSent(let heir): add(.leaving(.transfer, peer: heir), server, milestone.stamp)
       case .transferReceived(let leader): add(.handedOver, leader, milestone.stamp)
       case .decided(let vote, let voter)
-      where !vote.isGranted && voter.leader ?? vote.candidate != vote.candidate:
+      where !vote.isGranted && !reportsRefusals && voter.leader ?? vote.candidate != vote.candidate:
         add(.refusal(candidate: vote.candidate, count: 1), voter.leader, milestone.stamp)
       default: break
       }

@@ -152,16 +152,10 @@ extension LeaderTerm {
   }
 
   mutating func extend(by later: LeaderTerm) {
-    firstCommit = firstCommit ?? later.firstCommit
-    last = later.last
-    lastTrouble = later.lastTrouble
-    end = later.end
-    endIsLate = later.endIsLate
-    lastLed = later.lastLed
-    ending = later.ending
-    lostQuorum = later.lostQuorum
-    standstill = later.standstill
-    transfer = later.transfer ?? transfer
+    let first = self
+    self = later
+    (begin, showsElection) = (first.begin, first.showsElection)
+    (firstCommit, transfer) = (first.firstCommit ?? firstCommit, transfer ?? first.transfer)
   }
 }
 
@@ -197,9 +191,7 @@ extension ServerRecord {
     // No term is known to be higher than an unknown one.
     let term = segment.term ?? Term(.max)
     var ending = LeaderTerm.Ending.steppedDown(termIsShown: next.termIsShown)
-    if let before = termBeforeCampaign(at: next) {
-      return .steppedDown(termIsShown: segment.term != nil && before <= term)
-    }
+    var campaign: Term?
     // If the previous line is a vote request with a higher term, that request ended the leadership.
     if !next.termIsShown, next.firstMilestone > segment.firstMilestone,
       case let before = milestones[next.firstMilestone - 1],
@@ -219,43 +211,13 @@ extension ServerRecord {
         if let now = milestone.term, now > term {
           ending = .higherTerm(by, isFromCandidate: isFromCandidate, term: now)
         }
-      case .campaign, .role, .follows, .asked, .heard, .answered, .decided, .transferSent,
-        .transferReceived,
-        .configuration:
-        break
-      }
-    }
-    return ending
-  }
-
-  /// The server's term before the campaign that begins a segment; nil if no campaign begins it.
-  ///
-  /// A candidate increments its term by one. If it led a still earlier term, the end of that leadership is not shown.
-  private func termBeforeCampaign(at next: Segment) -> Term? {
-    let line = milestones[min(next.firstMilestone, milestones.count)...].prefix {
-      $0.stamp == next.begin
-    }
-    guard !line.contains(where: { $0.endsIncarnation }) else { return nil }
-    for milestone in line {
-      switch milestone.kind {
-      case .campaign(let term?, _), .campaign(_, let term?): return term.previous
-      case .role(.candidate): if let term = milestone.term { return term.previous }
+      case .campaign(let shown, let next): campaign = campaign ?? shown ?? next
+      case .role(.candidate): campaign = campaign ?? milestone.term
       default: break
       }
     }
-    return nil
+    // A candidate increments its term by one. If it led a still earlier term, the end of that leadership is not shown.
+    return campaign.map { .steppedDown(termIsShown: segment.term != nil && ($0 <= term || $0 == term.next)) }
+      ?? ending
   }
-}
-
-extension Milestone {
-  fileprivate var endsIncarnation: Bool {
-    switch kind {
-    case .start, .stop, .crash: true
-    default: false
-    }
-  }
-}
-
-extension Term {
-  fileprivate var previous: Term { Term(rawValue == 0 ? 0 : rawValue - 1) }
 }
