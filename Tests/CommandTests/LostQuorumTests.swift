@@ -11,7 +11,11 @@ struct LostQuorumTests {
 
   @Test(arguments: [
     (
-      "tally", ["cannot reach maple-1 and maple-2, which leaves it no majority of the 3 voters"],
+      "tally",
+      [
+        "cannot reach maple-1 and maple-2, which leaves it no majority of the 3 voters",
+        "Also missing: maple-1 (connection refused)",
+      ],
       "8201 is unreachable"
     ),
     (
@@ -22,7 +26,11 @@ struct LostQuorumTests {
     ("elected-learner", ["vc leads term 5 and va is unreachable"], "no quorum"),
     ("no-voters", ["k7.log:4 server 7 could not start an election because it knows no voters"], "CONFORMS"),
     (
-      "two-cluster-ids", ["m3 has no leader", "m1 and m2 are in another cluster, in which m2 leads term 3"],
+      "two-cluster-ids",
+      [
+        "m3 has no leader", "The cluster ID of m1 and m2 differed",
+        "m1 and m2 are in another cluster, in which m2 leads term 3",
+      ],
       "add the log"
     ),
     ("three-faults", ["at most 2 of 5 voters", "Cause: n5 shut down", "Start n5"], "Also seen"),
@@ -42,6 +50,13 @@ struct LostQuorumTests {
     let text = try run("sed '\(edit)' maple-0.log | raft-trace check -", in: "tally")
     #expect(
       text.contains("has no leader") && !text.contains("3 voters") && !text.contains("last count"), "\(text)")
+  }
+
+  @Test(arguments: [4, 12])
+  func onlyAFinishedRoundShowsTheMajority(lines: Int) throws {
+    let text = try run("head -\(lines) etcd.log | raft-trace check -", in: "two-voters")
+    #expect(text.contains("has no leader"), "\(text)")
+    #expect((text.contains("needs 2 votes") || text.contains("needed 2")) == (lines > 4), "\(text)")
   }
 
   @Test func jsonHasTheMissingVotersAndTheEndOfAnIncident() throws {

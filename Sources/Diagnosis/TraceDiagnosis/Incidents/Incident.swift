@@ -37,7 +37,7 @@ package struct Incident: Sendable {
   /// Whether it lasts until the logs end.
   package internal(set) var isOngoing = false
   /// The servers that the cause is about.
-  package internal(set) var culprits: [Party] = []
+  package var culprits: [Party] = []
   /// The servers that logged the cause.
   package internal(set) var reporters: [Party] = []
   /// The servers that the impact is about; empty for the whole cluster.
@@ -69,7 +69,7 @@ package struct Incident: Sendable {
   /// How far the servers' own timestamps may be from the common clock of `interval`, in nanoseconds.
   var clockShift: Int64 = 0
   var endOfLogs: Int64?
-  /// Whether a line shows the end. Otherwise it is only the last sign of the incident.
+  /// Whether a line shows the end; otherwise it is only the last sign of the incident.
   package internal(set) var isEndShown = false
 
   /// When it ended, on the group's common clock; nil if it is ongoing, or without timestamps.
@@ -142,10 +142,18 @@ package struct Incident: Sendable {
     return effect + (summary.map { ": \($0)" } ?? "")
   }
 
-  /// The cause as a sentence.
+  /// The cause as a sentence, and the voters that are missing for other reasons.
   package func explanation(_ words: any Wording) -> String? {
-    cause.map {
+    let others = missingVoters.filter { !culprits.contains($0.party) && $0.explanation?.says.cause != cause }
+      .map { voter in
+        let reason =
+          voter.explanation?.says.cause.map { words.escaped($0.summary) } ?? voter.fault.clause(words)
+        return
+          "\(words.name(voter.party)) (\(voter.explanation?.isGuess == true ? "probably " : "")\(reason))"
+      }
+    return cause.map {
       $0.statement(about: culprits, reporters: reporters, address: address, words).asSentenceStart
+        + (others.isEmpty ? "" : " Also missing: \(words.list(others.uniqued, "and")).")
     }
   }
 

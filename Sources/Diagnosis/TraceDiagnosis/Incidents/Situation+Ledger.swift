@@ -32,7 +32,8 @@ extension Situation {
     if seen.seesAllLogs, files.reduce(0, { $0 + Int($1.last?.position.line ?? 0) }) <= Thresholds.pasteLines {
       let named = incidents.map(\.cause)
       let rest = problems.filter {
-        $0.status != .ended && !$0.isNoise && $0.level > .routine && !named.contains($0.cause)
+        $0.status != .ended && !$0.isNoise
+          && ($0.level > .routine || !files.contains(where: \.hasRoutineLines)) && !named.contains($0.cause)
       }
       restOfPaste = rest.map(\.cause).uniqued.compactMap { cause in
         ProblemBuilder.merged(rest.filter { $0.cause == cause })
@@ -89,9 +90,11 @@ extension Situation {
     }
     // An address may be that of a member, or of the server of a file that never names itself.
     let addresses = (worst.culprits + worst.effects.flatMap(\.says.others)).uniqued.filter {
-      if case .address = $0 { true } else { false }
+      if case .address = $0 { true } else { $0.server.map(group.participants.contains) == false }
     }
-    missingLogs = members.isEmpty && group.servers.count < 2 ? addresses : members.map(Party.server)
+    missingLogs =
+      (members.isEmpty || worst.victims.contains(where: addresses.contains)) && group.servers.count < 2
+      ? addresses : members.map(Party.server)
     if group.servers.count > 1, group.servers.contains(where: { group.symbols.isNamedByFile($0.server) }) {
       missingLogs = []
     }

@@ -34,6 +34,9 @@ extension Claim {
     case .voters:
       let names = words.names(subjects.compactMap(\.server))
       return "the \(isPlural ? "voters" : "only voter") \(be)\(names)"
+    case .tally where !says.others.isEmpty:
+      return
+        "\(who) \(probably)needs \(says.count ?? 0) votes, and falls short with no answer from \(others)"
     case .tally:
       let needed = says.count ?? 0
       return
@@ -62,7 +65,7 @@ extension Claim {
     case .cannotJoin: return "\(who) \(verb("cannot", "cannot", "failed to")) join the cluster"
     case .unreachable: return "\(who) \(be)unreachable"
     case .cutOff:
-      return "\(who) \(cannot) reach \(others)"
+      return "\(who) \(cannot) \(says.cause == nil ? "reach" : "work with") \(others)"
         + (says.count.map { ", which leaves it no majority of the \($0) voters" } ?? "")
     case .hasLeader: return "\(who) \(has) a leader"
     case .lacksEntries:

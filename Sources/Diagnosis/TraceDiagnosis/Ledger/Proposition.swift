@@ -11,7 +11,7 @@ package struct Proposition: Hashable, Sendable {
     /// The other logged an error about the subject.
     case reported
     case voters
-    /// When the subject last counted, fewer voters answered than the `count` that it needs.
+    /// When the subject last counted, fewer voters answered than the `count` that it needs; the others did not.
     case tally
     case elected
     case leadershipEnded

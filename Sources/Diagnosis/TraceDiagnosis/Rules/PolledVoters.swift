@@ -33,6 +33,11 @@ extension Rule {
     ledger.conclude(
       Proposition(.voters, voters), during: Interval(own.during.begin, seen.end), .current, from: [own],
       assuming: .membershipUnchanged)
+    guard case let needed = Quorum.majority(of: voters.count), voters.count - poll.silent.count < needed
+    else { return }
+    ledger.conclude(
+      Proposition(.tally, own.says.others, others: poll.silent.map(Party.server), count: needed),
+      during: own.during, .open, from: [own])
   }
 }
 
@@ -41,23 +46,23 @@ extension ServerRecord {
 }
 
 extension Observations {
-  fileprivate typealias Poll = (server: ServerID, line: SourcePosition, isExact: Bool)
+  fileprivate typealias Poll = (server: ServerID, line: SourcePosition, isExact: Bool, silent: [ServerID])
 
-  /// A server's last tally, if one more voter would need one more vote. It is exact if it names all the others.
+  /// A server's last tally, if one more voter would need one more vote; it is exact if it names all the others.
   fileprivate func tally(of record: ServerRecord, _ members: [ServerID]) -> Poll? {
     guard let last = record.lastTally, !members.count.isMultiple(of: 2),
       last.votesNeeded == Quorum.majority(of: members.count)
     else { return nil }
     let silent = record.troubles.filter { $0.last.position == last.last.position }.compactMap(\.peer)
-    return (record.server, last.last.position, Set(silent + [record.server]) == Set(members))
+    return (record.server, last.last.position, Set(silent + [record.server]) == Set(members), [])
   }
 
-  /// The last round that a candidate finished, if it asked all the others. The end of a log may cut a round short.
+  /// The last round that a candidate finished, if it asked all the others; the end of a log may cut a round short.
   fileprivate func requests(of record: ServerRecord, _ members: [ServerID]) -> Poll? {
     guard record.segments.last?.isCampaigning == true,
       let round = group.campaigns(of: record.server).dropLast().last, !round.asked.isEmpty,
       Set(round.asked.map(group.symbols.canonical) + [record.server]) == Set(members)
     else { return nil }
-    return (record.server, round.begin.position, false)
+    return (record.server, round.begin.position, false, round.asked.filter { !round.answered.contains($0) })
   }
 }

@@ -14,6 +14,11 @@ extension StatisticsReport {
       }
       groups[i].situation?.otherSides = others
       groups[i].situation?.missingLogs = []
+      guard rejecting.count == 2 else { continue }
+      for (place, incident) in groups[i].incidents.enumerated()
+      where incident.cause?.name == "ClusterIDMismatch" && incident.culprits.count == others[0].0.count {
+        groups[i].situation?.incidents[place].culprits = others[0].0.map(Party.server)
+      }
     }
   }
 }

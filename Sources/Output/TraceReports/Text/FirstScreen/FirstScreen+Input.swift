@@ -227,7 +227,7 @@ extension FirstScreen {
     if incident != nil || context.isLogWithoutEvents(report) {
       return run(["check", "--details"]) ?? .explain(incident?.cause?.name ?? "guess")
     }
-    if let warning = diagnosis.warnings.first { return .explain(warning.kind.name) }
+    if let warning = diagnosis.notableWarnings.first { return .explain(warning.kind.name) }
     if let deviation = report.deviations.first { return .explain(deviation.rule.name) }
     return run(areLogs ? ["stats"] : ["view"])
       ?? ShellCommand(["raft-trace", "explain"])
