@@ -50,4 +50,24 @@ struct SignTests {
     #expect(text.contains("failed to write to its disk"), "\(text)")
     #expect(text.contains("reported slow disk writes (twice,"), "\(text)")
   }
+
+  @Test("a warning that only a mapping recognizes has a cause, and a bare level is no error")
+  func mappedOnly() throws {
+    let log = (1...3).flatMap {
+      ["W0506 07:08:3\($0).250417      19 draft.go:622] applyCh entry took [1.3s] to handle: x", "Error"]
+    }
+    let text = try report(log, "check --format dgraph")
+    #expect(text.contains("SlowRequests") && !text.contains("“Error”"), "\(text)")
+  }
+
+  @Test("a failed connection to the former leader is about that server, and not about its resolved address")
+  func formerLeader() throws {
+    let text = try report(
+      [
+        "[WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader=b.test:8201",
+        #"[INFO]  storage.raft: entering candidate state: node="Node at a.test:8201 [Candidate]" term=9"#,
+        #"[ERROR] storage.raft: failed to make requestVote RPC: target="{Voter b b.test:8201}" error="dial tcp 192.0.2.7:8201: connect: connection refused""#,
+      ].map { "2025-04-09T10:00:01.021Z " + $0 })
+    #expect(text.contains("connected to b"), "\(text)")
+  }
 }

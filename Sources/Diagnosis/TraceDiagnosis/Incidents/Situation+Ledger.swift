@@ -32,8 +32,7 @@ extension Situation {
     if seen.seesAllLogs, files.reduce(0, { $0 + Int($1.last?.position.line ?? 0) }) <= Thresholds.pasteLines {
       let named = incidents.map(\.cause)
       let rest = problems.filter {
-        $0.status != .ended && !$0.isNoise
-          && ($0.level > .routine || !files.contains(where: \.hasRoutineLines)) && !named.contains($0.cause)
+        $0.status != .ended && !$0.isNoise && $0.level > .routine && !named.contains($0.cause)
       }
       restOfPaste = rest.map(\.cause).uniqued.compactMap { cause in
         ProblemBuilder.merged(rest.filter { $0.cause == cause })

@@ -18,7 +18,8 @@ extension Rule {
         $0.reporter == party && $0.interval.end >= start.time && $0.cause != Cause.peerSealed
           && ($0.level > .warning || $0.effect == .empty)
       }
-      guard last ?? .min < start.time, !hasOwnError, !seen.errors.hadLeader(party, after: start.time) else {
+      guard last ?? .min < start.time, !hasOwnError, !seen.errors.hadLeader(party, in: (start.time &+ 1)...)
+      else {
         continue
       }
       let refusals = reports.refusals(of: party).filter { $0.current != nil && $0.during.end > start.time }

@@ -144,7 +144,7 @@ private struct OwnErrors {
     let starts =
       problem.reporter.server.flatMap { seen.evidence.lifetimes[$0] }?.compactMap(\.start?.time) ?? []
     let start = (starts + (seen.errors.lastStart(of: problem.reporter)?.time).asList).max()
-    return seen.errors.hadLeader(problem.reporter, after: start ?? .min)
+    return seen.errors.hadLeader(problem.reporter, in: ((start ?? .min) &+ 1)...)
   }
 
   /// Whether a server logged an error once or twice and went on with its work.

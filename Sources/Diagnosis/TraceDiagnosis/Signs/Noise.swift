@@ -9,6 +9,8 @@ struct Noise {
     guard problem.level != .fatal, problem.cause != Cause.memberRemoved else { return false }
     if problem.isUnrepaired { return involvesFormerMember(problem) }
     if problem.cause == nil {
+      // A log viewer puts the level on a line of its own.
+      if ["error", "warning"].contains(problem.text.lowercased()) { return true }
       return problem.level <= .warning && (isNotice(problem) || isDuringShutdown(problem))
     }
     if problem.effect.isAboutLink {

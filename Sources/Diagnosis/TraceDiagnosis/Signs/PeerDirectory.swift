@@ -23,7 +23,10 @@ struct PeerDirectory {
 
   init(_ group: GroupRecord, _ logs: [FileErrors]) {
     let files = group.servers.flatMap { record in record.files.map { ($0, record.server) } }
-    self.init(group.participants, files: files, logs, group.symbols)
+    let formerLeaders = group.servers.flatMap {
+      $0.troubles.filter { $0.trouble == .leaderLost }.compactMap(\.peer)
+    }
+    self.init((group.participants + formerLeaders).uniqued, files: files, logs, group.symbols)
   }
 
   /// A directory of the servers that have lines in any group.

@@ -45,16 +45,9 @@ struct ProblemBuilder {
     }
     var bursts: [Key: [Problem]] = [:]
     var keys: [Key] = []
-    var troubles: [SourcePosition: TroubleReport.Trouble] = [:]
-    for record in evidence.group.servers where !errors.isEmpty {
-      // A panic is what follows from an error, and not its kind.
-      for sign in record.troubles where sign.trouble != .panic {
-        (troubles[sign.first.position], troubles[sign.last.position]) = (sign.trouble, sign.trouble)
-      }
-    }
+    let troubles = SignKinds.troubles(ofWordings: errors, in: evidence.group)
     for error in errors where error.match?.side != .ending && error.match?.cause.isProblem != false {
-      let trouble = error.bursts.compactMap { troubles[$0.first.position] ?? troubles[$0.last.position] }
-        .first
+      let trouble = troubles[Problem.form(of: error.text)]
       let parts = error.bursts.map { problem($0, of: error, mappedTo: trouble) }
       guard let first = parts.first, let cause = first.cause else {
         // `.address` only wraps the wording as part of the key.
@@ -95,10 +88,6 @@ struct ProblemBuilder {
   /// Whether a party's own log shows it with a leader in a period.
   func hadLeader(_ party: Party, in period: some RangeExpression<Int64>) -> Bool {
     leaderMarks[party]?.contains { period.contains($0.time) } == true
-  }
-
-  func hadLeader(_ party: Party, after time: Int64) -> Bool {
-    leaderMarks[party]?.contains { $0.time > time } == true
   }
 
   /// The last line that shows a party's process starting before it starts Raft.

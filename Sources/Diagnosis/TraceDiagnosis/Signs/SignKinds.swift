@@ -10,7 +10,6 @@ enum SignKinds {
   private static let causes = synonyms.merging([
     .slowApply: "SlowRequests", .slowRead: "SlowRequests", .readDropped: "NoLeader",
     .proposalDropped: "NoLeader",
-    .quorumLost: "NoQuorum",
   ]) { $1 }
   private static let troubles = Dictionary(uniqueKeysWithValues: zip(synonyms.values, synonyms.keys)).merging(
     [
@@ -19,6 +18,23 @@ enum SignKinds {
 
   static func cause(of trouble: TroubleReport.Trouble) -> Cause? {
     causes[trouble].flatMap { CauseTable.builtIn[$0] }
+  }
+
+  /// How the mapping reads each wording, which is the same in every group of a process.
+  static func troubles(ofWordings errors: [ErrorGroup], in group: GroupRecord) -> [String: TroubleReport
+    .Trouble]
+  {
+    var byLine: [SourcePosition: TroubleReport.Trouble] = [:]
+    for record in group.servers where !errors.isEmpty {
+      // A panic is what follows from an error, and not its kind.
+      for sign in record.troubles where sign.trouble != .panic {
+        (byLine[sign.first.position], byLine[sign.last.position]) = (sign.trouble, sign.trouble)
+      }
+    }
+    return errors.reduce(into: [:]) { result, error in
+      let found = error.bursts.compactMap { byLine[$0.first.position] ?? byLine[$0.last.position] }
+      if let trouble = found.first { result[Problem.form(of: error.text)] = trouble }
+    }
   }
 
   static func trouble(of problem: Problem) -> TroubleReport.Trouble? {
