@@ -47,6 +47,17 @@ struct PreciseErrorTests {
   @Test(arguments: [
     (certificate("before 2027-01-01T00:00:00Z"), "It is valid from 2027-01-01T00:00:00Z", "had expired"),
     (certificate("after 2026-01-01T00:00:00Z"), "It was valid until 2026-01-01T00:00:00Z", "was not yet"),
+    (
+      etcd(
+        1, "warn", "request cluster ID mismatch",
+        #""local-member-cluster-id":"da9","a":"1","b":"2","c":"3","remote-peer-cluster-id":"51d""#),
+      "local-member-cluster-id=da9 remote-peer-cluster-id=51d", "c=3"
+    ),
+    (
+      "[2026-03-09 08:15:00,000] INFO [RaftManager id=4] Insufficient remaining votes to become leader (rejected by [5, 6]). "
+        + "We will backoff before retrying election again (org.apache.kafka.raft.KafkaRaftClient)\n",
+      "refused their votes", "Start any"
+    ),
     (dropped(isActive: false), "[Unreachable]", "keep up"),
     (dropped(isActive: true), "[SendBufferFull]", "cannot reach"),
     (
@@ -76,7 +87,7 @@ struct PreciseErrorTests {
       InboundResponse(correlationId=70, data=VoteResponseData(errorCode=104), sourceId=5) (org.apache.kafka.raft.KafkaRaftClient)
       [2026-03-09 08:15:00,004] WARN [RaftManager id=4] Graceful shutdown timed out after 5000ms (org.apache.kafka.raft.KafkaRaftClient)
 
-      """, says: "The cluster ID of server 5 differed", not: "Start server 4")
+      """, says: "could not work with server 5: cluster ID mismatch", not: "Start server 4")
   }
 
   @Test func aConsequenceProvesNoCause() throws {
@@ -114,6 +125,16 @@ struct PreciseErrorTests {
   ])
   func aLeaderDoesNotHideAnError(line: String, words: String) throws {
     try expect(Self.leads + line, says: words, not: "Cause:")
+  }
+
+  @Test func aFatalLineNeedsNoLevel() throws {
+    let lines = [
+      "\(Self.own) [term: 1] received a MsgHeartbeat message with higher term from \(Self.peer) [term: 9]",
+      "\(Self.own) became follower at term 9",
+      "tocommit(70) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?",
+    ]
+    let log = lines.map { "Mar 09 08:15:00 ash etcd[7]: \($0)\n" }.joined()
+    try expect(log, says: "is down: lost data directory", not: "[FatalError]", options: "--details")
   }
 
   @Test func valuesAreRedacted() throws {

@@ -116,7 +116,7 @@
     - when: has already been bootstrapped
       detail: It had no log and started with initial-cluster-state=new, but a peer knew that this member had run before.
     - when: tocommit({commit}) is out of range [lastindex({last})]
-      detail: Its log ended at index {last}, but the leader took it to reach at least {commit}.
+      detail: It had {last} of at least {commit} entries.
 
 - name: DamagedData
   effect: stops
@@ -525,7 +525,7 @@
   effect: cuts
   permanent: true
   summary: certificate from an unknown authority
-  says: The certificate of {subject} was signed by an authority that its peer does not trust.
+  says: The certificate of {subject} was signed by an authority that the other side does not trust.
   confirm: Check the certificate of {subject} against its peer's CA, with `openssl verify -CAfile CA_FILE FILE`.
   repair: Give all servers the same CA certificate, and a certificate that this CA signed. Restart those that you changed.
   words:
@@ -539,6 +539,9 @@
     - fatal - unknown ca
     - unknown_ca
   mirrored: ["remote error: tls: unknown certificate authority", alert unknown ca]
+  variants:
+    - when: verification error*while trying to verify candidate authority
+      detail: A trusted CA has its issuer's name but another key, as when a CA is generated again.
 
 - name: CertificateUsage
   effect: cuts
@@ -1134,6 +1137,7 @@
   summary: no route to host
   says: "{reporter} had no route to {subject}{at}."
   confirm: Check that the host of {subject} is up and still has that address, and that no firewall rejects the port.
+  repair: Bring the host of {subject} back at that address, or repair the route or the firewall rule.
   words:
     - no route to host
     - network is unreachable
@@ -1363,6 +1367,11 @@
     nats other: [no quorum]
     rabbitmq: [cluster_not_formed]
     swarm: [too few managers are online]
+  variants:
+    - when: insufficient remaining votes
+      summary: the voters reject it
+      says: "{reporter} reached voters that run, but they refused their votes. Probably its log is behind, or they chose another server."
+      confirm: Look in the logs of those voters for their leader, and for why they refused.
 
 # Requests are slow without a quorum too.
 - name: SlowRequests

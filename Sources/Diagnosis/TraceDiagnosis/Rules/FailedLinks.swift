@@ -212,6 +212,7 @@ private struct FailedLinks {
 
   private func add(_ proposition: Proposition, _ reports: [Report], _ cause: Claim, to ledger: inout Ledger) {
     var says = proposition
+    if says.kind == .cutOff, cause.says.cause?.isPermanent == true { says.cause = cause.says.cause }
     // A server that went down afterwards is no longer merely unreachable.
     let isDown = says.subjects.contains { !ledger.current(.down, .removed, about: $0).isEmpty }
     let extent = isDown ? min(reports.extent, .open) : reports.extent
@@ -234,11 +235,7 @@ private struct FailedLinks {
 
 extension Party {
   fileprivate var isBareIP: Bool {
-    if case .address(let text) = self {
-      text.contains(".") && text.allSatisfy { $0.isNumber || $0 == "." }
-    } else {
-      false
-    }
+    if case .address(let text) = self { PeerDirectory.isIP(text) } else { false }
   }
 }
 

@@ -15,11 +15,13 @@ extension Rule {
       guard let party = down.subject else { continue }
       let moment = Interval(down.during.begin, down.during.begin)
       let near = (reports[party] ?? []).filter { $0.during.overlaps(moment, slack: Thresholds.reaction) }
-      let fatal = near.filter { $0.problem.level == .fatal }
       let causes = ledger.all(.suffers, about: party, during: moment)
       let manner =
         ledger.premises(of: down).first { $0.kind == .suffers }
         ?? causes.first { $0.premises.first == down.id }
+      // A journal may drop the level of the line with which the process ended.
+      let last = manner?.says.cause == Cause.fatalError ? manner?.lines.last : nil
+      let fatal = near.filter { $0.problem.level == .fatal || $0.problem.lines.contains { $0 == last } }
       let wasAsked = manner?.says.cause?.isRequestedStop == true
 
       if down.isCurrent, fatal.isEmpty, let exit = seen.exits[party]?.last, exit.manner == .failed,
@@ -51,7 +53,7 @@ extension Rule {
         // A program that fails to start cleans up with the same lines as one that is told to stop, but logs no request.
         let mayHaveFailed =
           wasAsked && manner.fact == nil && manner.lines.count == 1 && !seen.showsLeaderOrFollower
-          && seen.errors.problems.contains { $0.reporter == party && $0.level > .routine }
+          && seen.errors.problems.contains { $0.reporter == party && $0.level > .routine && $0.cause != nil }
         ledger.explain(
           down, by: causes.first { wasAsked && $0.says.cause == Cause.stoppedAfterStart } ?? manner,
           assuming: mayHaveFailed ? .wasAsked : nil)

@@ -52,22 +52,27 @@ struct ErrorMessage {
   private static func parts(of line: KeyedLine) -> (text: [UInt8], fields: [UInt8])? {
     guard let messageKey = line.messageKey else { return nil }
     var (errors, others): ([[UInt8]], [[UInt8]]) = ([], [])
+    // The fields that the message speaks of, such as `peer-cluster-id` in "cluster ID mismatch", are the ones to quote.
+    var mentioned: [[UInt8]] = []
+    let topic = String(decoding: line.value(of: messageKey) ?? [], as: UTF8.self).lowercased()
     for (key, value) in line.pairs where key != messageKey && !value.isEmpty && value[0] != UInt8(ascii: "{")
     {
       let path = key.lowercased().split(separator: ".").map { String($0.drop { $0 == "@" }) }
-      guard let name = path.last, !headerKeys.contains(name), !KeyedLine.timeKeys.contains(key),
-        !name.hasPrefix("local")
+      guard let name = path.last, !headerKeys.contains(name), !KeyedLine.timeKeys.contains(key)
       else { continue }
+      let (field, words) = (Array(name.utf8) + [UInt8(ascii: "=")] + value, name.split(separator: "-"))
+      if words.count > 2, topic.contains(words.suffix(2).joined(separator: " ")) { mentioned.append(field) }
+      if name.hasPrefix("local") { continue }
       if errorKeys.contains(name) || path.count > 1 && errorKeys.contains(path[path.count - 2]) {
         errors.append(value)
       } else {
-        others.append(Array(name.utf8) + [UInt8(ascii: "=")] + value)
+        others.append(field)
       }
     }
-    let shown = errors.isEmpty ? Array(others.prefix(3).prefix { $0.count <= 48 }) : []
+    let shown = errors.isEmpty ? Array((mentioned + others).uniqued.prefix(3).prefix { $0.count <= 48 }) : []
     let message = ([line.value(of: messageKey) ?? []] + errors).joined(separator: ": ".utf8)
     let text = ([Array(message)] + shown).joined(separator: " ".utf8)
-    let rest = others.dropFirst(shown.count).joined(separator: " ".utf8)
+    let rest = others.filter { !shown.contains($0) }.joined(separator: " ".utf8)
     return (cleaned(Array(text)[...]), cleaned(Array(rest)[...]))
   }
 

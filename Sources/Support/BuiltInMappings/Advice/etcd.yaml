@@ -208,7 +208,7 @@ advice:
 
   CertificateAuthority:
     source: https://etcd.io/docs/v3.6/op-guide/security/
-    confirm: Run `openssl verify -CAfile CA_FILE FILE` with a peer's `--peer-trusted-ca-file` and `--peer-cert-file` of {subject}.
+    confirm: Run `openssl verify -CAfile CA_FILE FILE` with a peer's `--peer-trusted-ca-file` and `--peer-cert-file` of {subject}. If it is a client, use `--trusted-ca-file` and its certificate.
     repair:
       - Give {subject} the same CA file as its peers and a certificate that this CA signed, and restart it.
 

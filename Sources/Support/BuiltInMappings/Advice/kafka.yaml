@@ -115,7 +115,7 @@ advice:
 
   ClusterIDMismatch:
     source: https://kafka.apache.org/41/operations/kraft/
-    confirm: Compare `grep cluster.id METADATA_DIR/meta.properties` on all servers.
+    confirm: Compare `grep cluster.id METADATA_DIR/meta.properties` on all servers. A restart with the same directories and addresses repeats the failure.
     repair:
       - On the server that differs, check the volume and the controller addresses. Do not edit meta.properties.
       - If it is new and was formatted with its own ID, give it new, empty log directories, and format those with the cluster's ID.
