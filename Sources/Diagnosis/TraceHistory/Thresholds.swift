@@ -27,6 +27,8 @@ package enum Thresholds {
 
   // MARK: - Processes
 
+  /// A downtime that is known to one part in this many is given without "at least".
+  package static let precision: Int64 = 20
   /// A process listens within this time of its start.
   package static let startup = 3 * second
   /// A process says within this many lines that it has no stored state.

@@ -69,10 +69,7 @@ private struct ProcessEnded {
     if let exit = process.exit, manner != .shutdown || exit.manner == .stopped {
       premises.append(observe(exit, since: min(seen.time(ended), seen.end), in: &ledger))
     } else if manner != .killed || process.isCrashLogged {
-      // Such a program logs the same last lines whether it is only sealed or also ends.
-      stop.isSeal =
-        next == nil && seen.coverage.logs[party]?.startsSealed == true
-        && seen.errors.start(of: party, after: seen.time(ended)) == nil
+      stop.isSeal = seen.mayOnlyBeSealed(server, at: seen.time(ended))
       let request = stop.isSeal ? Cause.sealedOnRequest : .shutDown
       let cause = manner == .shutdown ? request : manner == .killed ? .killed : .fatalError
       let own = [process.serving, ended].compactMap { $0 }.filter {
@@ -230,6 +227,14 @@ extension [Report] {
 }
 
 extension Observations {
+  /// A program with a seal logs the same last lines whether or not it also ends, which only an exit or a start shows.
+  func mayOnlyBeSealed(_ server: ServerID, at time: Int64) -> Bool {
+    guard coverage.logs[.server(server)]?.startsSealed == true else { return false }
+    return evidence.lifetimes[server]?.last?.start?.time ?? .min <= time
+      && errors.start(of: .server(server), after: time) == nil
+      && exits[.server(server)]?.last.map { $0.restart != nil } != false
+  }
+
   /// A server's processes as the claims leave them, without those that may belong to another server with its ID.
   func processes(of server: ServerID, _ ledger: Ledger) -> [ClusterHistory.Process] {
     let lifetimes = evidence.lifetimes[server] ?? []

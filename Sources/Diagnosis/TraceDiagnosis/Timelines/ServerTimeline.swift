@@ -9,6 +9,7 @@ package struct ServerTimeline: Sendable {
     case unknown
     /// It runs, in an unknown role.
     case up
+    /// This does not say that it has a leader.
     case follower
     case learner
     /// A follower that knows no leader.
@@ -28,6 +29,10 @@ package struct ServerTimeline: Sendable {
     case paused
     case down
     case leader
+
+    package init(_ state: StatisticsTimeline.State) {
+      self = state == .followed ? .leader : Self(rawValue: state.rawValue) ?? .unknown
+    }
 
     /// Whether it is known or guessed to keep the server from taking part.
     package var isFault: Bool {

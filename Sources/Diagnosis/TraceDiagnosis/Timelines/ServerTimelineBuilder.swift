@@ -123,7 +123,7 @@ struct ServerTimelineBuilder {
     guard !times.isEmpty else { return }
     for i in StrayTimes.places(in: logged) { repairs[stamps[i].position] = times[i] }
     for i in spans.indices.sorted(by: { times[2 * $0] < times[2 * $1] }) {
-      let condition = Condition(rawValue: spans[i].state.rawValue) ?? .leader
+      let condition = Condition(spans[i].state)
       var role = period(condition, times[2 * i], times[2 * i + 1], line: spans[i].begin.position)
       role = role.part(from: periods.last?.during.end ?? .min)
       role.term = spans[i].term
@@ -244,18 +244,17 @@ struct ServerTimelineBuilder {
     let isOwnLine = [.shutdown, .fatalError].contains(end.manner) || earliest == latest
     var down = period(.down, from, to, isGuess: dated?.isGuess ?? !isOwnLine, line: line)
     down.claim = claim?.id
-    // The downtime of a killed process is only a lower bound, unless its end is known to within 5% of it.
+    // The downtime of a killed process is only a lower bound, unless its end is known closely.
     down.isLowerBound =
       !hasStarted && to < next
-      || end.manner == .killed && earliest.map { from &- $0 > (to &- from) / 20 } != false
+      || end.manner == .killed && earliest.map { from &- $0 > (to &- from) / Thresholds.precision } != false
     return [down, rest]
   }
 
   /// The periods in which the server was unreachable or cut off from a majority, the guesses first.
   private var failedLinks: [Period] {
-    let voters =
-      ledger.current(.voters).first?.says.subjects.count
-      ?? max(seen.group.participants.count, Thresholds.usualVoters)
+    let known = ledger.current(.voters).first?.says.subjects.count
+    let voters = known ?? max(seen.group.participants.count, Thresholds.usualVoters)
     let cutOff = claims(.cutOff).filter {
       $0.says.count != nil || voters - $0.says.others.count < Quorum.majority(of: voters)
     }
@@ -270,7 +269,8 @@ struct ServerTimelineBuilder {
       var certain = link.part(to: claim.says.nanoseconds.map { link.during.begin &+ $0 } ?? .max)
       certain.isLowerBound = certain.during.end < seen.end
       link.isGuess = true
-      return claim.isGuess ? [link] : [certain, link.part(from: certain.during.end)]
+      let assumesVoters = claim.kind == .cutOff && claim.says.count ?? known == nil
+      return claim.isGuess || assumesVoters ? [link] : [certain, link.part(from: certain.during.end)]
     }.joined()
     return links.filter(\.isGuess) + links.filter { !$0.isGuess }
   }

@@ -33,6 +33,8 @@ extension ClusterHistory {
     var unshownTerms: Int?
     /// Whether the reason is only probable.
     public package(set) var isGuess = false
+    /// Whether the shutdown is only that of Raft, in a server that was sealed.
+    package var isSeal = false
     @OutOfLine package internal(set) var precursor: Precursor?
   }
 }
@@ -53,6 +55,7 @@ extension ClusterHistory.LeadershipEnd: ServerFact {
   private func action(_ words: any Wording) -> String {
     switch reason {
     case .silent where isShownByPeers: "went down"
+    case .shutdown where isSeal: "was sealed"
     case .stalled: "stalled" + (stall.map { " for \(words.duration($0))" } ?? "")
     case .higherTerm: reason.phrase + (disruptor?.phrase(words) ?? "")
     case .transfer:

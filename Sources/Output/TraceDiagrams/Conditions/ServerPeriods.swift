@@ -41,7 +41,7 @@ struct ServerPeriods {
   private init(_ lane: StatisticsTimeline.Lane, _ clock: TimelineClock) {
     id = lane.server
     for (span, (from, to)) in zip(lane.spans, clock.stretches(of: id)) {
-      let state = ServerCondition.State(rawValue: span.state.rawValue) ?? .leader
+      let state = ServerCondition.State(span.state)
       let condition = ServerCondition(state, isGuess: span.state == .followed)
       if let last = all.last, last.condition == condition, last.term == span.term, last.to >= from,
         state != .down
