@@ -115,10 +115,9 @@ struct HistoryAnnouncer {
     guard !incident.victims.isEmpty else {
       return incident.impact != .none && timelines.cluster.atEnd.writes?.condition == .refused
     }
-    let faults: [ServerTimeline.Condition?] = [
-      .down, .unreachable, .cutOff, .failing, .candidate, .leaderless,
-    ]
-    return incident.victims.contains { faults.contains(timelines[$0]?.atEnd.condition) }
+    return incident.victims.compactMap { timelines[$0]?.atEnd.condition }.contains {
+      $0.isFault && $0 != .removed || $0 == .candidate || $0 == .leaderless
+    }
   }
 
   private static func isNews(_ tracked: Tracked) -> Bool {

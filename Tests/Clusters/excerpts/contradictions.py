@@ -10,7 +10,9 @@ from scoring.report import JSON
 IN_GROUP = {("leads", "noLeader"), ("leads", "noQuorum")} | {
     ("acceptsWrites", k) for k in ("noLeader", "noQuorum", "refusesWrites")
 }
+IN_GROUP |= {("hasLeader", "noLeader")}
 FOR_SERVER = {("down", "runs"), ("down", "leads"), ("down", "lacksLeader"), ("leads", "lacksLeader"), ("leads", "removed")}
+FOR_SERVER |= {("hasLeader", "down"), ("hasLeader", "lacksLeader")}
 
 
 def contradictions(claims: list[JSON], *, clocks_agree: bool) -> Iterator[str]:

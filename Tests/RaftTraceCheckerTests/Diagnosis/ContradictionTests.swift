@@ -1,6 +1,6 @@
-import RaftTraceChecker
 import Testing
 
+@testable import RaftTraceChecker
 @testable import TraceDiagnosis
 
 /// Adds a claim to the ledger of a cluster, and repeats the last pass.
@@ -28,6 +28,20 @@ import Testing
     var ledger = try ledger(WrittenCluster().then { $0.keep([2, 3]) })
     add(Proposition(.down, [.address("10.0.0.9:2380")]), to: &ledger)
     #expect(ledger.withdrawn.isEmpty)
+  }
+
+  @Test func aVanishedIncidentIsNoRecoveryWhileItsServerIsDown() throws {
+    let killed = WrittenCluster().then {
+      $0.fail([1, 2], toReach: [3], during: 10...30, "connection refused")
+    }
+    var announcer = HistoryAnnouncer(settlingTime: .zero)
+    _ = announcer.news(in: try killed.check().diagnosis.statistics, now: nil)
+    let recoveries = try [killed, killed.then { $0.start(3, at: 31, term: 2) }].map { cluster in
+      var statistics = try cluster.check().diagnosis.statistics
+      statistics?.groups[0].situation?.incidents = []
+      return announcer.news(in: statistics, now: nil).count { if case .recovery = $0 { true } else { false } }
+    }
+    #expect(recoveries == [0, 1])
   }
 
   @Test func twoCertainClaimsBothStay() throws {

@@ -5,7 +5,7 @@ extension Ledger {
   mutating func withdrawContradictedGuesses() {
     // Certain claims act first, so that a guess which they refute displaces no other.
     for isBetweenGuesses in [false, true] {
-      for claim in all(.voters, .down, .noQuorum, .lacksLeader, .leads, .runs, .acceptsWrites) {
+      for claim in all(.voters, .down, .noQuorum, .lacksLeader, .leads, .hasLeader, .runs, .acceptsWrites) {
         for rival in rivals(of: claim) where withdrawn.isDisjoint(with: [claim.id, rival.id]) {
           let guesses = [claim, rival].filter(\.isGuess)
           if guesses.count == (isBetweenGuesses ? 2 : 1) { withdraw(guesses[0]) }
@@ -27,6 +27,7 @@ extension Ledger {
     case .leads:
       return current(.noLeader, .noQuorum) + current(.down, .removed, .lacksLeader, about: party)
         + current(.leads).filter { $0.id > claim.id && $0.subject != party }
+    case .hasLeader: return current(.noLeader) + current(.down, .lacksLeader, about: party)
     case .runs, .lacksLeader: return current(.down, about: party)
     case .acceptsWrites: return current(.refusesWrites, .noQuorum, .noLeader)
     default: return []

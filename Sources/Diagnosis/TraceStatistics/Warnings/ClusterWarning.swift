@@ -60,7 +60,11 @@ public struct ClusterWarning: Hashable, Sendable {
 
   /// Whether a report lists this warning before another; missing steps keep the order in which they were due.
   package func precedes(_ other: ClusterWarning) -> Bool {
-    let kinds = [self, other].map { $0.missingStep == nil ? $0.kind : .requestsUnanswered }
+    let kinds = [self, other].map { warning -> WarningKind in
+      // A lag that only vote requests show comes after the disruption that they caused.
+      if warning.facts.first is LaggingCandidate { return .leaderCrashes }
+      return warning.missingStep == nil ? warning.kind : .requestsUnanswered
+    }
     return kinds[0] != kinds[1] ? kinds[0] < kinds[1] : missingStep?.rank ?? 0 < other.missingStep?.rank ?? 0
   }
 

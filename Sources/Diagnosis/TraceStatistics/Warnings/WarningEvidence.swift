@@ -108,7 +108,6 @@ struct WarningEvidence {
   }
 
   var endsWithoutLeader: Bool {
-    !withoutLeader.isEmpty
-      || group.servers.allSatisfy { $0.segments.allSatisfy { $0.leader == nil } }
+    !withoutLeader.isEmpty || ledger.all(.elected, .leads, .hasLeader).isEmpty
   }
 }

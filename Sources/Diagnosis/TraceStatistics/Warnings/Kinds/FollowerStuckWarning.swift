@@ -7,9 +7,9 @@ extension WarningKind {
     summary: "a follower does not catch up",
     meaning: "A follower keeps rejecting entries, or receives none, and its log does not catch up.",
     causes:
-      "Either the follower or its leader has lost entries, a snapshot cannot be installed, or the leader never lowers nextIndex.",
+      "Usually the follower is cut off or has lost entries, a snapshot cannot be installed, or the leader never lowers nextIndex.",
     remedy:
-      "Check how the leader handles a failed AppendEntries (Raft §5.3). Check whether the follower has lost data.",
+      "Check the follower's network and data, and how the leader handles a failed AppendEntries (Raft §5.3).",
     title: { warning, words in
       guard let report = warning.facts[0] as? ReportedProblem else {
         return "\(words.name(warning.servers[0])) does not catch up"

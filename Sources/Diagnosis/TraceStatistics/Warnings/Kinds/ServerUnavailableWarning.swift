@@ -10,7 +10,12 @@ extension WarningKind {
       "Remove the cause that the incident names.",
     holdsForGuess: true, title: Incident.title, outcome: Incident.title,
     rule: { evidence in
-      evidence.incidents(stating: evidence.ledger.current(.down, .unreachable, .cutOff)).filter {
+      let stated = evidence.incidents.flatMap(\.effects).map(\.id)
+      let absences = evidence.ledger.current(.down, .unreachable, .cutOff).filter { claim in
+        stated.contains(claim.id)
+          || claim.subject.flatMap { evidence.ledger.timelines[$0] }?.atEnd.condition.isFault == true
+      }
+      return evidence.incidents(stating: absences).filter {
         $0.isOngoing && !$0.isPlanned && ($0.cause != nil || $0.evidence.contains { $0 is Problem })
       }
     })
