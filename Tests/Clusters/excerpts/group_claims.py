@@ -5,7 +5,7 @@ from functools import partial
 from excerpts.case import Case
 from excerpts.claims import Claim
 from excerpts.group_states import GroupStates
-from excerpts.verdict import Maybe, Verdict, every
+from excerpts.verdict import Maybe, Verdict, every, negated
 
 
 def voters(claim: Claim, case: Case, group: GroupStates) -> Verdict:
@@ -31,6 +31,22 @@ def lacks_leader(claim: Claim, case: Case, group: GroupStates) -> Verdict:
     return case.for_each_server(
         claim, lambda name: case.periods.throughout(claim, partial(group.lacks_leader, name), f"{name} knew the leader")
     )
+
+
+def has_leader(claim: Claim, case: Case, group: GroupStates) -> Verdict:
+    def judge(name: str) -> Verdict:
+        return case.periods.at_some_time(claim, lambda time: negated(group.lacks_leader(name, time)), f"{name} knew no leader")
+
+    return case.for_each_server(claim, judge)
+
+
+def keeps_losing_leader(claim: Claim, _case: Case, group: GroupStates) -> Verdict:
+    """The truth can refute the past of a recurring fault, but does not know its future."""
+    return Verdict(None if len(group.all_leaderships) >= (claim.count or 0) else False, "there were fewer leaderships")
+
+
+def keeps_failing(_claim: Claim, case: Case, _group: GroupStates) -> Verdict:
+    return Verdict(None if case.truth["faults"] else False, "the run had no fault")
 
 
 def no_leader(claim: Claim, case: Case, group: GroupStates) -> Verdict:

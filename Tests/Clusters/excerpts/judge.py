@@ -9,7 +9,7 @@ from excerpts.group_states import GroupStates
 from excerpts.verdict import UNDECIDED, Verdict
 
 # The truth has nothing to say about these.
-ABOUT_LINES = {"logShows", "reported", "termRose"}
+ABOUT_LINES = {"logShows", "reported", "termRose", "tally", "lacksEntries"}
 
 ABOUT_SERVERS: dict[str, Callable[[Claim, Case], Verdict]] = {
     "clocksAgree": clock_claims.clocks_agree,
@@ -33,6 +33,9 @@ ABOUT_GROUPS: dict[str, Callable[[Claim, Case, GroupStates], Verdict]] = {
     "leadershipEnded": leader_claims.leadership_ended,
     "outage": leader_claims.outage,
     "voters": group_claims.voters,
+    "hasLeader": group_claims.has_leader,
+    "keepsLosingLeader": group_claims.keeps_losing_leader,
+    "keepsFailing": group_claims.keeps_failing,
     "lacksLeader": group_claims.lacks_leader,
     "noLeader": group_claims.no_leader,
     "noQuorum": group_claims.no_quorum,
