@@ -70,4 +70,14 @@ struct SignTests {
       ].map { "2025-04-09T10:00:01.021Z " + $0 })
     #expect(text.contains("connected to b"), "\(text)")
   }
+
+  @Test("a few lines of all three servers show why the candidate was rejected")
+  func rejections() throws {
+    let refusals = ["b", "c"].map {
+      "\($0) [logterm: 9, index: 70, vote: c] rejected MsgPreVote from a [logterm: 9, index: 40] at term 9"
+    }
+    let log = ["a is starting a new election at term 9", "a became pre-candidate at term 9"] + refusals
+    let text = try report(log.map { line(0, "info", $0) })
+    #expect(text.contains("rejected") || text.contains("refused"), "\(text)")
+  }
 }

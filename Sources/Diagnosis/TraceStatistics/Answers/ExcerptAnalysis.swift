@@ -13,7 +13,13 @@ struct ExcerptAnalysis {
   /// The facts, the most informative first; empty unless the input is a short excerpt.
   var excerptFacts: [any Fact] {
     let servers = evidence.group.servers
-    guard !evidence.hasAllLogs, servers.reduce(0, { $0 + $1.eventCount }) <= Self.eventMaximum else {
+    // Lines of all servers are an excerpt too if they show neither a start nor a leader.
+    let isMidway = servers.allSatisfy { record in
+      !record.isComplete && !record.milestones.contains(where: \.isStart)
+        && record.segments.allSatisfy { $0.leader == nil }
+    }
+    let isPart = isMidway || !evidence.hasAllLogs
+    guard isPart, servers.reduce(0, { $0 + $1.eventCount }) <= Self.eventMaximum else {
       return []
     }
     let failed = facts.all(FailedCampaign.self).reversed()
