@@ -23,7 +23,7 @@ def contradictions(claims: list[JSON], *, clocks_agree: bool) -> Iterator[str]:
         pairs += [
             (each, election)
             for election in claims
-            if election["kind"] == "elected"
+            if election["kind"] == "elected" and not is_hearsay(election, claims)
             for each in claims
             if prevents(each, election)
         ]
@@ -38,6 +38,13 @@ def clash_at_end(first: JSON, second: JSON) -> bool:
     if kinds in (("leads", "leads"), ("leads", "voters")):
         return not share_server
     return kinds in IN_GROUP or (share_server and kinds in FOR_SERVER)
+
+
+def is_hearsay(election: JSON, claims: list[JSON]) -> bool:
+    """Whether only another server names the leader, without a term. It does so until its timeout, even if the leader has died."""
+    logs = [each for each in claims if each["kind"] == "logShows" and each["servers"] == election["servers"]]
+    own = {line.get("file") for each in logs for line in each.get("evidence", [])}
+    return bool(logs) and "term" not in election and own.isdisjoint(line.get("file") for line in election.get("evidence", []))
 
 
 def prevents(claim: JSON, election: JSON) -> bool:

@@ -97,7 +97,14 @@ private struct ProcessEnded {
     let isInOneLog =
       process.serving.map { $0.server != server || $0.stamp.position.file == restart.stamp.position.file }
       ?? true
-    guard isInOneLog, next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true else {
+    // An election in its own log shows such a process.
+    let wasElected = ledger.all(
+      .elected, about: party, during: Interval(seen.time(shown), seen.time(restart)), slack: -1
+    )
+    .contains { $0.lines.first?.file == restart.stamp.position.file }
+    guard isInOneLog, !(isDated && wasElected),
+      next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true
+    else {
       let moment = Interval(seen.time(shown), seen.time(shown))
       ledger.conclude(
         Proposition(.down, [party]), during: moment, from: premises, lines: [shown.stamp.position], fact: stop
