@@ -78,6 +78,6 @@ struct SignTests {
     }
     let log = ["a is starting a new election at term 9", "a became pre-candidate at term 9"] + refusals
     let text = try report(log.map { line(0, "info", $0) })
-    #expect(text.contains("rejected") || text.contains("refused"), "\(text)")
+    #expect(text.contains("was behind that of b and c"), "\(text)")
   }
 }
