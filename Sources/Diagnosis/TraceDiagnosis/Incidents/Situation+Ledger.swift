@@ -32,7 +32,8 @@ extension Situation {
     if seen.seesAllLogs, files.reduce(0, { $0 + Int($1.last?.position.line ?? 0) }) <= Thresholds.pasteLines {
       let named = incidents.map(\.cause)
       let rest = problems.filter {
-        $0.status != .ended && !$0.isNoise && $0.level > .routine && !named.contains($0.cause)
+        $0.status != .ended && !$0.isNoise && ($0.level > .routine || $0.effect.isAboutLink)
+          && !named.contains($0.cause)
       }
       restOfPaste = rest.map(\.cause).uniqued.compactMap { cause in
         ProblemBuilder.merged(rest.filter { $0.cause == cause })
@@ -62,7 +63,10 @@ extension Situation {
         party.server.map(group.symbols.displayName) ?? ""
       }
     }
-    rates = sums.map { ($0.key, $0.value) }.sorted { NaturalOrder.isBefore(name($0.party), name($1.party)) }
+    rates = sums.map { ($0.key, $0.value) }.sorted {
+      let (first, second) = (name($0.party), name($1.party))
+      return first == second ? "\($0.party)" < "\($1.party)" : NaturalOrder.isBefore(first, second)
+    }
   }
 
   /// Finds the server to recover from, and the logs that would show more about the worst incident.

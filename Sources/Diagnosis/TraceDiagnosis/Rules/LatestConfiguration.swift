@@ -44,21 +44,33 @@ extension Observations {
       !evidence.membership.isKnown($0.server) && !group.symbols.isNamedByFile($0.server)
         && !$0.segments.isEmpty
     }
-    let isTooSmall = coverage.writers.count > group.participants.count(where: evidence.membership.isKnown)
+    // Each log needs a member as its writer, which is not one that it fails to reach.
+    let members = group.participants.filter(evidence.membership.isKnown).map(Party.server)
+    let unnamed = coverage.writers.filter { !members.contains($0) }
+    let possible = members.filter { member in
+      !coverage.writers.contains(member)
+        && unnamed.contains { writer in
+          !errors.problems.contains {
+            $0.reporter == writer && $0.culprit == member && $0.effect.isNetworkFailure
+          }
+        }
+    }
+    let isTooSmall = unnamed.count > possible.count
     return !isOutdated && !isTooSmall && !isContradicted
   }
 
-  /// Whether, after the configuration that counts, one of its learners was elected or a member logged other voters.
+  /// Whether, after the configuration that counts, one of its learners campaigned or was elected, or a member logged other voters.
   private var isContradicted: Bool {
     let voters = Set(evidence.membership.voters() ?? [])
     let since = evidence.membership.changes.compactMap(\.at.time).reduce(
       evidence.membership.configurationLine?.time ?? .max, max)
-    let hasElectedLearner = history.leaderships.contains {
-      !voters.contains($0.leader) && evidence.membership.isKnown($0.leader)
-        && !evidence.membership.isRemoved($0.leader)
-        && time($0.start) >= min(since, end)
+    func isLearner(_ server: ServerID, at time: Int64) -> Bool {
+      !voters.contains(server) && evidence.membership.isKnown(server)
+        && !evidence.membership.isRemoved(server)
+        && time >= min(since, end)
     }
-    return hasElectedLearner
+    return history.leaderships.contains { isLearner($0.leader, at: time($0.start)) }
+      || group.campaigns.contains { isLearner($0.server, at: time($0.begin, of: $0.server)) }
       || group.servers.contains { record in
         guard !evidence.membership.isRemoved(record.server), let last = record.memberships.last,
           case .configuration(let id, _) = last.kind, time(last.stamp, of: record.server) >= since
