@@ -56,6 +56,8 @@ RESTARTING = {
     "forced-recovery",
 }
 ALSO_TRUE = {
+    # The server reaches a voter, and the leader does not reach it.
+    "LeftOut": {"broken-link", "one-way-link", "wrong-address"},
     "ShutDown": RESTARTING,
     "Killed": {"full-disk", "damaged-wal"},
     "FatalError": {"full-disk", "empty-data-directory", "remove-member", "duplicate-id", *UNREADABLE},

@@ -45,12 +45,21 @@ extension ServerTrack {
     }
   }
 
+  /// Whether the role is unknown, or dates from before a term that has entries and no known leader.
+  private var mayLead: Bool {
+    guard role != nil else { return true }
+    return leader == nil && lastLog.term.value == term
+      && !milestones.dropFirst(segments[segments.count - 1].firstMilestone).contains {
+        if case .role = $0.kind { true } else { false }
+      }
+  }
+
   /// Records a message before it has changed the server's term.
   mutating func noteArrival(of message: Message, _ stamp: Stamp) {
     let source = message.source
     if message.body.isResponse, let shown = message.term.value, let term, shown > term {
       lastAnswer = (source, shown)
-      if role == nil, message.body.type == .appendEntriesResponse { hear(leader: server, of: term, stamp) }
+      if message.body.type == .appendEntriesResponse, mayLead { hear(leader: server, of: term, stamp) }
     }
     if source != server {
       note(source, stamp)

@@ -103,7 +103,9 @@ package struct StatisticsSentences {
   {
     let headings = Set(shown.map(heading))
     let rest = groups.indices.filter { !headings.contains(heading(of: groups[$0])) }.lazy.map { groups[$0] }
-    let changed = rest.count { $0.shownLeaderships.count > 1 }
+    let changed = rest.count { group in
+      group.shownLeaderships.count > 1 || !group.facts(.depositions, UnplacedLeader.self).isEmpty
+    }
     let names = rest.prefix(3).map { $0.isOneOfSeveral ? heading(of: $0) : sentences.name($0.group) }
     return "\(Numerals.count(rest.count, "more group")) (--details), "
       + "\(changed == 0 ? "none" : Numerals.grouped(changed)) with a leader change: "
