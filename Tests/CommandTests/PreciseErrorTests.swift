@@ -137,6 +137,15 @@ struct PreciseErrorTests {
     try expect(log, says: "is down: lost data directory", not: "[FatalError]", options: "--details")
   }
 
+  @Test func oneCauseDoesNotHideTheErrorOfAnotherPeer() throws {
+    let lines = [
+      "request sent was ignored (cluster ID mismatch: peer[\(Self.peer)]=f2, local=2d)",
+      "failed to dial \(Self.own) on stream Message (dial tcp 10.0.0.3:2380: connect: no route to host)",
+    ]
+    let log = lines.map { "Mar 09 08:15:00 ash etcd[7]: \($0)\n" }.joined()
+    try expect(log, says: "no route to host", not: "No incident")
+  }
+
   @Test func valuesAreRedacted() throws {
     try expect(
       Self.probe("x509: certificate is valid for a, not payroll"), says: "It lacks", not: "payroll",

@@ -81,10 +81,14 @@ struct Campaigns {
     if case .open = campaign.outcome, failure.cause != .lostToAnother {
       failure.isOpen = true
       if !campaign.asked.isEmpty {
-        // The end of the log may cut the requests short, unless a reply follows them or other lines show as many voters.
+        // The end of the log may cut the requests short, unless errors follow later, or other lines show as many voters.
         let count = Set(campaign.asked + campaign.answered).count + 1
+        let due = campaign.begin.time.value.map { $0.nanoseconds &+ Thresholds.jitter } ?? .max
+        let goesOn = (group.history(of: campaign.server)?.troubles ?? []).contains {
+          $0.last.time.value?.nanoseconds ?? .min > due
+        }
         let isWhole =
-          !campaign.answered.isEmpty || group.latest != nil && group.voters.count == count
+          goesOn || !campaign.answered.isEmpty || group.latest != nil && group.voters.count == count
           || group.campaigns(of: campaign.server).contains { $0.end != nil && $0.asked.count + 1 == count }
         (failure.votes, failure.asked) = (campaign.granted.count + 1, isWhole ? count : nil)
       }

@@ -14,7 +14,11 @@ extension ClusterWarning {
     lazy var times = evidence.compactMap { $0.time?.nanoseconds }
     return incidents.contains { incident in
       guard let cause = incident.cause, !incident.isRoutine else { return false }
-      guard own.isEmpty else { return own.contains(incident) }
+      // Each of two clusters has an incident for the same rejected messages.
+      let isOtherSide =
+        cause.name == "ClusterIDMismatch"
+        && own.allSatisfy { $0.cause == cause && $0.reporters.allSatisfy(incident.culprits.contains) }
+      guard own.isEmpty else { return own.contains(incident) || isOtherSide }
       let hasSymptoms = incident.impact != .none || cause.effect != .slows
       guard kind.isSymptom && hasSymptoms || cause.warnings.contains(kind.name) else { return false }
       // Only the loss of a server or of the leader has symptoms on other servers.

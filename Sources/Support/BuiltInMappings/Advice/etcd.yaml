@@ -106,11 +106,10 @@ advice:
 
   ClusterIDMismatch:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
-    confirm: Compare the header X-Etcd-Cluster-ID in `curl -i PEER_URL/members` for each server.
+    confirm: Compare the header X-Etcd-Cluster-ID in `curl -i PEER_URL/members` for each server. Look for one that started without data and with `--initial-cluster-state=new`.
     repair:
       - Find out which cluster has the data that you need. Stop the servers of the other one, and keep their data.
       - If one of them ran with the wrong volume or `--data-dir`, start it with the right one.
-      - Otherwise replace it like a failed machine, with a new `--data-dir` and `--initial-cluster-state=existing`.
 
   MemberRemoved:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/

@@ -162,6 +162,7 @@ package struct FirstScreen {
     let isUnexplainedPaste =
       cluster.situation?.restOfPaste != nil
       && incident.map { $0.isVague || $0.isGuess || $0.isPlanned } != false
+      || cluster.situation?.restOfPaste?.contains { $0.cause?.role == .reason && $0.isWithinCluster } == true
     let needsDigest =
       isUnexplainedPaste
       || incident == nil && (lacksLeader || cluster.history.servers.contains { $0.files.isEmpty })
