@@ -23,7 +23,7 @@ extension Rule {
       }
       let period = Interval(seen.time(first), seen.time(last))
       let shutdowns = ledger.all(.suffers, about: party, during: period).filter {
-        $0.says.cause == Cause.shutDown
+        $0.says.cause?.isRequestedStop == true
       }
       guard !shutdowns.isEmpty else { continue }
       let lines = stops.map(\.stamp.position)
