@@ -80,4 +80,11 @@ struct SignTests {
     let text = try report(log.map { line(0, "info", $0) })
     #expect(text.contains("was behind that of b and c"), "\(text)")
   }
+
+  @Test("a viewer's time zone before a process ID names no server")
+  func zone() throws {
+    let message = "[WRN] JetStream cluster stream 'A > b' has NO quorum, stalled."
+    let text = try report(["2025-04-09 11:00:01.695 ICT[1] 2025/04/09 10:00:01.694914 \(message)"])
+    #expect(text.contains("NO quorum") && !text.contains("ICT[1"), "\(text)")
+  }
 }

@@ -159,6 +159,9 @@ extension LineEnvelope {
     while start < end, !isPartOfWord(text[start]) { start += 1 }
     let word = text.extracting(start..<end)
     guard end - start > 1, isName(word), !isColour(word), !isTime(word) else { return nil }
+    // A log viewer joins its time zone to a line that begins with a process ID, as in `ICT[1]`.
+    let zone = word.skipping(from: 0) { $0.isLetter && $0 < UInt8(ascii: "a") }
+    if zone == 3, word.byte(2).is("T"), word.byte(zone).is("[") { return nil }
     return isOfHeader(word) ? nil : word.copied
   }
 
