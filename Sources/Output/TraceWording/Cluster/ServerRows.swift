@@ -1,0 +1,118 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The rows of the servers that are affected when the logs end: the worst condition of each, and its reason.
+struct ServerRows {
+  private struct Entry {
+    let party: Party
+    let condition: String
+    var since: Int64 = 0
+    let reason: String
+    let line: SourcePosition?
+  }
+
+  let triage: Triage
+  let words: StatisticsSentences
+  let times: TimeWords
+
+  /// Empty if a single row would only repeat the sentence about the state.
+  var rows: [ClusterAccount.Row] {
+    var seen: Set<String> = []
+    let ledgers = triage.clusters.filter { !$0.history.finalState.hasShutDown }.compactMap(\.ledger)
+    let entries =
+      (ledgers.flatMap(faults) + triage.current.flatMap(culprits) + ledgers.flatMap(withoutLeader))
+      .filter { seen.insert(words.name($0.party)).inserted }
+    guard entries.count > 1 || entries.contains(where: { times.span(since: $0.since) != nil }) else {
+      return []
+    }
+    return entries.grouped { [$0.condition, $0.reason, times.span(since: $0.since)] }.map { alike in
+      let (first, names) = (alike[0], alike.map { words.name($0.party) }.sorted(by: NaturalOrder.isBefore))
+      return ClusterAccount.Row(
+        servers: names.joined(separator: ", "),
+        condition: first.condition + (times.span(since: first.since).map { " for \($0)" } ?? ""),
+        reason: first.reason, line: first.line)
+    }
+  }
+
+  private func faults(in ledger: Ledger) -> [Entry] {
+    let removed = ledger.current(.removed).compactMap(\.subject)
+    let absences = ledger.current(.down, .unreachable).sorted { $0.during.begin > $1.during.begin }.filter {
+      $0.kind == .down || ledger.current(.down, about: $0.subject).isEmpty
+    }
+    let links = ledger.current(.cutOff).filter { link in
+      link.says.count == nil && !absences.contains { $0.subject == link.subject }
+    }
+    return (absences + ledger.current(.cannotJoin, .failing, .keepsFailing) + links).flatMap { claim in
+      let isAboutPeers =
+        claim.kind == .cutOff && ledger.cause(of: claim)?.says.subjects != claim.says.subjects
+      return (isAboutPeers ? claim.says.others : claim.says.subjects).filter { !removed.contains($0) }.map {
+        entry($0, claim, ledger)
+      }
+    }
+  }
+
+  private func entry(_ party: Party, _ claim: Claim, _ ledger: Ledger) -> Entry {
+    let condition =
+      switch claim.kind {
+      case .down: "down"
+      case .unreachable: "unreachable"
+      case .cannotJoin: "unable to join"
+      case .keepsFailing: "failed \(Numerals.times(claim.says.count ?? 0))"
+      case .cutOff: party == claim.subject ? "cut off" : "not reached"
+      default: "failing"
+      }
+    let cause = ledger.cause(of: claim)
+    let incident = triage.current.first { $0.cause == cause?.says.cause && $0.culprits == [party] }
+    let isGuess = claim.isGuess && [.down, .unreachable].contains(claim.kind)
+    let reason = cause?.says.cause.map {
+      IncidentSentences.reason($0, isGuess: !isGuess && incident?.isGuess ?? (cause?.isGuess == true), words)
+    }
+    return Entry(
+      party: party, condition: isGuess ? "probably \(condition)" : condition,
+      since: claim.kind == .keepsFailing ? 0 : claim.during.begin, reason: reason ?? "",
+      line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
+        ?? line(of: claim, ledger))
+  }
+
+  /// The servers that cause an incident although they take part.
+  private func culprits(of incident: Incident) -> [Entry] {
+    let sentences = IncidentSentences(incident, words)
+    guard incident.isOngoing, !incident.isVague, incident.impact != .split, incident.impact != .refusesWrites,
+      let cause = incident.cause
+    else { return [] }
+    let condition =
+      switch incident.impact {
+      case .removed: "removed"
+      case .leaderChange: "unstable"
+      case _ where incident.isStray: "on its own"
+      case _ where cause.effect == .slows: "slow"
+      default: cause.effect.isAboutLink ? "not reached" : "affected"
+      }
+    return incident.culprits.map {
+      Entry(party: $0, condition: condition, reason: sentences.reason ?? "", line: sentences.line)
+    }
+  }
+
+  private func withoutLeader(in ledger: Ledger) -> [Entry] {
+    ledger.current(.lacksLeader).flatMap { claim in
+      claim.says.subjects.filter { ledger.current(.removed, about: $0).isEmpty }.map {
+        Entry(
+          party: $0, condition: claim.isGuess ? "probably no leader" : "no leader", reason: "",
+          line: line(of: claim, ledger))
+      }
+    }
+  }
+
+  private func line(of claim: Claim, _ ledger: Ledger) -> SourcePosition? {
+    let error = ledger.derivation(of: [claim]).first { $0.fact is Problem }?.lines.first
+    return (claim.kind == .down ? claim.lines.last : claim.lines.first) ?? error
+  }
+}
+
+extension Array {
+  /// The elements with equal keys, in the order of the first of each.
+  func grouped<Key: Hashable>(inOrderBy key: (Element) -> Key) -> [[Element]] {
+    let groups = Dictionary(grouping: self, by: key)
+    return map(key).uniqued.compactMap { groups[$0] }
+  }
+}
