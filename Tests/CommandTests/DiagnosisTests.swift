@@ -55,7 +55,7 @@ struct DiagnosisTests {
   /// The first run logs its commits, and had a leader between the election and the first of them.
   @Test(arguments: [
     ("dqlite", "Commits probably resumed after 3.37 s to 3.75 s."),
-    ("hashicorp-1.7", "There was probably no leader for at most 3.42 s."),
+    ("hashicorp-1.7", "The time without a leader was probably at most 3.42 s."),
   ])
   func aFailoverSaysWhatItsDurationMeasures(system: String, sentence: String) throws {
     let logs = "Tests/Fixtures/RealClusters/\(system)/s2-kill9-leader"

@@ -35,19 +35,19 @@ struct PublicExcerptTests {
       ["loopback address 127.0.0.1:8201", "One of 3 voters", "The logs show 1 pre-vote round and no leader"],
       ["VIOLATES", "term 243", "1 election"]
     ),
-    ("11", ["stopped applying at index 0", "4 min", "could not accept the entries"], ["VIOLATES"]),
+    ("11", ["applied nothing after index 0", "4 min", "could not accept the entries"], ["VIOLATES"]),
     (
       "13",
       ["VIOLATES CommittedNeverOverwritten", "from 539 to 516", "23 committed", "voted for that leader"],
       ["first wrong line", "Cause:"]
     ),
     (
-      "15", ["rejected its own vote request twice", "no safety violation, but a peer's address is wrong"],
+      "15", ["rejected its own vote request twice", "received its own vote requests"],
       ["VIOLATES"]
     ),
     (
       "17", ["could not transfer leadership to server 0, which was 2 entries behind", "request_timeout"],
-      ["VIOLATES", "1 election", "started an election", "tried to be elected"]
+      ["VIOLATES", "1 election", "started an election", "asked for votes"]
     ),
   ])
   func excerpt(number: String, said: [String], unsaid: [String]) throws {

@@ -39,13 +39,6 @@ public struct StatisticsReport: Sendable {
     /// The claims of the diagnosis; nil for a group other than the main one in a trace with very many groups.
     package var ledger: Ledger?
 
-    /// The state when the logs end; nil for any group but a cluster's main one.
-    package func state(_ words: any Wording, isLive: Bool = false) -> StateSummary? {
-      situation.flatMap { situation in
-        ledger.map { StateSummary($0, history, situation, words, isLive: isLive) }
-      }
-    }
-
     /// The most serious first.
     package var incidents: [Incident] { situation?.incidents ?? [] }
 

@@ -26,21 +26,4 @@ package struct BestSurvivor: Fact {
   package var lines: [SourcePosition] = []
 
   package var subject: ServerID? { servers.first }
-
-  package func sentence(_ words: any Wording) -> String {
-    let end = lastIndex == nil && lastTerm == nil ? "" : " (\(words.logEnd(lastIndex, lastTerm)))"
-    let best = "\(words.few(servers)) \(servers.count == 1 ? "has" : "have") the most up-to-date log\(end)"
-    let caveat = absent.isEmpty ? "" : " \(words.few(absent)) may hold later entries."
-    switch basis {
-    case .dataDirectories: return "\(best), as the data directories prove.\(caveat)"
-    case .logLines: return "\(best), by the survivors' own lines.\(caveat)"
-    case .partial:
-      return
-        "\(best) that is shown. This is not certain, because the end of the log of \(words.few(uncompared)) is unknown.\(caveat)"
-    case .onlySurvivor: return "\(words.few(servers)) is the only known survivor\(end).\(caveat)"
-    case .unknown:
-      return
-        "The logs do not show which of \(words.few(uncompared)) is most up to date. Compare their last terms and indices first."
-    }
-  }
 }

@@ -11,16 +11,4 @@ package struct ProcessStop: ServerFact {
   /// Whether the line only says that the server is sealed, so that its process may still run.
   package var isSeal = false
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    let name = words.name(server)
-    switch manner {
-    case .shutdown: return isSeal ? "\(name) was sealed." : "\(name) shut down."
-    case .fatalError: return "\(name) ended with a fatal error."
-    case _ where isCrash: return "\(name) crashed."
-    default:
-      return isLastLine
-        ? "\(name) ended after this line." : "A peer lost its connection to \(name), or was refused."
-    }
-  }
 }

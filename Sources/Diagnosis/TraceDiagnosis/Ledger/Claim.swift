@@ -59,7 +59,7 @@ package struct Claim: Sendable {
   }
 
   /// The claim as an announcement words it once it has ended, with the other parties of all that it stands for.
-  func tense(isCurrent: Bool, others: [Party]) -> Claim {
+  package func tense(isCurrent: Bool, others: [Party]) -> Claim {
     var says = says
     says.others = others
     return Claim(
@@ -69,14 +69,4 @@ package struct Claim: Sendable {
 
   /// "observed", "inferred" or "guessed".
   package var basisName: String { rule == nil ? "observed" : isGuess ? "guessed" : "inferred" }
-}
-
-/// What a guess takes for granted.
-package struct Assumption: Hashable, Sendable {
-  /// A clause, to follow "assuming that".
-  package let text: String
-  /// An instruction that would confirm the guess.
-  package let confirmation: String
-
-  init(_ text: String, confirm confirmation: String) { (self.text, self.confirmation) = (text, confirmation) }
 }

@@ -16,9 +16,5 @@ package struct Rule: Sendable {
   ]
 
   package let name: String
-  /// One sentence without a full stop.
-  package let summary: String
-  /// What the rule concludes from which premises, and when its conclusion is only a guess.
-  package let meaning: String
   let apply: @Sendable (Observations, inout Ledger) -> Void
 }

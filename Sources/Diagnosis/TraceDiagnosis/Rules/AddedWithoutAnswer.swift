@@ -1,11 +1,6 @@
 extension Rule {
-  static let addedWithoutAnswer = Rule(
-    name: "AddedWithoutAnswer", summary: "a voter that has not answered since it was added never joined",
-    meaning: """
-      A running cluster added the voter, no log is its own, and no line shows a connection to it. That is a guess unless the \
-      server that logged the change is known to log each connection. A change that a server replays while it starts does not count.
-      """
-  ) { seen, ledger in
+  /// A voter that has not answered since it was added never joined.
+  static let addedWithoutAnswer = Rule(name: "AddedWithoutAnswer") { seen, ledger in
     for (change, at) in seen.evidence.membership.changes where change.kind == .added {
       let (party, witness, time) = (Party.server(change.server), Party.server(at.server), seen.time(at))
       let starts = seen.evidence.lifetimes[at.server]?.compactMap(\.start?.time) ?? []
@@ -23,9 +18,4 @@ extension Rule {
         fact: change)
     }
   }
-}
-
-extension Assumption {
-  static let connectionsAreLogged = Assumption(
-    "a connection to it would have been logged", confirm: "Check whether it was ever started.")
 }

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let endOfLeadership = Rule(
-    name: "EndOfLeadership", summary: "why a leader left office",
-    meaning: """
-      A reason that the leader logs itself holds if it came before its successor's election. A crash is as certain as the end of \
-      its process. That a leader fell silent is always a guess, because only its followers' elections suggest it. A server that \
-      steps down or transfers leadership led until then, also if no line shows its election.
-      """
-  ) { seen, ledger in
+  /// Why a leader left office.
+  static let endOfLeadership = Rule(name: "EndOfLeadership") { seen, ledger in
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       guard let end = seen.history.leaderships[place].end else { continue }
       let time = end.moment.commonLatest ?? seen.time(end.lines.last)
@@ -36,19 +30,6 @@ extension Rule {
         fact: led)
     }
   }
-}
-
-extension Assumption {
-  static let ledUntilThen = Assumption(
-    "it led until that line, and no longer", confirm: "Add more of that server's log.")
-  static let noticedAtOnce = Assumption(
-    "the leader had not been replaced before it noticed", confirm: "Add its successor's log for that time.")
-  static let successorIsAnother = Assumption(
-    "the next leader is not the same server under its own name",
-    confirm: "Add the lines of that server's start.")
-  static let electionFollowsSilence = Assumption(
-    "its followers started an election because they no longer heard from it",
-    confirm: "Read the leader's log, and the metrics of its host and network, for that time.")
 }
 
 extension Observations {

@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let failedLinks = Rule(
-    name: "FailedLinks", summary: "the server that is in every failed link is the suspect",
-    meaning: """
-      An error about a connection shows that its reporter cannot reach a peer. The suspect is the end that has more failed links \
-      at that time, also if it is the one that complains. It is unreachable if the leader or two of its peers fail to reach it, or \
-      if it refuses connections. Otherwise only the failed links are stated. Errors about a server that is down add nothing. \
-      One line is enough for an error that cannot pass by itself, such as another cluster ID.
-      """
-  ) { seen, ledger in
+  /// The server that is in every failed link is the suspect.
+  static let failedLinks = Rule(name: "FailedLinks") { seen, ledger in
     let links = ledger.reports.filter {
       $0.problem.effect.isAboutLink && $0.problem.isContinuous && $0.problem.level != .fatal
         && !ledger.isWhileDown($0, seen) && !ledger.explainsStepDown($0)
@@ -32,12 +25,6 @@ extension Rule {
       graph.addEffect(on: suspect, failures, cause, to: &ledger)
     }
   }
-}
-
-extension Assumption {
-  static let needsItsPort = Assumption(
-    "the connections that it opened itself are not enough",
-    confirm: "Check whether its commit index advances.")
 }
 
 extension Ledger {

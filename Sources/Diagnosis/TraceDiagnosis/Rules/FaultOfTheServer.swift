@@ -1,12 +1,6 @@
 extension Rule {
-  static let faultOfTheServer = Rule(
-    name: "FaultOfTheServer", summary: "a server's own fault explains what happened to it",
-    meaning: """
-      A cause must concern the same server, overlap the effect, and not begin long after it. Of several, the most specific one in \
-      the table of causes is chosen. If the effect was not concluded from the same lines as the cause, it is a guess that one \
-      explains the other.
-      """
-  ) { _, ledger in
+  /// A server's own fault explains what happened to it.
+  static let faultOfTheServer = Rule(name: "FaultOfTheServer") { _, ledger in
     for removal in ledger.all(.removed) { ledger.explain(removal, by: ledger.causeOfRemoval(removal)) }
     let causes = ledger.all(.suffers)
     for effect in ledger.all(.lostState) {
@@ -45,16 +39,11 @@ extension Rule {
   }
 }
 
-extension Assumption {
-  static let sameFault = Assumption(
-    "two faults at one time are related", confirm: "Correct the cause, and check that the effect ends.")
-}
-
 extension Cause {
   /// Whether it is that row, in any of its variants.
   var isFailedJoin: Bool { name == Cause.joinFailed?.name }
 
-  var isEndOfProcess: Bool {
+  package var isEndOfProcess: Bool {
     isRequestedStop || [Cause.killed, .stoppedAfterStart, .fatalError].contains(self)
   }
   var isRequestedStop: Bool { self == Cause.shutDown || self == Cause.sealedOnRequest }

@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let lastError = Rule(
-    name: "LastError", summary: "why a process ended",
-    meaning: """
-      A fatal line that names a cause explains the end of its process, and so does the server's removal just before it. An error \
-      that began in the last seconds of the process is the probable cause, unless systemd or the kernel logged a kill. \
-      Otherwise the cause is the way in which the process \
-      ended: a shutdown, a fatal error or a kill.
-      """
-  ) { seen, ledger in
+  /// Why a process ended.
+  static let lastError = Rule(name: "LastError") { seen, ledger in
     let reports = Dictionary(grouping: ledger.reports, by: \.problem.reporter)
     for down in ledger.all(.down) {
       guard let party = down.subject else { continue }
@@ -62,13 +55,6 @@ extension Rule {
       }
     }
   }
-}
-
-extension Assumption {
-  static let wasAsked = Assumption(
-    "it did not stop by itself after an error", confirm: "Look for a signal or a fatal error in its log.")
-  static let lastErrorIsFatal = Assumption(
-    "the process ended because of its last error", confirm: "Read the last lines of that process.")
 }
 
 extension Report {

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let latestConfiguration = Rule(
-    name: "LatestConfiguration", summary: "the voters are those of the last logged configuration",
-    meaning: """
-      The names that occur in the logs never determine the voters. The last logged configuration still holds at the end if a \
-      log would show a change: that of a follower which logs each one, or the logs of all leaders. Otherwise it is a guess. A \
-      complete trace without a configuration has its servers as voters.
-      """
-  ) { seen, ledger in
+  /// The voters are those of the last logged configuration.
+  static let latestConfiguration = Rule(name: "LatestConfiguration") { seen, ledger in
     guard let voters = seen.voters(at: nil), !voters.isEmpty else { return }
     let says = Proposition(.voters, voters.map(Party.server))
     guard let line = seen.evidence.membership.configurationLine else {
@@ -23,11 +17,6 @@ extension Rule {
       says, during: Interval(seen.time(line), seen.end), .current, from: [logged],
       assuming: seen.wouldShowMembershipChange ? nil : .membershipUnchanged)
   }
-}
-
-extension Assumption {
-  static let membershipUnchanged = Assumption(
-    "the membership has not changed since", confirm: "List the members, or add the leader's log.")
 }
 
 extension Observations {

@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let leaderInOffice = Rule(
-    name: "LeaderInOffice", summary: "the last leader still leads if the logs would show a successor",
-    meaning: """
-      No line shows the end of the last leadership, a later term's leader or a failure to reach the leader. It still leads if its \
-      own log reaches the end, or if the logs of enough voters are there that one of them would show the next election. Otherwise \
-      it is only the last known leader. So is a leader that a later line names without a term, unless voters keep turning a \
-      candidate down for it.
-      """
-  ) { seen, ledger in
+  /// The last leader still leads if the logs would show a successor.
+  static let leaderInOffice = Rule(name: "LeaderInOffice") { seen, ledger in
     if let incumbent = seen.incumbent, let elected = ledger.all(.elected).last {
       let office = Office(server: incumbent.leader, term: incumbent.term, seen: seen, ledger: ledger)
       guard !office.isVacated else { return }
@@ -119,10 +112,4 @@ extension Observations {
     case .leaving, .lost, .handedOver, .answered: return nil
     }
   }
-}
-
-extension Assumption {
-  static let noLaterElection = Assumption(
-    "the missing lines show no later election",
-    confirm: "Add the logs of all servers, or ask a server for its leader.")
 }

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let leaderStalled = Rule(
-    name: "LeaderStalled", summary: "a leader that stalls is replaced",
-    meaning: """
-      A server reports a stall or a slow write when it ends, so the stall began as much earlier as it lasted. If the leader's own \
-      log shows a stall as its leadership ended, that is the cause. If a delay of half a second or more only overlaps the \
-      change, that is a guess. So is a stall of a leader that loses all its followers at once, and only briefly.
-      """
-  ) { seen, ledger in
+  /// A leader that stalls is replaced.
+  static let leaderStalled = Rule(name: "LeaderStalled") { seen, ledger in
     let delays = ledger.reports.filter(\.problem.mayCostLeadership)
     var changes = ledger.all(.leadershipEnded).filter { claim in
       claim.endReason.map { !$0.isPlanned && $0 != .killed && $0 != .fatalError } != false
@@ -93,12 +87,4 @@ extension Problem {
     effect == .slows && longest ?? 0 >= Thresholds.stall && cause?.measure != .request
       && cause?.warnings.contains("ClockSkew") != true
   }
-}
-
-extension Assumption {
-  fileprivate static let oneFault = Assumption(
-    "its followers did not all fail at once", confirm: "Add their logs.")
-  static let delayedHeartbeats = Assumption(
-    "the delay held up the leader's heartbeats",
-    confirm: "Check whether earlier changes of leader also followed such delays.")
 }

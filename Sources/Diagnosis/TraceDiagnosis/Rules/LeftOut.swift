@@ -1,11 +1,6 @@
 extension Rule {
-  static let leftOut = Rule(
-    name: "LeftOut", summary: "a candidate whose voters have a leader is the one that is left out",
-    meaning: """
-      Its requests arrive, so the voters run, and the fault is on the way from the leader to it. An error about a connection to \
-      it is the probable cause. Without one, the leader cannot reach it or does not count it as a member.
-      """
-  ) { _, ledger in
+  /// A candidate whose voters have a leader is the one that is left out.
+  static let leftOut = Rule(name: "LeftOut") { _, ledger in
     for effect in ledger.current(.lacksLeader) where ledger.explanation(of: effect) == nil {
       let refusals = ledger.current(.hasLeader).filter { $0.fact?.subject == effect.subject?.server }
       guard !refusals.isEmpty else { continue }

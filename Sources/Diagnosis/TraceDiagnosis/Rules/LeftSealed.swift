@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let leftSealed = Rule(
-    name: "LeftSealed", summary: "a server that starts sealed stays so until it logs the start of Raft",
-    meaning: """
-      Vault starts Raft only when it is unsealed. A server is sealed if its log shows the start of a process, and after that \
-      neither the start of Raft, nor an error about its own state, nor that it is not initialized. That is a guess unless \
-      its peers are refused until the logs end, because a sealed server logs nothing.
-      """
-  ) { seen, ledger in
+  /// A server that starts sealed stays so until it logs the start of Raft.
+  static let leftSealed = Rule(name: "LeftSealed") { seen, ledger in
     let reports = ledger.reports
     for party in seen.coverage.writers
     where seen.coverage.logs[party]?.startsSealed == true && !seen.isReplaced {
@@ -30,13 +24,8 @@ extension Rule {
         during: Interval(start.time, seen.end),
         .open, from: [started] + refusals.support, assuming: refusals.isEmpty ? .notUnsealed : nil,
         fact: ServerNote(
-          party: party, predicate: "started, and no later line shows that it was unsealed",
+          party: party, kind: .startedSealed,
           lines: [start.line]))
     }
   }
-}
-
-extension Assumption {
-  static let notUnsealed = Assumption(
-    "it was not unsealed after its log ends", confirm: "Ask the server for the status of its seal.")
 }

@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let missingVoters = Rule(
-    name: "MissingVoters", summary: "a cause explains a missing leader only if it takes away the majority",
-    meaning: """
-      One dead peer of three does not explain a missing leader, and neither does a shutdown that came after the leader was lost. \
-      The faults of peers explain it together if they came first and leave fewer than a majority. If they differ, the cause is \
-      the one that took the majority away. That is a guess if the voters are unknown. \
-      A server's own fault explains why it has no leader itself. Other faults are listed as also seen.
-      """
-  ) { seen, ledger in
+  /// A cause explains a missing leader only if it takes away the majority.
+  static let missingVoters = Rule(name: "MissingVoters") { seen, ledger in
     for effect in ledger.current(.noLeader, .noQuorum, .lacksLeader) {
       let search = MissingVoters(effect: effect, seen: seen, ledger: ledger)
       let candidates = search.faultsOfPeers.asList + search.ownFaults
@@ -20,14 +13,6 @@ extension Rule {
       ledger.explain(effect, by: chosen.cause, with: chosen.support, assuming: chosen.assumption)
     }
   }
-}
-
-extension Assumption {
-  static let noOtherVoters = Assumption(
-    "the servers that the logs name are all the voters",
-    confirm: "List the members, or add the other servers' logs.")
-  static let onlyVisibleFault = Assumption(
-    "the only fault that the logs show is the one that matters", confirm: "Add the other servers' logs.")
 }
 
 /// The search for the cause of one missing leader or quorum.

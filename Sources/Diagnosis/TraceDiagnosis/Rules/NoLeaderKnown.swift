@@ -1,16 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let noLeaderKnown = Rule(
-    name: "NoLeaderKnown", summary: "a server that asks for votes or reports no leader has none",
-    meaning: """
-      This is a statement about one server, and says nothing about the others. It holds at the end if the server's last attempt \
-      or report is that recent, and no line shows it with a leader afterwards. If its log ends earlier than the others, or a \
-      later term has been led by it, its state at the end is unknown. A leader that stepped down probably has no leader if \
-      the logs of all servers show no successor. So has a server without a log \
-      whose vote requests are turned down again and again.
-      """
-  ) { seen, ledger in
+  /// A server that asks for votes or reports no leader has none.
+  static let noLeaderKnown = Rule(name: "NoLeaderKnown") { seen, ledger in
     let reports = ledger.reports.filter { $0.problem.effect == .noLeader && $0.current != nil }
     let elections = seen.group.servers.compactMap { OngoingElection($0, seen.group) }
     let lasting = elections.contains(where: \.isLasting) ? elections : []

@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let noShutdownMessage = Rule(
-    name: "NoShutdownMessage",
-    summary: "a process that ended without a shutdown message crashed or was killed",
-    meaning: """
-      This holds if one file shows the end of the process and the next start, and its program is known to log every shutdown. \
-      It is a guess if the log ends before the next start, because the message may be in the part that is missing. Nothing is \
-      concluded from a log that has only warnings and errors.
-      """
-  ) { seen, ledger in
+  /// A process that ended without a shutdown message crashed or was killed.
+  static let noShutdownMessage = Rule(name: "NoShutdownMessage") { seen, ledger in
     let downs = Dictionary(
       grouping: ledger.all(.down).filter { ($0.fact as? ProcessStop)?.manner == .killed }
     ) {
@@ -36,12 +29,6 @@ extension Rule {
         assuming: seen.doubtAboutKill(of: process, server), lines: down.lines)
     }
   }
-}
-
-extension Assumption {
-  static let logIsWhole = Assumption(
-    "its log lacks no shutdown message",
-    confirm: "Read the exit status in the log of its supervisor or kernel.")
 }
 
 extension Observations {

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let oldLastEntry = Rule(
-    name: "OldLastEntry",
-    summary: "a term far above a candidate's last entry shows a long time without a leader",
-    meaning: """
-      Each leader appends an entry of its term (Raft §8). If a candidate's last entry is many terms old, none of these terms had \
-      a leader that replicated to it, however short the logs are. This says nothing about the other servers.
-      """
-  ) { seen, ledger in
+  /// A term far above a candidate's last entry shows a long time without a leader.
+  static let oldLastEntry = Rule(name: "OldLastEntry") { seen, ledger in
     var requests: [ServerID: (term: Term, entry: Term, line: SourcePosition)] = [:]
     for record in seen.group.servers {
       for milestone in record.milestones {

@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let oneIDTwoLogs = Rule(
-    name: "OneIDTwoLogs",
-    summary: "one ID in two logs, at two addresses or at one time, is probably two servers",
-    meaning: """
-      A second log begins a process with the ID of a known server, at another address or while the first log goes on, and \
-      nothing shows that the first process ended. This is always a guess, because the server may have been killed and moved. \
-      No downtime, restart or loss of data is concluded from the two logs.
-      """
-  ) { seen, ledger in
+  /// One ID in two logs, at two addresses or at one time, is probably two servers.
+  static let oneIDTwoLogs = Rule(name: "OneIDTwoLogs") { seen, ledger in
     for (server, process, next) in seen.detailedProcesses where seen.mayBeTwoServers(server, process, next) {
       guard let start = next?.start else { continue }
       let (party, time) = (Party.server(server), seen.time(start))
@@ -21,17 +14,10 @@ extension Rule {
         lines: lines,
         fact: ServerNote(
           party: party,
-          predicate: "starts in a second log, and its first log shows no end", lines: lines
+          kind: .startedInSecondLog, lines: lines
         ))
     }
   }
-}
-
-extension Assumption {
-  static let oneServer = Assumption(
-    "its logs are those of one server", confirm: "Check whether two hosts run a server with this ID.")
-  static let firstStillRuns = Assumption(
-    "the first process kept running", confirm: "Check whether both hosts run a server with this ID.")
 }
 
 extension Observations {

@@ -1,12 +1,6 @@
 extension Rule {
-  static let outageBounds = Rule(
-    name: "OutageBounds", summary: "how long the cluster had no leader between two leaderships",
-    meaning: """
-      The bounds count from the lines that show the old leader still serving, and no longer serving. They are inferred if both \
-      leaders have logs, messages relate their clocks, and the reason for the change is certain. Otherwise they rest on \
-      timeouts, on followers' lines or on equal clocks, and are a guess.
-      """
-  ) { seen, ledger in
+  /// How long the cluster had no leader between two leaderships.
+  static let outageBounds = Rule(name: "OutageBounds") { seen, ledger in
     let ends = Dictionary(ledger.all(.leadershipEnded).map { ($0.says.count, $0) }) { first, _ in first }
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       let leadership = seen.history.leaderships[place]
@@ -22,12 +16,6 @@ extension Rule {
         assuming: seen.doubt(aboutOutageBefore: leadership), lines: outage.lines, fact: outage)
     }
   }
-}
-
-extension Assumption {
-  static let timelyLines = Assumption(
-    "the servers logged the loss of their leader and the election without delay",
-    confirm: "Compare with the times at which clients' requests failed.")
 }
 
 extension Observations {

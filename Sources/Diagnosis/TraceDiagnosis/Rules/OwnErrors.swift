@@ -1,15 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let ownErrors = Rule(
-    name: "OwnErrors", summary: "an error about a server's own state holds for that server",
-    meaning: """
-      The table of causes says whether a line is about its reporter or about a peer. An alarm makes the cluster refuse writes. For \
-      other errors, the claim is only that the server reports them, and not that it has stopped working. If it stopped Raft after \
-      them, that lasts until its next start. An error that a server logged once or twice before it went on with its work is not an incident, \
-      unless it cannot pass by itself. A line that says only what failed gives way to one that gives the reason at that time.
-      """
-  ) { seen, ledger in
+  /// An error about a server's own state holds for that server.
+  static let ownErrors = Rule(name: "OwnErrors") { seen, ledger in
     let reports = ledger.reports.filter {
       [.stops, .excludes, .empty, .blocksWrites].contains($0.problem.effect) && $0.problem.level != .fatal
         && $0.problem.cause != Cause.fatalError
@@ -51,7 +44,7 @@ extension Rule {
           from: [cause] + (isAtEnd ? ledger.clocksAtEnd(of: party, seen) : []),
           assuming: isAtEnd ? nil : .notRestarted, lines: [stop],
           fact: ServerNote(
-            party: party, predicate: "stopped Raft, and no later line shows a restart", lines: [stop]))
+            party: party, kind: .stoppedRaft, lines: [stop]))
         continue
       }
       ledger.conclude(

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let polledVoters = Rule(
-    name: "PolledVoters", summary: "a server that seeks a majority shows who the voters are",
-    meaning: """
-      A candidate asks every voter, and a tally says how many votes are needed. Without a logged configuration, the servers that \
-      take part are the voters if a candidate keeps asking exactly these, or if its tally leaves no room for another. That the \
-      rest of the cluster has the same voters is a guess, because a server without a leader learns of no change.
-      """
-  ) { seen, ledger in
+  /// A server that seeks a majority shows who the voters are.
+  static let polledVoters = Rule(name: "PolledVoters") { seen, ledger in
     for record in seen.group.servers where record.segments.last?.leader == nil {
       guard let last = record.lastTally,
         seen.coverage.isNearEnd(seen.time(last.last.position), within: Thresholds.retry)

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let processEnded = Rule(
-    name: "ProcessEnded", summary: "a server is down from the end of its process to the next sign of life",
-    meaning: """
-      A shutdown message, a fatal error, a line of systemd or the kernel, or the next start shows that a process ended. \
-      The server is down until it starts again, logs much later, or a peer connects to it. It is still down at the end if the logs end with it, or if peers are refused \
-      until then. Otherwise that is a guess, because the end of a log is not the end of a server.
-      """
-  ) { seen, ledger in
+  /// A server is down from the end of its process to the next sign of life.
+  static let processEnded = Rule(name: "ProcessEnded") { seen, ledger in
     let reports = ledger.reports
     let duplicates = seen.startsOfDuplicates
     for (server, process, next) in seen.detailedProcesses
@@ -39,11 +33,6 @@ extension Rule {
       ProcessEnded(party: party, seen: seen, reports: reports).add(last: exit, to: &ledger)
     }
   }
-}
-
-extension Assumption {
-  static let notRestarted = Assumption(
-    "it was not started again after its log ends", confirm: "Check whether its process is running.")
 }
 
 /// Adds the downtimes of one party.

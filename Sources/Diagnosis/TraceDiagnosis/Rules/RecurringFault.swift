@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let recurringFault = Rule(
-    name: "RecurringFault", summary: "a fault that recurs until the logs end is probably not over",
-    meaning: """
-      A server failed, or the cluster lost a running leader, at least three times with at most ten minutes in between, and the \
-      logs end before the next time is overdue. The cause is that of most of these times. If different leaders fell silent in \
-      turn without noticing it themselves, they probably stalled.
-      """
-  ) { seen, ledger in
+  /// A fault that recurs until the logs end is probably not over.
+  static let recurringFault = Rule(name: "RecurringFault") { seen, ledger in
     guard seen.seesErrors, seen.end != 0, !seen.group.servers.contains(where: \.isComplete) else { return }
     let losses = (ledger.lostLeaders(seen) + ledger.stalledLeaders(seen)).series(until: seen.end)
     ledger.conclude(.keepsLosingLeader, from: losses, seen)
@@ -20,11 +14,6 @@ extension Rule {
       ledger.conclude(.keepsFailing, from: faults.filter { $0.party == party }.series(until: seen.end), seen)
     }
   }
-}
-
-extension Assumption {
-  static let recursAgain = Assumption(
-    "it was not repaired after the last time", confirm: "Add later lines of the logs.")
 }
 
 /// One time at which a server failed.

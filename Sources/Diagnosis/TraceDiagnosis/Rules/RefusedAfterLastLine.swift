@@ -1,13 +1,6 @@
 extension Rule {
-  static let refusedAfterLastLine = Rule(
-    name: "RefusedAfterLastLine",
-    summary: "a server is down if its address refuses connections after its last line",
-    meaning: """
-      An operating system refuses connections to a port on which no process listens. If peers are refused until the logs end, \
-      and the server's own log has no later line, the server is down. If peers only lost their connections and never connected \
-      again, that is a guess, because a lost connection says something about the link. A timeout never shows that a server is down.
-      """
-  ) { seen, ledger in
+  /// A server is down if its address refuses connections after its last line.
+  static let refusedAfterLastLine = Rule(name: "RefusedAfterLastLine") { seen, ledger in
     let reports = ledger.reports
     for (server, process, _) in seen.detailedProcesses
     where process.isShownByPeers && process.manner == .killed {
@@ -41,12 +34,4 @@ extension Rule {
         fact: ProcessStop(server: server, manner: .killed, lines: [ended.stamp.position]))
     }
   }
-}
-
-extension Assumption {
-  static let hasListened = Assumption(
-    "it does not run on another port",
-    confirm: "Check whether its process is running, and on which port it listens.")
-  static let lostWithProcess = Assumption(
-    "the connections were lost because the process ended", confirm: "Check whether its process is running.")
 }

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let refusedForLeader = Rule(
-    name: "RefusedForLeader", summary: "a voter that turns a candidate down for its leader has one",
-    meaning: """
-      A server ignores vote requests while it hears from a leader (dissertation §4.2.3). It also does so just after that leader \
-      has failed. If it turns one candidate down three times, its own election timer would have expired meanwhile, so the \
-      leader is probably at work.
-      """
-  ) { seen, ledger in
+  /// A voter that turns a candidate down for its leader has one.
+  static let refusedForLeader = Rule(name: "RefusedForLeader") { seen, ledger in
     var requests: [[ServerID]: (count: Int, first: Stamp, last: LeaderSighting)] = [:]
     for sighting in seen.group.looseSightings {
       guard case .refusal(let candidate?, let count) = sighting.kind, seen.stands(sighting) else { continue }

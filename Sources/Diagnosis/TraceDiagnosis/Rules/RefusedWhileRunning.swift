@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let refusedWhileRunning = Rule(
-    name: "RefusedWhileRunning",
-    summary: "a server that logs while its peers are refused does not listen at its peer address",
-    meaning: """
-      Peers were refused more than three seconds after the server's start, and the same process logged a line afterwards. If it \
-      logs nothing more, but has refused its peers ever since it started, that is a guess.
-      """
-  ) { seen, ledger in
+  /// A server that logs while its peers are refused does not listen at its peer address.
+  static let refusedWhileRunning = Rule(name: "RefusedWhileRunning") { seen, ledger in
     let reports = ledger.reports
     for (server, process, next) in seen.detailedProcesses {
       let party = Party.server(server)
@@ -42,10 +36,4 @@ extension Rule {
         assuming: proven.isEmpty ? .stillRunning : nil)
     }
   }
-}
-
-extension Assumption {
-  static let stillRunning = Assumption(
-    "it kept running after its last line",
-    confirm: "Check whether its process is running, and on which port it listens.")
 }

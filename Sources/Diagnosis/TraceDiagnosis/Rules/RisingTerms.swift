@@ -1,13 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let risingTerms = Rule(
-    name: "RisingTerms", summary: "each term began with an election, also if no line shows it",
-    meaning: """
-      A term begins with an election (Raft §5.1). If the term rose by much more than the logs have elections, the logs are \
-      excerpts, and the leaders that they show are only some of those in that period.
-      """
-  ) { seen, ledger in
+  /// Each term began with an election, also if no line shows it.
+  static let risingTerms = Rule(name: "RisingTerms") { seen, ledger in
     guard seen.history.leaderships.last?.reference.resets ?? 0 == 0 else { return }
     // A new server is in term 0 or 1 until it hears of the cluster's term.
     func isShown(_ segment: Segment) -> Bool { segment.termIsShown && segment.term?.rawValue ?? 0 > 1 }

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let runningButSilent = Rule(
-    name: "RunningButSilent", summary: "a server that runs while its links time out is probably partitioned",
-    meaning: """
-      A timeout does not distinguish a partition from a pause or a dead host. If the suspect logs its own failed attempts \
-      meanwhile, it was running, and a partition is the probable cause. It is not guessed if a peer received the suspect's vote \
-      requests in that time.
-      """
-  ) { seen, ledger in
+  /// A server that runs while its links time out is probably partitioned.
+  static let runningButSilent = Rule(name: "RunningButSilent") { seen, ledger in
     let reports = ledger.reports.filter { $0.problem.effect == .silent && $0.problem.isWithinCluster }
     for effect in ledger.all(.unreachable, .cutOff) {
       guard let party = effect.subject, let cause = ledger.premises(of: effect).first?.says.cause,
@@ -55,12 +49,6 @@ extension Rule {
         lines: campaigns.prefix(1).map(\.begin.position))
     }
   }
-}
-
-extension Assumption {
-  static let networkAtFault = Assumption(
-    "the network failed, and not several hosts at once",
-    confirm: "Connect from it to the peer port of another server, and back.")
 }
 
 extension Observations {

@@ -1,14 +1,8 @@
 import TraceCore
 
 extension Rule {
-  static let sharedEvents = Rule(
-    name: "SharedEvents", summary: "events that two servers log relate their clocks",
-    meaning: """
-      Both ends log a connection, a vote or an election at the same moment. If such lines have the same timestamps, the clocks \
-      agree. If several differ by the same amount, or one by a time zone, and no other amount fits, that offset is corrected. Clocks that no \
-      event relates are assumed to agree, and every claim that compares them is a guess.
-      """
-  ) { seen, ledger in
+  /// Events that two servers log relate their clocks.
+  static let sharedEvents = Rule(name: "SharedEvents") { seen, ledger in
     let writers = seen.coverage.writers
     guard writers.count > 1 else { return }
     let logs = Dictionary(uniqueKeysWithValues: zip(writers, ledger.all(.logShows)))
@@ -35,13 +29,6 @@ extension Rule {
       from: [],
       assuming: .clocksAgree)
   }
-}
-
-extension Assumption {
-  static let sameEvent = Assumption(
-    "the two lines show the same event", confirm: "Compare the clocks of the hosts.")
-  static let clocksAgree = Assumption(
-    "the servers' clocks agree", confirm: "Add earlier lines of each log, back to a start or an election.")
 }
 
 extension Observations {

@@ -1,12 +1,6 @@
 extension Rule {
-  static let signOfLife = Rule(
-    name: "SignOfLife", summary: "a server runs until its last line",
-    meaning: """
-      A server is running at the end if it logged in the last three seconds. A quiet server probably runs if its log ends less \
-      than ten minutes before the others, it missed no election that it would have logged, and nobody fails to reach it. \
-      Otherwise its state is unknown.
-      """
-  ) { seen, ledger in
+  /// A server runs until its last line.
+  static let signOfLife = Rule(name: "SignOfLife") { seen, ledger in
     let leads = ledger.current(.leads).first
     let suspects = Set(
       ledger.reports.filter {
@@ -43,10 +37,4 @@ extension Rule {
         assuming: watcher?.habits.logsLostFollowers == true ? .leaderWouldComplain : .quietIsNormal)
     }
   }
-}
-
-extension Assumption {
-  static let leaderWouldComplain = Assumption(
-    "the leader would have logged its loss", confirm: "Ask the server for its status.")
-  static let quietIsNormal = Assumption("it had nothing to log", confirm: "Ask the server for its status.")
 }

@@ -1,12 +1,6 @@
 extension Rule {
-  static let smallerStateAtRestart = Rule(
-    name: "SmallerStateAtRestart",
-    summary: "a server that restarts with less state than it had has lost its data",
-    meaning: """
-      A server persists its term and its log (Raft Figure 2). It has lost them if it restarts in a lower term, with a much shorter \
-      log, or with the lines of a first start although it had followed a leader.
-      """
-  ) { seen, ledger in
+  /// A server that restarts with less state than it had has lost its data.
+  static let smallerStateAtRestart = Rule(name: "SmallerStateAtRestart") { seen, ledger in
     let losses = Dictionary(
       grouping: seen.history.restarts.filter { $0 is TermLoss || ($0 as? LogLoss)?.isSignificant == true }
     ) { $0.datingLines.first }

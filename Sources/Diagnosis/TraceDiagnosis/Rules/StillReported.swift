@@ -1,12 +1,6 @@
 extension Rule {
-  static let stillReported = Rule(
-    name: "StillReported", summary: "an error that is repeated until the logs end still holds then",
-    meaning: """
-      An error holds from its first line to its last. It reaches the end of the logs if its last line is in their last three \
-      seconds; a failed connection needs three lines. It also does if its next repetition was not yet due, or if it is an alarm that no line clears, provided that the \
-      log has the routine lines that would show a recovery. Otherwise it is a guess that it persists.
-      """
-  ) { seen, ledger in
+  /// An error that is repeated until the logs end still holds then.
+  static let stillReported = Rule(name: "StillReported") { seen, ledger in
     let ongoing = ledger.reports.filter { $0.problem.status == .ongoing }
     let witnesses = Dictionary(grouping: ongoing, by: \.problem.culprit).mapValues {
       $0.map(\.problem.reporter)
@@ -31,9 +25,4 @@ extension Rule {
         assuming: isCertain ? nil : .noRecovery)
     }
   }
-}
-
-extension Assumption {
-  static let noRecovery = Assumption(
-    "the failure did not end after its last line", confirm: "Check whether the server still logs it.")
 }

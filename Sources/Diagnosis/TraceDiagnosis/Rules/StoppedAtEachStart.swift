@@ -1,13 +1,6 @@
 extension Rule {
-  static let stoppedAtEachStart = Rule(
-    name: "StoppedAtEachStart",
-    summary: "a server that is told to stop soon after each start is stopped by its supervisor",
-    meaning: """
-      Each of a server's last three processes that ended logged a request to stop within ten minutes of its start. The server \
-      did not fail by itself, so the reason is in the log of whatever sent the signal. It is a guess if a later \
-      process has not ended, because an operator may have restarted the server three times.
-      """
-  ) { seen, ledger in
+  /// A server that is told to stop soon after each start is stopped by its supervisor.
+  static let stoppedAtEachStart = Rule(name: "StoppedAtEachStart") { seen, ledger in
     for record in seen.group.servers {
       let party = Party.server(record.server)
       let all = seen.evidence.lifetimes[record.server] ?? []
@@ -32,13 +25,8 @@ extension Rule {
         from: shutdowns, assuming: all.last?.manner == nil ? .stoppedAgain : nil, lines: lines,
         fact: ServerNote(
           party: party,
-          predicate: "was told to stop three times in a row, each within ten minutes of its start",
+          kind: .stoppedAtEachStart,
           lines: lines))
     }
   }
-}
-
-extension Assumption {
-  static let stoppedAgain = Assumption(
-    "its last process will be stopped too", confirm: "Check whether its process keeps running.")
 }

@@ -1,11 +1,6 @@
 extension Rule {
-  static let unansweredCandidate = Rule(
-    name: "UnansweredCandidate", summary: "a candidate that nobody hears or answers is probably partitioned",
-    meaning: """
-      A server asks for votes until the logs end, while another server leads. If no peer logs its requests, it logs no reply, and \
-      no error names another cause, a partition is the probable cause.
-      """
-  ) { seen, ledger in
+  /// A candidate that nobody hears or answers is probably partitioned.
+  static let unansweredCandidate = Rule(name: "UnansweredCandidate") { seen, ledger in
     guard let leader = ledger.current(.leads).first?.subject, seen.record(of: leader) != nil else { return }
     for effect in ledger.current(.lacksLeader) {
       guard let party = effect.subject, let last = seen.record(of: party)?.segments.last, last.isCampaigning,

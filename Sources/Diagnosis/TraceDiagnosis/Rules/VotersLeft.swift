@@ -1,24 +1,12 @@
 import TraceCore
 
 extension Rule {
-  static let votersLeft = Rule(
-    name: "VotersLeft",
-    summary: "a statement about the cluster needs the voters and evidence about a majority",
-    meaning: """
-      Voters that are down, or that the leader cannot reach, give an upper bound on the failures that the cluster survives. If \
-      fewer than a majority is left, there is no quorum. If the voters that are down or have no leader leave no majority, and no \
-      leader is in office, the cluster has no leader. That writes are possible is only ever a guess. Without the \
-      voters, none of this is stated.
-      """
-  ) { seen, ledger in
+  /// A statement about the cluster needs the voters and evidence about a majority.
+  static let votersLeft = Rule(name: "VotersLeft") { seen, ledger in
     guard let voters = ledger.current(.voters).first ?? ledger.all(.voters).last else { return }
     VotersLeft(seen: seen, voters: voters).addShortages(to: &ledger)
     if voters.isCurrent { VotersLeft(seen: seen, voters: voters).addFinalState(to: &ledger) }
   }
-}
-
-extension Assumption {
-  static let leaderCommits = Assumption("the leader can commit", confirm: "Write a value.")
 }
 
 private struct VotersLeft {

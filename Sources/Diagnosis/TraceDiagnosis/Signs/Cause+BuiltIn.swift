@@ -4,7 +4,7 @@ extension Cause {
   package static var killed: Cause? { CauseTable.builtIn["Killed"] }
   static var outOfMemory: Cause? { CauseTable.builtIn["OutOfMemory"] }
   static var shutDown: Cause? { CauseTable.builtIn["ShutDown"] }
-  static var paused: Cause? { CauseTable.builtIn["Paused"] }
+  package static var paused: Cause? { CauseTable.builtIn["Paused"] }
   static var partition: Cause? { CauseTable.builtIn["NetworkPartition"] }
   static var leftOut: Cause? { CauseTable.builtIn["LeftOut"] }
   static var followersSilent: Cause? { CauseTable.builtIn["FollowersSilentAtOnce"] }

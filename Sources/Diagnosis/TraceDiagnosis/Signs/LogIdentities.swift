@@ -218,9 +218,3 @@ package struct LogIdentities {
       }
   }
 }
-
-extension Assumption {
-  static let isThatPeer = Assumption(
-    "the log that names no server is that of the peer that the others miss",
-    confirm: "Compare its host with the list of members, or add its log back to its start.")
-}

@@ -36,16 +36,16 @@ package struct Problem: Hashable, Sendable {
   /// Whether a mapping has made signs of its lines.
   var isMapped = false
   /// Whether all lines have the wording of the first.
-  var isUniform = true
+  package internal(set) var isUniform = true
   /// Whether `text` comes from an earlier line, whose numbers may differ.
-  var hasEarlierText = false
+  package internal(set) var hasEarlierText = false
   /// Whether the sentence names this problem's cause, because the incident has a different one.
-  var isLabelled = false
+  package internal(set) var isLabelled = false
   /// The longest time between two of its lines, in nanoseconds.
   var longestPause: Int64 = 0
   /// False if the limit on memory has joined lines between which the problem may have ended.
-  var isContinuous = true
-  var interval: Interval
+  package internal(set) var isContinuous = true
+  package internal(set) var interval: Interval
   /// The periods in which the delays that its lines state occurred.
   var delays: [Interval] = []
 
@@ -74,20 +74,6 @@ package struct Problem: Hashable, Sendable {
 }
 
 extension Problem: Fact {
-  /// The quoted message and its number of occurrences.
-  package func sentence(_ words: any Wording) -> String {
-    let repetitions =
-      isUniform ? "\(words.grouped(count)) such lines" : "and \(words.count(count - 1, "related line"))"
-    let notes = [
-      repetitions, isContinuous ? nil : "with pauses", longest.map { "up to \(words.duration($0))" },
-      count > 2 && interval.length > 0 && status == .ongoing && cause?.isLatched != true
-        ? "until the end" : nil,
-    ].compactMap { $0 }
-    let label = isLabelled ? cause.map { "\(words.escaped($0.summary)): " } : nil
-    return (label ?? "") + (hasEarlierText ? "like " : "") + "“\(words.quotation(text))”"
-      + (count > 1 ? " (\(notes.joined(separator: ", ")))" : "")
-  }
-
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     (lines, recovery) = (lines.map(move), recovery.map(move))
   }

@@ -40,8 +40,4 @@ package struct Contradiction: Fact {
 
   package var subject: ServerID? { if case .voted = first { servers[0] } else { nil } }
   package var needsAllLines: Bool { true }
-
-  package func sentence(_ words: any Wording) -> String {
-    witnesses.map { words.sentence($0) }.joined(separator: ", and ") + "."
-  }
 }

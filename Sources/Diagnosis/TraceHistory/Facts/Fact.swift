@@ -2,7 +2,7 @@ package import TraceCore
 
 /// Something that the logs show, with the lines that show it.
 ///
-/// Each kind of fact is a type with the fields that it needs and its own sentence.
+/// Each kind of fact is a type with the fields that it needs. Its sentence is in TraceWording.
 package protocol Fact: Hashable, Sendable {
   /// The lines that show the fact; may be empty, as for a fact that summarizes others.
   var lines: [SourcePosition] { get set }
@@ -16,9 +16,6 @@ package protocol Fact: Hashable, Sendable {
   var needsAllLines: Bool { get }
   /// Whether it is unusual enough for the first screen of `stats`.
   var isNotable: Bool { get }
-
-  /// One or more complete sentences.
-  func sentence(_ words: any Wording) -> String
 
   /// Replaces every line that the fact refers to.
   mutating func relocate(_ move: (SourcePosition) -> SourcePosition)

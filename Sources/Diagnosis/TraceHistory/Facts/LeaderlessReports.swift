@@ -22,8 +22,4 @@ package struct LeaderlessReports: ServerFact {
     duration = DurationBounds(lower: first.bounds(to: last).lower, clock: server)
     lines = [first.position, last.position].uniqued
   }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) reported \(words.times(count))\(words.duration(duration, after: "over")) that it had no leader."
-  }
 }

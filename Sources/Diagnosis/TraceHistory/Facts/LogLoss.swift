@@ -11,9 +11,4 @@ package struct LogLoss: ServerFact {
 
   /// Whether more entries are missing than the few unwritten ones that a crash may lose.
   package var isSignificant: Bool { before.rawValue - after.rawValue > 16 }
-
-  package func sentence(_ words: any Wording) -> String {
-    let now = after == .zero ? "an empty log" : "last index \(after)"
-    return "\(words.name(server)) had entries up to at least index \(before) but restarted with \(now)."
-  }
 }

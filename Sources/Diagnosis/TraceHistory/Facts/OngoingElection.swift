@@ -12,21 +12,6 @@ package struct OngoingElection: ServerFact {
   /// The voter whose lines show the attempts; nil for the candidate's own lines.
   package var voter: ServerID?
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    if let voter {
-      return
-        "A vote for \(words.name(server)) was refused \(words.times(attempts)) "
-        + "by \(words.name(Party.server(voter))), which had a leader."
-    }
-    let time = duration.lower.value.map { "the last \(words.duration($0)) of its log" }
-    guard attempts > 1 else {
-      return
-        "\(words.name(server)) was still waiting for votes \(time.map { "for \($0)" } ?? "at the end of its log")."
-    }
-    return
-      "\(words.name(server)) tried at least \(words.times(attempts)) to be elected \(time.map { "in \($0)" } ?? "at the end of its log"), without success."
-  }
 }
 
 extension OngoingElection {

@@ -11,17 +11,6 @@ package enum Party: Hashable, Sendable {
   package var server: ServerID? { if case .server(let server) = self { server } else { nil } }
 }
 
-extension Wording {
-  /// Up to three parties by name, and more of them by number.
-  package func names(_ parties: [Party]) -> String {
-    let named = parties.map { name($0) }.uniqued
-    // A host's lines may come under several programs' tags, such as `db1` and `db1 docker`.
-    let all = named.filter { name in !named.contains { name.hasPrefix($0 + " ") } }.sorted(
-      by: NaturalOrder.isBefore)
-    return list(all.count > 3 ? all.prefix(2) + ["\(all.count - 2) others"] : all, "and")
-  }
-}
-
 /// A period on the common clock of a group, in nanoseconds; in logs without timestamps, all periods are at 0.
 package struct Interval: Hashable, Sendable {
   package static let second: Int64 = 1_000_000_000

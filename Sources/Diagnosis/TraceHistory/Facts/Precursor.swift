@@ -12,14 +12,4 @@ package struct Precursor: Fact {
   package var lines: [SourcePosition] = []
 
   package var subject: ServerID? { problem.server }
-
-  package func sentence(_ words: any Wording) -> String {
-    let (name, ending) = (words.name(problem.server), words.ending(with: problem.detail))
-    guard problem.trouble != .panic else { return "\(name) had panicked\(ending)" }
-    let when =
-      distance ?? 0 == 0
-      ? "Until that leader change" : "\(words.duration(distance ?? 0)) before that leader change"
-    return
-      "\(when), \(name) \(problem.complaint(words))\(problem.length(words).map { " (\($0))" } ?? "")\(ending)"
-  }
 }

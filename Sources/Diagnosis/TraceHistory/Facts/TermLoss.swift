@@ -12,8 +12,4 @@ package struct TermLoss: ServerFact {
   }
 
   package var datingLines: [SourcePosition] { Array(lines.prefix(1)) }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) was in term \(before) but restarted in term \(after)."
-  }
 }

@@ -15,11 +15,4 @@ package struct Truncation: ServerFact {
   package var count: Int? {
     last.flatMap { $0 >= first ? Int(clamping: $0.rawValue - first.previous.rawValue) : nil }
   }
-
-  package func sentence(_ words: any Wording) -> String {
-    let size = count.map { " (\(words.entries($0)))" } ?? ""
-    let when = term.map { " in term \($0)" } ?? ""
-    let commit = wasCommitted ? ", although it had reported some of them as committed" : ""
-    return "\(words.name(server)) truncated its log from index \(first)\(size)\(when)\(commit)."
-  }
 }

@@ -38,23 +38,6 @@ public struct ClusterHistory: Sendable {
     leaderships[index].predecessor.flatMap { leaderships[$0].end }
   }
 
-  /// Why a leader was elected, in a few words.
-  package func cause(of index: Int, _ words: any Wording) -> String {
-    let leadership = leaderships[index]
-    if !leadership.rivals.isEmpty { return "\(words.names(leadership.rivals)) also led this term" }
-    guard let change = change(before: index) else {
-      // A server that lost its leader as this term began shows the predecessor.
-      if let lost = unplacedLeaders.first(where: {
-        $0.isLost && $0.witnessTerm != nil && $0.witnessTerm == leadership.term
-          && $0.server != leadership.leader
-      }) {
-        return "succeeded \(words.name(lost.server))"
-      }
-      return leadership.isFirstOfCluster ? "first election" : "first leader shown"
-    }
-    return change.cause(words) + (leadership.outageBefore.followsTermReset ? "; terms were reset" : "")
-  }
-
   package mutating func markReplaced() {
     (isReplaced, finalState) = (true, FinalState(voters: finalState.voters))
     for i in shortages.indices { shortages[i].isOngoing = false }

@@ -39,8 +39,3 @@ extension ClusterHistory {
     }
   }
 }
-
-extension ClusterHistory.Leadership.Reference {
-  /// The leader and its term: "n1 (term 2)".
-  func phrase(_ words: any Wording) -> String { words.name(leader) + (term.map { " (term \($0))" } ?? "") }
-}

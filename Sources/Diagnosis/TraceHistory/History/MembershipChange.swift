@@ -22,26 +22,7 @@ extension ClusterHistory {
   }
 }
 
-extension ClusterHistory.MembershipChange.Kind {
-  /// What happened, to follow the name of one server or of several.
-  package func phrase(isPlural: Bool = false) -> String {
-    let was = isPlural ? "were" : "was"
-    return switch self {
-    case .added: "joined the cluster"
-    case .addedAsLearner: isPlural ? "joined as learners" : "joined as a learner"
-    case .promoted: isPlural ? "became voters" : "became a voter"
-    case .demoted: "\(was) demoted to learner"
-    default: "\(was) removed from the cluster"
-    }
-  }
-}
-
 extension ClusterHistory.MembershipChange: ServerFact {
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) \(kind.phrase())."
-      + (ownCluster == nil ? "" : " Until then it had led a cluster of its own.")
-  }
-
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     (lines, ownCluster) = (lines.map(move), ownCluster.map(move))
   }

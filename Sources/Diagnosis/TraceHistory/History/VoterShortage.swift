@@ -33,15 +33,4 @@ extension ClusterHistory {
 
 extension ClusterHistory.VoterShortage: Fact {
   package var isNotable: Bool { !hasQuorum && down.count < voters }
-
-  package func sentence(_ words: any Wording) -> String {
-    let length = atLeast > 0 ? " for at least \(words.duration(atLeast))" : ""
-    let when = isOngoing ? "\(length.isEmpty ? "" : length + ",") until the logs end" : length
-    let effect =
-      hasQuorum
-      ? "One more failure would have lost the quorum."
-      : "That left \(voters - down.count) of \(voters) voters, which is no quorum."
-    return
-      "\(words.names(down)) \(down.count == 1 ? "was" : "were") \(isGuess ? "probably " : "")down\(when). \(effect)"
-  }
 }

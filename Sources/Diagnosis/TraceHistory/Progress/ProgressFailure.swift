@@ -28,21 +28,21 @@ package struct ProgressFailure: ServerFact {
 
   package var kind: Kind
   package var server: ServerID
-  var peer: ServerID?
+  package var peer: ServerID?
   package var term: Term
-  var count: Int
+  package var count: Int
   /// In nanoseconds, on the server's clock.
-  var duration: Int64?
+  package var duration: Int64?
   /// The first request that was not answered.
-  var request: MessageType?
+  package var request: MessageType?
   /// The index that the server shows, and then the one that is due.
-  var indices: [LogIndex] = []
+  package var indices: [LogIndex] = []
   /// The last entries of the candidate and of the voter.
-  var logs: [LogPosition] = []
+  package var logs: [LogPosition] = []
   /// The other servers that were asked, voted or acknowledged.
-  var voters: [ServerID] = []
+  package var voters: [ServerID] = []
   /// The times between elections or heartbeats, in nanoseconds.
-  var waits: ClosedRange<Int64>?
+  package var waits: ClosedRange<Int64>?
   package var lastsToEnd = true
   /// The line from which the step was due, and the last one that shows it missing.
   package var lines: [SourcePosition]

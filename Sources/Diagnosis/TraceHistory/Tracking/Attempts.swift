@@ -6,10 +6,6 @@ package struct Attempts: ServerFact {
   package var count: Int
   package var lines: [SourcePosition]
 
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) tried to be elected \(words.times(count))."
-  }
-
   /// The attempts from the server's own lines, or from those of the voter that received the most requests.
   static func all(_ servers: [ServerRecord], besides campaigns: [Campaign]) -> [Attempts] {
     let begins = Set(campaigns.map(\.begin))

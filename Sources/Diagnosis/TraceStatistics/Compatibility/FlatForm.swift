@@ -41,8 +41,6 @@ extension Finding: Fact {
   }
 
   package var subject: ServerID? { server }
-
-  package func sentence(_ words: any Wording) -> String { origin.fact?.sentence(words) ?? "" }
 }
 
 extension [any Fact] {

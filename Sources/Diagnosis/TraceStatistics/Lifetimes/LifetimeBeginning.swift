@@ -1,11 +1,11 @@
-import TraceCore
+package import TraceCore
 
 /// The lines at which servers began a new lifetime of their cluster.
-struct LifetimeBeginning: Fact {
-  var origin: ClusterLifetime.Origin
-  var number: Int
-  var servers: [ServerID]
-  var lines: [SourcePosition]
+package struct LifetimeBeginning: Fact {
+  package var origin: ClusterLifetime.Origin
+  package var number: Int
+  package var servers: [ServerID]
+  package var lines: [SourcePosition]
 
   init(_ lifetime: ClusterLifetime) {
     let beginnings = lifetime.beginnings.sorted {
@@ -15,18 +15,7 @@ struct LifetimeBeginning: Fact {
     (servers, lines) = (beginnings.map(\.server).uniqued, beginnings.map(\.position))
   }
 
-  var subject: ServerID? { servers.first }
-
-  func sentence(_ words: any Wording) -> String {
-    let step =
-      switch origin {
-      case .forcedCluster: "\(servers.count > 1 ? "were" : "was") started with --force-new-cluster"
-      case .forcedMembership: "replaced the membership outside of Raft"
-      case .restore: "started from a backup"
-      case .wipe: "started with empty state"
-      }
-    return "\(words.few(servers)) \(step), which began lifetime \(number) of the cluster."
-  }
+  package var subject: ServerID? { servers.first }
 }
 
 extension LifetimeBeginning {

@@ -50,13 +50,13 @@ extension Incident {
   ) {
     let sign = ServerNote(
       party: .server(split.line.server),
-      predicate: split.isCertain
-        ? "rejected a message of the other cluster"
-        : "was probably still running in the earlier cluster after the new one had elected a leader",
+      kind: split.isCertain
+        ? .rejectedOtherCluster
+        : .outlivedCluster,
       lines: [split.line.position])
     let leader = split.leader.map {
       ServerNote(
-        party: .server($0.server), predicate: "became the last leader of the earlier cluster",
+        party: .server($0.server), kind: .ledEarlierCluster,
         lines: [$0.position])
     }
     self.init(

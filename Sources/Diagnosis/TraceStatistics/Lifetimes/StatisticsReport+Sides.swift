@@ -18,6 +18,9 @@ extension StatisticsReport {
       for (place, incident) in groups[i].incidents.enumerated()
       where incident.cause?.name == "ClusterIDMismatch" && incident.culprits.count == others[0].0.count {
         groups[i].situation?.incidents[place].culprits = others[0].0.map(Party.server)
+        if others[0].0.count > 1, others[0].1?.kind == .leads {
+          groups[i].situation?.incidents[place].singleOutReporter(from: others[0].0)
+        }
       }
     }
   }

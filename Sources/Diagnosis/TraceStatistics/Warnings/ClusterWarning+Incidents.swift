@@ -1,12 +1,5 @@
 import TraceCore
 
-extension Incident {
-  /// The title of a warning whose facts are incidents.
-  static let title: @Sendable (ClusterWarning, any Wording) -> String? = { warning, words in
-    (warning.facts[0] as? Incident)?.headline(words)
-  }
-}
-
 extension ClusterWarning {
   /// Whether any of the incidents says all that the warning would, and more.
   package func isExplained(by incidents: [Incident]) -> Bool {

@@ -22,40 +22,9 @@ public struct ClusterWarning: Hashable, Sendable {
   /// The number of facts that a short report must not cut: a recovery is shown with what it lost.
   package var essentialFactCount: Int { facts.dropFirst().first is RecoveryLoss ? 2 : 1 }
 
-  /// "probably " if the facts are ends of leaderships whose reasons are all guessed, and otherwise empty.
-  var probably: String {
-    facts.allSatisfy {
-      ($0 as? ClusterHistory.LeadershipEnd)?.isGuess == true || ($0 as? UnplacedLeader)?.doubt != nil
-    } ? "probably " : ""
-  }
-
   /// Whether it says only that the logs end in an election, which may be an ordinary one.
   package var isAboutOneElection: Bool {
     facts.allSatisfy { ($0 as? StatedClaim)?.claim.kind == .lacksLeader }
-  }
-
-  /// The first claim, about the subjects of all that are like it.
-  func claimed(_ words: any Wording) -> String? {
-    claims.first.map { first in
-      let alike = claims.filter { $0.kind == first.kind && $0.isGuess == first.isGuess }
-      return first.clause(words, about: alike.compactMap(\.subject).uniqued)
-    }
-  }
-
-  /// A clause that says what is wrong, with the servers that it is about.
-  package func title(_ words: any Wording) -> String {
-    if let title = missingStep?.headline(words) ?? kind.title(self, words) { return title }
-    let (summary, servers) = (kind.summary, servers)
-    // Names replace the summary's subject, unless its singular wording would not fit several servers.
-    guard !servers.isEmpty, let subject = ["a server ", "a leader "].first(where: summary.hasPrefix),
-      servers.count == 1 || !summary.contains(" its ") && !summary.contains(" knows ")
-    else { return summary }
-    return "\(words.few(servers)) \(summary.dropFirst(subject.count))"
-  }
-
-  /// The clause that follows the verdict if this is the most serious warning.
-  package func outcome(_ words: any Wording) -> String {
-    missingStep?.headline(words) ?? kind.outcome(self, words) ?? kind.summary
   }
 
   /// Whether a report lists this warning before another; missing steps keep the order in which they were due.

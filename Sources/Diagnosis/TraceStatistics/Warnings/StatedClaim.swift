@@ -1,9 +1,9 @@
-import TraceCore
+package import TraceCore
 
 /// A claim as the evidence of a warning, with the lines that it rests on.
-struct StatedClaim: Fact {
-  let claim: Claim
-  var lines: [SourcePosition]
+package struct StatedClaim: Fact {
+  package let claim: Claim
+  package var lines: [SourcePosition]
 
   init(_ claim: Claim, _ ledger: Ledger) {
     let grounds = ledger.derivation(of: [claim]).filter {
@@ -12,11 +12,9 @@ struct StatedClaim: Fact {
     (self.claim, lines) = (claim, grounds.reversed().flatMap(\.lines).uniqued)
   }
 
-  var subject: ServerID? { claim.kind == .noQuorum ? nil : claim.subject?.server }
+  package var subject: ServerID? { claim.kind == .noQuorum ? nil : claim.subject?.server }
 
-  func sentence(_ words: any Wording) -> String { "When the logs end, \(claim.clause(words))." }
+  package static func == (a: Self, b: Self) -> Bool { a.claim.says == b.claim.says && a.lines == b.lines }
 
-  static func == (a: Self, b: Self) -> Bool { a.claim.says == b.claim.says && a.lines == b.lines }
-
-  func hash(into hasher: inout Hasher) { hasher.combine(lines) }
+  package func hash(into hasher: inout Hasher) { hasher.combine(lines) }
 }

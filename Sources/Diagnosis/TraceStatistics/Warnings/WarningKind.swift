@@ -1,4 +1,4 @@
-/// A named warning: its rule, its words, and its rank among the others.
+/// A named warning: its rule and its rank among the others.
 ///
 /// ``all`` lists the kinds, the most serious first. Later releases may add kinds.
 public struct WarningKind: Hashable, Comparable, Sendable {
@@ -35,17 +35,10 @@ public struct WarningKind: Hashable, Comparable, Sendable {
   public let category: Category
   /// A clause that names no server, to follow "but".
   public let summary: String
-  package let meaning: String
-  package let causes: String
-  package let remedy: String
   /// Whether the rule applies to guessed events; most rules depend on the absence of lines, which a guess may have missed.
   var holdsForGuess = false
   /// Whether it describes an effect, so that an incident at the same time explains it.
   var isSymptom = false
-  /// The headline; nil for the summary with the servers' names.
-  var title: @Sendable (ClusterWarning, any Wording) -> String? = { _, _ in nil }
-  /// The clause after the verdict; nil for the summary.
-  var outcome: @Sendable (ClusterWarning, any Wording) -> String? = { _, _ in nil }
   /// The claims about the end of the logs that raise the warning, even if `rule` finds no fact.
   var claims: @Sendable (WarningEvidence) -> [Claim] = { _ in [] }
   /// The facts that raise the warning, most important first.

@@ -6,7 +6,7 @@ package struct StatisticsSentences {
   package let sentences: Sentences
 
   /// Whether the input is one file from one source, whose server can then be called "the server".
-  private let hasOneInput: Bool
+  let hasOneInput: Bool
 
   package init(_ context: ReportContext) {
     sentences = Sentences(symbols: context.symbols)
@@ -121,55 +121,6 @@ package struct StatisticsSentences {
 
   /// The date of a timestamp: 2026-11-23.
   package func date(_ time: WallTime) -> String { String(time.iso8601.prefix(10)) }
-}
-
-extension StatisticsSentences: Wording {
-  package func name(_ server: ServerID) -> String { sentences.name(server) }
-  package func name(_ file: FileID) -> String { VisibleText.name(sentences.symbols[file]) }
-  package func name(_ name: NameID) -> String { VisibleText.name(sentences.symbols[name]) }
-  package func name(_ trouble: TroubleReport.Trouble) -> String { TroubleWords.name(trouble) }
-  package func name(_ party: Party) -> String {
-    switch party {
-    case .server(let server):
-      // A single file such as `paste.log` does not name its server.
-      hasOneInput && sentences.symbols.isNamedByFile(server) && !name(server).contains(where: \.isNumber)
-        ? "the server" : name(server)
-    case .address(let address):
-      // The first label of a long Kubernetes DNS name identifies the pod.
-      address.count > 48 && !Redaction.isActive
-        ? quotation(String(address.prefix { $0 != "." })) : quotation(address)
-    case .file(let file):
-      hasOneInput ? "the server" : "the server of \(LinePlaces(sentences.symbols).name(file))"
-    }
-  }
-  package func time(of line: SourcePosition) -> String? {
-    line.time.map { String(ClockWords(sentences.symbols).time($0).prefix(8)) }
-  }
-  package func quotation(_ text: String) -> String { VisibleText.escaped(Redaction.quotation(text)) }
-  package func names(_ servers: [ServerID]) -> String { sentences.names(servers) }
-  package func identity(of server: ServerID) -> String { VisibleText.name(sentences.symbols[server]) }
-  package func members(_ configuration: ConfigurationID) -> String { sentences.phrase(configuration) }
-
-  package func text(_ detail: NameID) -> String { VisibleText.escaped(sentences.symbols[detail]) }
-  package func escaped(_ text: String) -> String { VisibleText.escaped(text) }
-  package func meaning(ofTesterMessage message: String) -> String? { TesterMessages.meaning(of: message) }
-
-  package func grouped(_ number: Int) -> String { Numerals.grouped(number) }
-  package func count(_ number: Int, _ one: String, _ many: String?) -> String {
-    Numerals.count(number, one, many)
-  }
-  package func times(_ number: Int) -> String { Numerals.times(number) }
-  package func list(_ items: [String], _ conjunction: String) -> String { Numerals.list(items, conjunction) }
-
-  package func duration(_ nanoseconds: Int64) -> String { DurationWords.text(nanoseconds) }
-  package func duration(atMost nanoseconds: Int64) -> String { DurationWords.text(atMost: nanoseconds) }
-  package func duration(_ bounds: DurationBounds) -> String? { DurationWords.text(bounds) }
-
-  package func sentence(_ witness: Witness) -> String { sentences.sentence(witness) }
-  package func sentence(_ statement: Statement, of server: ServerID) -> String {
-    sentences.sentence(statement, of: server)
-  }
-  package func absence(of step: MissingStep) -> String { sentences.absence(of: step) }
 }
 
 extension [StatisticsReport.Group] {

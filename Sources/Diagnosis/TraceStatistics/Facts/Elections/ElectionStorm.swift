@@ -10,9 +10,4 @@ package struct ElectionStorm: ServerFact {
   package var duration: DurationBounds
   package var onlyCandidate: ServerID?
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) saw the term rise from \(first) to \(last)\(words.duration(duration, after: "in"))."
-      + (onlyCandidate.map { " The only candidate shown is \(words.name($0))." } ?? "")
-  }
 }

@@ -7,8 +7,4 @@ package struct ElectionWins: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) was leader \(words.times(count))."
-  }
 }

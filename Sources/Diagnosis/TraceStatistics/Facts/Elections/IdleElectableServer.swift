@@ -4,8 +4,4 @@ package import TraceCore
 package struct IdleElectableServer: ServerFact {
   package var server: ServerID
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    "Only \(words.name(server)) has a log that can win an election, and it never starts one."
-  }
 }

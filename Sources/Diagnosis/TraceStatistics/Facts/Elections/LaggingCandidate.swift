@@ -8,9 +8,4 @@ package struct LaggingCandidate: ServerFact {
   package var voterIndex: LogIndex
   package var requests: Int
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server))'s log stayed at index \(index) over \(requests) vote requests, while that of \(words.name(voter)) "
-      + "grew to \(voterIndex). It receives no entries, so it is probably partitioned or stalled."
-  }
 }

@@ -16,22 +16,4 @@ package struct LeaderlessTerms: Fact {
   package var lines: [SourcePosition] = []
 
   package var subject: ServerID? { server }
-
-  /// Terms per minute, or per hour or day if that is less than one.
-  private static func pace(_ rate: Double) -> String {
-    if rate >= 1 { return "\(rounded(rate)) per minute" }
-    return rate * 60 >= 1 ? "\(rounded(rate * 60)) per hour" : "\(rounded(rate * 1440)) per day"
-  }
-
-  private static func rounded(_ number: Double) -> String {
-    number >= 10 ? "\(Int128(number.rounded()))" : "\((number * 10).rounded() / 10)"
-  }
-
-  package func sentence(_ words: any Wording) -> String {
-    let rate = termsPerMinute.flatMap {
-      $0 > 0 ? ", \(Self.pace($0))\(words.duration(duration, after: "over"))" : nil
-    }
-    return "Terms with no known leader: \(words.grouped(count)) of \(words.grouped(total)) "
-      + "(the term rose from \(first) to \(last)\(rate ?? ""))."
-  }
 }

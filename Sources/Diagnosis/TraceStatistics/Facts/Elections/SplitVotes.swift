@@ -8,10 +8,4 @@ package struct SplitVotes: Fact {
   /// Whether lines show that the candidates rejected each other, and not only that they ran.
   package var showsRejections: Bool
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    showsRejections
-      ? "The vote was split in \(count) terms from \(first) to \(last): candidates with equal logs had each voted for themselves."
-      : "Terms \(first) to \(last) each had several candidates and no leader."
-  }
 }

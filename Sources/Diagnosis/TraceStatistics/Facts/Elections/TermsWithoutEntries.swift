@@ -8,9 +8,4 @@ package struct TermsWithoutEntries: Fact {
   package var lines: [SourcePosition] = []
 
   var count: Int { Int(clamping: last.rawValue - first.rawValue + 1) }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.names(servers)) have no entries from terms \(first) to \(last). "
-      + "Either those elections failed, or their leaders never replicated to these servers."
-  }
 }

@@ -6,8 +6,4 @@ package struct VoteRefusals: ServerFact {
   package var term: Term?
   package var candidates: [ServerID]
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) refused its vote to \(words.few(candidates))\(term.map { " in term \($0)" } ?? "")."
-  }
 }

@@ -1,8 +1,8 @@
-import TraceCore
+package import TraceCore
 
 /// A flaw of a file, or of one server's lines, that limits the answers.
-struct InputFlaw: Fact {
-  enum Kind: Hashable {
+package struct InputFlaw: Fact {
+  package enum Kind: Hashable {
     /// No line was recognized.
     case withoutEvents(FileID)
     /// Lines about Raft name no server, in a file that several servers share.
@@ -14,27 +14,11 @@ struct InputFlaw: Fact {
     case withoutTimes
   }
 
-  var kind: Kind
-  var subject: ServerID?
-  var lines: [SourcePosition] = []
+  package var kind: Kind
+  package var subject: ServerID?
+  package var lines: [SourcePosition] = []
 
-  var isNotable: Bool {
+  package var isNotable: Bool {
     if case .backwardTimes(_, let step) = kind { step >= Thresholds.drift } else { true }
-  }
-
-  func sentence(_ words: any Wording) -> String {
-    let name = subject.map { words.name($0) } ?? ""
-    return switch kind {
-    case .withoutEvents(let file): "\(words.name(file)) has no recognized Raft events."
-    case .unattributed(let file, let count):
-      "\(words.name(file)) has \(words.count(count, "line")) about Raft without a server name. They were skipped, "
-        + "because the file may hold several servers' logs. Pass each server's log as a separate file."
-    case .split(let files):
-      "\(name)'s lines are in \(files) files: either one log is split, or two servers have the same name."
-    case .backwardTimes(let count, let step):
-      "\(name)'s timestamps go backwards \(words.times(count)), by at most \(words.duration(atMost: step))."
-    case .wholeSeconds: "\(name)'s timestamps are whole seconds, so its durations are rounded."
-    case .withoutTimes: "\(name)'s lines have no timestamps, so its durations are unknown."
-    }
   }
 }

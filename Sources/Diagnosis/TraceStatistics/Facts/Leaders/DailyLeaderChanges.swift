@@ -8,8 +8,4 @@ package struct DailyLeaderChanges: Fact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(day.iso8601.prefix(10)) had \(words.count(total, "leader change")), \(unplanned) of them unplanned."
-  }
 }

@@ -11,12 +11,4 @@ package struct MessageFlow: ServerFact {
 
   /// Whether at least three messages were sent and none arrived; fewer may still have been in flight.
   package var isNotable: Bool { arrived == 0 && sent >= 3 }
-
-  package func sentence(_ words: any Wording) -> String {
-    let (name, other) = (words.name(server), words.name(destination))
-    guard let arrived else { return "The logs do not show whether \(name) can reach \(other)." }
-    return arrived > 0
-      ? "Messages from \(name) reached \(other) \(words.times(arrived))."
-      : "\(name) sent \(words.count(sent, "message")) to \(other), and no line shows that any arrived."
-  }
 }

@@ -9,9 +9,4 @@ package struct SilentLeader: ServerFact {
   package var messages: Int
   package var duration: DurationBounds
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    "Leader \(words.name(server)) (\(words.term(term))) sent no message to any server\(words.duration(duration, after: "for")). "
-      + "Its host or process probably stalled."
-  }
 }

@@ -9,9 +9,4 @@ package struct CommitTimes: ServerFact {
   package var maximum: Int64
   package var slowestIndex: LogIndex
   package var lines: [SourcePosition] = []
-
-  package func sentence(_ words: any Wording) -> String {
-    "From append to commit at \(words.name(server)): median \(words.duration(median)), p99 \(words.duration(quantile99)), "
-      + "maximum \(words.duration(maximum)) (\(words.count(count, "append")))."
-  }
 }

@@ -22,17 +22,7 @@ package struct ElectionWithoutEntries: ServerFact {
       [entries.acknowledged?.at, entries.held.at, entries.elected.at.position].compactMap { $0 }.uniqued
   }
 
-  var count: Int { Int(clamping: holderIndex.rawValue - leaderEnd.index.rawValue) }
+  package var count: Int { Int(clamping: holderIndex.rawValue - leaderEnd.index.rawValue) }
   package var datingLines: [SourcePosition] { Array(lines.suffix(1)) }
   package var needsAllLines: Bool { true }
-
-  package func sentence(_ words: any Wording) -> String {
-    let known =
-      wereCommitted
-      ? "Some of them were committed."
-      : acknowledgements.map { "Clients had already received \(words.count($0, "acknowledgement"))." }
-    return
-      "\(words.name(server)) was elected in term \(term) without the last \(count == 1 ? "entry" : words.entries(count)) of \(words.name(holder)) "
-      + "(up to index \(holderIndex), term \(leaderEnd.term)). \(known ?? "That is safe for uncommitted entries.")"
-  }
 }

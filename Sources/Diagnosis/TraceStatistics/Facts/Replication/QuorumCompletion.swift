@@ -10,10 +10,4 @@ package struct QuorumCompletion: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    let last = completer == server ? "its own disk write" : words.name(completer)
-    return
-      "For \(words.grouped(count)) of \(words.name(server))'s \(words.count(total, "commit")), \(last) completed the quorum."
-  }
 }

@@ -12,11 +12,4 @@ package struct SnapshotSeries: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { isLoop || lastIndex?.rawValue != 1 }
-
-  package func sentence(_ words: any Wording) -> String {
-    let end = lastIndex.map { ", up to index \($0)" } ?? ""
-    let loop = isLoop ? " It may not be catching up before the log is compacted again." : ""
-    return
-      "\(words.name(server)) was sent \(words.count(count, "snapshot"))\(words.duration(duration, after: "in"))\(end).\(loop)"
-  }
 }

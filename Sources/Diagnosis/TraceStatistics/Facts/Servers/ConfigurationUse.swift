@@ -9,10 +9,4 @@ package struct ConfigurationUse: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    let when = [term.map { "term \($0)" }, index.map { "index \($0)" }].compactMap { $0 }
-    return
-      "Voters\(when.isEmpty ? "" : " (\(when.joined(separator: ", ")))"): \(words.members(configuration))."
-  }
 }

@@ -6,8 +6,4 @@ package struct Outsider: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) takes part but is in no known configuration."
-  }
 }

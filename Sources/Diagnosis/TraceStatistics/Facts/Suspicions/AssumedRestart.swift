@@ -5,8 +5,4 @@ package struct AssumedRestart: Fact {
   package var lines: [SourcePosition] = []
 
   package init(at line: SourcePosition) { lines = [line] }
-
-  package func sentence(_ words: any Wording) -> String {
-    "The term or commit index was reset here, so a restart was assumed."
-  }
 }

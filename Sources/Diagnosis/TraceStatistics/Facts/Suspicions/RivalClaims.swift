@@ -13,8 +13,4 @@ package struct RivalClaims: Fact {
   }
 
   package var needsAllLines: Bool { true }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.names(leaders)) may each have been leader in term \(term)."
-  }
 }

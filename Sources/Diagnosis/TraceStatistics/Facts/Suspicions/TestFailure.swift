@@ -9,10 +9,4 @@ package struct TestFailure: Fact {
     self.test = test
     self.lines = lines
   }
-
-  package func sentence(_ words: any Wording) -> String {
-    guard let message = test.message else { return "The tester gives no reason." }
-    return "The tester says “\(words.escaped(message))”."
-      + (words.meaning(ofTesterMessage: message).map { " \($0)" } ?? "")
-  }
 }

@@ -14,9 +14,4 @@ package struct UnloggedStep: ServerFact {
     self.step = step
     self.lines = lines
   }
-
-  package func sentence(_ words: any Wording) -> String {
-    guard let step else { return "\(words.name(server))'s log lacks a step." }
-    return "\(words.sentence(shown, of: server)), but \(words.absence(of: step))."
-  }
 }

@@ -11,9 +11,4 @@ package struct EarlyElections: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server)) started an election only \(words.duration(silence) ?? "moments") after an AppendEntries from its leader. "
-      + "\(count) of its \(total) timeouts came while requests were arriving on time."
-  }
 }

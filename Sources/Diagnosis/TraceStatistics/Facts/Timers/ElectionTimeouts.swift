@@ -9,8 +9,4 @@ package struct ElectionTimeouts: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server))'s election timer fired after \(words.measured(duration)) (\(words.times(count)))."
-  }
 }

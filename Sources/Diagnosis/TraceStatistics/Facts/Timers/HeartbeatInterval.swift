@@ -10,13 +10,4 @@ package struct HeartbeatInterval: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { tooShortTimeout != nil }
-
-  package func sentence(_ words: any Wording) -> String {
-    let interval = words.measured(DurationBounds(exactly: .known(median), clock: server))
-    let risk = tooShortTimeout.map {
-      " With the election timeout of \(words.duration($0)), one lost heartbeat can trigger an election."
-    }
-    return
-      "\(words.name(server)) sent a heartbeat every \(interval) (median of \(words.grouped(count))).\(risk ?? "")"
-  }
 }

@@ -9,8 +9,4 @@ package struct IdenticalTimeouts: Fact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "The election timers of \(words.names(servers)) fired \(words.times(count)), always after \(words.measured(duration))."
-  }
 }

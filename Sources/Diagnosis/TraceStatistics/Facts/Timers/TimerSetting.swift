@@ -8,8 +8,4 @@ package struct TimerSetting: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }
-
-  package func sentence(_ words: any Wording) -> String {
-    "\(words.name(server))'s election timeout is set to \(words.duration(timeout))."
-  }
 }

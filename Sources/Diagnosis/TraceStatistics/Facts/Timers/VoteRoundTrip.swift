@@ -10,13 +10,4 @@ package struct VoteRoundTrip: ServerFact {
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { tooShortTimeout != nil }
-
-  package func sentence(_ words: any Wording) -> String {
-    let time = words.measured(DurationBounds(exactly: .known(median), clock: server))
-    let risk = tooShortTimeout.map {
-      " That is more than a tenth of the election timeout of \(words.duration($0)) (Raft §5.6)."
-    }
-    return
-      "\(words.name(server))'s vote requests were answered after \(time) (median of \(words.grouped(count))).\(risk ?? "")"
-  }
 }

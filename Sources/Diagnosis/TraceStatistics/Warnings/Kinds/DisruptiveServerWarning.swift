@@ -5,16 +5,6 @@ extension WarningKind {
   public static let disruptiveServer = WarningKind(
     name: "DisruptiveServer", category: .unstableLeader,
     summary: "a working leader was forced to step down",
-    meaning: "A leader stepped down because another server's term was higher.",
-    causes: "Usually that server raised its term while it was partitioned, stalled or removed.",
-    remedy: "Enable pre-vote (dissertation §9.6), and shut down servers that were removed.",
-    title: { warning, words in
-      let disruptors = warning.facts.compactMap {
-        ($0 as? ClusterHistory.LeadershipEnd)?.disruptor ?? ($0 as? UnplacedLeader)?.disruptor
-      }
-      return "\(words.few(disruptors.map(\.server).uniqued)) \(warning.probably)forced a leader to step down"
-    },
-    outcome: { warning, _ in "a working leader was \(warning.probably)forced to step down" },
     rule: { evidence in
       // A timer that is not reset explains the elections, and is reported as TimerNotReset.
       guard evidence.all(EarlyElections.self).isEmpty else { return [] }

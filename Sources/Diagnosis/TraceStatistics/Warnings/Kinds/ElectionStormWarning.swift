@@ -5,12 +5,6 @@ extension WarningKind {
   public static let electionStorm = WarningKind(
     name: "ElectionStorm", category: .noLeader,
     summary: "elections followed each other rapidly",
-    meaning:
-      "Three or more terms began in quick succession, and none had a leader that lasted or committed.",
-    causes:
-      "Usually the election timeout is too short for the network or disk, or a server is partitioned.",
-    remedy:
-      "See why the elections failed with raft-trace stats. Raise the election timeout, and enable pre-vote.",
     holdsForGuess: true,
     isSymptom: true,
     rule: { evidence in

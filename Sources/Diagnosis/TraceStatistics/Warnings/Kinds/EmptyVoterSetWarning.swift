@@ -5,11 +5,6 @@ extension WarningKind {
   public static let emptyVoterSet = WarningKind(
     name: "EmptyVoterSet", category: .noLeader,
     summary: "a server knows no voters",
-    meaning:
-      "A server's configuration has no voters, so it cannot start an election, and it has found no leader.",
-    causes: "Usually the cluster was never bootstrapped, or the server never joined it.",
-    remedy: "Check the bootstrap and join settings, and that enough servers have started.",
-    outcome: { warning, words in warning.servers.first.map { "\(words.name($0)) found no leader" } },
     rule: { evidence in
       guard evidence.endsWithoutLeader else { return [] }
       let group = evidence.group

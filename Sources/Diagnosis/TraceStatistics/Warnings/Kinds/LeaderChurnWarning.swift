@@ -5,10 +5,6 @@ extension WarningKind {
   public static let leaderChurn = WarningKind(
     name: "LeaderChurn", category: .unstableLeader,
     summary: "the leader kept changing",
-    meaning:
-      "The leader changed three times within an hour, or ten times in all, and no crash, lost quorum or planned action explains it.",
-    causes: "Usually heartbeats are lost or delayed by the network, the disk or an overloaded host.",
-    remedy: "Compare the times of the changes with the metrics of hosts and network.",
     rule: { evidence in
       let unplanned = evidence.ends(.silent, .stalled, .steppedDown, .unknown)
         .compactMap { $0.isReelectionOfOnlyVoter ? nil : Churn.Change($0) }

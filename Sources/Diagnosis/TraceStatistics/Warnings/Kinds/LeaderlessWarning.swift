@@ -5,20 +5,7 @@ extension WarningKind {
   public static let leaderless = WarningKind(
     name: "Leaderless", category: .noLeader,
     summary: "a server has no leader",
-    meaning: "When the logs end, servers are still trying to elect a leader.",
-    causes:
-      "Usually too few servers are running or reachable, or the reachable ones reject the candidate.",
-    remedy:
-      "Check that a majority is running and connected. See why the elections fail with raft-trace stats.",
     isSymptom: true,
-    title: { warning, words in
-      guard let clause = warning.claimed(words), let first = warning.claims.first else {
-        return "\(words.few(warning.servers)) had no leader"
-      }
-      let isOneLog = first.kind == .lacksLeader && warning.claims.count == 1
-      return "\(clause) when \(isOneLog ? "its log ends" : "the logs end")"
-    },
-    outcome: { warning, words in warning.title(words) },
     claims: {
       $0.claims(that: $0.ledger.timelines.cluster.atEnd.leader, is: .nobody) + $0.ledger.current(.lacksLeader)
     },

@@ -2,56 +2,32 @@
 extension WarningKind {
   /// A server receives requests and does not answer them.
   public static let requestsUnanswered = WarningKind(
-    name: "RequestsUnanswered", category: .noProgress, summary: "a server never answered requests",
-    meaning: "Requests reached a server, and their handlers had not returned when the trace ends.",
-    causes: "Usually the server is deadlocked.",
-    remedy: "Dump its stacks, and look for a lock that is taken twice, or held while sending on a channel.")
+    name: "RequestsUnanswered", category: .noProgress, summary: "a server never answered requests")
 
   /// A server without a leader starts no election.
   public static let noElection = WarningKind(
-    name: "NoElection", category: .noLeader, summary: "a server started no election",
-    meaning:
-      "A running server heard from no leader and granted no vote for seconds, and did not become a candidate.",
-    causes: "Usually its timer is not restarted, or is reset by requests that should not reset it.",
-    remedy:
-      "Reset the timer only on the leader's requests, on granting a vote, and on starting an election (Raft §5.2)."
+    name: "NoElection", category: .noLeader, summary: "a server started no election"
   )
 
   /// A server refuses a vote that Figure 2 grants.
   public static let voteRefused = WarningKind(
-    name: "VoteRefused", category: .noLeader, summary: "a server refused a vote that Figure 2 grants",
-    meaning:
-      "A server that had not voted in a term refused a candidate whose log is at least as up-to-date as its own.",
-    causes: "Usually votedFor is kept from an earlier term, or an equal log counts as outdated.",
-    remedy: "Compare the RequestVote handler with Figure 2 of the Raft paper.")
+    name: "VoteRefused", category: .noLeader, summary: "a server refused a vote that Figure 2 grants")
 
   /// A candidate does not ask all voters.
   public static let votesNotRequested = WarningKind(
-    name: "VotesNotRequested", category: .noLeader, summary: "a server did not ask all voters",
-    meaning: "A candidate timed out repeatedly before it had sent RequestVote to every other voter.",
-    causes: "Usually it waits for the reply of an unreachable server before it asks the next one.",
-    remedy: "Send the requests in parallel (Raft §5.2).")
+    name: "VotesNotRequested", category: .noLeader, summary: "a server did not ask all voters")
 
   /// A candidate with a majority does not act as leader.
   public static let votesNotCounted = WarningKind(
-    name: "VotesNotCounted", category: .noLeader, summary: "a server did not lead after it had won",
-    meaning: "A candidate received the votes of a majority, and sent no AppendEntries in that term.",
-    causes: "Usually it does not count its own vote, or waits for the replies of all servers.",
-    remedy: "Become leader as soon as the votes, with the candidate's own, are more than half (Raft §5.2).")
+    name: "VotesNotCounted", category: .noLeader, summary: "a server did not lead after it had won")
 
   /// A leader stops sending heartbeats.
   public static let leaderSilent = WarningKind(
-    name: "LeaderSilent", category: .unstableLeader, summary: "a leader stopped sending heartbeats",
-    meaning: "A leader that waited for no reply sent nothing until a follower timed out.",
-    causes: "Usually its heartbeat loop has ended, or its interval is longer than the election timeout.",
-    remedy: "Send heartbeats at an interval well below the election timeout (Raft §5.6).")
+    name: "LeaderSilent", category: .unstableLeader, summary: "a leader stopped sending heartbeats")
 
   /// A leader ignores a later term.
   public static let staleLeader = WarningKind(
-    name: "StaleLeader", category: .noProgress, summary: "a leader did not step down",
-    meaning: "A leader kept sending requests of its term after a reply had shown it a later one.",
-    causes: "Usually only the terms of requests are compared with currentTerm.",
-    remedy: "Become a follower whenever a request or a reply has a later term (Raft §5.1).")
+    name: "StaleLeader", category: .noProgress, summary: "a leader did not step down")
 }
 
 extension ProgressFailure {

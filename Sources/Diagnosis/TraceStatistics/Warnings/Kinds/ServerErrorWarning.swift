@@ -5,11 +5,7 @@ extension WarningKind {
   public static let serverError = WarningKind(
     name: "ServerError", category: .unstableLeader,
     summary: "a server logged a serious error",
-    meaning:
-      "A server logged an error of its disk, its configuration or its certificates, which affected the cluster.",
-    causes: "Such an error does not pass by itself, and may return even if it has ended.",
-    remedy: "Follow the advice for the incident. Documentation/Causes.md lists the causes.",
-    holdsForGuess: true, title: Incident.title, outcome: Incident.title,
+    holdsForGuess: true,
     rule: { evidence in
       evidence.incidents.filter { incident in
         guard let cause = incident.cause, [.stops, .excludes, .empty, .cuts].contains(cause.effect) else {

@@ -3,12 +3,7 @@ extension WarningKind {
   public static let serverUnavailable = WarningKind(
     name: "ServerUnavailable", category: .noProgress,
     summary: "a server is down or unreachable",
-    meaning:
-      "When the logs end, a server that was neither shut down nor removed is down or unreachable.",
-    causes: "The cluster tolerates one failure less until the server is back.",
-    remedy:
-      "Remove the cause that the incident names.",
-    holdsForGuess: true, title: Incident.title, outcome: Incident.title,
+    holdsForGuess: true,
     rule: { evidence in
       let stated = evidence.incidents.flatMap(\.effects).map(\.id)
       let absences = evidence.ledger.current(.down, .unreachable, .cutOff).filter { claim in

@@ -5,9 +5,6 @@ extension WarningKind {
   public static let slowServer = WarningKind(
     name: "SlowServer", category: .unstableLeader,
     summary: "a server stalled or had a slow disk",
-    meaning: "A server reported a slow disk, a stall or late heartbeats, or a leader fell silent.",
-    causes: "The usual causes are a busy disk, CPU starvation, swapping and garbage collection.",
-    remedy: "Give the log its own fast disk and the process enough CPU, or raise the election timeout.",
     isSymptom: true,
     rule: { evidence in
       // A heartbeat that was a little late had no effect if the logs show the leader's whole term and no unplanned end.

@@ -1,16 +1,17 @@
-import TraceCore
+package import RaftTraceChecker
+import TraceFormat
 
-extension ProgressFailure {
+extension ProgressFailure: WordedFact {
   /// A clause that names the server and what it did not do.
-  package func headline(_ words: any Wording) -> String {
+  package func headline(_ words: StatisticsSentences) -> String {
     let (who, other) = (words.name(server), peer.map(words.name) ?? "its followers")
     return switch kind {
     case .unanswered:
       "\(who) received \(count == 1 ? "a request and never answered it" : "requests and never answered them")"
     case .noElection: "\(who) heard from no leader and started no election"
-    case .voteRefused: "\(who) refused a vote that Figure 2 grants"
+    case .voteRefused: "\(who) refused a vote that it should have granted"
     case .votesNotRequested: "\(who) did not ask all other servers for their votes"
-    case .votesNotCounted: "\(who) had the votes of a majority and sent nothing as leader"
+    case .votesNotCounted: "\(who) won a majority of the votes but did not act as leader"
     case .splitVotes: "\(who) and \(other) kept splitting the vote"
     case .equalTimeouts: "\(who) and \(other) kept splitting the vote, after nearly equal timeouts"
     case .timerNotReset: "\(who) started an election although it heard from its leader"
@@ -30,7 +31,7 @@ extension ProgressFailure {
     }
   }
 
-  package func sentence(_ words: any Wording) -> String {
+  func worded(_ words: StatisticsSentences) -> String {
     let (who, other) = (words.name(server), peer.map(words.name) ?? "any follower")
     let length = duration.map { words.duration($0) }
     let (span, during) = (length.map { " in \($0)" } ?? "", length.map { " for \($0)" } ?? "")
@@ -71,13 +72,13 @@ extension ProgressFailure {
         + (peer == nil ? "." : ", until \(other) started an election.") + again
     case .staleLeader:
       return
-        "After this reply of \(other), \(who) sent \(words.count(count, "more request")) of term \(term)\(span)."
+        "After this reply from \(other), \(who) sent \(words.count(count, "more request")) of term \(term)\(span)."
     case .nextIndexStuck:
       return
-        "\(other) rejected prevLogIndex \(shown) in term \(term), and then \(words.count(count, "more request"))\(span), none with a lower one."
+        "\(other) rejected prevLogIndex \(shown) in term \(term). It then rejected \(words.count(count, "more request"))\(span), and none had a lower prevLogIndex."
     case .slowBackoff:
       return
-        "\(other) rejected \(words.count(count, "request"))\(span), down to prevLogIndex \(shown), and had not caught up when the trace ends."
+        "\(other) rejected \(words.count(count, "request"))\(span), down to prevLogIndex \(shown), and had not caught up by the end of the trace."
     case .snapshotRepeated:
       return
         "\(other) acknowledged the snapshot up to entry \(shown), and was sent it again \(words.times(count))\(span)."
@@ -104,7 +105,7 @@ extension ProgressFailure {
     switch kind {
     case .unanswered: "a server responds to every RPC (Raft §5.1, Figure 2)"
     case .noElection:
-      "a server starts an election when its election timeout elapses, also as a candidate (Raft §5.2, Figure 2)"
+      "a server starts an election when its election timeout elapses, even if it is already a candidate (Raft §5.2, Figure 2)"
     case .voteRefused:
       "a server that has not voted in the term votes for a candidate whose log is at least as up-to-date (Raft §5.4.1, Figure 2)"
     case .votesNotRequested:
@@ -148,7 +149,7 @@ extension ProgressFailure {
     case .splitVotes, .equalTimeouts:
       "Draw a new timeout for each election, from a range that is much longer than a round trip."
     case .timerNotReset:
-      "Reset the timer on every AppendEntries from the current leader, also on a heartbeat or one that is rejected."
+      "Reset the timer on every AppendEntries from the current leader, including heartbeats and rejected requests."
     case .leaderSilent:
       "Check that the heartbeat loop keeps running, at an interval well below the election timeout."
     case .staleLeader: "Compare the term of every reply with currentTerm."

@@ -1,0 +1,90 @@
+import RaftTraceChecker
+import TraceFormat
+
+extension Truncation: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let size = count.map { " (\(words.entries($0)))" } ?? ""
+    let when = term.map { " in term \($0)" } ?? ""
+    let commit = wasCommitted ? ", although it had reported some of them as committed" : ""
+    return "\(words.name(server)) truncated its log from index \(first)\(size)\(when)\(commit)."
+  }
+}
+
+extension ApplyStall: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "\(words.name(server)) applied nothing after index \(stall.applied)\(words.duration(duration, after: "for")), while the commit index reached \(stall.commit). "
+      + "Its state machine is stale."
+  }
+}
+
+extension CommitStall: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "The commit index of \(words.name(server)), leader in \(words.term(stall.term)), stayed at \(stall.commit)"
+      + "\(words.duration(duration, after: "for")), although \(words.names(followers)) acknowledged entries up to index \(stall.acknowledged)."
+  }
+}
+
+extension CommitTimes: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "From append to commit at \(words.name(server)): median \(words.duration(median)), p99 \(words.duration(quantile99)), "
+      + "maximum \(words.duration(maximum)) (\(words.count(count, "append")))."
+  }
+}
+
+extension ElectionWithoutEntries: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let known =
+      wereCommitted
+      ? "Some of them were committed."
+      : acknowledgements.map { "Clients had already received \(words.count($0, "acknowledgement"))." }
+    return
+      "\(words.name(server)) was elected in term \(term) without the last \(count == 1 ? "entry" : words.entries(count)) of \(words.name(holder)) "
+      + "(up to index \(holderIndex), term \(leaderEnd.term)). \(known ?? "That is safe for uncommitted entries.")"
+  }
+}
+
+extension EntryLag: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let (name, largest, last) = (words.name(server), words.entries(lag.largest), words.grouped(lag.last))
+    guard let follower else {
+      return
+        "\(name)'s apply lag peaked at \(largest) (commit index \(lag.target)) and was \(last) at the end of its log."
+    }
+    return
+      "\(words.name(follower)) lagged behind \(name) by at most \(largest), and by \(last) at its last acknowledgement."
+  }
+}
+
+extension QuorumCompletion: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let last = completer == server ? "its own disk write" : words.name(completer)
+    return
+      "For \(words.grouped(count)) of \(words.name(server))'s \(words.count(total, "commit")), \(last) completed the quorum."
+  }
+}
+
+extension SnapshotSeries: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let end = lastIndex.map { ", up to index \($0)" } ?? ""
+    let loop = isLoop ? " The leader may be compacting its log faster than this follower catches up." : ""
+    return
+      "\(words.name(server)) was sent \(words.count(count, "snapshot"))\(words.duration(duration, after: "in"))\(end).\(loop)"
+  }
+}
+
+extension StuckFollower: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "\(words.name(server)) rejected \(words.grouped(run.rejections.count)) consecutive AppendEntries from \(words.name(leader))\(words.duration(duration, after: "in"))."
+      + (run.previous.map { " Their prevLogIndex never went below \($0)." } ?? "")
+      + (run.lastIndex.map { " The follower's log stayed at index \($0)." } ?? "")
+  }
+}
+
+extension TermParticipation: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let part = "\(count) of \(voters) voters took part in term \(term) (leader \(words.name(server)))"
+    guard absent.isEmpty else { return "At least \(part). No line shows \(words.names(absent)) taking part." }
+    let margin = count - Quorum.majority(of: voters)
+    return "\(part), \(margin > 0 ? "\(margin) more than" : "exactly") a quorum."
+  }
+}

@@ -1,0 +1,41 @@
+import RaftTraceChecker
+import TraceFormat
+
+extension Contradiction: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    witnesses.map { words.sentence($0) }.joined(separator: ", and ") + "."
+  }
+}
+
+extension AssumedRestart: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "The term or commit index was reset here, so a restart was assumed."
+  }
+}
+
+extension PossibleSecondVote: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "A server voted for a peer in a term in which it had already voted, unless lines are missing."
+  }
+}
+
+extension RivalClaims: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "\(words.names(leaders)) may each have been leader in term \(term)."
+  }
+}
+
+extension TestFailure: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    guard let message = test.message else { return "The tester gives no reason." }
+    return "The tester says “\(words.escaped(message))”."
+      + (words.meaning(ofTesterMessage: message).map { " \($0)" } ?? "")
+  }
+}
+
+extension UnloggedStep: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    guard let step else { return "\(words.name(server))'s log lacks a step." }
+    return "\(words.sentence(shown, of: server)), but \(words.absence(of: step))."
+  }
+}

@@ -1,0 +1,61 @@
+import RaftTraceChecker
+import TraceFormat
+
+extension EarlyElections: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "\(words.name(server)) started an election only \(words.duration(silence) ?? "moments") after an AppendEntries from its leader. "
+      + "\(count) of its \(total) timeouts came while requests were arriving on time."
+  }
+}
+
+extension ElectionTimeouts: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "\(words.name(server))'s election timer fired after \(words.measured(duration)) (\(words.times(count)))."
+  }
+}
+
+extension HeartbeatInterval: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let interval = words.measured(DurationBounds(exactly: .known(median), clock: server))
+    let risk = tooShortTimeout.map {
+      " With the election timeout of \(words.duration($0)), one lost heartbeat can trigger an election."
+    }
+    return
+      "\(words.name(server)) sent a heartbeat every \(interval) (median of \(words.grouped(count))).\(risk ?? "")"
+  }
+}
+
+extension IdenticalTimeouts: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "The election timers of \(words.names(servers)) fired \(words.times(count)), always after \(words.measured(duration))."
+  }
+}
+
+extension LongDelay: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let (name, length, timeout) = (words.name(server), words.duration(length), words.duration(timeout))
+    return switch trouble {
+    case .slowDisk: "A disk write on \(name) took \(length), longer than the election timeout of \(timeout)."
+    case .lateHeartbeat:
+      "\(name) sent a heartbeat \(length) late, which exceeds the election timeout of \(timeout)."
+    default: "\(name) stalled for \(length), longer than the election timeout of \(timeout)."
+    }
+  }
+}
+
+extension TimerSetting: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    "\(words.name(server))'s election timeout is set to \(words.duration(timeout))."
+  }
+}
+
+extension VoteRoundTrip: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    let time = words.measured(DurationBounds(exactly: .known(median), clock: server))
+    let risk = tooShortTimeout.map {
+      " That is more than a tenth of the election timeout of \(words.duration($0)) (Raft §5.6)."
+    }
+    return
+      "\(words.name(server))'s vote requests were answered after \(time) (median of \(words.grouped(count))).\(risk ?? "")"
+  }
+}

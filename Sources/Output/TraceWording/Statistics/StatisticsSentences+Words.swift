@@ -1,0 +1,103 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// The names, numbers and quotations from which sentences are built; text from a log is made safe to print.
+extension StatisticsSentences {
+  package func name(_ server: ServerID) -> String { sentences.name(server) }
+  package func name(_ file: FileID) -> String { VisibleText.name(sentences.symbols[file]) }
+  package func name(_ name: NameID) -> String { VisibleText.name(sentences.symbols[name]) }
+  /// A noun phrase without an article: "slow disk".
+  package func name(_ trouble: TroubleReport.Trouble) -> String { TroubleWords.name(trouble) }
+  package func name(_ party: Party) -> String {
+    switch party {
+    case .server(let server):
+      // A single file such as `paste.log` does not name its server.
+      hasOneInput && sentences.symbols.isNamedByFile(server) && !name(server).contains(where: \.isNumber)
+        ? "the server" : name(server)
+    case .address(let address):
+      // The first label of a long Kubernetes DNS name identifies the pod.
+      address.count > 48 && !Redaction.isActive
+        ? quotation(String(address.prefix { $0 != "." })) : quotation(address)
+    case .file(let file):
+      hasOneInput ? "the server" : "the server of \(LinePlaces(sentences.symbols).name(file))"
+    }
+  }
+  /// The time of day of a line; nil if it has no timestamp.
+  package func time(of line: SourcePosition) -> String? {
+    line.time.map { String(ClockWords(sentences.symbols).time($0).prefix(8)) }
+  }
+  /// Words of a log that are not among the symbols, safe to print and under `--redact` with pseudonyms.
+  package func quotation(_ text: String) -> String { VisibleText.escaped(Redaction.quotation(text)) }
+  /// A list of servers in running text.
+  package func names(_ servers: [ServerID]) -> String { sentences.names(servers) }
+  /// The ID that the logs use for the server.
+  package func identity(of server: ServerID) -> String { VisibleText.name(sentences.symbols[server]) }
+  package func members(_ configuration: ConfigurationID) -> String { sentences.phrase(configuration) }
+
+  /// A program's own words, with control characters spelled out.
+  package func text(_ detail: NameID) -> String { VisibleText.escaped(sentences.symbols[detail]) }
+  package func escaped(_ text: String) -> String { VisibleText.escaped(text) }
+  package func meaning(ofTesterMessage message: String) -> String? { TesterMessages.meaning(of: message) }
+
+  package func grouped(_ number: Int) -> String { Numerals.grouped(number) }
+  package func count(_ number: Int, _ one: String, _ many: String?) -> String {
+    Numerals.count(number, one, many)
+  }
+  package func times(_ number: Int) -> String { Numerals.times(number) }
+  package func list(_ items: [String], _ conjunction: String) -> String { Numerals.list(items, conjunction) }
+
+  package func duration(_ nanoseconds: Int64) -> String { DurationWords.text(nanoseconds) }
+  /// A duration that is rounded up.
+  package func duration(atMost nanoseconds: Int64) -> String { DurationWords.text(atMost: nanoseconds) }
+  /// Nil if neither bound says anything.
+  package func duration(_ bounds: DurationBounds) -> String? { DurationWords.text(bounds) }
+
+  package func sentence(_ witness: Witness) -> String { sentences.sentence(witness) }
+  package func sentence(_ statement: Statement, of server: ServerID) -> String {
+    sentences.sentence(statement, of: server)
+  }
+  package func absence(of step: MissingStep) -> String { sentences.absence(of: step) }
+
+  package func count(_ number: Int, _ noun: String) -> String { count(number, noun, nil) }
+
+  package func entries(_ number: Int) -> String { count(number, "entry", "entries") }
+
+  package func term(_ term: Term?) -> String { term.map { "term \($0)" } ?? "an unknown term" }
+
+  /// The duration after a preposition, with a leading blank; empty if it is unknown.
+  package func duration(_ bounds: DurationBounds?, after preposition: String) -> String {
+    bounds.flatMap { duration($0) }.map { " \(preposition) \($0)" } ?? ""
+  }
+
+  /// A duration that was measured, and may be zero.
+  package func measured(_ bounds: DurationBounds) -> String {
+    duration(bounds) ?? "less than the timestamps can show"
+  }
+
+  package func logEnd(_ index: LogIndex?, _ term: Term?) -> String {
+    let parts = [index.map { "last index \($0)" }, term.map { "\(index == nil ? "last " : "")term \($0)" }]
+    return index == nil && term == nil
+      ? "last entry unknown" : parts.compactMap { $0 }.joined(separator: ", ")
+  }
+
+  /// The end of a sentence: the program's own words after a colon, or a full stop.
+  package func ending(with detail: NameID?) -> String {
+    guard let detail else { return "." }
+    let (text, width) = (text(detail), 120)
+    return ": “\(text.count > width ? text.prefix(width - 1) + "…" : text[...])”"
+  }
+
+  /// Up to three servers by name, and more of them by number.
+  package func few(_ servers: [ServerID]) -> String {
+    servers.count > 3 ? "\(name(servers[0])) and \(servers.count - 1) other servers" : names(servers)
+  }
+
+  /// Up to three parties by name, and more of them by number.
+  package func names(_ parties: [Party]) -> String {
+    let named = parties.map { name($0) }.uniqued
+    // A host's lines may come under several programs' tags, such as `db1` and `db1 docker`.
+    let all = named.filter { name in !named.contains { name.hasPrefix($0 + " ") } }.sorted(
+      by: NaturalOrder.isBefore)
+    return list(all.count > 3 ? all.prefix(2) + ["\(all.count - 2) others"] : all, "and")
+  }
+}
