@@ -16,12 +16,7 @@ package struct BehaviorAccount {
     let behaviors = context.behaviors
     guard let first = behaviors.first else { return nil }
     let diagnosis = context.diagnosis(of: report)
-    violation =
-      switch diagnosis.story?.subject {
-      case .violation(let violation): .property(violation)
-      case .refutation(let refutation): .step(refutation)
-      case nil: ReportedViolation.all(in: report).first
-      }
+    violation = ReportedViolation.leading(in: report, diagnosis)
     let group = violation?.group ?? (behaviors.first { !$0.value.missingParts.isEmpty } ?? first).key
     guard let behavior = context.symbols.behaviors[group] else { return nil }
     (self.group, self.report, self.context) = (group, report, context)
@@ -130,9 +125,9 @@ package struct BehaviorAccount {
     let told = story.unrelated.map(\.fault.kind)
     let harmless = report.deviations.filter { !told.contains($0.rule.name) }.compactMap { deviation in
       deviation.lines.first.map {
-        let fault = "\(words.sentences.name($0.server)) \(deviation.rule.fault)"
+        let fault = words.sentences.fault($0)
         return (
-          "Deviation:", "In \(place(of: $0.position)), \(fault). That alone is safe. [\(deviation.rule.name)]"
+          "Deviation:", "In \(place(of: $0.position)), \(fault). That alone is safe."
         )
       }
     }

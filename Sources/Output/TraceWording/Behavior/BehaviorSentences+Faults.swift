@@ -30,9 +30,7 @@ extension BehaviorSentences {
       rule = (property.sentence, property.reference)
     default: if let broken = step.fault.rule { rule = (broken.sentence, broken.reference) }
     }
-    // A variable, such as matchIndex, keeps its spelling.
-    let isVariable = rule.0.prefix { $0 != " " }.contains(where: \.isUppercase)
-    return "\(isVariable ? rule.0 : rule.0.prefix(1).uppercased() + rule.0.dropFirst()) (\(rule.1))."
+    return RuleSentences.rule(rule.0, rule.1)
   }
 
   /// The action that led to a state, with its place: `Restart (module Raft, line 12)`.
@@ -51,18 +49,19 @@ extension BehaviorSentences {
         sentences.name(first, from: step.server), sentences.name(second, from: step.server)
       )
       return (
-        "\(server) voted twice in term \(term)",
+        sentences.secondVote(of: step.server, in: term),
         "\(action) let \(server) vote for \(second), although it had voted for \(first) in that term."
       )
     case .voteForgotten(let candidate, let term, let inRestart):
       return (
         inRestart
-          ? "\(server) forgot its vote when it restarted" : "\(server) forgot its vote in term \(term)",
+          ? sentences.headline(.restartKeepsVote, by: step.server)
+          : sentences.forgottenVote(of: step.server, in: term),
         "\(action) cleared \(server)'s vote for \(sentences.name(candidate, from: step.server)), although \(server) stayed in term \(term)."
       )
     case .voteForStaleLog(let candidate, let theirs, let own):
       return (
-        "\(server) voted for a candidate with a less up-to-date log",
+        sentences.headline(.voteLogUpToDate, by: step.server),
         "\(action) let \(server) vote for \(name(candidate)), whose log \(end(theirs)), although \(server)'s log \(end(own))."
       )
     case .voteMiscounted(let voter, let voteTerm?, let term):
@@ -82,7 +81,7 @@ extension BehaviorSentences {
       )
     case .electedWithoutQuorum(let term, let supporters, let voters):
       return (
-        "\(server) became leader without the votes of a quorum",
+        sentences.headline(.leaderHasVotes, by: step.server),
         "\(action) made \(server) leader of term \(term) with \(supporters.count) of \(voters) votes."
       )
     case .committedWithoutQuorum(let entry, let holders, let voters):
@@ -97,7 +96,7 @@ extension BehaviorSentences {
       )
     case .committedOldTerm(let entry, let term):
       return (
-        "\(server) committed an entry of an earlier term",
+        sentences.headline(.commitNeedsCurrentTerm, by: step.server),
         "\(action) let \(server), the leader of term \(term), commit \(phrase(entry))."
       )
     case .refuted(let refutation): return words(for: refutation, in: step.state)

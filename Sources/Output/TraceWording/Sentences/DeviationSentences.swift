@@ -41,23 +41,12 @@ package struct DeviationSentences {
   /// How to accept the steps; nil if no dialect parameter does.
   package var advice: String? { deviation.dialect.map { "If this is intended, pass --dialect \($0)." } }
 
-  /// What a line shows and what the rule expects, without a full stop.
+  /// What the server did on a line, with the values, without a full stop.
   package func sentence(_ line: Refutation) -> String {
     let group = namesGroups ? "group \(sentences.name(line.group)): " : ""
-    let parts = [
-      group + sentences.wrongStep(of: line) + sentences.caller(of: line.position),
-      line.nearMisses.first.map(contrast) ?? "",
-      line.missingStep.map { sentences.absence(of: $0) } ?? "",
-    ]
-    return parts.filter { !$0.isEmpty }.joined(separator: "; ")
-  }
-
-  /// The expected and found values, without the found one if the sentence about progress already states it.
-  private func contrast(_ miss: NearMiss) -> String {
-    guard miss.rule.progressVariable != nil, let expected = sentences.expectation(miss) else {
-      return sentences.contrast(miss)
-    }
-    return "expected \(expected)"
+    let step = BrokenRule(line, sentences)?.cause.map { String($0.dropLast()) } ?? sentences.fault(line)
+    let absence = line.missingStep.map { "; \(sentences.absence(of: $0))" } ?? ""
+    return group + step + sentences.caller(of: line.position) + absence
   }
 
   /// Counts the lines that are not shown; nil if all are.

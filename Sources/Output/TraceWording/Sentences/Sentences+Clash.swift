@@ -4,6 +4,18 @@ package import TraceFormat
 extension Sentences {
   /// The violation's sentence, which calls two leaders elected only if its lines show both elections.
   package func title(of violation: Violation) -> String {
+    if let request = violation.malformedRequest {
+      let sender = name(request.source)
+      switch violation.clash {
+      case .entryTermAheadOfServer(_, let entryTerm, let term):
+        return "\(sender) sent an entry of term \(entryTerm) in a request of term \(term)"
+      case .entryTermFalls(_, let entry, let term):
+        return "\(sender) sent \(phrase(entry)) to follow an entry of term \(term)"
+      case .entryGap(_, let next, let index):
+        return "\(sender)'s request had entry \(index) in the place of entry \(next)"
+      default: break
+      }
+    }
     guard case .twoLeaders(let a, let b, let term) = violation.clash,
       violation.witnesses.count(where: { $0.statement == .becameLeader(term) }) < 2
     else { return sentence(violation.clash) }

@@ -10,33 +10,19 @@ extension Sentences {
     return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
   }
 
-  /// The requirement in words, with its reference and the values that fail it, to follow "Rule:".
+  /// The requirement as a whole sentence, with its reference.
   package func rule(_ nearMiss: NearMiss) -> String {
-    let contrast = contrast(nearMiss)
-    return "\(nearMiss.rule.sentence) (\(nearMiss.rule.reference))"
-      + (contrast.isEmpty ? "." : ": \(contrast).")
+    RuleSentences.rule(nearMiss.rule.sentence, nearMiss.rule.reference)
   }
 
-  /// Why a refuted line is wrong, in words, on one line and without a full stop.
+  /// Why a refuted line is wrong, in words, on one line and without a final full stop.
   public func sentence(_ refutation: Refutation) -> String {
-    let shown = wrongStep(of: refutation)
-    guard let nearest = refutation.nearMisses.first else { return "\(shown), which no step of Raft explains" }
-    return [
-      "\(shown), against the rule that \(nearest.rule.sentence)", contrast(nearest),
-      refutation.missingStep.map { absence(of: $0) } ?? "",
-    ].filter { !$0.isEmpty }.joined(separator: "; ")
+    let words = explanation(of: refutation)
+    return words.cause.map { "\(words.headline). \($0.dropLast())" } ?? words.headline
   }
 
   /// What the server of a refuted line did wrong, in words and without a full stop.
-  package func fault(_ refutation: Refutation) -> String {
-    guard let nearest = refutation.nearMisses.first else { return sentence(refutation) }
-    if let suspects = suspects(of: refutation) { return suspects.fault }
-    let isLost =
-      nearest.rule.name == "acknowledgedEntryIsKept"
-      && refutation.causes.contains { if case .started = $0.statement { true } else { false } }
-    return
-      "\(name(refutation.server)) \(isLost ? "restarted without an entry that it had to persist" : nearest.rule.fault)"
-  }
+  package func fault(_ refutation: Refutation) -> String { explanation(of: refutation).headline }
 
   /// What a refuted line shows that Raft does not allow.
   ///

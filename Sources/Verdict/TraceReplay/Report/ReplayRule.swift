@@ -18,9 +18,6 @@ public struct ReplayRule: Hashable, Sendable {
   /// The requirement in one sentence, lower case at the start and without a full stop.
   public var sentence: String { entry.row.sentence }
 
-  /// What a server that breaks the requirement did, to follow its name.
-  package var fault: String { entry.row.fault }
-
   /// The requirement in the names of Figure 2: i is the server, j a follower, and ′ marks a value after the step.
   public var formula: String { entry.row.formula }
 

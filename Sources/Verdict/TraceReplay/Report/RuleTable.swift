@@ -105,8 +105,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
   struct Row {
     var step: Step
     var sentence: String
-    /// What a server that breaks the rule did, as the predicate of a headline; true of every form of the failure.
-    var fault: String
     var formula: String
     var reference: String
     var relation = ReplayRelation.equal
@@ -132,8 +130,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     switch self {
     case .termDoesNotFall:
       Row(
-        step: Step(.updateTerm), sentence: "no step lowers a server's term",
-        fault: "went back to an earlier term", formula: "currentTerm(i)′ ≥ currentTerm(i)",
+        step: Step(.updateTerm), sentence: "a server's term never decreases",
+        formula: "currentTerm(i)′ ≥ currentTerm(i)",
         reference: "Raft §5.1", relation: .atLeast,
         harm: "The server can vote again in an earlier term, or follow a deposed leader.",
         files: ["ReplayTerms"], partialFile: "PartialTerms")
@@ -141,7 +139,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.updateTerm),
         sentence: "a server's term increases only to that of a received message, or by one when it campaigns",
-        fault: "entered a term without a message or a campaign that leads there",
         formula: "currentTerm(i)′ = m.term for a message m that i received", reference: "Raft §5.1, Figure 2",
         harm: "A leader or candidate that enters a term without a campaign can lead it without votes.",
         harmlessness: "A follower that raises its own term at worst causes an election, as a timeout would.",
@@ -150,7 +147,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.updateTerm),
         sentence: "a server that handles a message of a higher term adopts that term and becomes follower",
-        fault: "did not become a follower in the higher term of a message",
         formula: "currentTerm(i)′ ≥ m.term for every message m that i handled",
         reference: "Raft §5.1, Figure 2", relation: .atLeast,
         harm:
@@ -161,7 +157,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .campaignerIsFollowerOrCandidate:
       Row(
         step: Step(.electionTimeout), sentence: "a leader does not campaign",
-        fault: "started an election while it was leader", formula: "role(i) ≠ leader",
+        formula: "role(i) ≠ leader",
         reference: "Raft §5.2, Figure 4",
         harmlessness:
           "A leader that campaigns has the same effect as one that steps down and then times out.",
@@ -169,13 +165,12 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .campaignerIsVoter:
       Row(
         step: Step(.electionTimeout), sentence: "only a voter campaigns",
-        fault: "started an election although it is not a voter", formula: "i ∈ voters(i)",
+        formula: "i ∈ voters(i)",
         reference: "dissertation §4.2",
         harmlessness: "The candidate still needs the votes of a quorum of voters.", files: ["ReplayTerms"])
     case .candidateRaisesTerm:
       Row(
         step: Step(.startElection), sentence: "a campaign raises the candidate's term by one",
-        fault: "started an election without raising its term by one",
         formula: "currentTerm(i)′ = currentTerm(i) + 1", reference: "Raft §5.2, Figure 2",
         harm: "A server that campaigns in its current term can be elected again in it, with another log.",
         harmlessness:
@@ -184,22 +179,22 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         partialFile: "PartialTerms")
     case .ownVoteInCampaign:
       Row(
-        step: Step(.startElection), sentence: "a candidate votes for itself",
-        fault: "voted for itself without being a candidate", formula: "votedFor(i)′ = i",
+        step: Step(.startElection), sentence: "a server votes for itself only when it campaigns",
+        formula: "votedFor(i)′ = i",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "A follower that votes for itself only wastes its vote.",
         dialectParameter: "asksItself", files: ["ReplayVotes"])
     case .senderIsCandidate:
       Row(
         step: Step(.startElection), sentence: "only a candidate asks for votes",
-        fault: "requested votes without being a candidate", formula: "role(i) = candidate",
+        formula: "role(i) = candidate",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "Only a candidate can become leader, so the requested votes are only wasted.",
         files: ["ReplaySending"], partialFile: "PartialRoles")
     case .requestShowsOwnLog:
       Row(
         step: Step(.startElection), sentence: "a candidate's vote request reports its own last log entry",
-        fault: "misstated the end of its log in a vote request", formula: "request.lastLog = lastLog(i)",
+        formula: "request.lastLog = lastLog(i)",
         reference: "Raft §5.4.1, Figure 2",
         harm: "A candidate that overstates its log can be elected without a committed entry.",
         harmlessness: "A candidate that understates its log can only lose votes.",
@@ -209,7 +204,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: Step(.handleRequestVoteRequest),
         sentence:
           "a server votes only for a candidate whose vote request it received in that term, or for itself when it campaigns",
-        fault: "voted for a candidate that had not asked for that vote",
         formula: "a RequestVote of votedFor(i)′ in currentTerm(i) reached i",
         reference: "Raft §5.2, Figure 2",
         harm:
@@ -218,35 +212,32 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .voteIsKept:
       Row(
         step: Step(.handleRequestVoteRequest), sentence: "a server casts at most one vote per term",
-        fault: "did not keep to one vote in a term",
         formula: "votedFor(i)′ = votedFor(i) unless that is none", reference: "Raft §5.2, Figure 2",
         harm: "Two candidates can win the same term.", files: ["ReplayVotes"], partialFile: "PartialVotes",
         sharedCondition: "mayVote")
     case .voteLogUpToDate:
       Row(
         step: Step(.handleRequestVoteRequest),
-        sentence: "a vote goes to a candidate whose log is at least as up-to-date as the voter's",
-        fault: "voted for a candidate whose log is less up-to-date than its own",
+        sentence: "a server votes only for a candidate whose log is at least as up-to-date as its own",
         formula: "request.lastLog ≥ lastLog(i)", reference: "Raft §5.4.1, Figure 2", relation: .atLeast,
         harm: "The new leader can lack a committed entry.", files: ["ReplayVotes"],
         sharedCondition: "isUpToDate")
     case .grantNeedsVote:
       Row(
-        step: Step(.handleRequestVoteRequest), sentence: "a server that grants a vote has recorded that vote",
-        fault: "granted a vote although it had voted for another server",
+        step: Step(.handleRequestVoteRequest),
+        sentence: "a server grants its vote to at most one candidate per term",
         formula: "votedFor(i)′ = request.candidateId", reference: "Raft §5.2, Figure 2",
         harm: "Two candidates can win the same term.", files: ["ReplaySending"], sharedCondition: "mayVote")
     case .leaderWasCandidate:
       Row(
         step: Step(.becomeLeader), sentence: "only a candidate becomes leader",
-        fault: "became leader without being a candidate", formula: "role(i) = candidate",
+        formula: "role(i) = candidate",
         reference: "Raft §5.2, Figure 2", harm: "A term can have a second leader, which nobody elected.",
         files: ["ReplayRoles"], partialFile: "PartialRoles")
     case .leaderHasVotes:
       Row(
         step: Step(.becomeLeader),
-        sentence: "a candidate becomes leader with the votes of a quorum of its configuration",
-        fault: "became leader without the votes of a quorum",
+        sentence: "a candidate needs the votes of a quorum to become leader",
         formula: "votesGranted(i) is a quorum of voters(i)", reference: "Raft §5.2, Figure 2",
         relation: .atLeast, harm: "Two candidates can win the same term.", files: ["ReplayRoles"],
         partialFile: "PartialRoles", sharedCondition: "majority")
@@ -254,39 +245,38 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a candidate that hears from the leader of its term becomes follower",
-        fault: "remained a candidate after it heard from the leader",
         formula: "role(i)′ = follower if request.term = currentTerm(i)", reference: "Raft §5.2, Figure 2",
         harmlessness: "A quorum has voted for the leader, so the candidate cannot win this term.",
         files: ["ReplayRoles"], partialFile: "PartialRoles")
     case .onlyLeaderAppends:
       Row(
         step: Step(.clientAppend), sentence: "only a leader creates new entries",
-        fault: "created an entry without being leader", formula: "role(i) = leader",
+        formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2", harm: "Two different entries can have the same index and term.",
         files: ["ReplayEntries", "ReplayLog", "ReplayMembership"])
     case .entryOfCurrentTerm:
       Row(
         step: Step(.clientAppend), sentence: "a leader creates entries with its current term",
-        fault: "created an entry with another term than its own", formula: "entry.term = currentTerm(i)",
+        formula: "entry.term = currentTerm(i)",
         reference: "Raft §5.3, Figure 2", harm: "Two different entries can have the same index and term.",
         files: ["ReplayEntries", "ReplayLog"])
     case .leaderKeepsLog:
       Row(
         step: Step(.clientAppend), sentence: "a leader only appends to its log",
-        fault: "removed or replaced entries of its log as leader", formula: "log(i) is a prefix of log(i)′",
+        formula: "log(i) is a prefix of log(i)′",
         reference: "Raft §5.3, Figure 3", harm: "The leader can replace an entry that followers have stored.",
         files: ["ReplayEntries", "ReplayLog"], partialFile: "PartialRoles")
     case .senderIsLeader:
       Row(
         step: Step(.sendAppendEntries), sentence: "only a leader sends entries, heartbeats and snapshots",
-        fault: "acted as leader without having been elected", formula: "role(i) = leader",
+        formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2",
         harm: "Followers can replace committed entries with those of a server that was not elected.",
         files: ["ReplaySending"], partialFile: "PartialRoles")
     case .messageOfCurrentTerm:
       Row(
-        step: Step(.send), sentence: "a server's messages carry its term",
-        fault: "sent a message or voted in another term than its own", formula: "m.term = currentTerm(i)",
+        step: Step(.send), sentence: "a server's messages and votes carry its current term",
+        formula: "m.term = currentTerm(i)",
         reference: "Raft §5.1, Figure 2",
         harm: "A vote, an entry or an acknowledgement can count in a term in which it was not given.",
         harmlessness: "A vote request for a term that its sender has left elects nobody.",
@@ -295,21 +285,20 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.sendAppendEntries),
         sentence: "the entries that a leader sends, and their prevLogIndex and prevLogTerm, match its log",
-        fault: "sent a request that does not match its own log", formula: "prevLog and entries ∈ log(i)",
+        formula: "prevLog and entries ∈ log(i)",
         reference: "Raft §5.3, Figure 2",
         harm: "Followers can store other entries than the leader under the same index and term.",
         files: ["ReplaySending"])
     case .leaderCommitIsOwn:
       Row(
         step: Step(.sendAppendEntries), sentence: "a leader never sends a commit index greater than its own",
-        fault: "announced a higher commit index than its own", formula: "leaderCommit ≤ commitIndex(i)",
+        formula: "leaderCommit ≤ commitIndex(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "Followers can apply entries that are later replaced.", files: ["ReplaySending"])
     case .entriesWereSent:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower's log changes only through a request or a snapshot from its leader",
-        fault: "changed its log in a way that no request of its leader explains",
         formula: "log(i)′ = log(i) unless i's leader sent it entries or a snapshot",
         reference: "Raft §5.3, Figure 2",
         harm: "The follower's log can differ from the leader's in entries that it has acknowledged.",
@@ -318,20 +307,19 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower accepts entries only if its log contains the preceding entry",
-        fault: "accepted entries although its log lacks the preceding entry", formula: "prevLog ∈ log(i)",
+        formula: "prevLog ∈ log(i)",
         reference: "Raft §5.3, Figure 2", harm: "Two logs can agree on an entry and differ before it.",
         files: ["ReplayEntries", "ReplayLog", "ReplaySending"], sharedCondition: "previousEntryMatches")
     case .entriesContiguous:
       Row(
         step: Step(.handleAppendEntriesRequest), sentence: "a new entry directly follows the last entry",
-        fault: "left a gap in its log", formula: "entry.index = index of lastLog(i) + 1",
+        formula: "entry.index = index of lastLog(i) + 1",
         reference: "Raft §5.3, Figure 2", harm: "A log can lack an entry that it counts as stored.",
         files: ["ReplayEntries"])
     case .logAfterAccept:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower that accepts a request stores its entries after prevLogIndex",
-        fault: "stored other entries than its leader sent",
         formula: "log(i)′ = log(i) through prevLog, then entries", reference: "Raft §5.3, Figure 2",
         harm: "The leader can commit an entry that the follower does not have.",
         files: ["ReplayEntries", "ReplayLog", "ReplaySending"])
@@ -339,7 +327,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower removes entries only if they conflict with an entry in a request",
-        fault: "deleted entries that do not conflict with its leader's request",
         formula: "an entry of the request conflicts with log(i)", reference: "Raft §5.3, Figure 2",
         harm: "A late request can remove entries that the leader has counted as stored.",
         harmlessness:
@@ -349,28 +336,27 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "no server removes an entry that it knows to be committed",
-        fault: "deleted a committed entry", formula: "first index removed > commitIndex(i)",
+        formula: "first index removed > commitIndex(i)",
         reference: "Raft §5.3, §5.4", relation: .above, harm: "A committed entry can be lost.",
         files: ["ReplayEntries"])
     case .acknowledgesOnlyVerified:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower acknowledges only entries that a request from its leader verified or contained",
-        fault: "acknowledged entries that no request had verified",
         formula: "matchIndex ≤ last index that a request verified", reference: "Raft §5.3, Figure 2",
         relation: .atMost, harm: "The leader can commit an entry that the follower does not have.",
         files: ["ReplaySending"])
     case .commitDoesNotFall:
       Row(
-        step: Step(.advanceCommitIndex), sentence: "no step lowers a server's commit index while it runs",
-        fault: "went back to an earlier commit index", formula: "commitIndex(i)′ ≥ commitIndex(i)",
+        step: Step(.advanceCommitIndex), sentence: "a server's commit index never decreases while it runs",
+        formula: "commitIndex(i)′ ≥ commitIndex(i)",
         reference: "Raft Figure 2", relation: .atLeast,
         harm: "A read, or a state machine that is reset to an older snapshot, can miss a committed entry.",
         files: ["ReplayCommit", "ReplaySnapshots"])
     case .commitWithinLog:
       Row(
         step: Step(.advanceCommitIndex), sentence: "a server commits only entries that are in its log",
-        fault: "committed beyond the end of its log", formula: "commitIndex(i)′ ≤ index of lastLog(i)",
+        formula: "commitIndex(i)′ ≤ index of lastLog(i)",
         reference: "Raft Figure 2", relation: .atMost,
         harm: "An entry that arrives later can be applied although it is not committed.",
         files: ["ReplayCommit"])
@@ -378,7 +364,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.advanceCommitIndex),
         sentence: "a leader commits only entries that a quorum of its configuration has acknowledged",
-        fault: "committed an entry that no quorum had acknowledged",
         formula: "{j : matchIndex(i)(j) ≥ commitIndex(i)′} is a quorum", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The next leader can lack the committed entry.", files: ["ReplayCommit"],
         sharedCondition: "majority")
@@ -386,7 +371,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.advanceCommitIndex),
         sentence: "a leader advances its commit index only to an entry of its own term",
-        fault: "committed an entry of an earlier term by counting replicas",
         formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 2",
         harm: "A later leader can replace the committed entry, as in Figure 8.", files: ["ReplayCommit"],
         sharedCondition: "isOfCurrentTerm")
@@ -394,7 +378,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower commits only entries that its leader reports as committed",
-        fault: "committed an entry that its leader had not confirmed as committed",
         formula: "commitIndex(i)′ ≤ leaderCommit of a request that reached i",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The follower can apply an entry that is later replaced.", files: ["ReplayCommit"],
@@ -403,7 +386,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower commits no further than leaderCommit and the request's last entry",
-        fault: "committed further than its leader's requests allow",
         formula: "commitIndex(i)′ ≤ min(leaderCommit, index of last new entry)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The follower can apply an entry that differs from the leader's.", files: ["ReplayCommit"],
@@ -411,25 +393,25 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .appliedWithinCommit:
       Row(
         step: Step(.apply), sentence: "a server applies only entries that it knows to be committed",
-        fault: "applied an entry that is not committed", formula: "lastApplied(i)′ ≤ commitIndex(i)",
+        formula: "lastApplied(i)′ ≤ commitIndex(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The server can apply an entry that is later replaced.", files: ["ReplayCommit"])
     case .appliedInOrder:
       Row(
         step: Step(.apply), sentence: "a server applies entries one by one in log order",
-        fault: "applied entries out of order", formula: "lastApplied(i)′ = lastApplied(i) + 1",
+        formula: "lastApplied(i)′ = lastApplied(i) + 1",
         reference: "Raft §5.3, Figure 2", harm: "The state machines can differ.", files: ["ReplayCommit"])
     case .snapshotIsCommitted:
       Row(
         step: Step(.takeSnapshot), sentence: "a snapshot covers only committed entries",
-        fault: "put uncommitted entries into a snapshot", formula: "lastIncludedIndex ≤ commitIndex(i)",
+        formula: "lastIncludedIndex ≤ commitIndex(i)",
         reference: "Raft §7", relation: .atMost,
         harm: "A snapshot can preserve an entry that is later replaced.",
         files: ["ReplaySending", "ReplaySnapshots"])
     case .snapshotIsOwn:
       Row(
-        step: Step(.sendInstallSnapshot), sentence: "a leader sends only its own snapshot",
-        fault: "made a snapshot that does not match its log",
+        step: Step(.sendInstallSnapshot),
+        sentence: "a snapshot ends with the index and term of an entry in its server's log",
         formula: "request.lastIncluded = that of i's snapshot", reference: "Raft §7, Figure 13",
         harm: "A log can pass the consistency check, or win a vote, with a term that it never held.",
         files: ["ReplaySending", "ReplaySnapshots"])
@@ -437,7 +419,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleInstallSnapshotRequest),
         sentence: "a server installs only a snapshot that its leader sent it",
-        fault: "installed a snapshot that no leader had sent it",
         formula: "an InstallSnapshot with this lastIncludedIndex reached i", reference: "Raft §7, Figure 13",
         harm: "The server can replace its state with one that was never committed.",
         files: ["ReplaySnapshots"])
@@ -445,15 +426,15 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleInstallSnapshotRequest),
         sentence: "a server whose log agrees with a snapshot keeps the entries after it",
-        fault: "deleted matching entries when it installed a snapshot",
         formula:
           "log(i)′ = log(i) after lastIncludedIndex, if log(i) holds (lastIncludedTerm, lastIncludedIndex)",
         reference: "Raft §7, Figure 13",
         harm: "The follower can lose entries that the leader has counted as stored.", files: ["ReplayLog"])
     case .restartKeepsTerm:
       Row(
-        step: Step(.restart), sentence: "a server restarts with the term that it had on disk",
-        fault: "restarted in another term than it had on disk", formula: "currentTerm(i)′ = currentTerm(i)",
+        step: Step(.restart),
+        sentence: "a server stores its term before it answers, and keeps it across restarts",
+        formula: "currentTerm(i)′ = currentTerm(i)",
         reference: "Raft Figure 2, persistent state",
         harm: "A server that restarts in an earlier term can vote again in it, or follow a deposed leader.",
         harmlessness:
@@ -461,14 +442,16 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         dialectParameter: "untracedMessages", files: ["ReplayAnswers", "ReplayRestart"])
     case .restartKeepsVote:
       Row(
-        step: Step(.restart), sentence: "a server restarts with the vote that it had on disk",
-        fault: "restarted with another vote than it had on disk", formula: "votedFor(i)′ = votedFor(i)",
+        step: Step(.restart),
+        sentence: "a server stores its vote before it answers, and keeps it across restarts",
+        formula: "votedFor(i)′ = votedFor(i)",
         reference: "Raft Figure 2, persistent state", harm: "The server can vote twice in one term.",
         files: ["ReplayAnswers", "ReplayRestart"])
     case .restartKeepsLog:
       Row(
-        step: Step(.restart), sentence: "a server restarts with the entries that it had on disk",
-        fault: "restarted with another log than it had on disk", formula: "log(i)′ = log(i)",
+        step: Step(.restart),
+        sentence: "a server stores entries before it acknowledges them, and keeps them across restarts",
+        formula: "log(i)′ = log(i)",
         reference: "Raft Figure 2, persistent state",
         harm: "The server can lose entries that a leader has counted as stored.",
         files: ["ReplayAnswers", "ReplayRestart"])
@@ -476,7 +459,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.changeMembership),
         sentence: "a membership change adds or removes one voter, or goes through a joint configuration",
-        fault: "changed the membership by more than one step",
         formula: "one voter is added or removed, or C_old,new with C_old = configuration(i)",
         reference: "Raft §6, dissertation §4.1",
         harm: "The old and the new configuration can have disjoint quorums.", files: ["ReplayMembership"],
@@ -485,7 +467,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.changeMembership),
         sentence: "a leader starts a membership change only after the previous one is committed",
-        fault: "began a membership change before the previous one was committed",
         formula: "commitIndex(i) ≥ index of configuration(i)", reference: "Raft §6, dissertation §4.1",
         relation: .atLeast, harm: "Two configurations in use can have disjoint quorums.",
         harmlessness: "A change that affects only learners changes no quorum.", files: ["ReplayMembership"])
@@ -493,7 +474,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.changeMembership),
         sentence: "a leader starts a membership change only after it has committed an entry in its term",
-        fault: "began a membership change before it had committed an entry in its term",
         formula: "term of log(i) at commitIndex(i) = currentTerm(i)",
         reference: "dissertation §4.1, corrected in 2015",
         harm: "Changes by two leaders can have disjoint quorums.", files: ["ReplayMembership"],
@@ -501,22 +481,21 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .configurationIsLatest:
       Row(
         step: Step(.membershipInUse), sentence: "a server uses the latest configuration in its log",
-        fault: "used another configuration than the latest in its log",
         formula: "configuration(i) = the latest in log(i)", reference: "Raft §6, dissertation §4.1",
         harm: "Two configurations in use can have disjoint quorums.", files: ["ReplayMembership"])
     case .transferTargetIsCaughtUp:
       Row(
         step: Step(.transferLeadership),
         sentence: "a leader transfers leadership only to a server that has its whole log",
-        fault: "transferred its leadership to a server that lacks entries",
         formula: "matchIndex(i)(j) ≥ last index of log(i)", reference: "dissertation §3.10",
         relation: .atLeast,
         harmlessness: "The voters still compare logs, so at worst the target loses the election.",
         dialectParameter: "untracedMessages", files: ["ReplaySending"])
     case .messageWasSent:
       Row(
-        step: Step(.receive), sentence: "every received message was sent",
-        fault: "received a message that nobody sent", formula: "m ∈ messages sent to i",
+        step: Step(.receive),
+        sentence: "the network may lose, delay or duplicate a message, but never creates or changes one",
+        formula: "m ∈ messages sent to i",
         reference: "Raft §2, §5.1",
         harm: "A vote or an acknowledgement that nobody gave can complete a quorum.",
         files: ["ReplayReceiving"])
@@ -524,7 +503,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex covers only entries that the follower acknowledged in this term",
-        fault: "raised matchIndex beyond what the follower acknowledged",
         formula: "matchIndex(i)(j)′ ≤ highest index that j acknowledged in currentTerm(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The leader can commit an entry that no quorum has stored.", files: ["ReplayProgress"],
@@ -533,7 +511,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex never exceeds its own last log index",
-        fault: "raised matchIndex beyond the end of its own log",
         formula: "matchIndex(i)(j)′ ≤ index of lastLog(i)", reference: "Raft Figure 2", relation: .atMost,
         harm: "The leader can commit its next entries before the follower has them.",
         files: ["ReplayProgress"], progressVariable: "matchIndex", needsVolatileState: true,
@@ -542,7 +519,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex for a follower never decreases during its term",
-        fault: "lowered the matchIndex of a follower", formula: "matchIndex(i)(j)′ ≥ matchIndex(i)(j)",
+        formula: "matchIndex(i)(j)′ ≥ matchIndex(i)(j)",
         reference: "Raft Figure 2", relation: .atLeast,
         harmlessness: "A lower matchIndex only delays commits. A late response can cause it in raft.tla.",
         dialectParameter: "reusesIdentities", files: ["ReplayProgress"], progressVariable: "matchIndex",
@@ -551,7 +528,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's nextIndex for a follower is greater than its matchIndex",
-        fault: "set nextIndex to an entry that the follower already has",
         formula: "nextIndex(i)(j)′ > matchIndex(i)(j)′", reference: "Raft §5.3, Figure 2", relation: .above,
         harmlessness: "The leader only sends entries again. A late rejection can cause it in Figure 2.",
         files: ["ReplayProgress"], progressVariable: "nextIndex", needsVolatileState: true,
@@ -560,7 +536,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .sendHeartbeat,
         sentence: "a heartbeat that verifies no entry commits only what the follower has acknowledged",
-        fault: "told a follower to commit entries that it had not acknowledged",
         formula: "leaderCommit ≤ matchIndex(i)(j)", reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The follower can apply an entry that differs from the leader's.", files: ["ReplayProgress"],
         needsVolatileState: true, releasedAs: .leaderCommitIsOwn)
@@ -568,7 +543,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .handleRequestVoteResponse,
         sentence: "a candidate counts only votes that it received in its current term",
-        fault: "counted a vote that it had not received in its term",
         formula: "votesGranted(i)′ ⊆ servers whose vote for currentTerm(i) reached i",
         reference: "Raft §5.2, Figure 2", harm: "Two candidates can win the same term.",
         files: ["ReplayVolatileState"], needsVolatileState: true, releasedAs: .leaderHasVotes)
@@ -576,7 +550,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .requestRead,
         sentence: "a leader chooses a read index only after it has committed an entry in its term",
-        fault: "chose a read index before it had committed an entry in its term",
         formula: "term of log(i) at readIndex = currentTerm(i)", reference: "dissertation §6.4",
         harm: "The read can miss an entry that an earlier leader committed.", files: ["ReplayReads"],
         sharedCondition: "isOfCurrentTerm", needsVolatileState: true, releasedAs: .commitNeedsCurrentTerm)
@@ -584,7 +557,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .requestRead,
         sentence: "a read index covers every entry that was committed when the read arrived",
-        fault: "chose a read index below its commit index",
         formula: "readIndex ≥ commitIndex(i) when the read arrived", reference: "dissertation §6.4",
         relation: .atLeast, harm: "The read can miss a committed entry.", files: ["ReplayReads"],
         needsVolatileState: true, releasedAs: .commitDoesNotFall)
@@ -592,7 +564,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: .requestRead,
         sentence: "a leader serves a read only after a quorum has answered heartbeats sent after it arrived",
-        fault: "served a read without confirming its leadership",
         formula: "a quorum of voters(i) answered a request sent after the read arrived",
         reference: "dissertation §6.4", relation: .atLeast, harm: "A deposed leader can serve a stale read.",
         files: ["ReplayReads"], sharedCondition: "majority", needsVolatileState: true,
@@ -600,14 +571,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .readWaitsForApply:
       Row(
         step: .requestRead, sentence: "a leader serves a read only after it has applied the read index",
-        fault: "served a read before it had applied the read index", formula: "lastApplied(i) ≥ readIndex",
+        formula: "lastApplied(i) ≥ readIndex",
         reference: "dissertation §6.4", relation: .atLeast, harm: "The read can miss a committed entry.",
         files: ["ReplayReads"], needsVolatileState: true, releasedAs: .appliedInOrder)
     case .removedLeaderStepsDown:
       Row(
         step: Step(.advanceCommitIndex),
         sentence: "a leader that commits its own removal steps down or transfers its leadership",
-        fault: "remained leader after it committed its own removal",
         formula: "role(i)′ ≠ leader if i ∉ configuration(i) and that is committed",
         reference: "Raft §6, dissertation §4.2.2",
         harmlessness: "The leader still needs a quorum of the new configuration, without itself.",
@@ -615,14 +585,14 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .transferStopsCommands:
       Row(
         step: Step(.clientAppend), sentence: "a leader accepts no commands while it transfers its leadership",
-        fault: "accepted a command during a leadership transfer", formula: "transferTarget(i) = none",
+        formula: "transferTarget(i) = none",
         reference: "dissertation §3.10",
         harmlessness: "At worst the target lacks the new entry and loses the election.",
         files: ["ReplayHandover"], needsVolatileState: true, releasedAs: .transferTargetIsCaughtUp)
     case .transferCampaignWasAsked:
       Row(
         step: .handleTimeoutNow, sentence: "a server ignores a TimeoutNow request from an earlier term",
-        fault: "obeyed a TimeoutNow request from an earlier term", formula: "request.term = currentTerm(i)",
+        formula: "request.term = currentTerm(i)",
         reference: "Raft §5.1, dissertation §3.10",
         harmlessness: "The request at worst causes an election, as a timeout would.",
         dialectParameter: "untracedMessages", files: ["ReplayHandover"], needsVolatileState: true,
@@ -631,15 +601,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower keeps an entry that it has acknowledged, unless a later leader replaces it",
-        fault: "lost an entry that it had acknowledged",
         formula: "log(i) holds every entry that i acknowledged", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The leader can commit an entry that no quorum has stored.",
         messageFile: "FollowerMessages", releasedAs: .truncateOnlyOnConflict)
     case .installKeepsTerm:
       Row(
         step: Step(.handleInstallSnapshotRequest),
-        sentence: "a server that installs a snapshot keeps the term of its last entry",
-        fault: "has another term for the last entry of a snapshot than its leader sent",
+        sentence: "a server that installs a snapshot records the snapshot's lastIncludedTerm",
         formula: "the term of log(i)′ at lastIncludedIndex = lastIncludedTerm",
         reference: "Raft §7, Figure 13",
         harm:
@@ -647,8 +615,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         messageFile: "FollowerCommits", releasedAs: .installIsExplained)
     case .staleRequestIsRejected:
       Row(
-        step: Step(.receive), sentence: "a server rejects a request from an earlier term than its own",
-        fault: "accepted a request from a term that it had already left",
+        step: Step(.receive), sentence: "a server rejects a request whose term is lower than its own",
         formula: "request.term ≥ currentTerm(i) if i consents", reference: "Raft §5.1, Figure 2",
         relation: .atLeast, harm: "A deposed leader can commit, or a term can have two leaders.",
         messageFile: "FollowerMessages", releasedAs: .termDoesNotFall)
@@ -656,7 +623,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.send),
         sentence: "a response that grants a vote or accepts entries carries the request's term",
-        fault: "replied with the term that it had before the request",
         formula: "response.term = request.term", reference: "Raft §5.1, Figure 2",
         harmlessness:
           "The handler probably fills in the term before it adopts the request's term. The response is checked as one of the request's term.",
@@ -665,7 +631,6 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.sendAppendEntries),
         sentence: "a leader builds a request from its state in the request's term",
-        fault: "sent a request of a former term with the state of a later one",
         formula: "request.term = currentTerm(i) when i reads its log and commitIndex(i)",
         reference: "Raft §5.1, Figure 2",
         harmlessness:

@@ -18,7 +18,9 @@ struct LogWellFormedProperty: FactProperty {
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     if let lastLogTerm = event.observation.lastLogTerm.value, let term = event.observation.currentTerm.value {
       findings.tested()
-      if lastLogTerm > term { violateAhead(lastLogTerm, term, event, &findings) }
+      if lastLogTerm > term {
+        violateAhead(lastLogTerm, term, event.witness(.inTerm(term)), event, &findings)
+      }
     }
     if case .entriesAppended(let batch) = event.kind {
       evaluate(
@@ -45,13 +47,21 @@ struct LogWellFormedProperty: FactProperty {
     _ batch: EntryBatch, after prevTerm: Term?, atMost currentTerm: Term?, _ event: TraceEvent,
     _ findings: inout Findings
   ) {
+    // The entries of a request need not be in the server's log.
+    func witness(_ ofOwnLog: Statement) -> Witness {
+      switch event.kind {
+      case .messageSent(let message): event.witness(.sent(message))
+      case .messageReceived(let message): event.witness(.received(message))
+      default: event.witness(ofOwnLog)
+      }
+    }
     var previousTerm = prevTerm
     var previousIndex: LogIndex?
     for entry in batch.entries {
       if batch.isWhole, let previousIndex, entry.index != previousIndex.next {
         findings.violate(
           .entryGap(event.server, expected: previousIndex.next, found: entry.index), at: event,
-          witnesses: [event.witness(.appended(entry))])
+          witnesses: [witness(.appended(entry))])
       }
       previousIndex = entry.index
       guard let term = entry.term.value else {
@@ -62,18 +72,21 @@ struct LogWellFormedProperty: FactProperty {
       if let previousTerm, term < previousTerm {
         findings.violate(
           .entryTermFalls(event.server, entry, after: previousTerm), at: event,
-          witnesses: [event.witness(.entryFollows(entry, prevTerm: previousTerm))])
+          witnesses: [witness(.entryFollows(entry, prevTerm: previousTerm))])
       }
-      if let currentTerm, term > currentTerm { violateAhead(term, currentTerm, event, &findings) }
+      if let currentTerm, term > currentTerm {
+        violateAhead(term, currentTerm, witness(.appended(entry)), event, &findings)
+      }
       previousTerm = term
     }
   }
 
-  private func violateAhead(_ entryTerm: Term, _ term: Term, _ event: TraceEvent, _ findings: inout Findings)
-  {
+  private func violateAhead(
+    _ entryTerm: Term, _ term: Term, _ witness: Witness, _ event: TraceEvent, _ findings: inout Findings
+  ) {
     findings.violate(
       .entryTermAheadOfServer(event.server, entryTerm: entryTerm, currentTerm: term), at: event,
-      witnesses: [event.witness(.inTerm(term))])
+      witnesses: [witness])
   }
 }
 

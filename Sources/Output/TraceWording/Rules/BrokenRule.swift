@@ -1,0 +1,90 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Words the closest rule that a line breaks.
+///
+/// The replay raises most rules in several places. The kinds of the two values and the line's statement distinguish them.
+struct BrokenRule {
+  let refutation: Refutation
+  let miss: NearMiss
+  let sentences: Sentences
+
+  init?(_ refutation: Refutation, _ sentences: Sentences) {
+    guard let miss = refutation.nearMisses.first else { return nil }
+    (self.refutation, self.miss, self.sentences) = (refutation, miss, sentences)
+  }
+
+  /// The name of the server.
+  var n: String { sentences.name(refutation.server) }
+
+  var headline: String { specialHeadline ?? sentences.headline(miss.rule.entry, by: refutation.server) }
+
+  private var specialHeadline: String? {
+    switch (miss.rule.entry, miss.expected, miss.found, refutation.shown) {
+    case (.voteLogUpToDate, _, _, .sent) where hasRestarted:
+      "\(n) either lost its log in a restart, or compared logs wrongly"
+    case (.staleRequestIsRejected, _, _, .sent) where hasRestarted:
+      "\(n) either lost its term in a restart, or accepted a stale request"
+    case (.acknowledgedEntryIsKept, _, _, .sent) where hasRestarted:
+      "\(n) either lost its log in a restart, or rejected a valid request"
+    case (.acknowledgedEntryIsKept, _, _, _) where hasRestarted:
+      "\(n) restarted without an entry that it had to persist"
+    case (.voteIsKept, _, .server(nil)?, _), (.voteIsKept, _, _, .votedForNobody):
+      refutation.shownTerm.map { sentences.forgottenVote(of: refutation.server, in: $0) }
+    case (.voteIsKept, _, .server?, _), (.voteIsKept, _, _, .voted), (.grantNeedsVote, _, _, _):
+      refutation.shownTerm.map { sentences.secondVote(of: refutation.server, in: $0) }
+    case (.higherTermIsAdopted, _, .role?, _): "\(n) did not step down when it saw a higher term"
+    case (.candidateRaisesTerm, .term(let next)?, .term(let term)?, _) where term > next:
+      "\(n) skipped a term when it started an election"
+    case (.messageOfCurrentTerm, _, _, .voted): "\(n) voted in a term that it had already left"
+    case (.onlyLeaderAppends, _, _, .logEnd): "\(n) changed its log in a term without a leader"
+    case (.truncateOnlyOnConflict, .index?, _, .truncated): "\(n) truncated its log at the wrong index"
+    case (.commitDoesNotFall, _, _, .installedSnapshot): "\(n) installed an outdated snapshot"
+    case (.commitNeedsCurrentTerm, .term(let own)?, .term(let term)?, _) where term > own:
+      "\(n) committed an entry of a later term"
+    case (.restartKeepsTerm, .term(let had)?, .term(let term)?, _) where term > had:
+      "\(n) restarted in a later term"
+    case (.restartKeepsVote, _, .server(_?)?, _): "\(n) restarted with a different vote"
+    case (.restartKeepsLog, .index(let had)?, .index(let last)?, _):
+      last < had
+        ? "\(n) lost entries when it restarted" : "\(n) restarted with entries that it had not stored"
+    case (.changeIsOneStep, .configuration(let old)?, .configuration(let new)?, _)
+    where sentences.symbols[old].isJoint || sentences.symbols[new].isJoint:
+      "\(n) skipped a step of a joint membership change"
+    default: nil
+    }
+  }
+
+  /// The two explanations of a message that contradicts what the server had before a restart.
+  var alternatives: String? {
+    guard hasRestarted, case .sent = refutation.shown else { return nil }
+    return switch miss.rule.entry {
+    case .voteLogUpToDate, .acknowledgedEntryIsKept:
+      "Either \(n) did not persist or restore its log, or this reply is wrong."
+    case .voteIsKept: "Either \(n) did not persist or restore its vote, or it ignored that vote."
+    case .staleRequestIsRejected:
+      "Either \(n) did not persist or restore its term, or it did not compare the terms."
+    default: nil
+    }
+  }
+
+  var hasRestarted: Bool {
+    refutation.causes.contains { line in
+      if case .started = line.statement { line.server == refutation.server } else { false }
+    }
+  }
+}
+
+extension Refutation {
+  /// The term in which the server took the step, if the line shows it.
+  var shownTerm: Term? {
+    switch shown {
+    case .sent(let message): message.term.value
+    case .leads(let term), .becameLeader(let term), .becameCandidate(let term), .voted(_, let term),
+      .votedForNobody(let term), .countedVote(_, let term), .followsLeader(_, let term):
+      term
+    case .roleIs(_, let term), .votedForIs(_, let term): term.value
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// What a report says about a broken rule of the replay, or about a violated property.
+package struct RuleSentences {
+  /// What went wrong, without a full stop.
+  package var headline: String
+  /// Whole sentences with the values that break the rule; nil if the headline has them all.
+  package var cause: String?
+  /// The rule as a whole sentence, with its reference.
+  package var rule: String
+
+  /// Makes a sentence of a rule's clause and its reference.
+  static func rule(_ clause: String, _ reference: String) -> String {
+    "\(clause.prefix(1).uppercased())\(clause.dropFirst()) (\(reference))."
+  }
+}
+
+extension Sentences {
+  package func explanation(of refutation: Refutation) -> RuleSentences {
+    guard let step = BrokenRule(refutation, self) else {
+      return RuleSentences(
+        headline: "\(name(refutation.server)) took a step that no rule of Raft explains", cause: nil,
+        rule: RuleSentences.rule(ConformanceDescription.sentence, ConformanceDescription.reference))
+    }
+    let cause = [step.cause, step.alternatives, absence(in: refutation)].compactMap { $0 }.filter {
+      !$0.isEmpty
+    }
+    return RuleSentences(
+      headline: step.headline, cause: cause.isEmpty ? nil : cause.joined(separator: " "),
+      rule: rule(step.miss))
+  }
+
+  package func explanation(of violation: Violation) -> RuleSentences {
+    let property = TraceChecker.description(of: violation.property)
+    let rule = RuleSentences.rule(property.sentence, property.reference)
+    let whole = title(of: violation)
+    guard let headline = shortHeadline(of: violation) else {
+      return RuleSentences(headline: whole, cause: nil, rule: rule)
+    }
+    let cause: String =
+      switch violation.clash {
+      case .electedWithoutQuorum(let server, let term, let votes, let voters):
+        "\(name(server)) had \(Numerals.count(votes, "vote")) in term \(term) and needed \(Quorum.majority(of: voters))."
+      case .differentEntriesCommitted(let index, let a, let b):
+        a.index > index
+          ? "One log has \(phrase(b)). The other cannot have it, because terms never decrease and it has \(phrase(a))."
+          : "One is \(phrase(a)), and the other is \(phrase(b))."
+      // These do not begin with a server's name, which keeps its spelling.
+      case .predecessorsDiffer, .stateHashesDiffer, .acknowledgedWriteLost, .notLinearizable:
+        "\(whole.prefix(1).uppercased())\(whole.dropFirst())."
+      default: whole + "."
+      }
+    return RuleSentences(headline: headline, cause: cause, rule: rule)
+  }
+
+  /// A headline that leaves the values to the cause; nil if the violation's own sentence is short.
+  private func shortHeadline(of violation: Violation) -> String? {
+    if let request = violation.malformedRequest { return "\(name(request.source)) sent a malformed request" }
+    return switch violation.clash {
+    case .twoLeaders, .voteForgotten, .termFell, .commitFell, .entriesDiffer, .campaignWithoutNewTerm: nil
+    case .twoVotes(let voter, _, _, let term): secondVote(of: voter, in: term)
+    case .voteForStaleLog(let voter, _, _, _): headline(.voteLogUpToDate, by: voter)
+    case .candidateVotesForOther(let server, _, _): "\(name(server)) campaigned without voting for itself"
+    case .logTermNotBelowCampaign(let server, _, _): "\(name(server)) campaigned in a term that was not new"
+    case .entryTermFalls(let server, _, _): "the terms in \(name(server))'s log decrease"
+    case .entryTermAheadOfServer(let server, _, _):
+      "\(name(server)) has an entry of a term that it has not reached"
+    case .entryGap(let server, _, _): headline(.entriesContiguous, by: server)
+    case .leaderShortensLog(let server, _, _): headline(.leaderKeepsLog, by: server)
+    case .predecessorsDiffer(let position, _, _):
+      "two logs agree on entry \(position.index) but differ before it"
+    case .commitsOldTerm(let leader, _, _, _): headline(.commitNeedsCurrentTerm, by: leader)
+    case .commitBeyondLog(let server, _, _): "\(name(server)) tried to commit beyond the end of its log"
+    case .committedEntryLost(let server, _, _): "\(name(server)) tried to delete a committed entry"
+    case .leaderLacksCommitted(let leader, _, _, _, _, _):
+      "\(name(leader)) was elected without a committed entry"
+    case .differentEntriesCommitted(let index, let a, let b):
+      details(a) == nil || details(b) == nil ? nil : "two different entries are committed at index \(index)"
+    case .appliedBeyondCommit(let server, _, _): headline(.appliedWithinCommit, by: server)
+    case .appliedOutOfOrder(let server, _, _): headline(.appliedInOrder, by: server)
+    case .stateHashesDiffer(let index, _, _): "two state machines differ at index \(index)"
+    case .acknowledgedBehindOther(let server, _, _, _): headline(.acceptNeedsPrevious, by: server)
+    case .committedBeyondVerified(let server, _, _, _): headline(.followerCommitBound, by: server)
+    case .electedWithoutQuorum(let server, _, _, _): headline(.leaderHasVotes, by: server)
+    case .committedWithoutQuorum(let server, _, _, _, _): headline(.commitNeedsQuorum, by: server)
+    case .durableTermLost(let server, _, _): headline(.restartKeepsTerm, by: server)
+    case .durableEntriesLost(let server, _, _): "\(name(server)) restarted without a committed entry"
+    case .acknowledgedWriteLost: "an acknowledged write was lost"
+    case .notLinearizable: "clients received inconsistent results"
+    }
+  }
+}
+
+extension Violation {
+  /// The request whose entries are malformed, if the violation is about a request and not about a log.
+  var malformedRequest: Message? {
+    guard property == .logWellFormed else { return nil }
+    return witnesses.last?.statement.shownMessage
+  }
+}
+
+extension Statement {
+  var shownMessage: Message? {
+    switch self {
+    case .sent(let message), .received(let message): message
+    default: nil
+    }
+  }
+}
