@@ -83,8 +83,7 @@ extension FailedCampaign: WordedFact {
       let deficit = (isPreVote ? nil : staleLog?.deficit).map { "\(words.entries($0)) " } ?? ""
       let rejections = staleLog?.rejections.map { ", and \($0) servers rejected it" } ?? ""
       return
-        "its log (\(words.logEnd(staleLog?.index, staleLog?.term))) was \(deficit)behind that of \(them) "
-        + "(\(words.logEnd(staleLog?.voterIndex, staleLog?.voterTerm)))\(rejections)"
+        "its log (\(words.logEnd(staleLog?.index, staleLog?.term))) was \(deficit)behind that of \(them) (\(words.logEnd(staleLog?.voterIndex, staleLog?.voterTerm)))\(rejections)"
     case .noAnswer:
       return others.isEmpty ? "no vote request or reply is logged" : "no reply from \(them) is logged"
     case .timedOut: return "it timed out without a majority"

@@ -101,10 +101,6 @@ extension ReportedProblem: WordedFact {
   }
 }
 
-extension Incident: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String { sentence(words) }
-}
+extension Incident: WordedFact {}
 
-extension Problem: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String { sentence(words) }
-}
+extension Problem: WordedFact {}

@@ -46,8 +46,7 @@ extension UnnamedLeader: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     let other = candidate.map { words.name($0) } ?? "another server"
     let known =
-      "Term \(term) had a leader that the logs do not name: "
-      + "\(words.name(server)) ignored \(other)'s vote request because it still had a leader."
+      "Term \(term) had a leader that the logs do not name: \(words.name(server)) ignored \(other)'s vote request because it still had a leader."
     guard campaignedNext else { return known }
     let since = sinceLastEntry.flatMap { words.duration($0) }.map { ", \($0) after its log last grew" } ?? ""
     return "\(known) It then started an election itself\(since), so that leader probably failed."

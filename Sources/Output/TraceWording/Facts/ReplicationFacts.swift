@@ -19,15 +19,13 @@ extension ApplyStall: WordedFact {
 
 extension CommitStall: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    "The commit index of \(words.name(server)), leader in \(words.term(stall.term)), stayed at \(stall.commit)"
-      + "\(words.duration(duration, after: "for")), although \(words.names(followers)) acknowledged entries up to index \(stall.acknowledged)."
+    "The commit index of \(words.name(server)), leader in \(words.term(stall.term)), stayed at \(stall.commit)\(words.duration(duration, after: "for")), although \(words.names(followers)) acknowledged entries up to index \(stall.acknowledged)."
   }
 }
 
 extension CommitTimes: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    "From append to commit at \(words.name(server)): median \(words.duration(median)), p99 \(words.duration(quantile99)), "
-      + "maximum \(words.duration(maximum)) (\(words.count(count, "append")))."
+    "From append to commit at \(words.name(server)): median \(words.duration(median)), p99 \(words.duration(quantile99)), maximum \(words.duration(maximum)) (\(words.count(count, "append")))."
   }
 }
 
@@ -38,8 +36,7 @@ extension ElectionWithoutEntries: WordedFact {
       ? "Some of them were committed."
       : acknowledgements.map { "Clients had already received \(words.count($0, "acknowledgement"))." }
     return
-      "\(words.name(server)) was elected in term \(term) without the last \(count == 1 ? "entry" : words.entries(count)) of \(words.name(holder)) "
-      + "(up to index \(holderIndex), term \(leaderEnd.term)). \(known ?? "That is safe for uncommitted entries.")"
+      "\(words.name(server)) was elected in term \(term) without the last \(count == 1 ? "entry" : words.entries(count)) of \(words.name(holder)) (up to index \(holderIndex), term \(leaderEnd.term)). \(known ?? "That is safe for uncommitted entries.")"
   }
 }
 

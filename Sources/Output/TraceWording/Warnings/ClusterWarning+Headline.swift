@@ -20,9 +20,6 @@ extension ClusterWarning {
       ?? kind.summary
   }
 
-  /// The clause that follows the verdict if this is the most serious warning.
-  package func outcome(_ words: StatisticsSentences) -> String { title(words) }
-
   /// Nil if the facts add nothing to the summary of the kind.
   private func specificTitle(_ words: StatisticsSentences) -> String? {
     let (servers, report) = (servers, facts[0] as? ReportedProblem)
@@ -70,7 +67,7 @@ extension ClusterWarning {
       let disruptors = facts.compactMap {
         ($0 as? ClusterHistory.LeadershipEnd)?.disruptor ?? ($0 as? UnplacedLeader)?.disruptor
       }
-      return "\(words.few(disruptors.map(\.server).uniqued)) \(probably)forced a leader to step down"
+      return "\(words.few(disruptors.map(\.server).uniqued.sorted())) \(probably)forced a leader to step down"
     case .leaderCrashes:
       let certain = facts.all(ClusterHistory.LeadershipEnd.self).count { !$0.isGuess }
       return certain > 1 ? nil : "leaders probably crashed repeatedly"
