@@ -75,8 +75,8 @@ struct ConformanceJSONTests {
     #expect(
       violations[1]["because"]
         == .string(
-          "n2's vote in term 1 is for n3, against the rule that "
-            + "a server casts at most one vote per term; expected n1, found n3"))
+          "n2 voted twice in term 1. "
+            + "n2 voted for n3, although it had already voted for n1 in term 1"))
     #expect(
       violations[1]["firstUnexplained"] == .object(["file": .string("all.ndjson"), "line": .integer(26)]))
     let lines = try Self.elements(violations[1]["witnesses"]).map { $0["line"] }

@@ -60,7 +60,7 @@ extension StatementSample {
           body: .requestVoteRequest(RequestVoteRequest()))), "n2 sends RequestVote"),
     Self(
       .sent(message(from: Cast.n2, to: Cast.n1, .requestVoteResponse(response(true)))),
-      "n2 sends n1 a reply to RequestVote for term 4: vote granted"),
+      "n2 grants n1 its vote in term 4"),
     Self(
       .received(message(.requestVoteResponse(response(false)))),
       "n2 receives n1's reply to RequestVote for term 4: vote denied"),

@@ -52,6 +52,6 @@ extension ReportJSON {
     writer.member("requirement", rule.formula)
     writer.member("reference", rule.reference)
     writer.member("expected", sentences.expectation(nearMiss))
-    writer.member("found", sentences.finding(nearMiss, isForFormula: true))
+    writer.member("found", sentences.finding(nearMiss))
   }
 }

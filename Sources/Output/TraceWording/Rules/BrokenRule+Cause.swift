@@ -17,7 +17,7 @@ extension BrokenRule {
     case (.termIsExplained, .term(let had)?, .term(let term)?, _) where refutation.missingStep != nil:
       "\(n) went from term \(had) to term \(term)."
     case (.termIsExplained, _, .term(let term)?, _):
-      "\(n) entered term \(term), although neither a campaign nor the last message that it received called for that."
+      "\(n) entered term \(term) without a campaign, and without a message that requires it."
     case (.higherTermIsAdopted, .term(let higher)?, .term(let term)?, _):
       refutation.trigger == nil
         ? "\(n) received a message of term \(higher), but was in term \(term) afterwards."
@@ -29,13 +29,21 @@ extension BrokenRule {
     case (.campaignerIsVoter, .servers(let voters)?, _, _):
       "\(n) campaigned\(inTerm) as a learner, when only \(names(voters)) could vote."
     case (.candidateRaisesTerm, .term(let next)?, .term(let term)?, _):
-      "\(n) campaigned in term \(term), but its next term was \(next)."
+      term < next
+        ? "\(n) was a candidate in term \(term), but did not enter that term with this campaign."
+        : "\(n) campaigned in term \(term), but its next term was \(next)."
     case (.senderIsCandidate, _, .role(let role)?, _):
       "\(n) was a \(role.word) when it requested votes\(inTerm)."
     case (.leaderWasCandidate, _, .role(.leader)?, _):
       "\(n) became leader again\(inTerm) without a new election."
     case (.leaderWasCandidate, _, .role(let role)?, _):
-      "\(n) went straight from \(role.word) to leader\(inTerm)."
+      // The role may be one that a higher term required, and that the server never took.
+      if case .becameLeader(let led)? = refutation.causes.first?.statement, led < refutation.shownTerm ?? led
+      {
+        "\(n) was elected in term \(led), and then led\(inTerm) without a new election."
+      } else {
+        "\(n) was leader\(inTerm) when it should have been a \(role.word)."
+      }
     case (.candidateYieldsToLeader, _, .role?, _):
       "\(n) heard from the leader\(inTerm), but remained a candidate."
     case (.senderIsLeader, _, .role(let role)?, .sent(let message)):
@@ -54,7 +62,7 @@ extension BrokenRule {
       if let later = request?.entries.entries.last?.term.value, later > term {
         "\(n) sent an entry of term \(later) in a request of term \(term)."
       } else {
-        "\(n) had reached term \(own) when it sent a request of term \(term) with newer state."
+        "\(n) had reached term \(own), but sent data of a later term in a request of term \(term)."
       }
     case (.messageWasSent, .server(let sender?)?, _, _):
       "\(n) received a message from \(name(sender)) that matches none that \(name(sender)) had sent."
@@ -77,7 +85,7 @@ extension BrokenRule {
     case (.voteIsAsked, .server(let candidate?)?, _, _), (.voteIsAsked, _, .server(let candidate?)?, _):
       "\(n) voted for \(name(candidate))\(inTerm), but not in answer to a vote request."
     case (.voteIsKept, .server(let given?)?, .server(nil)?, _):
-      "\(n) cleared its vote for \(name(given)), although its term had not changed."
+      "\(n) voted for \(name(given)), but its votedFor was empty later in the same term."
     case (.voteIsKept, .server(let given?)?, .server(let other?)?, _) where other == refutation.server:
       "\(n) voted for \(name(given))\(inTerm), and also for itself."
     case (.voteIsKept, .server(let given?)?, .server(let other?)?, _),
@@ -106,7 +114,7 @@ extension BrokenRule {
       !counted.contains(sentences.symbols.canonical($0))
     }
     if others.isEmpty { return "\(n) had \(votes) and needed \(needed)." }
-    return "\(n) had \(votes) and needed \(needed), from voters that do not include \(names(others))."
+    return "\(n) had \(votes) and needed \(needed). It cannot count \(names(others)) toward that majority."
   }
 
   private var ofLeaderLog: String? {
@@ -181,6 +189,10 @@ extension BrokenRule {
     case (.truncateOnlyOnConflict, _, .index(let index)?, _): truncation(from: index)
     case (.committedNotTruncated, .index(let commit)?, .index(let index)?, _):
       "\(n) truncated its log from index \(index), although it had committed up to index \(commit)."
+    case (.acknowledgesOnlyVerified, _, .index(let index)?, _) where staleRequestTerm != nil:
+      staleRequestTerm.map {
+        "\(n) acknowledged entries up to index \(index)\(inTerm), but the last request that it received was of term \($0)."
+      }
     case (.acknowledgesOnlyVerified, .index(let limit)?, .index(let index)?, _):
       limit == .zero
         ? "\(n) acknowledged entries up to index \(index), but had no entry that was known to match the leader's."
@@ -276,23 +288,23 @@ extension BrokenRule {
     let follower = peer ?? "a follower"
     return switch form {
     case (.changeIsOneStep, .configuration(let old)?, .configuration(let new)?, _):
-      "\(n) changed the members from {\(sentences.phrase(old))} to {\(sentences.phrase(new))} in one step."
+      "\(n) changed the members in one step, from \(sentences.phrase(old)) to \(sentences.phrase(new))."
     case (.changeWaitsForCommit, .index(let index)?, _, _):
       "\(n) proposed a new configuration before it had committed the one in entry \(index)."
     case (.changeNeedsOwnCommit, .term(let term)?, _, _):
       "\(n) proposed a new configuration when it had committed no entry of term \(term)."
     case (.configurationIsLatest, .configuration(let latest)?, .configuration(let used)?, _):
-      "\(n) used {\(sentences.phrase(used))}, but the latest configuration in its log was {\(sentences.phrase(latest))}."
+      "\(n) used a configuration of \(sentences.phrase(used)), but the latest one in its log had \(sentences.phrase(latest))."
     case (.removedLeaderStepsDown, _, .role?, _):
       "\(n) committed its own removal, but remained leader\(inTerm)."
     case (.transferTargetIsCaughtUp, .index(let last)?, .index(let match)?, _):
-      "\(n)'s log \(end(last)), but it sent TimeoutNow when \(follower) had acknowledged \(only(upTo: match))."
+      "\(n)'s log \(end(last)), but it sent TimeoutNow when it had \(acknowledgements(upTo: match))."
     case (.transferStopsCommands, _, .server(let target?)?, _):
       "\(n) appended an entry while it was transferring its leadership to \(name(target))."
     case (.transferCampaignWasAsked, .term(let own)?, .term(let asked)?, _):
       "\(n) was in term \(own) when it obeyed a TimeoutNow request of term \(asked)."
     case (.matchWasAcknowledged, .index(let limit)?, .index(let match)?, _):
-      "\(n)'s matchIndex for \(follower) was \(match), but in this term \(follower) had acknowledged \(only(upTo: limit))."
+      "\(n)'s matchIndex for \(follower) was \(match), but in this term it had \(acknowledgements(upTo: limit))."
     case (.matchWithinLog, .index(let last)?, .index(let match)?, _):
       "\(n)'s matchIndex for \(follower) was \(match), but its own log \(end(last))."
     case (.matchDoesNotFall, .index(let had)?, .index(let match)?, _):
@@ -300,7 +312,7 @@ extension BrokenRule {
     case (.nextAboveMatch, .index(let match)?, .index(let next)?, _):
       "\(n)'s nextIndex for \(follower) was \(next), although its matchIndex was \(match)."
     case (.heartbeatCommitWithinMatch, .index(let match)?, .index(let commit)?, _):
-      "\(n) sent a heartbeat with leaderCommit \(commit), but in this term \(follower) had acknowledged \(only(upTo: match))."
+      "\(n) sent a heartbeat with leaderCommit \(commit), but in this term it had \(acknowledgements(upTo: match))."
     case (.readNeedsOwnCommit, .term(let own)?, .position(let read)?, _):
       "\(n) was leader in term \(own), but its read index was at \(entry(read))."
     case (.readNeedsOwnCommit, .term(let own)?, .index(let index)?, _):
@@ -310,13 +322,24 @@ extension BrokenRule {
     case (.readNeedsQuorum, .count(let needed)?, .servers(let servers)?, _):
       "\(n) needed \(Numerals.count(needed, "server")) to confirm its leadership, and could count \(only(servers))."
     case (.readWaitsForApply, .index(let index)?, .index(let applied)?, _):
-      "\(n) served a read at index \(index) when it had applied \(only(upTo: applied))."
+      "\(n) served a read at index \(index) when its lastApplied was \(applied)."
     default: nil
     }
   }
 
   private var request: AppendEntriesRequest? {
     if case .appendEntriesRequest(let request)? = refutation.shown.shownMessage?.body { request } else { nil }
+  }
+
+  /// The term of the leader's request that preceded a reply, if the reply has a higher one.
+  private var staleRequestTerm: Term? {
+    for line in refutation.causes {
+      guard case .received(let message) = line.statement, message.body.isReplication,
+        let term = message.term.value
+      else { continue }
+      if term < refutation.shownTerm ?? term { return term }
+    }
+    return nil
   }
 
   private func sendsEntry(_ index: LogIndex, inPlaceOf next: LogIndex) -> Bool {
@@ -346,8 +369,11 @@ extension BrokenRule {
 
   private func only(_ servers: [ServerID]) -> String { servers.isEmpty ? "none" : "only \(names(servers))" }
 
-  private func only(upTo index: LogIndex) -> String {
-    index == .zero ? "nothing" : "only up to index \(index)"
+  private func acknowledgements(upTo index: LogIndex) -> String {
+    let follower = peer ?? "the follower"
+    return index == .zero
+      ? "received no acknowledgement of an entry from \(follower)"
+      : "received \(follower)'s acknowledgement only up to index \(index)"
   }
 
   private func entry(_ entry: LogPosition) -> String { "entry \(entry.index) of term \(entry.term)" }

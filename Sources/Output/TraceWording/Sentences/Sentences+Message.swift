@@ -11,6 +11,14 @@ extension Sentences {
 
   /// `n1 sends n2 AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
   func sends(_ message: Message, _ server: ServerID) -> String {
+    if case .requestVoteResponse(let reply) = message.body, let isGranted = reply.voteGranted.value,
+      let peer = message.destination.value
+    {
+      let (candidate, term) = (name(peer, from: server), phrase(message.term, after: "in"))
+      return isGranted
+        ? "\(name(server)) grants \(candidate) its vote\(term)"
+        : "\(name(server)) denies \(candidate) its vote\(term)"
+    }
     let receiver = message.destination.value.map { " " + name($0, from: server) } ?? ""
     return "\(name(server)) sends\(receiver) \(article(message.body.type))\(title(message))"
       + details(message.body)

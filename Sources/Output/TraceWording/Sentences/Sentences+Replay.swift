@@ -6,7 +6,7 @@ import TraceFormat
 extension Sentences {
   /// What a step of Raft requires as a formula, and what the trace shows instead.
   public func sentence(_ nearMiss: NearMiss) -> String {
-    let contrast = contrast(nearMiss, isForFormula: true)
+    let contrast = contrast(nearMiss)
     return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
   }
 
@@ -72,11 +72,9 @@ extension Sentences {
   }
 
   /// What the trace shows instead, with the follower that it concerns; nil if that is not a value.
-  ///
-  /// - Parameter isForFormula: whether it accompanies the formula, which calls the follower j.
-  package func finding(_ nearMiss: NearMiss, isForFormula: Bool) -> String? {
+  package func finding(_ nearMiss: NearMiss) -> String? {
     guard let found = nearMiss.found else { return nil }
-    return phrase(found) + (nearMiss.follower.map { " for \(isForFormula ? "j = " : "")\(name($0))" } ?? "")
+    return phrase(found) + (nearMiss.follower.map { " for j = \(name($0))" } ?? "")
   }
 
   private func word(_ relation: ReplayRelation) -> String {
@@ -89,10 +87,10 @@ extension Sentences {
   }
 
   /// The expected and the found value of a requirement; empty if it has neither.
-  package func contrast(_ nearMiss: NearMiss, isForFormula: Bool = false) -> String {
+  private func contrast(_ nearMiss: NearMiss) -> String {
     [
       expectation(nearMiss).map { "expected \($0)" },
-      finding(nearMiss, isForFormula: isForFormula).map { "found \($0)" },
+      finding(nearMiss).map { "found \($0)" },
     ].compactMap { $0 }.joined(separator: ", ")
   }
 }

@@ -22,7 +22,7 @@ extension Sentences {
     case .appendEntriesResponse where rule == .leaderHasVotes:
       guard message.term.value == refutation.shownTerm else { return nil }
       return
-        "\(sender)'s reply on \(place) should have made \(who) a follower. It probably took the new term and went on as leader."
+        "\(sender)'s reply on \(place) should have made \(who) a follower. \(who) probably took the new term and went on as leader."
     case .appendEntriesResponse(let reply) where rule == .commitNeedsQuorum:
       if isEarlier { return "\(who) probably counted \(sender)'s reply of an earlier term, on \(place)." }
       return reply.success == .known(false)
