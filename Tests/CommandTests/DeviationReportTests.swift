@@ -37,7 +37,7 @@ struct DeviationReportTests {
       #"sed -e '9s/"nextIndex":{"n2":2},"matchIndex":{"n2":2}/"matchIndex":{"n2":1}/' \#(Self.trace) > t.ndjson"#
     )
     let words = try sandbox.run("raft-trace check t.ndjson").output.split(whereSeparator: \.isWhitespace)
-    #expect(words.contains("[matchDoesNotFall]") && words.contains("reusesIdentities=true."))
+    #expect(words.contains("matchDoesNotFall") && words.contains("reusesIdentities=true."))
     let accepted = try sandbox.run(
       "raft-trace check --fail-on warning --dialect reusesIdentities=true t.ndjson")
     #expect(accepted.status == 0)
@@ -54,7 +54,7 @@ struct DeviationReportTests {
     )
     let outcome = try sandbox.run("raft-trace check t.ndjson")
     #expect(outcome.status == 1 && outcome.output.hasPrefix("VIOLATES"))
-    #expect(outcome.output.contains("t.ndjson:10") && outcome.output.contains("Deviations: nextAboveMatch"))
+    #expect(outcome.output.contains("t.ndjson:10") && outcome.output.contains("Also seen: n1 "))
     #expect(try sandbox.run("raft-trace minimize -o small.ndjson t.ndjson").status == 0)
     #expect(try sandbox.run("raft-trace check small.ndjson").output.contains("TermMonotonic"))
   }

@@ -14,22 +14,24 @@ struct ImplementerTests {
 
   private static let cases = [
     Case(
-      arguments: "acknowledged-entry-lost.ndjson", status: 1, says: "[acknowledgedEntryIsKept]",
+      arguments: "acknowledged-entry-lost.ndjson", status: 1, says: "lost an entry that it had acknowledged",
       never: "no step"),
-    Case(arguments: "commit-without-quorum.ndjson", status: 1, says: "[commitNeedsQuorum]", never: "no step"),
+    Case(
+      arguments: "commit-without-quorum.ndjson", status: 1, says: "an entry that no quorum had acknowledged",
+      never: "no step"),
     Case(
       arguments: "old-term-commit.ndjson", status: 1,
-      says: "VIOLATES Raft – n2 committed an entry of an earlier term by counting replicas", never: "no step"),
+      says: "VIOLATES Raft – n2 committed an entry of an earlier term", never: "no step"),
     Case(arguments: "half-step.ndjson", status: 0, says: "CONFORMS", never: "also led"),
     Case(arguments: "late-snapshot.ndjson", status: 0, says: "CONFORMS"),
-    Case(arguments: "ignored-reply.ndjson", status: 0, says: "[higherTermIsAdopted]"),
-    Case(arguments: "old-reply-term.ndjson", status: 0, says: "[responseOfRequestTerm]"),
-    Case(arguments: "late-request.ndjson", status: 0, says: "[requestOfOneTerm]"),
-    Case(arguments: "reelected-leader.ndjson.gz", status: 0, says: "Deviations: requestOfOneTerm"),
+    Case(arguments: "ignored-reply.ndjson", status: 0, says: "explain higherTermIsAdopted"),
+    Case(arguments: "old-reply-term.ndjson", status: 0, says: "explain responseOfRequestTerm"),
+    Case(arguments: "late-request.ndjson", status: 0, says: "explain requestOfOneTerm"),
+    Case(arguments: "reelected-leader.ndjson.gz", status: 0, says: "explain requestOfOneTerm"),
     Case(
       arguments: "killed-instance.ndjson", status: 2,
       says: "a killed instance of n1 seems to be still running"),
-    Case(arguments: "previous-test.log", status: 2, says: "INCONCLUSIVE", never: "SuspectedTwoLeaders"),
+    Case(arguments: "previous-test.log", status: 2, says: "INCONCLUSIVE", never: "both appear to lead"),
     Case(
       arguments: "TestA.ndjson TestB.ndjson", status: 2, says: "check them with --each", never: "also led"),
     Case(
@@ -42,7 +44,8 @@ struct ImplementerTests {
     Case(
       arguments: "term-lost-in-named-process.ndjson", status: 1, says: "VIOLATES", never: "killed instance"),
     Case(
-      arguments: "duplicated-acknowledgement.ndjson", status: 1, says: "[commitNeedsQuorum]", never: "no step"
+      arguments: "duplicated-acknowledgement.ndjson", status: 1,
+      says: "an entry that no quorum had acknowledged", never: "no step"
     ),
     Case(
       arguments: "--details message-to-stranger.ndjson", status: 0, says: "the membership that includes n4"),
@@ -95,14 +98,17 @@ struct ImplementerTests {
   func maelstrom(spelling: String) throws {
     let outcome = try Self.sandbox().run(
       "sed '8d; \(spelling)' maelstrom.log > bug.log; raft-trace check bug.log")
-    #expect(outcome.status == 1 && outcome.output.contains("[commitNeedsQuorum]"), "\(outcome)")
+    #expect(
+      outcome.status == 1 && outcome.output.contains("an entry that no quorum had acknowledged"), "\(outcome)"
+    )
   }
 
   @Test("A minimized trace keeps the request that caused the fault")
   func minimization() throws {
     let outcome = try Self.sandbox().run(
       "raft-trace minimize acknowledged-entry-lost.ndjson -o small.ndjson; raft-trace check small.ndjson")
-    #expect(outcome.status == 1 && outcome.output.contains("[acknowledgedEntryIsKept]"), "\(outcome)")
+    #expect(
+      outcome.status == 1 && outcome.output.contains("lost an entry that it had acknowledged"), "\(outcome)")
   }
 
   @Test("One document reports on many traces", arguments: ["junit", "sarif", "markdown"])

@@ -32,7 +32,7 @@ struct LabTests {
         #"{"directive":"link","server":"1","other":"2","state":"down"}"#,
         #"{"directive":"testFailed","name":"TestFailAgree3B","reason":"one(102) failed to reach agreement"}"#,
       ])
-    #expect(status == 0 && text.contains("but TestFailAgree3B failed: leader server 0 did not"), "\(text)")
+    #expect(status == 0 && text.contains("TestFailAgree3B failed. Leader server 0 did not"), "\(text)")
     #expect(text.contains("the tester has cut off server 1 from a majority"), "\(text)")
   }
 
@@ -75,7 +75,7 @@ struct LabTests {
       "raft-trace minimize -o small.ndjson Tests/Fixtures/Labs/deposed-leader-retries/trace.ndjson")
     #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 30)
     let outcome = try sandbox.run("raft-trace check small.ndjson")
-    #expect(outcome.status == 1 && outcome.output.contains("Trigger: n3's reply"), "\(outcome)")
+    #expect(outcome.status == 1 && outcome.output.contains("n1 receives n3's reply"), "\(outcome)")
   }
 
   @Test("A truncated message of Python's demo is reported with its line")

@@ -18,7 +18,9 @@ struct MinimizeFaithfulnessTests {
     #expect(outcome.output.contains("\nVIOLATES VoteUpToDate"))
     let check = try sandbox.run("raft-trace check small.ndjson").output
     let words = check.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("expected at least entry 2 (term 1), found entry 1 (term 1)"), "\(check)")
+    #expect(
+      words.contains("had stored entry 2 of term 1") && words.contains("ended at entry 1 of term 1"),
+      "\(check)")
   }
 
   @Test("An acknowledgement beyond the request is the only violation of the result")
@@ -28,7 +30,7 @@ struct MinimizeFaithfulnessTests {
     )
     #expect(outcome.status == 0, "\(outcome.errors)")
     #expect(outcome.output.hasPrefix("MINIMIZED"))
-    #expect(outcome.output.contains("a follower acknowledges only entries"), "\(outcome.output)")
+    #expect(outcome.output.contains("A follower acknowledges only entries"), "\(outcome.output)")
     #expect(!outcome.output.contains("Also violated"), "\(outcome.output)")
   }
 }

@@ -38,7 +38,8 @@ struct MinimizeTests {
   func first() throws {
     let sandbox = try Sandbox()
     let found = try sandbox.run("raft-trace check \(Self.trace)")
-    #expect(found.output.contains("Violated here or later:\n  trace.ndjson:11  VoteDurable: "))
+    #expect(
+      found.output.contains("\n> trace.ndjson:11 ") && found.output.contains("Also violated: VoteDurable, "))
     let outcome = try sandbox.run("raft-trace minimize \(Self.trace) -o small.ndjson")
     #expect(outcome.output.contains("\nVIOLATES VoteDurable"))
   }

@@ -165,19 +165,45 @@ struct CauseSearch {
   private func isRestart(_ line: SourcePosition) -> Bool { restartLines.contains(line) }
 
   private func step(_ witness: Witness, _ part: ViolationStory.Step.Part) -> ViolationStory.Step {
-    var content = ViolationStory.Step.Content.statement(witness.statement)
-    if case .started(let recovered) = witness.statement, isRestart(witness.position) {
-      content = .restart(recovered)
+    ViolationStory.Step(
+      position: witness.position, server: witness.server, content: event(of: witness), part: part)
+  }
+
+  /// The event on a cited line, if it includes the fact that the proof takes from that line; otherwise the fact.
+  private func event(of witness: Witness) -> ViolationStory.Step.Content {
+    let event = events.first { $0.position == witness.position && $0.server == witness.server }?.statement
+    let hasRun =
+      isRestart(witness.position)
+      || proof.contains {
+        $0.server == witness.server && $0.position.file == witness.position.file
+          && !isNotAfter(witness.line, $0.line)
+      }
+    switch (witness.statement, event) {
+    case (.started(let recovered), _) where hasRun: return .restart(recovered)
+    case (_, .started(let recovered)?):
+      guard let recovered = recovered.including(witness.statement) else { break }
+      return hasRun ? .restart(recovered) : .statement(.started(recovered))
+    case (.inTerm(let term), .becameLeader(let own)?) where term == own:
+      return .statement(.becameLeader(term))
+    case (.inTerm(let term), .voted(let candidate, let own)?) where term == own:
+      return .statement(.voted(candidate: candidate, term))
+    default: break
     }
-    // A commit index that a restart recovers was committed before, not at that time.
-    if case .committed(let index, _) = witness.statement, isRestart(witness.position),
-      case .started(let recovered)? = events.first(where: { $0.position == witness.position })?.statement,
-      recovered.commitIndex == .known(index)
-    {
-      content = .restart(recovered)
+    return .statement(witness.statement)
+  }
+
+  /// The lines that complete violations after the end of the proof, in order.
+  func damage(of violations: [Violation]) -> [(step: ViolationStory.Step, clash: Clash)] {
+    let ends = violations.compactMap { violation -> (step: ViolationStory.Step, clash: Clash)? in
+      let last = violation.witnesses.last { end in
+        (violation.witnesses + proof).allSatisfy { isNotAfter($0.line, end.line) }
+      }
+      guard let last, !proof.contains(where: { $0.position == last.position }) else { return nil }
+      return (step(last, .context), violation.clash)
     }
-    return ViolationStory.Step(
-      position: witness.position, server: witness.server, content: content, part: part)
+    return ordered(ends.map(\.step)).map(\.position).uniqued.flatMap { line in
+      ends.filter { $0.step.position == line }
+    }
   }
 
   private func step(_ loss: any Fact) -> ViolationStory.Step? {
@@ -222,6 +248,23 @@ struct CauseSearch {
   fileprivate struct Election: Equatable {
     var leader: ServerID
     var term: Term
+  }
+}
+
+extension Recovered {
+  /// The recovered state with a fact from the same line; nil if the fact is not about that state.
+  fileprivate func including(_ statement: Statement) -> Recovered? {
+    var state = self
+    switch statement {
+    case .inTerm(let term): state.term = .known(term)
+    case .votedForNobody(let term): (state.term, state.votedFor) = (.known(term), .known(nil))
+    case .voted(let candidate, let term): (state.term, state.votedFor) = (.known(term), .known(candidate))
+    case .votedForIs(let candidate, _): state.votedFor = .known(candidate)
+    case .logEnd(let log) where log.index == lastLog.index: state.lastLog = log
+    case .committed(let index, _), .commitIs(let index): if commitIndex != .known(index) { return nil }
+    default: return nil
+    }
+    return state
   }
 }
 

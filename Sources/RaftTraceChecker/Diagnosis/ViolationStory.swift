@@ -55,6 +55,8 @@ public struct ViolationStory: Sendable {
   public let consequences: [Violation]
   /// The first violation of each remaining property.
   public let others: [Violation]
+  /// The later lines at which the consequences show, in order.
+  package let damage: [(step: Step, clash: Clash)]
 
   public var group: GroupID {
     switch subject {
@@ -66,10 +68,11 @@ public struct ViolationStory: Sendable {
   /// Nil if the report has no proof of a violation.
   init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
     var seen: Set<PropertyName> = []
+    let search: CauseSearch
     var isConsequence: (Violation) -> Bool
     if let refutation = report.leadingRefutation {
       let wrong = refutation.witness
-      let search = CauseSearch(proof: refutation.causes + [wrong], in: refutation.group, report, statistics)
+      search = CauseSearch(proof: refutation.causes + [wrong], in: refutation.group, report, statistics)
       (subject, cause) = (.refutation(refutation), .wrongStep(wrong))
       steps = search.steps(cause, withContext: false)
       let later = Set(report.consequences(of: refutation).map(\.violation))
@@ -78,7 +81,7 @@ public struct ViolationStory: Sendable {
           || $0.witnesses.contains { $0.position == wrong.position }
       }
     } else if let violation = report.violations.first {
-      let search = CauseSearch(proof: violation.witnesses, in: violation.group, report, statistics)
+      search = CauseSearch(proof: violation.witnesses, in: violation.group, report, statistics)
       (subject, cause) = (.violation(violation), search.cause(of: violation))
       steps = search.steps(cause, withContext: true)
       seen = [violation.property]
@@ -89,6 +92,7 @@ public struct ViolationStory: Sendable {
       return nil
     }
     consequences = report.violations.filter { isConsequence($0) && seen.insert($0.property).inserted }
+    damage = search.damage(of: consequences)
     others = report.violations.filter { seen.insert($0.property).inserted }
   }
 }

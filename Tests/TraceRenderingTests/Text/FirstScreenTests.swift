@@ -21,7 +21,7 @@ struct FirstScreenTests {
     fixture.violations.append(second)
     #expect(
       fixture.text() == """
-        VIOLATES Raft – n2 did not keep to one vote in a term
+        VIOLATES Raft – n2 voted twice in term 1
 
         Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
           Rule: a server casts at most one vote per term (Raft §5.2, Figure 2):
@@ -57,19 +57,15 @@ struct FirstScreenTests {
     #expect(
       fixture.text() == """
         VIOLATES ElectionSafety – n1 and n3 were both elected leader in term 4
-          Rule: at most one leader is elected in a given term (Raft §5.2).
 
-        Cause: n2 starts in term 4 with no vote, which Raft does not allow here.
+          n2.log:118   n2 votes for n1 in term 4.
+        > n2.log:131   n2 restarts in term 4 with no vote.
+          n2.log:1140  n2 votes for n3 in term 4.
 
-          n2.log:118   n2 votes for n1 in term 4         proof
-          n2.log:131   n2 starts in term 4 with no vote  cause
-          n2.log:1140  n2 votes for n3 in term 4         proof
+        Rule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
+        Also violated: VoteDurable
 
-        Also violated, by the same cause: VoteDurable
-
-        Read 3 files (18,312 lines, 18,204 events). 2 properties are violated, 1 holds
-        and 1 is not observable (--details).
-
+        Read 18,204 events from 3 files.
         Next: raft-trace minimize -o small.ndjson n1.log n2.log n3.log
 
         """)
@@ -79,14 +75,14 @@ struct FirstScreenTests {
   func moreLines() {
     var fixture = ReportFixture.refuted
     fixture.conformance?.refutationCount = 1_207
-    #expect(fixture.text().contains(" Replayed 26 events, of which 1,207\nbreak a rule. "))
+    #expect(fixture.text().contains(" 1,207 steps break a rule of Raft."))
     if var second = fixture.conformance?.refutations[0] {
       second.position.line = 30
       fixture.conformance?.refutations.append(second)
     }
-    #expect(fixture.text().hasPrefix("VIOLATES Raft – n2 did not keep to one vote in a term\n"))
+    #expect(fixture.text().hasPrefix("VIOLATES Raft – n2 voted twice in term 1\n"))
     #expect(
-      fixture.wholeText.contains("VIOLATES Raft – n2 did not keep to one vote in a term\n  all.ndjson:30 "))
+      fixture.wholeText.contains("VIOLATES Raft – n2 voted twice in term 1\n  all.ndjson:30 "))
     #expect(fixture.text().ranges(of: "VIOLATES").count == 1)
   }
 
@@ -95,10 +91,7 @@ struct FirstScreenTests {
     var fixture = ReportFixture.refuted
     fixture.violations[0].witnesses[1].position = fixture.at("n3.log", 99)
     let text = fixture.text()
-    #expect(!text.contains("Violated here or later:"))
-    #expect(
-      text.contains(
-        "\nAlso violated:\n  n3.log:99  ElectionSafety: n1 and n3 were both elected leader in term 1\n"))
+    #expect(!text.contains("n3.log:99") && text.contains("\nAlso violated: ElectionSafety\n"))
   }
 
   @Test("unread or unordered input is reported; a file is listed only if it has a problem")
@@ -108,19 +101,19 @@ struct FirstScreenTests {
     fixture.inputs[1].wasReadToEnd = false
     fixture.inputs[2].tally.linesWithoutServer = 7
     let text = fixture.text()
-    #expect(text.contains("\n  n2.log: 2 lines could not be parsed, and reading stopped early.\n"))
-    #expect(text.contains("\n  Skipped 7 lines about Raft: no server is named, "))
+    #expect(text.contains("\nn2.log: 2 lines could not be parsed, and reading stopped early.\n"))
+    #expect(text.contains("\nSkipped 7 lines about Raft: no server is named, "))
     #expect(!text.contains("n3.log: "))
     fixture.inputs[0].tally.badLines = 1
     fixture.inputs[2].tally.badLines = 1
-    #expect(fixture.text().contains("\n  2 more parts of the input could not be checked (--details).\n"))
+    #expect(fixture.text().contains("\n2 more parts of the input could not be checked (--details).\n"))
   }
 
   @Test("a last line that may be truncated is reported as unread")
   func cutLine() {
     var fixture = ReportFixture.violating
     fixture.inputs[1].tally.cutLines = 1
-    #expect(fixture.text().contains("\n  Skipped 1 line without a newline: a value may be truncated.\n"))
+    #expect(fixture.text().contains("\nSkipped 1 line without a newline: a value may be truncated.\n"))
   }
 
   @Test("without the facts, the summary covers only the replay, and the requirement is named")
@@ -130,8 +123,7 @@ struct FirstScreenTests {
     fixture.violations = []
     let text = fixture.text()
     #expect(!text.contains("propert"))
-    #expect(text.contains(" Replayed 26 events against Raft's\nrules.\n"))
-    #expect(text.contains(" [voteIsKept]\n"))
+    #expect(text.contains("\nRule: A server casts at most one vote per term "))
     #expect(fixture.wholeText.hasSuffix(" raft-trace explain voteIsKept\n"))
   }
 
@@ -144,10 +136,10 @@ struct FirstScreenTests {
     #expect(lines.count <= 24, "seed \(seed)\n\(text)")
     #expect(lines.allSatisfy { $0.count <= 80 }, "seed \(seed)\n\(text)")
     #expect(lines.allSatisfy { $0.last != " " })
-    #expect(text.contains(" proof\n"))
+    #expect(text.contains("\nRule: "))
     #expect(text.contains("--details"))
     #expect(text.contains("\nNext: raft-trace minimize "))
-    #expect(text.contains("\nAlso violated") || text.contains("\nViolated here or later:"))
+    #expect(text.contains("\nAlso violated"))
   }
 
   @Test(
@@ -159,8 +151,8 @@ struct FirstScreenTests {
     let short = fixture.text()
     #expect(short.contains("\n  and 897 more lines (--details)\n"))
     #expect(
-      short.contains("found server-1.region-seven.example") || short.contains("expected server-0.region"))
-    #expect(short.contains("of which 3 break a rule."))
+      short.contains("\nCause: ") && short.contains("server-0.region"))
+    #expect(short.contains("3 steps break a rule"))
     let whole = fixture.wholeText
     let words = Set(whole.split { $0 == " " || $0.isNewline }.map(String.init))
     let refutations = try #require(fixture.conformance).refutations

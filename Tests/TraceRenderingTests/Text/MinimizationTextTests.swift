@@ -9,24 +9,25 @@ import TraceFormat
 
 @Suite("The report of a minimization")
 struct MinimizationTextTests {
-  @Test("of evidence: sizes, method, proof, the violation with its lines, what to run next")
+  @Test("of evidence: what is left, the violation with its lines, the statistics, what to run next")
   func evidence() {
     #expect(
       MinimizationFixture().text == """
-        MINIMIZED – events 18,204 → 4, servers 5 → 2, terms 12 → 1
-          Kept a subset of the original lines that proves the violation
-          1-minimal: verified – removing any one of the 4 events (with the events that
-            depend on it) removes the violation
-          1,224 candidates checked
+        MINIMIZED – 4 events on 2 servers are left
 
         VIOLATES ElectionSafety – n1 and n3 were both elected leader in term 4
-          Rule: at most one leader is elected in a given term (Raft §5.2).
 
-        Cause: n2 starts in term 4 with no vote, which Raft does not allow here.
-          n2.log:118   n2 votes for n1 in term 4         proof
-          n2.log:131   n2 starts in term 4 with no vote  cause
-          n2.log:1140  n2 votes for n3 in term 4         proof
+          n2.log:118   n2 votes for n1 in term 4.
+        > n2.log:131   n2 restarts in term 4 with no vote.
+          n2.log:1140  n2 votes for n3 in term 4.
 
+        Rule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
+
+        Method: Kept a subset of the original lines that proves the violation.
+        Size: events 18,204 → 4, servers 5 → 2, terms 12 → 1
+        1-minimal: verified – removing any one of the 4 events (with the events that
+          depend on it) removes the violation
+        Search: 1,224 candidates checked
         Next: raft-trace check 'a b/small.ndjson'
               raft-trace render -o small.svg 'a b/small.ndjson'
 
@@ -39,20 +40,24 @@ struct MinimizationTextTests {
     #expect(
       text.hasPrefix(
         """
-        MINIMIZED – events 18,204 → 4, steps 467 → 3, servers 5 → 2, terms 12 → 1
-          Re-executed with fewer steps in the model of Raft with mutation
-            forget-vote-on-restart; 1 step breaks the model's rules and was copied from
-            the trace
-          1-minimal: verified – removing any one of the 3 steps removes the violation
-          1,224 candidates checked
-          Servers: n1 was node-b
+        MINIMIZED – 3 steps on 2 servers are left
+          The servers were renamed: n1 was node-b.
 
-        Steps
+        VIOLATES ElectionSafety
+        """))
+    #expect(
+      text.contains(
+        """
+        Steps to reproduce it:
           1  n1 times out
           2  n2 handles RequestVoteRequest for term 1 from n1
           3  n2 crashes and restarts ← copied from the trace
 
-        VIOLATES ElectionSafety
+        Method: Re-executed with fewer steps in the model of Raft with mutation
+          forget-vote-on-restart. 1 step breaks the model's rules and was copied from
+          the trace.
+        Size: events 18,204 → 4, steps 467 → 3, servers 5 → 2, terms 12 → 1
+        1-minimal: verified – removing any one of the 3 steps removes the violation
         """))
   }
 
@@ -63,7 +68,7 @@ struct MinimizationTextTests {
     var fixture = MinimizationFixture()
     fixture.isOneMinimal = false
     fixture.ending = ending
-    #expect(fixture.text.contains("  1-minimal: not proven – "))
+    #expect(fixture.text.contains("\n1-minimal: not proven – "))
     #expect(!fixture.text.contains("verified"))
     #expect(fixture.text.contains("interrupted") == (ending == .interrupted))
   }
@@ -89,7 +94,7 @@ struct MinimizationTextTests {
   func unchanged() {
     var fixture = MinimizationFixture()
     fixture.after = fixture.before
-    #expect(fixture.text.hasPrefix("NOT MINIMIZED – events 18,204 → 18,204, "))
+    #expect(fixture.text.hasPrefix("NOT MINIMIZED – 18,204 events on 5 servers are "))
   }
 
   @Test(
@@ -98,7 +103,7 @@ struct MinimizationTextTests {
   func seconds(_ seconds: Double, _ words: String) {
     var fixture = MinimizationFixture()
     fixture.seconds = seconds
-    #expect(fixture.text.contains("\n  1,224 candidates checked in \(words)\n"))
+    #expect(fixture.text.contains("\nSearch: 1,224 candidates checked in \(words)\n"))
   }
 
   @Test("keeps to the width, and names cannot act on a terminal", arguments: [40, 60, 100])

@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// The text report of a minimization: how much was removed and how, the remaining steps, and what they violate.
+/// The text report of a minimization: what is left and what it shows, and then how it was found.
 public struct MinimizationText {
   private let summary: MinimizationSummary
   private let file: String?
@@ -17,41 +17,35 @@ public struct MinimizationText {
 
   /// The whole text; every line ends with a newline and fits into the options' width, unless a `file:line` does not.
   public var text: String {
-    var page = TextPage(width: options.width)
-    writeSizes(to: &page)
-    if let account = summary.account {
-      write(account, to: &page)
-    } else {
-      writeMethod(to: &page)
-      writeProof(to: &page)
-      writeNames(to: &page)
-      page.blank()
-      writeSteps(to: &page)
-      writeViolation(to: &page)
-    }
-    page.next(commands: next)
-    return page.text(options.colour)
+    let account = summary.account
+    let sections =
+      [section(writeResult)] + (account.map(story) ?? violation + [section(writeSteps)])
+      + [section { writeStatistics(account, to: &$0) }]
+    return TextPage(width: options.width, joining: sections).text(options.colour)
   }
 
-  /// Writes how a model's counterexample was shortened, every step that remains, and what is wrong.
-  private func write(_ account: BehaviorAccount, to page: inout TextPage) {
-    if let failure = summary.original?.statedFailure {
-      page.paragraph("Original: \(failure)", indent: 2, hanging: 2)
-    }
-    page.paragraph(method(for: account.behavior), indent: 2, hanging: 2)
-    if summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
-    page.blank()
+  private func section(_ write: (inout TextPage) -> Void) -> TextPage {
+    TextPage(width: options.width, write)
+  }
+
+  /// What is wrong in a model's counterexample, with every step that remains.
+  private func story(_ account: BehaviorAccount) -> [TextPage] {
     let name = account.violation?.name ?? minimization.target.name(in: summary.report)
-    page.flow(
-      [TextSpan("VIOLATES", .violated), TextSpan(name, .heading), TextSpan("– \(account.headline)")],
-      hanging: 4)
-    page.blank()
-    summary.table(account).write(to: &page)
-    page.blank()
-    for (label, text) in account.findings {
-      page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2)
-    }
-    page.blank()
+    let heading = [
+      TextSpan("VIOLATES", .violated), TextSpan(name, .heading), TextSpan("– \(account.headline)"),
+    ]
+    return [
+      section { $0.flow(heading, hanging: 4) }, section(summary.table(account).write),
+      section { for (label, text) in account.findings { $0.labelled(label, text) } },
+    ]
+  }
+
+  private func writeStatistics(_ account: BehaviorAccount?, to page: inout TextPage) {
+    if let failure = summary.original?.statedFailure { page.labelled("Original:", failure) }
+    page.labelled("Method:", account.map { method(for: $0.behavior) } ?? method)
+    page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
+    if account == nil || summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
+    page.next(commands: next)
   }
 
   private func method(for behavior: CheckedBehavior) -> String {
@@ -68,14 +62,32 @@ public struct MinimizationText {
       return
         "This is a new run with the same wrong step. Each step repeats one of the original under the same "
         + "conditions. \(checker) has not checked this run\(unused). "
-        + "It ends at the violation below, where the specification's own invariant may still hold."
+        + "It ends at the violation above, where the specification's own invariant may still hold."
     }
   }
 
-  private func writeSizes(to page: inout TextPage) {
-    let (before, after) = (minimization.before, minimization.after)
+  private func writeResult(to page: inout TextPage) {
+    let after = minimization.after
     var verdict = isSmaller ? "MINIMIZED" : "NOT MINIMIZED"
     if case .untouched = minimization.method, summary.isVerified { verdict = "ALREADY MINIMAL" }
+    let count = after.steps ?? after.events
+    var left = Numerals.count(count, after.steps == nil ? "event" : "step")
+    if minimization.counterexample == nil, after.servers > 0 {
+      left += " on \(Numerals.count(after.servers, "server"))"
+    }
+    page.flow(
+      [
+        TextSpan(verdict, isSmaller ? .held : .undecided),
+        TextSpan("– \(left) \(count == 1 ? "is" : "are") left"),
+      ],
+      hanging: 4)
+    guard summary.account == nil, !summary.renamed.isEmpty else { return }
+    let names = summary.renamed.map { "\($0.name) was \(VisibleText.name($0.original))" }
+    page.paragraph("The servers were renamed: \(names.joined(separator: ", ")).", indent: 2)
+  }
+
+  private var sizes: [String] {
+    let (before, after) = (minimization.before, minimization.after)
     var parts = [change("events", before.events, after.events)]
     if let steps = before.steps, let fewer = after.steps { parts.append(change("steps", steps, fewer)) }
     parts.append(change("servers", before.servers, after.servers))
@@ -83,8 +95,7 @@ public struct MinimizationText {
     if minimization.counterexample != nil, let steps = before.steps, let fewer = after.steps {
       parts = [change("steps", steps, fewer)]
     }
-    page.flow(
-      [TextSpan(verdict, isSmaller ? .held : .undecided), TextSpan("–")] + TextSpan.list(parts), hanging: 4)
+    return parts
   }
 
   /// Compares steps where possible, because a re-execution records more events per step than a log does.
@@ -99,50 +110,44 @@ public struct MinimizationText {
     "\(name) \(Numerals.grouped(before)) → \(Numerals.grouped(after))"
   }
 
-  private func writeMethod(to page: inout TextPage) {
-    let words: String
+  private var method: String {
     switch minimization.method {
-    case .evidence:
-      words = "Kept a subset of the original lines that proves the violation"
+    case .evidence: "Kept a subset of the original lines that proves the violation."
+    case .untouched where summary.isVerified:
+      "Re-executed in the model. No step could be removed, so the trace is unchanged."
     case .untouched:
-      words =
-        summary.isVerified
-        ? "Re-executed in the model. No step could be removed, so the trace is unchanged"
-        : "Re-executed in the model. No shorter run with the same fault was found, so the trace is unchanged"
-    case .rerun(let rerun):
-      words = "Re-executed with fewer steps in the model of \(rules(rerun))" + kept(rerun.deviationCount)
+      "Re-executed in the model. No shorter run with the same fault was found, so the trace is unchanged."
+    case .rerun(let rerun): method(of: rerun)
     }
-    page.paragraph(words, indent: 2, hanging: 4)
   }
 
-  /// Names the model variant that explains the trace, and the others that do too.
-  private func rules(_ rerun: Minimization.RerunDescription) -> String {
-    guard let mutation = rerun.mutation else { return "Raft" }
-    guard !rerun.alternatives.isEmpty else { return "Raft with mutation \(mutation)" }
-    let others = rerun.alternatives.prefix(2).joined(separator: ", ")
-    let more = rerun.alternatives.count > 2 ? " and \(rerun.alternatives.count - 2) more" : ""
-    return "Raft with mutation \(mutation) (\(others)\(more) would also explain the trace)"
-  }
-
-  /// Says how many steps break the model's rules.
-  private func kept(_ count: Int) -> String {
-    guard count > 0 else { return "" }
-    let verb = count == 1 ? "breaks the model's rules and was" : "break the model's rules and were"
-    return "; \(Numerals.count(count, "step")) \(verb) copied from the trace"
+  /// Names the model variant that explains the trace, the others that do too, and the steps that none explains.
+  private func method(of rerun: Minimization.RerunDescription) -> String {
+    let model = rerun.mutation.map { "Raft with mutation \($0)" } ?? "Raft"
+    var sentences = ["Re-executed with fewer steps in the model of \(model)."]
+    if rerun.mutation != nil, !rerun.alternatives.isEmpty {
+      let more = rerun.alternatives.count > 2 ? ["\(rerun.alternatives.count - 2) more"] : []
+      let others = Numerals.list(Array(rerun.alternatives.prefix(2)) + more, "and")
+      sentences.append("The trace also fits \(others).")
+    }
+    if rerun.deviationCount > 0 {
+      sentences.append(
+        rerun.deviationCount == 1
+          ? "1 step breaks the model's rules and was copied from the trace."
+          : "\(rerun.deviationCount) steps break the model's rules and were copied from the trace.")
+    }
+    return sentences.joined(separator: " ")
   }
 
   /// Writes whether the result is 1-minimal, and how many candidates were checked.
   private func writeProof(to page: inout TextPage) {
-    let label = TextSpan("1-minimal:", .heading)
-    if summary.isVerified {
-      page.flow([label, TextSpan("verified", .held), TextSpan("– \(verification)")], indent: 2, hanging: 4)
-    } else {
-      page.flow(
-        [label, TextSpan("not proven", .undecided), TextSpan("– \(excuse)")], indent: 2, hanging: 4)
-    }
-    let calls = Numerals.count(minimization.oracleCalls, "candidate")
+    let proof =
+      summary.isVerified
+      ? [TextSpan("verified", .held), TextSpan("– \(verification)")]
+      : [TextSpan("not proven", .undecided), TextSpan("– \(excuse)")]
+    page.flow([TextSpan("1-minimal:", .heading)] + proof, hanging: 2)
     let time = summary.seconds.map { " in \(Self.seconds($0))" } ?? ""
-    page.paragraph("\(calls) checked\(time)", indent: 2, hanging: 4)
+    page.labelled("Search:", "\(Numerals.count(minimization.oracleCalls, "candidate")) checked\(time)")
   }
 
   private var verification: String {
@@ -179,42 +184,31 @@ public struct MinimizationText {
     return tenths < 100 ? "\(tenths / 10).\(tenths % 10) s" : "\(Numerals.grouped(tenths / 10)) s"
   }
 
-  private func writeNames(to page: inout TextPage) {
-    let names = summary.renamed.map { "\($0.name) was \(VisibleText.name($0.original))" }
-    guard !names.isEmpty else { return }
-    page.flow(
-      [TextSpan("Servers:", .heading), TextSpan(names.joined(separator: ", "))], indent: 2, hanging: 4)
-  }
-
   private func writeSteps(to page: inout TextPage) {
     let steps = summary.steps
     guard !steps.isEmpty else { return }
-    page.paragraph("Steps", .heading)
+    page.paragraph("Steps to reproduce it:", .heading)
     let remark = TextSpan("← copied from the trace", .remark, isUnbroken: true)
     page.list(steps.map { [TextSpan($0.words)] + ($0.isDeviation ? [remark] : []) })
-    page.blank()
   }
 
-  /// Writes the target's violation as the first screen of `check` does.
-  private func writeViolation(to page: inout TextPage) {
-    var context = summary.context
-    context.diagnosis = nil
-    let screen = FirstScreen(
-      ReportText(summary.targetReport, context: context, options: options), limits: ScreenLimits())
-    if let story = screen.diagnosis.story.map({ StorySections(screen: screen, story: $0) }) {
-      page.append(story.heading)
-      page.blank()
-      page.append(story.cause)
-      page.append(story.steps)
+  /// The story of the target's violation, as the first screen of `check` has it.
+  private var violation: [TextPage] {
+    var (report, context) = (summary.targetReport, summary.context)
+    if let refutation = report.leadingRefutation {
+      report.violations = summary.report.consequences(of: refutation).map(\.violation)
+      if report.leadingRefutation == nil { report.violations = [] }
     }
+    context.diagnosis = Diagnosis(report, statistics: context.diagnosis?.statistics)
+    let frame = ScreenFrame(ReportText(report, context: context, options: options))
     let others = ViolationTarget.all(of: summary.report).map { $0.name(in: summary.report) }
       .filter { $0 != minimization.target.name(in: summary.report) }
-    if !others.isEmpty {
-      page.flow(
-        [TextSpan("Also violated:", .heading), TextSpan(others.joined(separator: ", "))], hanging: 4,
-        maximum: 2)
+    guard frame.diagnosis.story != nil, var story = frame.headline.story else {
+      return others.isEmpty ? [] : [section { $0.labelled("Also violated:", others.joined(separator: ", ")) }]
     }
-    page.blank()
+    story.alsoViolated = others
+    let screen = StoryScreen(frame)
+    return [frame.heading, screen.steps(of: story, .standard), screen.conclusion(of: story, .standard)]
   }
 
   private var next: [[String]] {

@@ -16,23 +16,45 @@ extension StatisticsSentences {
     switch story.cause {
     case .unknown: return nil
     case .wrongStep(let witness):
-      if case .refutation(let refutation) = story.subject, let suspects = sentences.suspects(of: refutation) {
-        return CauseWords(text: suspects.cause, isCertain: true)
-      }
-      var step = sentences.sentence(witness.statement, of: witness.server)
-      if case .refutation(let refutation) = story.subject { step = sentences.wrongStep(of: refutation) }
-      step += sentences.caller(of: witness.position)
-      return CauseWords(text: "\(step), which Raft does not allow here.", isCertain: true)
+      let step = sentences.sentence(witness.statement, of: witness.server)
+      return CauseWords(text: fault(in: story) ?? "The first wrong step is that \(step).", isCertain: true)
     case .restarts(let servers):
       let who = Numerals.list(servers.map { name($0) }.sorted(by: NaturalOrder.isBefore), "or")
       return CauseWords(
-        text: "\(who) restarted with less state than it had before, as after a wiped or restored disk.",
+        text: sentences.symbols.runKind == .test
+          ? "\(who) restarted with less state than it had before, because some was not saved or not loaded."
+          : "\(who) restarted with less state than it had before, as after a wiped or restored disk.",
         isCertain: false)
     case .lostState(let losses, let isCertain):
       let facts = losses.map { $0.fact }
       let actions = facts.all(ReportedProblem.self).map { sentence($0) }.uniqued
       return CauseWords(
         text: (actions + lostState(facts).asList).joined(separator: " "), isCertain: isCertain)
+    }
+  }
+
+  /// The headline, cause and rule of the finding that a story is about.
+  func explanation(of story: ViolationStory) -> RuleSentences {
+    switch story.subject {
+    case .refutation(let refutation): sentences.explanation(of: refutation)
+    case .violation(let violation): sentences.explanation(of: violation)
+    }
+  }
+
+  /// What is wrong with the wrong step; nil if the headline says all.
+  func fault(in story: ViolationStory) -> String? {
+    guard case .violation(let violation) = story.subject,
+      let step = story.steps.last(where: { $0.part == .cause }), case .restart = step.content
+    else { return explanation(of: story).cause }
+    let who = name(step.server)
+    return switch violation.clash {
+    case .voteForgotten(_, _, nil, _):
+      "\(who) restarted without its vote, so votedFor was not saved or not loaded."
+    case .voteForgotten, .twoVotes:
+      "\(who) restarted with a different vote, so votedFor was not saved or not loaded."
+    case .termFell, .durableTermLost:
+      "\(who) restarted in an earlier term, so currentTerm was not saved or not loaded."
+    default: explanation(of: story).cause
     }
   }
 

@@ -1,0 +1,44 @@
+import TraceFormat
+
+/// Writes the steps of a story as one list, with the wrong ones marked; no sentence is cut short.
+struct StoryList {
+  let rows: EventRows
+  let symbols: TraceSymbols
+
+  func write(_ steps: [RunStory.Step], to page: inout TextPage) {
+    // An operator looks a line up by its time, and an implementer by its number.
+    let showsTimes = symbols.runKind != .test && steps.contains { $0.line?.time != nil }
+    let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
+    let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
+    let column = widths.filter { $0 + EventRows.sentenceWidthMinimum <= page.width }.max() ?? 4
+    let callers = steps.map { step -> String? in
+      guard let caller = step.line?.caller.map({ VisibleText.escaped(symbols[$0]) }) else { return nil }
+      return step.sentence.contains(caller) ? nil : caller
+    }
+    let callerColumn = callers.compactMap { $0?.count }.max().map { page.width - $0 }
+      .flatMap { $0 - 2 - column >= EventRows.sentenceWidthMinimum ? $0 : nil }
+    var date: String?
+    for (step, caller) in zip(steps, callers) {
+      guard let line = step.line else {
+        page.paragraph(step.sentence, indent: 2, hanging: 4)
+        continue
+      }
+      let time = showsTimes ? line.time : nil
+      if let day = time.flatMap(rows.clock.date), day != date {
+        page.paragraph(day, .remark, indent: 2)
+        date = day
+      }
+      let cells = [
+        step.isWrong ? TextSpan("> ", .violated) : TextSpan("  "),
+        TextSpan((time.map(rows.clock.time) ?? "").padded(to: timeWidth)), rows.place(line),
+      ]
+      page.row(
+        cells, column: column, [TextSpan(step.sentence, step.isWrong ? .heading : .plain)],
+        tail: callerColumn == nil ? nil : caller.map { .location($0) }, tailColumn: callerColumn)
+      if callerColumn == nil, let caller {
+        let indent = column + caller.count + 3 <= page.width ? column : 4
+        page.flow([TextSpan("at"), .location(caller)], indent: indent)
+      }
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The first screen of a violation or a test: the tester's failure, the story in one list, its cause and its rule.
+struct StoryScreen {
+  private let frame: ScreenFrame
+
+  init(_ frame: ScreenFrame) { self.frame = frame }
+
+  private var isViolation: Bool { frame.diagnosis.story != nil }
+  private var list: StoryList { StoryList(rows: frame.rows, symbols: frame.context.symbols) }
+
+  var page: TextPage {
+    let (verdict, finding) = (
+      frame.verdict, frame.section { $0.paragraph(frame.headline.finding ?? "", .heading) }
+    )
+    return frame.fitted { limits in [verdict, finding] + body(limits) + [frame.ending(limits)] }
+  }
+
+  /// What the story adds to the proofs and warnings of the detailed report.
+  var details: [TextPage] {
+    guard let story = frame.headline.story else { return [] }
+    guard isViolation else { return [frame.section { $0.paragraph(story.testerFaults ?? "") }] }
+    return [steps(of: story, .unlimited), frame.section { writeCause(of: story, to: &$0) }]
+  }
+
+  private func body(_ limits: ScreenLimits) -> [TextPage] {
+    guard let story = frame.headline.story else { return [frame.warnings(limits)] + frame.leaders(limits) }
+    let failures = frame.section { page in
+      let shown = story.failures.prefix(limits.warnings)
+      list.write(Array(shown), to: &page)
+      Self.writeRest(story.failures.count - shown.count, "more failed test", to: &page)
+    }
+    let (lines, conclusion) = ([failures, steps(of: story, limits)], conclusion(of: story, limits))
+    guard !isViolation else {
+      return lines + [conclusion] + (frame.context.symbols.runKind == .test ? [] : [frame.repair(limits)])
+    }
+    // The leaders are the story of a run in which no step is to blame.
+    let showsLeaders =
+      !story.steps.contains(where: \.isWrong) && limits.showsContext
+      && story.warning?.kind.category != .noProgress
+    return lines + (showsLeaders ? frame.leaders(limits) : []) + [conclusion]
+  }
+
+  func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
+    frame.section { page in
+      let count = isViolation ? limits.steps : max(limits.findings, story.warning?.essentialFactCount ?? 1)
+      let shown = story.steps(atMost: count, withContext: limits.showsContext)
+      list.write(shown, to: &page)
+      Self.writeRest(
+        story.steps.count { !$0.isContext } - shown.count { !$0.isContext }, "more line", to: &page)
+    }
+  }
+
+  /// The cause, the rule, where to look, and what else is violated.
+  func conclusion(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
+    frame.section { page in
+      writeCause(of: story, to: &page)
+      if let rule = story.rule { page.labelled("Rule:", rule) }
+      if let advice = story.advice { page.labelled("Hint:", advice) }
+      if !story.alsoViolated.isEmpty {
+        page.flow(
+          [TextSpan("Also violated:", .heading), TextSpan(story.alsoViolated.joined(separator: ", "))],
+          hanging: 2,
+          maximum: max(limits.textLines, 2))
+      }
+      let seen = story.alsoSeen.prefix(limits.warnings)
+      let rest = story.alsoSeen.count - seen.count
+      guard !seen.isEmpty else { return }
+      page.labelled(
+        "Also seen:", seen.joined(separator: " ") + (rest > 0 ? " --details lists \(rest) more." : ""))
+    }
+  }
+
+  private func writeCause(of story: RunStory, to page: inout TextPage) {
+    if let cause = story.cause { page.labelled(cause.label, cause.text, .heading) }
+    page.paragraph((story.remarks + story.testerFaults.asList).joined(separator: " "))
+  }
+
+  private static func writeRest(_ count: Int, _ noun: String, to page: inout TextPage) {
+    if count > 0 { page.paragraph("and \(Numerals.count(count, noun)) (--details)", .faint, indent: 2) }
+  }
+}

@@ -1,0 +1,110 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The story of a test without a violation: its failure, a step that did not happen, a deviation, or its leaders.
+extension RunStory {
+  /// What lost messages, partitions and crashes cause among correct servers.
+  private static let symptoms: Set<WarningKind> = [
+    .noQuorum, .quorumLost, .splitVotes, .electionStorm, .serverUnavailable, .leaderCrashes, .leaderChurn,
+    .timeoutTooShort, .disruptiveServer, .slowServer,
+  ]
+
+  mutating func describeTest(
+    _ report: CheckReport, _ diagnosis: Diagnosis, failed: [ClusterWarning], _ words: StatisticsSentences
+  ) {
+    let groups = diagnosis.statistics?.groups ?? []
+    var warnings = diagnosis.notableWarnings.filter { $0.kind != .testFailed }
+    var deviations = DeviationSentences.all(in: report, words.sentences)[...]
+    // If every step is known and the servers recovered, the symptoms of injected faults are no finding.
+    let hasRecovered =
+      failed.isEmpty && report.conformance?.completeEvents ?? 0 > 0
+      && groups.allSatisfy { !$0.history.leaderships.isEmpty }
+    // A simulator that crashes servers also fires their timers at random.
+    let hasCrashes = groups.contains { !$0.discontinuities.isEmpty }
+    let expected = hasRecovered ? Self.symptoms.union(hasCrashes ? [.timerNotReset] : []) : []
+    let findings = warnings.filter { $0.missingStep != nil || !expected.contains($0.kind) }
+    let outage = findings.first { $0.kind == .leaderless }
+    var opening = failed.count > 1 ? ["\(failed.count) tests failed."] : failed.map { $0.sentence(words) }
+    advice = failed.first?.testerMessage.flatMap(words.meaning(ofTesterMessage:))
+    if let first = findings.first {
+      if let outage, first.kind.category == .noLeader, first != outage, first.missingStep == nil {
+        opening.append(outage.sentence(words))
+        warnings.removeAll { $0 == outage }
+      }
+      opening.append(first.sentence(words))
+      warnings.removeAll { $0 == first }
+      describe(first, namesGroup: report.groups > 1, words)
+    } else if let deviation = deviations.popFirst() {
+      let fault = deviation.deviation.lines.first.map { words.sentences.fault($0) + "." }
+      opening += fault.asList + DeviationSentences.summary(of: report).map { "The trace has \($0)." }.asList
+      describe(deviation)
+    } else if failed.isEmpty {
+      if report.verdict == .conforms { opening.append("The check found no wrong step.") }
+      opening += Self.leaders(of: groups, words).asList
+    }
+    headline = String(opening.joined(separator: " ").dropLast())
+    alsoSeen = (warnings.map { $0.sentence(words) } + deviations.map(\.brief)).uniqued
+    if warning != nil || !failed.isEmpty, let servers = groups.first(where: \.isFromTest)?.servers {
+      testerFaults = Self.testerFaults(among: servers, words)
+    }
+  }
+
+  private mutating func describe(_ warning: ClusterWarning, namesGroup: Bool, _ words: StatisticsSentences) {
+    self.warning = warning
+    let places = LinePlaces(words.sentences.symbols)
+    steps = warning.facts.enumerated().map { rank, fact in
+      let others = fact.lines.filter { fact.needsAllLines && $0 != fact.mainLine }
+      let list = Numerals.list(others.map { places.location($0, isNamed: true) }, "and")
+      return Step(
+        line: fact.mainLine, sentence: words.sentence(fact) + (others.isEmpty ? "" : " See also \(list)."),
+        isWrong: rank == 0 && warning.missingStep != nil, rank: rank)
+    }
+    if namesGroup, !words.sentences.symbols.isUnnamed(warning.group) {
+      remarks.append("This happened in group \(words.sentences.name(warning.group)).")
+    }
+    if let step = warning.missingStep {
+      rule = step.rule.prefix(1).uppercased() + step.rule.dropFirst() + (step.rule.hasSuffix(".") ? "" : ".")
+    }
+    if advice == nil || warning.missingStep != nil { advice = warning.advice(isTest: true) }
+  }
+
+  private mutating func describe(_ words: DeviationSentences) {
+    steps = words.deviation.lines.enumerated().map { rank, line in
+      Step(line: line.position, sentence: words.sentence(line) + ".", isWrong: rank == 0, rank: rank)
+    }
+    rule = words.deviation.lines.first.map { words.sentences.explanation(of: $0).rule }
+    remarks = [words.reason] + words.advice.asList
+  }
+
+  private static func leaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences) -> String? {
+    let all = groups.flatMap(\.history.leaderships)
+    guard let last = all.last, groups.allSatisfy(\.history.unplacedLeaders.isEmpty) else { return nil }
+    guard groups.count == 1 else {
+      return
+        "The trace shows \(words.count(all.count, "successful election")) in \(words.count(groups.count, "group"))."
+    }
+    let (who, term) = (words.name(last.leader), words.term(last.term))
+    return all.count == 1
+      ? "The only leader shown is \(who), in \(term)."
+      : "The trace shows \(words.grouped(all.count)) successful elections. \(who) won the last, in \(term)."
+  }
+
+  private static func testerFaults(among servers: [ServerID], _ words: StatisticsSentences) -> String? {
+    let notes = words.sentences.symbols.testNotes
+    let cutOff = servers.filter { !notes.reachesMajority($0, of: servers) }
+    // A tester may cut all links as it cleans up.
+    guard !cutOff.isEmpty, cutOff.count < servers.count else {
+      return notes.isUnreliable ? "When the trace ends, the tester drops and delays messages." : nil
+    }
+    return "When the trace ends, the tester has cut off \(words.names(cutOff)) from a majority."
+      + (notes.isUnreliable ? " It also drops and delays messages." : "")
+  }
+}
+
+extension DeviationSentences {
+  /// The deviation in one sentence.
+  var brief: String {
+    deviation.lines.first.map { "\(sentences.fault($0)), which cannot break safety." }
+      ?? "The trace has \(title)."
+  }
+}

@@ -1,0 +1,189 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The story of a violation, from the lines that lead to the wrong step to the damage.
+extension RunStory {
+  mutating func describe(
+    _ story: ViolationStory, in report: CheckReport, warnings: [ClusterWarning], _ words: StatisticsSentences
+  ) {
+    let (sentences, explanation) = (words.sentences, words.explanation(of: story))
+    func group(_ group: GroupID) -> String { " (group \(sentences.name(group)))" }
+    headline = explanation.headline + (report.groups > 1 ? group(story.group) : "")
+    rule = explanation.rule
+    steps = Self.proof(story, words) + Self.damage(story, words)
+    func place(_ violation: Violation) -> Int {
+      story.damage.firstIndex { $0.clash == violation.clash } ?? -1
+    }
+    alsoViolated = (story.consequences.sorted { place($0) < place($1) } + story.others).map {
+      $0.property.rawValue + ($0.group == story.group ? "" : group($0.group))
+    }
+    // While the cause is open, a suspended guarantee may be it. Availability is left to the details.
+    let isLoss = if case .lostState = story.cause { true } else { false }
+    let isOpen = !isLoss && story.refutation == nil
+    let grave = warnings.filter { $0.kind == .panic || isOpen && $0.kind.category == .guaranteesSuspended }
+    alsoSeen =
+      (grave.map { $0.sentence(words) } + DeviationSentences.all(in: report, sentences).map(\.brief)).uniqued
+    switch story.cause {
+    case .lostState, .restarts: cause = words.cause(of: story)
+    case .unknown: remarks = ["The trace proves the violation but does not show its cause."]
+    case .wrongStep:
+      let parts =
+        words.fault(in: story).asList + story.refutation.flatMap { sentences.trigger(of: $0) }.asList
+      let text = parts.joined(separator: " ")
+      if !text.isEmpty, !steps.contains(where: { $0.sentence == text }) {
+        cause = .init(text: text, isCertain: true)
+      }
+    }
+    guard case .violation(let violation) = story.subject else { return }
+    if case .unknown = story.cause, case .committedEntryLost(let server, _, _) = violation.clash,
+      case .truncated? = violation.witnesses.last?.statement
+    {
+      remarks.append(
+        sentences.symbols.runKind == .test
+          ? "\(words.name(server)) may just have followed a leader that lacks these entries. Check how that leader got its votes."
+          : sentences.earlierCause(ofLossAt: server))
+    }
+    if let count = report.properties.first(where: { $0.name == violation.property })?.violationCount,
+      count > 1
+    {
+      rule = "\(explanation.rule) It is violated \(Numerals.times(count))."
+    }
+  }
+
+  /// One step for each line; the last cause, its trigger and both ends of the proof rank first.
+  private static func proof(_ story: ViolationStory, _ words: StatisticsSentences) -> [Step] {
+    let proof = story.steps.filter { $0.part == .proof }.map(\.position)
+    let lastCause = story.steps.last { $0.part == .cause }?.position
+    let ends = [story.refutation?.trigger?.position, proof.first, proof.last]
+    let byLine = Dictionary(grouping: story.steps, by: \.position)
+    // Restarts are only suspects if the logs do not show which of them lost state.
+    let isSuspicion = if case .restarts = story.cause { true } else { false }
+    var lines = story.steps.map(\.position).uniqued
+    // The empty first start does not show what a restart lost.
+    if story.refutation != nil, lines.count > 2, case .restart? = story.steps.last?.content,
+      case .statement(.started(let state))? = story.steps.first?.content, state.term == .known(.zero)
+    {
+      lines.removeFirst()
+    }
+    return lines.map { line in
+      let facts = byLine[line] ?? []
+      let (isCause, isContext) = (
+        facts.contains { $0.part == .cause }, facts.allSatisfy { $0.part == .context }
+      )
+      let events = facts.filter { fact in !facts.contains { $0.implies(fact) } }.map {
+        words.event($0, in: story) + "."
+      }
+      return Step(
+        line: line, sentence: events.uniqued.joined(separator: " "), isWrong: isCause && !isSuspicion,
+        rank: line == lastCause ? 0 : ends.contains(line) ? 1 : isCause ? 2 : isContext ? 5 : 3,
+        isContext: isContext)
+    }
+  }
+
+  private static func damage(_ story: ViolationStory, _ words: StatisticsSentences) -> [Step] {
+    var lines = Set(story.steps.map(\.position))
+    return story.damage.compactMap { step, clash in
+      guard let sentence = words.damage(clash, at: step), lines.insert(step.position).inserted else {
+        return nil
+      }
+      return Step(line: step.position, sentence: sentence, rank: 4)
+    }
+  }
+}
+
+extension StatisticsSentences {
+  /// The step's sentence without its place in the source code.
+  fileprivate func event(_ step: ViolationStory.Step) -> String {
+    let caller = sentences.caller(of: step.position)
+    return caller.isEmpty ? sentence(step) : sentence(step).replacing(caller, with: "")
+  }
+
+  /// The same, with what is wrong about it: a wrong state is worded as the change that it is.
+  fileprivate func event(_ step: ViolationStory.Step, in story: ViolationStory) -> String {
+    let who = name(step.server)
+    if case .statement(.becameLeader(let term)) = step.content,
+      case .twoLeaders(let a, let b, term)? = story.clash,
+      step.part != .context, step.position == story.steps.last?.position
+    {
+      return "\(event(step)), in which \(name(a == step.server ? b : a)) was leader too"
+    }
+    guard step.part == .cause, case .wrongStep = story.cause else { return event(step) }
+    switch (step.content, story.refutation) {
+    case (.restart(let state), _) where state.votedFor == .known(nil) && story.isAboutKeptVote:
+      return "\(who) restarts\(sentences.phrase(state.term, after: "in")) without a vote"
+    case (.statement(.commitIs(let index)), _): return "\(who)'s commit index is now \(index)"
+    case (.statement(.committed(let index, _)), _):
+      if case .commitFell? = story.clash { return "\(who) lowers its commit index to \(index)" }
+    case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
+    case (.statement(.configurationIs(let voters)), _):
+      return "\(who)'s configuration is now \(members(voters))"
+    case (.statement(.roleIs), let refutation?), (.statement(.leads), let refutation?):
+      return sentences.wrongStep(of: refutation)
+    default: break
+    }
+    return event(step)
+  }
+
+  /// The event that completes a later violation, and the harm; nil if the event does not show the harm itself.
+  fileprivate func damage(_ clash: Clash, at step: ViolationStory.Step) -> String? {
+    guard case .statement(let statement) = step.content else { return nil }
+    let event = event(step)
+    switch (clash, statement) {
+    case (.twoLeaders(let a, let b, _), .becameLeader), (.twoLeaders(let a, let b, _), .leads):
+      return "\(event), in which \(name(a == step.server ? b : a)) was leader too."
+    case (.twoVotes(_, let a, let b, _), .voted(let candidate, _)):
+      return "\(event), although it voted for \(sentences.name(a == candidate ? b : a, from: step.server))."
+    case (.voteForStaleLog(_, let candidate, _, _), .voted):
+      return "\(event), although \(name(candidate))'s log is less up-to-date."
+    case (.leaderLacksCommitted(_, _, _, let index, _, _), .becameLeader),
+      (.leaderLacksCommitted(_, _, _, let index, _, _), .leads):
+      return "\(event) without the committed entry \(index)."
+    case (.committedEntryLost(_, let index, _), .truncated):
+      return "\(event), although it has committed up to entry \(index)."
+    case (.committedWithoutQuorum, .committed): return "\(event) without a quorum."
+    case (.differentEntriesCommitted(let index, _, _), _):
+      return "\(event). Two different entries are now committed at index \(index)."
+    case (.entriesDiffer(let index, let term), _):
+      return "\(event). Two different entries now have index \(index) and term \(term)."
+    case (.stateHashesDiffer, .stateHash): return "\(event), which differs from an earlier hash."
+    case (.acknowledgedWriteLost(let index, _, _), _):
+      return "\(event). The write that was acknowledged at index \(index) is lost."
+    case (.notLinearizable, .clientAnswered):
+      return "\(event). No order of the operations explains the results."
+    default: return nil
+    }
+  }
+}
+
+extension ViolationStory {
+  fileprivate var refutation: Refutation? {
+    if case .refutation(let refutation) = subject { refutation } else { nil }
+  }
+
+  fileprivate var clash: Clash? {
+    if case .violation(let violation) = subject { violation.clash } else { nil }
+  }
+
+  fileprivate var isAboutKeptVote: Bool {
+    if case .voteForgotten? = clash {
+      true
+    } else {
+      refutation?.nearMisses.first?.requirement == .restartKeepsVote
+    }
+  }
+}
+
+extension ViolationStory.Step {
+  /// Whether this step's sentence makes that of another step on the same line redundant.
+  fileprivate func implies(_ other: Self) -> Bool {
+    guard case .statement(let own) = content, case .statement(let fact) = other.content else { return false }
+    switch (own, fact) {
+    case (.received, .hearsAcknowledgement), (.received, .candidateLog), (.received, .askedToAppend),
+      (.sent, .acknowledged), (.sent, .candidateLog), (.becameLeader, .leads):
+      return true
+    case (.becameCandidate(let term), .inTerm(let same)), (.voted(_, let term), .becameCandidate(let same)):
+      return term == same && other.part != .cause
+    default: return false
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// A violation, or the outcome of a test, as one story: what went wrong, the lines in order, the cause and the rule.
+package struct RunStory {
+  /// One cited line.
+  package struct Step {
+    package var line: SourcePosition?
+    /// Whole sentences, without the place in the source code.
+    package var sentence: String
+    package var isWrong = false
+    /// Steps of a higher rank are the first to be left out.
+    package var rank = 0
+    /// Whether the story is proven without this step.
+    package var isContext = false
+  }
+
+  /// Without the last full stop.
+  package internal(set) var headline = ""
+  /// What the tester says about each failed test.
+  package internal(set) var failures: [Step] = []
+  package internal(set) var steps: [Step] = []
+  /// Nil if the trace does not show it, or if the headline says all.
+  package internal(set) var cause: StatisticsSentences.CauseWords?
+  package internal(set) var rule: String?
+  /// Where an implementer should look.
+  package internal(set) var advice: String?
+  /// Sentences that qualify the steps.
+  package internal(set) var remarks: [String] = []
+  /// The faults that the tester had not undone when the trace ends.
+  package internal(set) var testerFaults: String?
+  /// The names of the other violated properties, those with the same cause first.
+  package var alsoViolated: [String] = []
+  /// One sentence for each warning or deviation that the story is not about.
+  package internal(set) var alsoSeen: [String] = []
+  /// The warning that the steps show.
+  package internal(set) var warning: ClusterWarning?
+
+  /// Nil for a cluster without a violation, and for a test of which there is nothing to say.
+  package init?(_ report: CheckReport, context: ReportContext) {
+    let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
+    let failed = diagnosis.warnings.filter { $0.kind == .testFailed }
+    failures = failed.map { warning in
+      let isInHeadline = failed.count == 1 && diagnosis.story == nil
+      let reason = warning.testerMessage.map { "The tester says “\(words.escaped($0))”." }
+      return Step(
+        line: warning.facts[0].mainLine,
+        sentence: (isInHeadline ? "" : warning.sentence(words) + " ")
+          + (reason ?? "The tester gives no reason."))
+    }
+    if let story = diagnosis.story {
+      describe(story, in: report, warnings: diagnosis.warnings, words)
+    } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {
+      describeTest(report, diagnosis, failed: failed, words)
+    }
+    if headline.isEmpty { return nil }
+  }
+
+  /// Whether the reader is an implementer; a trace that does not declare its kind may show a recorder or a tester.
+  private static func isTest(_ report: CheckReport, _ diagnosis: Diagnosis, _ context: ReportContext) -> Bool
+  {
+    context.symbols.runKind == .test || diagnosis.cluster == nil && !report.deviations.isEmpty
+      || diagnosis.statistics?.groups.contains { $0.isFromTest } == true
+      || report.isGuess && context.inputs.contains { $0.tally.tests.passedCount > 0 }
+  }
+
+  /// The steps that matter most, in order.
+  package func steps(atMost count: Int, withContext: Bool = true) -> [Step] {
+    steps.indices.filter { withContext || !steps[$0].isContext }.reversed()
+      .sorted { steps[$0].rank < steps[$1].rank }.prefix(count).sorted().map { steps[$0] }
+  }
+}
+
+extension ClusterWarning {
+  var testerMessage: String? { (facts[0] as? TestFailure)?.test.message }
+}
