@@ -26,27 +26,28 @@ struct AdviceTests {
     ("etcd-downgraded", "Start n1 with the version that it ran before", "empty"),
     ("etcd-late-heartbeats", "up to 57.9 ms", "up to 100 ms"),
     ("etcd-majority-damaged", "snapshot restore", "member remove"),
-    ("etcd-member-copied", "Two servers used the same name, ID or address", "member remove"),
-    ("etcd-only-member-terminated", "a signal from a supervisor", "remove"),
+    ("etcd-member-copied", "two servers used the same name, ID or address", "member remove"),
+    ("etcd-only-member-terminated", "was shut down on request", "remove"),
     ("etcd-wal-owned-by-root", "`chown -R USER DATA_DIR`", "amaged"),
-    ("k3s-address-changed", "changed address", "peers file"),
-    ("nats-disk-filled", "stopped Raft: full disk", "is down"),
+    ("k3s-address-changed", "address of the server has changed", "peers file"),
+    ("nats-disk-filled", "stopped Raft, because its disk is full", "is down"),
     ("nats-reservation-refused", "nats-1", "disk"),
     ("nats-stream-without-quorum", "could not reach a quorum", "read-only"),
     ("nomad-recovered", "keep the removed servers from starting again", "Start n1"),
-    ("nomad-all-damaged", "could not read their data files", "empty DATA_DIR"),
-    ("rabbitmq-forced-recovery", "an operator replaced the membership", "rabbit@n3 was probably down"),
-    ("rabbitmq-protocol-mismatch", "incompatible versions", "empty"),
+    ("nomad-all-damaged", "have damaged or incomplete data files", "empty DATA_DIR"),
+    ("rabbitmq-forced-recovery", "An operator replaced the membership", "rabbit@n3 was probably down"),
+    ("rabbitmq-protocol-mismatch", "an incompatible version", "empty"),
     ("tikv-restarted", "store2 leads term 7", "crashed"),
     ("vault-damaged-after-init", "remove-peer", "several servers"),
-    ("vault-duplicate-node-id", "probably two servers have one name or ID", "restarted"),
-    ("vault-join-times-out", "cannot join the cluster: probably no answer", "[Sealed]"),
+    ("vault-duplicate-node-id", "Probably two servers used the same name, ID", "restarted"),
+    ("vault-join-times-out", "cannot join the cluster, probably because it gets no answer", "not unsealed"),
     ("vault-left-sealed", "`vault operator unseal", "Start n2"),
   ])
   func recordedSituation(folder: String, said: String, unsaid: String) throws {
     let output = try Sandbox().run("cd Tests/Fixtures/Advice/\(folder) && raft-trace check *").output
     #expect(words(output).contains(said) && !words(output).contains(unsaid), "\(output)")
-    #expect(output.split(separator: "\n", omittingEmptySubsequences: false).count <= 25, "\(output)")
+    let hasSeveralFaults = output.ranges(of: "To confirm it:").count > 1
+    #expect(output.count { $0 == "\n" } <= (hasSeveralFaults ? 36 : 24), "\(output)")
   }
 
   @Test(arguments: [
@@ -65,7 +66,7 @@ struct AdviceTests {
     ("out of memory for job name=enospc", "OutOfMemory"),
   ])
   func theInnermostReasonIsTheCause(error: String, cause: String) throws {
-    let text = try report("2031-03-04T05:06:07Z ERROR \(error)")
+    let text = try report("2031-03-04T05:06:07Z ERROR \(error)", options: "--details")
     #expect(text.contains("[\(cause)]"), "\(text)")
   }
 
@@ -90,7 +91,7 @@ struct AdviceTests {
       2031-03-04T05:06:01.000Z [INFO]  storage.raft: entering follower state: follower="Node at 10.0.0.1:8201 [Follower]"
       Error initializing storage of type raft: failed to open bolt file: open data/vault.db: permission denied
       2031-03-04T05:07:07.000Z [INFO]  proxy environment: http_proxy="" https_proxy="" no_proxy=""
-      """, "is down: no permission for its files", "sealed"
+      """, "is down, because it is denied access to a file", "sealed"
     ),
     (
       """
@@ -98,20 +99,20 @@ struct AdviceTests {
       BOOT FAILED
       ===========
       throw:{feature_flags_file_read_error,"/data/flags",eacces}
-      """, "down: no permission for its files", "Probable cause"
+      """, "down, because it is denied access to a file", "Probable cause"
     ),
     (
       """
       [7] 2031/03/04 05:06:07.000001 [INF] Starting nats-server
       [7] 2031/03/04 05:06:07.000002 [ERR] Error creating filestore WAL: storage directory is not writable
-      """, "could not load", "permission for"
+      """, "load its log", "denied access"
     ),
     // The check at a member's start raises no alarm.
     (
       """
       {"level":"warn","ts":"2031-03-04T05:06:07.2Z","caller":"etcdserver/corrupt.go:125","msg":"found different hash values from remote peer"}
       {"level":"fatal","ts":"2031-03-04T05:06:07.3Z","caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":"a1 found data inconsistency with peers"}
-      """, "[InconsistentData]", "refuses writes"
+      """, "databases differ", "refuses writes"
     ),
     // A workload's failure is not the server's.
     (
@@ -137,7 +138,7 @@ struct AdviceTests {
     (
       (1...8).map {
         #"2031-03-04 05:06:0\#($0).000000 I | embed: rejected connection from "10.0.0.\#($0 % 2 + 2):5000\#($0)" (error "tls: first record does not look like a TLS handshake")"#
-      }.joined(separator: "\n"), "TLS on one side only", "cannot reach"
+      }.joined(separator: "\n"), "one side of the connections", "cannot reach"
     ),
     (
       """
@@ -200,6 +201,15 @@ struct AdviceTests {
     #expect(screen.contains("To fix it: \(aim) --details has the steps. See"), "\(screen)")
     let whole = try report(log, mapping: mapping, options: "--details")
     #expect(whole.contains("(1) Save a copy. (2) \(aim) (3) Halt. (4) Erase. (5) Rejoin"), "\(whole)")
+  }
+
+  @Test(arguments: ["m1.log m2.log m3.log", "m3.log", "m1.log m2.log"])
+  func aStrayServerIsReplacedOnlyIfBothSidesAreShown(files: String) throws {
+    let command = "cd Tests/Fixtures/Quorum/two-cluster-ids && raft-trace check --details \(files)"
+    let text = words(try Sandbox().run(command).output)
+    let hasBothSides = files.contains("m2.log m3.log")
+    #expect(text.contains("cluster ID") && text.contains("member remove") == hasBothSides, "\(text)")
+    #expect(text.contains("Stop m3, run") == hasBothSides, "\(text)")
   }
 
   @Test func theOnlyMemberIsNotRemoved() throws {

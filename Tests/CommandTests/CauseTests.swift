@@ -19,52 +19,64 @@ struct CauseTests {
 
   @Test(arguments: [
     (
-      "etcd-already-bootstrapped", ["n1 is down: lost data directory", "etcdctl member remove"],
+      "etcd-already-bootstrapped",
+      ["n1 is down, because it restarted with an empty", "etcdctl member remove"],
       "damaged"
     ),
     (
-      "etcd-disk-full", ["n1 is probably down: full disk", "no space left on device", "n3 leads term 3"],
+      "etcd-disk-full",
+      ["n1 is probably down, because its disk is full", "no space left on device", "n3 leads term 3"],
       "member remove"
     ),
     (
       "etcd-expired-certificates",
-      ["the cluster has no leader: certificate expired", "there is no leader"], "Usually"
+      ["The cluster has no leader, because the certificates of n1, n2 and n3 have expired"], "Usually"
     ),
     (
-      "etcd-follower-down", ["n1 is down: probably crashed or killed", "One more failure stops the cluster"],
+      "etcd-follower-down",
+      ["n1 is down, probably because it crashed or was killed", "One more failure stops the cluster"],
       "no leader"
     ),
-    ("etcd-late-by-9-ms-takes-headline", ["but n3 was removed from the cluster"], "slow"),
-    ("etcd-nospace-alarm", ["the cluster refuses writes", "etcdctl alarm disarm"], "Writes are possible"),
+    ("etcd-crash-loop", ["“unexpected removal of unknown remote peer", "3 times in a row"], "unrecognized"),
+    ("etcd-address-not-local", ["“listen tcp 192.0.2.61:2380: bind: cannot assign"], "Deprecated"),
+    ("etcd-nospace-alarm", ["The cluster refuses writes", "etcdctl alarm disarm"], "Writes are possible"),
     (
       "etcd-one-round-two-peers-down",
       ["no route to host", "1 of 3 votes", "add the logs of 27f4b8c1d05e6a93"], "To check more"
     ),
-    ("etcd-peer-name-mismatch", ["certificate of 192.0.2.58 was not valid for the name"], "partition"),
+    ("etcd-peer-name-mismatch", ["certificate of 192.0.2.58 is not valid for the name"], "partition"),
     (
-      "etcd-peer-port-wrong", ["n1 was running, but refused its peers' connections at 127.0.0.11:2380"],
+      "etcd-peer-port-wrong",
+      ["n1 is probably running but refusing its peers' connections at 127.0.0.11:2380"],
       "n1 is down"
     ),
     (
-      "etcd-quota-exceeded", ["the cluster refuses writes: the database reached its quota"],
+      "etcd-quota-exceeded", ["refuses writes, because the database has reached its size quota"],
       "Writes are possible"
     ),
-    ("etcd-removed-member-exits", ["n3 was removed from the cluster, and cannot rejoin"], "n3 is down"),
-    ("kraft-leader-not-among-voters", ["wrong list of members", "leaderId=14"], "CONFORMS"),
-    ("lxd-peers-run-older-version", ["no leader: probably incompatible versions"], "CONFORMS"),
-    ("nomad-follower-removed", ["n1.global was removed from the cluster"], "bootstrapped"),
+    ("etcd-removed-member-exits", ["n3 was removed from the cluster", "cannot rejoin"], "n3 is down"),
+    (
+      "kraft-leader-not-among-voters",
+      ["a list of members that differs", "Encountered fatal fault", "leaderId=14"], "CONFORMS"
+    ),
+    ("lxd-peers-run-older-version", ["no leader, probably because", "an incompatible version"], "CONFORMS"),
+
     ("nomad-peer-at-loopback", ["127.0.0.1:4647, a loopback address"], "add the log of 127"),
     (
       "seaweedfs-hashicorp-no-quorum", ["n2 probably has no leader", "n1 is probably down"],
       "already in use"
     ),
     (
-      "vault-join-fails-on-certificate", ["cannot join the cluster: probably certificate for another name"],
+      "vault-join-fails-on-certificate",
+      ["cannot join the cluster, probably because the certificate", "not valid for the name"],
       "CONFORMS"
     ),
     (
       "vault-new-voter-refuses-connections",
-      ["safe-0 has no leader: probably connection refused", "192.0.2.71:8201"],
+      [
+        "safe-0 has no leader, probably because 192.0.2.71:8201 refuses connections",
+        "the server at 192.0.2.71.",
+      ],
       "Usually"
     ),
   ])
@@ -73,7 +85,8 @@ struct CauseTests {
     let text = words(output)
     for phrase in said + ["To confirm it:"] { #expect(text.contains(phrase), "\(output)") }
     #expect(!text.contains(unsaid), "\(output)")
-    #expect(output.split(separator: "\n", omittingEmptySubsequences: false).count <= 25, "\(output)")
+    let hasSeveralFaults = output.ranges(of: "To confirm it:").count > 1
+    #expect(output.count { $0 == "\n" } <= (hasSeveralFaults ? 36 : 24), "\(output)")
   }
 
   @Test(arguments: [
@@ -101,9 +114,24 @@ struct CauseTests {
     ),
   ])
   func anUnknownProgramGetsItsCauseAndNoVerdict(log: String, cause: String) throws {
-    let (text, status) = try report(log)
+    let (text, status) = try report(log, "check --details")
     #expect(status == 2 && text.hasPrefix("INCONCLUSIVE") && text.contains("[\(cause)]"), "\(text)")
     #expect(text.contains("05:06:07"), "\(text)")
+  }
+
+  @Test(arguments: [
+    ("etcd-late-by-9-ms-takes-headline", "n3", "slow"),
+    ("nomad-follower-removed", "n1.global", "bootstrapped"),
+  ])
+  func aRemovalIsOnlyHistory(folder: String, server: String, unsaid: String) throws {
+    let text = words(try Sandbox().run("cd Tests/Fixtures/Causes/\(folder) && raft-trace check *").output)
+    #expect(text.contains("\(server) was removed from the cluster"), "\(text)")
+    #expect(!text.contains(unsaid) && !text.contains("To fix it"), "\(text)")
+  }
+
+  @Test func aQuotationHasNamesInPlaceOfIDs() throws {
+    let text = words(try Sandbox().run("raft-trace check \(Self.quota)").output)
+    #expect(text.contains("“alarm raised alarm=NOSPACE from=n1”"), "\(text)")
   }
 
   @Test func errorsWithoutACauseAreShownAsTheyAre() throws {
@@ -121,7 +149,8 @@ struct CauseTests {
 
   @Test func aClientsKeyIsNoCause() throws {
     let (text, _) = try report(
-      #"2031-03-04 05:06:07.000000 W | etcdserver: read-only range request "key:\"/pods/web.oomkilled\" " took too long (120ms) to execute"#
+      #"2031-03-04 05:06:07.000000 W | etcdserver: read-only range request "key:\"/pods/web.oomkilled\" " took too long (120ms) to execute"#,
+      "check --details"
     )
     #expect(text.contains("[SlowRequests]") && !text.contains("OutOfMemory"), "\(text)")
   }
@@ -129,7 +158,7 @@ struct CauseTests {
   @Test func anErrorLongBeforeTheEndIsNotOngoing() throws {
     let errors = (1...5).map { "2031-03-04T05:06:0\($0)Z ERROR write wal: no space left on device" }
     let (text, _) = try report((errors + ["2031-03-07T05:06:07Z INFO compacted"]).joined(separator: "\n"))
-    #expect(text.contains("reported errors") && !text.contains("until the end"), "\(text)")
+    #expect(text.contains("was full") && !text.contains("is full"), "\(text)")
   }
 
   @Test(arguments: [
@@ -149,7 +178,7 @@ struct CauseTests {
       2031-03-04 05:06:37.000 [warning] <0.301.0> memory resource limit alarm cleared on node kv@a1
       """)
     #expect(
-      text.contains("the cluster refused writes for at least 30 s") && text.contains("The alarm was cleared"),
+      text.contains("The cluster refused writes for about 30 s") && !text.contains("To confirm it"),
       "\(text)")
   }
 

@@ -4,6 +4,7 @@
 # causes come first, then failures of the network, then slowness, and last the symptoms.
 # Phrases are listed under the programs or libraries in whose source or logs they were found.
 # The advice here holds for every system; the files in Advice have the commands of each.
+# The first sentence of `says` must also fit after "because". `[is|was]` gives its words for now and for the past.
 # Some rows have no words, because the history of the cluster shows them.
 
 # Storage
@@ -11,7 +12,7 @@
 - name: QuotaExceeded
   effect: blocksWrites
   summary: the database reached its quota
-  says: The database reached its size quota, and the NOSPACE alarm was raised.
+  says: The database [has|had] reached its size quota. The NOSPACE alarm blocks writes until it is cleared.
   confirm: Compare the size of the database with its quota.
   repair: Shrink the database or raise the quota, and then clear the alarm.
   words:
@@ -28,8 +29,8 @@
 - name: DiskAlarm
   effect: blocksWrites
   summary: too little free disk space
-  says: The free disk space of {subject} fell below the limit, so writes were blocked.
-  confirm: Check the free disk space of {subject} with `df -h`.
+  says: "{subject} [has|had] too little free disk space. That raised an alarm, which blocks writes."
+  confirm: On {subject}, run `df -h`.
   repair: Free disk space on {subject} or enlarge its volume. Do not delete files of the Raft log. Writes resume when the alarm clears.
   words:
     rabbitmq: [disk resource limit alarm set, free disk space is insufficient]
@@ -41,7 +42,7 @@
 - name: MemoryAlarm
   effect: blocksWrites
   summary: too little free memory
-  says: The memory use of {subject} rose above the limit, so writes were blocked.
+  says: "{subject} [uses|used] more memory than its limit. That raised an alarm, which blocks writes."
   confirm: Check the memory use of {subject}.
   repair: Reduce the load, or give {subject} more memory. Writes resume when the alarm clears.
   words:
@@ -52,8 +53,8 @@
 - name: DiskFull
   effect: stops
   summary: full disk
-  says: The disk of {subject} was full.
-  confirm: Check the free space and inodes of {subject} with `df -h` and `df -i`.
+  says: The disk of {subject} [is|was] full.
+  confirm: On {subject}, run `df -h` and `df -i` to see the free space and inodes.
   repair: Free space on the disk of {subject} or enlarge its volume, and restart it if it has stopped. Do not delete files of the Raft log.
   warnings: [DiskFailure]
   words:
@@ -66,7 +67,7 @@
 - name: ReadOnlyDisk
   effect: stops
   summary: read-only file system
-  says: "{subject} could not write, because its file system was read-only."
+  says: "{subject} [cannot|could not] write to a read-only file system."
   confirm: Look for disk errors in the kernel log of {subject}, and check how the volume is mounted.
   repair: If the disk is sound, mount the volume writable and restart {subject}.
   warnings: [DiskFailure]
@@ -86,7 +87,7 @@
 - name: InconsistentData
   effect: blocksWrites
   summary: the servers' data differ
-  says: The hashes of the servers' databases differed.
+  says: The hashes of the servers' databases [differ|differed].
   confirm: Compare the hashes of all servers' data, to find the one that differs.
   repair: Back up every server, and then follow the system's procedure for inconsistent data.
   words:
@@ -104,7 +105,7 @@
 - name: EmptyDataDirectory
   effect: stops
   summary: lost data directory
-  says: "{subject} started with an empty or outdated data directory, although the cluster already knew it."
+  says: "{subject} restarted with an empty or outdated data directory."
   confirm: Check that {subject} uses its original data directory, and that the volume is mounted.
   repair: If the data is gone, follow the system's procedure for replacing a server. Under its old identity, it may break Raft's guarantees.
   warnings: [StateLost, FollowerStuck]
@@ -114,14 +115,14 @@
     tikv: ["out of range [last_index", duplicated store address, already registered by id]
   variants:
     - when: has already been bootstrapped
-      detail: It had no log and started with initial-cluster-state=new, but a peer knew that this member had run before.
+      detail: It tried to begin a new cluster (initial-cluster-state=new), but a peer knew that it had run before.
     - when: tocommit({commit}) is out of range [lastindex({last})]
       detail: It had {last} of at least {commit} entries.
 
 - name: DamagedData
   effect: stops
   summary: damaged or missing data files
-  says: "{subject} could not read its data files, which are damaged or incomplete."
+  says: "{subject} [has|had] damaged or incomplete data files."
   confirm: Check the disk of {subject}, and that the other servers are healthy.
   repair: Copy the data directory of {subject}, and then follow the system's procedure for replacing a server.
   warnings: [StateLost, DiskFailure]
@@ -166,7 +167,7 @@
 - name: ReplicaDiverged
   effect: stops
   summary: a replica disagrees with the log
-  says: The stored state of {subject} did not agree with the Raft log that it had to apply.
+  says: The stored state of {subject} [does|did] not agree with the Raft log.
   confirm: Check whether the replica on {subject} catches up with its leader.
   repair: If the error returns, copy the data of {subject} and report the message to the program's maintainers.
   level: warning
@@ -185,7 +186,7 @@
 - name: DataDirectoryLocked
   effect: stops
   summary: data directory in use
-  says: Another process held the lock on the data of {subject}.
+  says: Another process [holds|held] the lock on the data of {subject}.
   confirm: Find the process that has the files of {subject} open, with `lsof +D DATA_DIR`.
   repair: Stop that process, which is often an earlier instance of the server. Do not delete the files.
   words:
@@ -207,7 +208,7 @@
 - name: FilePermission
   effect: stops
   summary: no permission for its files
-  says: "{subject} was denied access to a file or a directory."
+  says: "{subject} [is|was] denied access to a file or a directory."
   confirm: Compare the owner and mode of the path in the message with the user that runs {subject}.
   repair: Give that user access to the path, and restart {subject}. Its data needs no change.
   warnings: [DiskFailure]
@@ -251,7 +252,7 @@
 - name: AddressInUse
   effect: stops
   summary: address already in use
-  says: "{subject} could not listen, because another process used its port."
+  says: "{subject} found its port in use by another process."
   confirm: Find the process that holds the port on {subject}, with `ss -ltnp`.
   repair: Stop that process, or choose another port.
   words: [address already in use, eaddrinuse, only one usage of each socket address]
@@ -259,7 +260,7 @@
 - name: AddressNotLocal
   effect: stops
   summary: the listen address is not the host's
-  says: "{subject} could not listen, because its host does not have the configured address."
+  says: "{subject} [is|was] configured to listen at an address that its host does not have."
   confirm: Compare the listen address of {subject} with the output of `ip address` on its host.
   repair: Restore the host's address, or update the configuration and the member's peer address.
   words: ["bind: cannot assign requested address", "bindexception: cannot assign requested address", eaddrnotavail]
@@ -276,7 +277,7 @@
   effect: cuts
   permanent: true
   summary: cluster ID mismatch
-  says: The cluster ID of {subject} differed from that of {reporter}, so their messages were rejected.
+  says: "{subject} [has|had] a different cluster ID from {reporter}. Each side [rejects|rejected] the other's messages."
   confirm: Compare the cluster IDs and peer addresses of all servers, to find the one that belongs to another cluster.
   repair: Correct the peer address or the data directory of that server. Keep its data until you know which cluster it belongs to.
   warnings: [ClusterMismatch]
@@ -290,7 +291,7 @@
 - name: MemberRemoved
   effect: excludes
   summary: removed member
-  says: "{subject} was removed from the cluster, and cannot rejoin with its old identity."
+  says: "{subject} was removed from the cluster. A removed member cannot rejoin with its old identity."
   confirm: List the members, and check whether {subject} is among them.
   repair: If the removal was intended, keep {subject} stopped. Otherwise follow the system's procedure for adding a new server.
   warnings: [NotAMember]
@@ -313,7 +314,7 @@
   effect: excludes
   permanent: true
   summary: its peers know it by another ID
-  says: "{subject} rejected messages that were meant for another member at its address."
+  says: "{subject} [rejects|rejected] messages that [are|were] meant for another member at its address."
   confirm: Compare the ID of {subject} with the one that the other servers list for its address. Check whether it was set up anew, or took over that address.
   warnings: [ClusterMismatch, NotAMember]
   words:
@@ -329,7 +330,7 @@
 - name: DuplicateIdentity
   effect: excludes
   summary: two servers have one name or ID
-  says: Two servers used the same name, ID or address, according to the lines of {reporter}.
+  says: Two servers [use|used] the same name, ID or address, according to {reporter}.
   confirm: Compare the names, IDs and addresses of all servers with the list of members.
   repair: Give the newer server a name, an ID and an address of its own.
   warnings: [WrongAddress]
@@ -349,7 +350,7 @@
   effect: excludes
   permanent: true
   summary: changed address
-  says: The address of {subject} differed from the one that the cluster has stored for it.
+  says: The address of {subject} [differs|differed] from the one that the cluster has stored.
   confirm: Compare the address of {subject} with the one in the list of members.
   repair: Give {subject} its former address again, or update its peer address in the membership.
   warnings: [NotAMember, WrongAddress]
@@ -359,14 +360,14 @@
   variants:
     - when: ["expect: {name}={now}", "found [*{name}={stored}*expect:"]
       summary: changed address
-      says: The address of {subject} had changed, so k3s or RKE2 could not finish starting.
+      says: The address of {subject} [has|had] changed. That keeps k3s or RKE2 from starting.
       detail: The member is recorded at {stored}, and the server now has {now}.
       source: https://docs.k3s.io/cli/server
       confirm: Compare `ip -brief address` on {subject} with the addresses in the message.
       repair: Give the host its former address, set `--node-ip` to it, and restart the service.
     - when: "found [*], expect: {name}="
       summary: not among the stored members
-      says: The name of {subject} was not among the members that its data lists.
+      says: The name of {subject} [is|was] not among the members that its data lists.
       detail: It looked for {name}.
       confirm: Compare the names in the message. Check whether {subject} was renamed or removed, or got its data from another host.
 
@@ -374,7 +375,7 @@
   effect: excludes
   permanent: true
   summary: wrong list of members
-  says: The configured list of members of {subject} did not agree with the cluster's.
+  says: "{subject} [is|was] configured with a list of members that differs from the cluster's."
   confirm: Compare the members that {subject} is configured with and the cluster's list.
   repair: Use the same members, IDs and peer addresses on every server. Add a new server to the cluster before you start it.
   warnings: [NotAMember]
@@ -405,7 +406,7 @@
 - name: LoopbackAddress
   effect: cuts
   summary: a peer has a loopback address
-  says: "{reporter} tried to reach a peer{at}, a loopback address, which leads to its own host."
+  says: "{reporter} [tries|tried] to reach a peer{at}, a loopback address, which leads to its own host."
   confirm: List the members with their addresses.
   repair: Make every server advertise an address that its peers can reach, and update its address in the membership.
   warnings: [WrongAddress]
@@ -413,8 +414,8 @@
 - name: NoAdvertiseAddress
   effect: stops
   summary: no usable address to advertise
-  says: "{subject} could not determine which address to advertise to its peers."
-  confirm: List the addresses of the host of {subject}, with `ip address`.
+  says: "{subject} [cannot|could not] determine which address to advertise to its peers."
+  confirm: On {subject}, list the host's addresses with `ip address`.
   repair: Set the bind and advertise addresses of {subject} explicitly, to an address that its peers can reach.
   words:
     consul: [multiple private ipv4 addresses found, multiple private ips found, no private ipv4 address found]
@@ -467,7 +468,7 @@
   effect: cuts
   permanent: true
   summary: certificate expired or not yet valid
-  says: The certificate of {subject} had expired or was not yet valid.
+  says: The certificate of {subject} [has|had] expired or [is|was] not yet valid.
   confirm: Compare the dates of the certificate (`openssl x509 -noout -dates -in FILE`) with the clocks.
   repair: Renew the certificate of {subject}, and restart with it. If its dates are right, correct the clocks.
   words:
@@ -487,20 +488,20 @@
   variants:
     - when: current time {now} is before {start}
       summary: certificate not yet valid
-      says: The certificate of {subject} was not yet valid, so a clock is probably wrong.
+      says: The certificate of {subject} [is|was] not yet valid. The usual reason is a wrong clock.
       detail: It is valid from {start}, and was checked at {now}.
       confirm: Compare `date -u` on {reporter} and on the host that issued the certificate with the true time.
       repair: Correct the clock that is wrong. A new certificate helps only if that was the issuer's.
     - when: current time {now} is after {end}
       summary: certificate expired
-      says: The certificate of {subject} had expired.
+      says: The certificate of {subject} [has|had] expired.
       detail: It was valid until {end}.
 
 - name: CertificateName
   effect: cuts
   permanent: true
   summary: certificate for another name
-  says: The certificate of {subject} was not valid for the name or address in use.
+  says: The certificate of {subject} [is|was] not valid for the name or address in use.
   confirm: List the names in the certificate, with `openssl x509 -noout -ext subjectAltName -in FILE`.
   repair: Issue the certificate of {subject} with the name or IP address in the message, or connect with a name that it has.
   words:
@@ -525,7 +526,7 @@
   effect: cuts
   permanent: true
   summary: certificate from an unknown authority
-  says: The certificate of {subject} was signed by an authority that the other side does not trust.
+  says: The certificate of {subject} [is|was] signed by an authority that the other side [does|did] not trust.
   confirm: Check the certificate of {subject} against its peer's CA, with `openssl verify -CAfile CA_FILE FILE`.
   repair: Give all servers the same CA certificate, and a certificate that this CA signed. Restart those that you changed.
   words:
@@ -560,7 +561,7 @@
   effect: cuts
   permanent: true
   summary: TLS on one side only
-  says: Only one side of the connections between {reporter} and {subject} used TLS.
+  says: Only one side of the connections between {reporter} and {subject} [uses|used] TLS.
   confirm: Compare the TLS settings of both sides, and the scheme of the stored peer addresses.
   repair: Use TLS on both sides or on neither.
   words:
@@ -584,7 +585,7 @@
   effect: cuts
   permanent: true
   summary: rejected certificate
-  says: The certificate of {subject} was missing or was rejected.
+  says: The certificate of {subject} [is|was] missing or rejected.
   confirm: Check the dates, the names and the issuer of the certificate of {subject}, with `openssl x509 -noout -text -in FILE`.
   repair: Give {subject} a current certificate from the CA that its peers trust.
   words:
@@ -603,7 +604,7 @@
   effect: cuts
   permanent: true
   summary: different gossip keys
-  says: "{reporter} could not decrypt the gossip of {subject}."
+  says: "{reporter} [cannot|could not] decrypt the gossip of {subject}."
   confirm: Compare the servers' encryption keys, also in the keyring files of their data directories.
   repair: Give all servers the same encryption key.
   words:
@@ -616,7 +617,7 @@
   effect: cuts
   permanent: true
   summary: rejected credentials
-  says: The credentials between {reporter} and {subject} were rejected.
+  says: The credentials used between {reporter} and {subject} [are|were] rejected.
   confirm: Compare the servers' cluster secrets (token, cookie or password).
   repair: Give all servers the same secret, and authorize their identity for cluster operations.
   level: warning
@@ -636,7 +637,7 @@
   effect: cuts
   role: operation
   summary: failed TLS handshakes
-  says: TLS handshakes between {reporter} and {subject} failed.
+  says: TLS handshakes between {reporter} and {subject} [fail|failed].
   confirm: Compare the TLS settings of both sides, and test the connection with `openssl s_client -connect HOST:PORT`.
   level: warning
   words:
@@ -649,9 +650,9 @@
 
 - name: NameNotResolved
   effect: cuts
-  summary: a host name does not resolve
-  says: "{reporter} could not resolve the host name of {subject}."
-  confirm: Look up the name in the message on {reporter}, with `getent hosts NAME`.
+  summary: its host name does not resolve
+  says: "{reporter} [cannot|could not] resolve the host name of {subject}."
+  confirm: On {reporter}, run `getent hosts NAME` for the name in the message.
   repair: Correct the name or its DNS record. In Kubernetes, check that the pod exists and that the headless service sets publishNotReadyAddresses.
   words:
     any:
@@ -702,7 +703,7 @@
 - name: MissingFile
   effect: stops
   summary: a file is missing
-  says: A file that {subject} needs did not exist.
+  says: "{subject} [cannot|could not] find a required file."
   confirm: Check the path in the message, and that its volume or secret is mounted.
   repair: Correct the path or put the file back, and restart {subject}.
   level: warning
@@ -711,7 +712,7 @@
 - name: OfflineTooLong
   effect: stops
   summary: offline for too long
-  says: "{subject} refused to rejoin, because it had been offline for longer than allowed."
+  says: "{subject} was offline for too long to rejoin."
   confirm: Check whether the cluster went on without {subject}.
   repair: If all servers were off, raise the limit that the message names.
   words:
@@ -721,7 +722,7 @@
   effect: stops
   role: operation
   summary: a new leader cannot take office
-  says: "{subject} won an election, but failed in the setup that a leader must do."
+  says: "{subject} won an election, but failed to take office."
   confirm: Check whether each new leader logs the same error.
   repair: Correct what the message names. It is often in the configuration or the replicated state.
   level: warning
@@ -734,7 +735,7 @@
   effect: excludes
   permanent: true
   summary: conflicting bootstrap settings
-  says: The servers' bootstrap settings conflicted, as {reporter} reported.
+  says: The servers' bootstrap settings [conflict|conflicted], according to {reporter}.
   confirm: Compare the servers' bootstrap settings.
   repair: Use the same expected number of servers everywhere, and let at most one server bootstrap by itself.
   warnings: [ClusterMismatch]
@@ -756,7 +757,7 @@
 - name: StorageNotFormatted
   effect: stops
   summary: the storage is not formatted
-  says: The data directory of {subject} was not formatted for this cluster.
+  says: The data directory of {subject} [is|was] not formatted for this cluster.
   confirm: Check that {subject} uses the right directory, and that its volume is mounted.
   repair: Only for a new server, format the directory with the cluster's ID.
   words:
@@ -765,7 +766,7 @@
 - name: SealKey
   effect: excludes
   summary: wrong seal key
-  says: "{subject} could not decrypt its keyring or the leader's challenge."
+  says: "{subject} [cannot|could not] decrypt its keyring or the leader's challenge."
   confirm: Compare the seal configuration of {subject} with the other servers', and check that it reaches the key service.
   repair: Give {subject} the seal configuration and keys that the cluster was initialized with.
   level: warning
@@ -775,7 +776,7 @@
 - name: MembershipChangeRefused
   effect: symptom
   summary: a membership change was refused
-  says: "{reporter} was refused a membership change, because an earlier one is unfinished or the quorum would be at risk."
+  says: "{reporter} could not change the membership. Either an earlier change was unfinished, or the quorum would have been at risk."
   confirm: List the members, and check which are down, have never started or are still catching up.
   repair: Bring those members up, and then change one member at a time.
   level: warning
@@ -793,7 +794,7 @@
   effect: cuts
   role: operation
   summary: a snapshot cannot be transferred
-  says: A snapshot transfer between {reporter} and {subject} failed, so the follower could not catch up.
+  says: A snapshot transfer between {reporter} and {subject} failed. The follower cannot catch up without it.
   confirm: Check the receiver's free disk space, and whether a timeout or a proxy ends the transfer early.
   warnings: [FollowerStuck, SnapshotLoop]
   level: warning
@@ -805,7 +806,7 @@
 - name: StaleMember
   effect: symptom
   summary: a peer has left the gossip pool
-  says: "{reporter} used a peer's stored address, as it does whenever a peer has failed."
+  says: "{reporter} fell back on the stored address of a peer. That happens whenever a peer has failed."
   confirm: List the Raft peers, and check which of them are running.
   words:
     consul: [could not find address for server id]
@@ -814,7 +815,7 @@
 - name: UnknownMember
   effect: cuts
   summary: a server is not a known member
-  says: A server that took part in messages with {reporter} was missing from the list of members.
+  says: "{reporter} exchanged messages with a server that [is|was] not in the list of members."
   confirm: Compare the members that each server and the cluster's metadata list.
   level: warning
   words:
@@ -823,7 +824,7 @@
 - name: GroupMissing
   effect: cuts
   summary: a peer does not run the Raft group
-  says: "{subject} answered {reporter} that it does not run the Raft group."
+  says: "{subject} [does|did] not run the Raft group that {reporter} asked for."
   confirm: Check that {subject} has finished starting, and has the same members and addresses as the others.
   level: warning
   words:
@@ -834,7 +835,7 @@
 - name: GossipBlocked
   effect: symptom
   summary: gossip over UDP is blocked
-  says: "{reporter} reached a peer over TCP but not over UDP."
+  says: "{reporter} [reaches|reached] a peer over TCP but not over UDP."
   confirm: Check that the gossip port is open for UDP as well as TCP, in both directions.
   words:
     memberlist: [other probes failed, udp probes failed]
@@ -842,7 +843,7 @@
 - name: AccessDenied
   effect: symptom
   summary: a token lacks permissions
-  says: Requests of {subject} were denied by the access control lists.
+  says: The access control lists [deny|denied] requests from {subject}.
   confirm: Check that the request's token exists and has the needed policy. After a restore or a new bootstrap, old tokens are invalid.
   level: warning
   words:
@@ -854,7 +855,7 @@
   effect: cuts
   permanent: true
   summary: a message is too large
-  says: A message between {reporter} and {subject} exceeded the size limit.
+  says: A message between {reporter} and {subject} [exceeds|exceeded] the size limit.
   confirm: Compare the two sizes in the message.
   repair: Raise the limit of the message size on all servers, or reduce the size of the entry or snapshot.
   level: warning
@@ -882,7 +883,7 @@
   effect: stops
   role: operation
   summary: its data could not be loaded
-  says: "{subject} could not load its log, a snapshot or its database. That does not prove that they are damaged."
+  says: "{subject} [cannot|could not] load its log, a snapshot or its database. The files may still be intact."
   confirm: Look up the reason that the message ends with, and check the owner of the files and the disk of {subject}.
   words:
     dqlite: ["raft_start(): io:"]
@@ -916,7 +917,7 @@
   effect: stops
   role: operation
   summary: its storage failed
-  says: "{subject} gave up on its storage. A full disk, a reached limit and a damaged file all lead to this message."
+  says: "{subject} stopped using its storage. The reason may be a full disk, a storage limit or a damaged file."
   confirm: Read the errors of {subject} just before it, and check its free space and its storage limits.
   warnings: [DiskFailure]
   words:
@@ -927,20 +928,20 @@
 - name: StoppedAfterStart
   effect: stops
   summary: told to stop soon after each start
-  says: "{subject} was told to stop soon after each start, as when a supervisor sends a signal."
+  says: "{subject} [is|was] told to stop soon after each start."
   confirm: Look in the log of its supervisor, such as the kubelet or systemd, for a failed probe, a timeout or a changed configuration.
 
 - name: Sealed
   effect: excludes
   summary: sealed
-  says: "{subject} was started, but not unsealed. A sealed server takes no part in Raft."
+  says: "{subject} was started but not unsealed. A sealed server takes no part in Raft."
   confirm: Ask {subject} for the status of its seal.
   repair: Unseal {subject} with the cluster's keys.
 
 - name: NotListening
   effect: refused
   summary: not listening at its peer address
-  says: "{subject} was running, but refused its peers' connections{at}."
+  says: "{subject} [is|was] running but refusing its peers' connections{at}."
   confirm: Compare the addresses on which {subject} listens (`ss -ltnp`) with its peer address in the list of members.
   repair: Make {subject} listen at that address. If it does, check that no firewall rejects the port.
 
@@ -948,9 +949,9 @@
   effect: stops
   role: operation
   summary: consensus stopped after an error
-  says: Consensus stopped on {subject} after an error. That does not end its process, which takes no part in Raft until it is restarted.
+  says: "{subject} stopped consensus after an error. The process may still run, but takes no part in Raft until it is restarted."
   confirm: Ask {subject} for the status of its consensus.
-  repair: Correct what the message names, and restart {subject}. Copy its data directory before you change anything in it.
+  repair: Copy the data directory of {subject}. Then correct what the message names, and restart the server.
   words:
     any: [consensus stopped with error]
 
@@ -959,8 +960,8 @@
   role: operation
   summary: fatal error
   says: "{subject} ended with a fatal error."
-  confirm: Check whether {subject} fails with the same message at each start.
-  repair: Correct what the message names, and restart {subject}. Copy its data directory before you change anything in it.
+  confirm: Read the lines of {subject} just before the fatal one, and any stack trace after it.
+  repair: Copy the data directory of {subject}. Then correct what the message names, and restart the server.
   words:
     any: ["panic: runtime error", segmentation fault, sigsegv, sigbus]
     consul nomad: [error starting agent]
@@ -973,8 +974,8 @@
 - name: Killed
   effect: stops
   summary: crashed or killed
-  says: "{subject} ended without a shutdown message, as after a crash or a kill."
-  confirm: Look in the kernel's and the supervisor's log for the out-of-memory killer, a failed liveness probe or a reboot.
+  says: "{subject} crashed or was killed."
+  confirm: On {subject}, search the logs of the kernel and the supervisor for the out-of-memory killer, a failed liveness probe or a reboot.
   repair:
     - step: Start {subject}.
       requires: subjectNotRunning
@@ -982,15 +983,15 @@
 - name: SealedOnRequest
   effect: stops
   summary: sealed
-  says: "{subject} was sealed, by an operator or for a shutdown. A sealed server may still run, but takes no part in Raft."
+  says: "{subject} was sealed by an operator or for a shutdown. A sealed server may still run, but takes no part in Raft."
   confirm: Ask {subject} for the status of its seal.
   repair: Unseal {subject} with the cluster's keys. If its process has ended, start it first.
 
 - name: ShutDown
   effect: stops
   summary: shut down on request
-  says: "{subject} shut down on request, such as a signal from a supervisor or an operator."
-  confirm: Look in the supervisor's log for who sent the signal or the request that stopped {subject}.
+  says: "{subject} was shut down on request."
+  confirm: Find out from the supervisor's log who stopped {subject}.
   repair:
     - step: Start {subject} again.
       requires: subjectNotRunning
@@ -998,7 +999,7 @@
 - name: NeverStarted
   effect: excludes
   summary: a new voter never joined
-  says: "{subject} was added as a voter, and no line shows that it ever answered. It counts towards the quorum."
+  says: "{subject} was added as a voter but never seen to answer. A new voter counts towards the quorum at once."
   confirm: List the members, and check whether {subject} has ever been started.
   repair:
     - step: Start {subject} with the peer address that it was added with.
@@ -1007,7 +1008,7 @@
 - name: RejectedByPeers
   effect: excludes
   summary: its peers reject it and follow a leader
-  says: "{subject} heard from no leader, and a quorum rejected its pre-votes because they still had one."
+  says: "{subject} [hears|heard] from no leader, although a quorum still [has|had] one and [rejects|rejected] its pre-votes."
   confirm: Check that the leader's configuration lists {subject}, and that the leader reaches it at that address.
   words:
     keeper: ["pre-vote] rejected by quorum"]
@@ -1015,13 +1016,13 @@
 - name: LeftOut
   effect: excludes
   summary: the others have a leader that does not reach it
-  says: "The vote requests of {subject} reached {reporter}, but no message of the leader reached {subject}."
+  says: "{subject} [gets|got] no messages from the leader, although its own vote requests [reach|reached] {reporter}."
   confirm: Check that the leader's configuration lists {subject}, and that the leader can connect to it at that address.
 
 - name: NotInConfiguration
   effect: excludes
   summary: not in the Raft configuration
-  says: "{subject} was not a voter in the Raft configuration, so it could not be elected."
+  says: "{subject} [is|was] not a voter in the Raft configuration."
   confirm: Compare the ID and address of {subject} with the stored configuration.
   repair: Restore its former address, or have the leader add it.
   warnings: [NotAMember]
@@ -1036,8 +1037,8 @@
 - name: Paused
   effect: slows
   summary: the process stalled
-  says: "{subject} stalled, and handled no messages meanwhile."
-  confirm: Look on the host of {subject} for a stalled disk, CPU throttling, swapping, a long garbage collection or a VM pause at that time.
+  says: "{subject} stalled."
+  confirm: On {subject}, look for a stalled disk, CPU throttling, swapping, a long garbage collection or a VM pause at that time.
   words:
     ratis: [detected pause in jvm, jvm pause detected]
     redpanda: [reactor stalled for]
@@ -1045,13 +1046,13 @@
 - name: FollowersSilentAtOnce
   effect: slows
   summary: it or its network stalled
-  says: "{subject} stepped down because several followers stopped answering at once. That points to its own host or network."
-  confirm: Look on the host of {subject} for a lack of CPU, a stalled disk, a VM pause or lost packets at that time.
+  says: "{subject} lost contact with several followers at once. That points to the leader's own host or network."
+  confirm: On {subject}, look for a lack of CPU, a stalled disk, a VM pause or lost packets at that time.
 
 - name: NetworkPartition
   effect: silent
   summary: network partition
-  says: "{subject} kept running, but its connections with the other servers failed."
+  says: "{subject} [is|was] cut off from the other servers."
   confirm: Test the peer port between {subject} and the other servers in both directions, with `nc -vz HOST PORT`.
   repair: Repair the network or the firewall rule. The servers reconnect by themselves.
   words:
@@ -1072,7 +1073,7 @@
       - use of closed network connection
       - context canceled
       - server shutdown
-    consul: ["bootstrap = true: do not enable", "bootstrap_expect > 0: expecting"]
+    consul: ["bootstrap = true: do not enable", "bootstrap_expect > 0: expecting", "agent.http:*no path to datacenter", check socket connection failed, check is now critical]
     etcd:
       - not cryptographically signed
       - automatically generate certificates
@@ -1135,9 +1136,9 @@
 - name: NoRoute
   effect: silent
   summary: no route to host
-  says: "{reporter} had no route to {subject}{at}."
-  confirm: Check that the host of {subject} is up and still has that address, and that no firewall rejects the port.
-  repair: Bring the host of {subject} back at that address, or repair the route or the firewall rule.
+  says: "{reporter} [has|had] no route to {subject}{at}."
+  confirm: Check that {subject} is up and still has its address, and that no firewall rejects the port.
+  repair: Bring {subject} back with the same address, or repair the route or the firewall rule.
   words:
     - no route to host
     - network is unreachable
@@ -1150,8 +1151,8 @@
 - name: ConnectionRefused
   effect: refused
   summary: connection refused
-  says: Nothing listened{at} when {reporter} connected to {subject}.
-  confirm: Check that a process is running and listens at the peer address of {subject}, with `ss -ltnp` on its host.
+  says: "{subject} [refuses|refused] connections{at}."
+  confirm: On {subject}, run `ss -ltnp` to see whether a process is running and listens at the peer address.
   repair:
     - step: Start {subject}, if no process is running there.
       requires: subjectNotRunning
@@ -1161,8 +1162,8 @@
 - name: NoAnswer
   effect: silent
   summary: no answer
-  says: "{reporter} got no answer from {subject}{at}."
-  confirm: Check that the host of {subject} is up and not paused or overloaded, and that no firewall drops the peer port.
+  says: "{reporter} [gets|got] no answer from {subject}{at}."
+  confirm: Check that {subject} is up and not paused or overloaded, and that no firewall drops the peer port.
   words:
     any:
       - i/o timeout
@@ -1195,7 +1196,7 @@
   effect: silent
   role: operation
   summary: failed connections
-  says: Connections or requests from {reporter} to {subject}{at} failed.
+  says: Connections or requests from {reporter} to {subject}{at} [fail|failed].
   confirm: Check that a process listens at the address of {subject}, and that {reporter} can reach the port.
   words:
     any:
@@ -1224,7 +1225,7 @@
 - name: NeverBootstrapped
   effect: excludes
   summary: no known peers
-  says: "{subject} had an empty set of voters. It has not joined a cluster yet, or has lost its list of peers."
+  says: "{subject} [knows|knew] no voters. Such a server has not joined a cluster yet, or has lost its list of peers."
   confirm: Check the join addresses of {subject}, and that as many servers have started as the bootstrap setting expects.
   warnings: [EmptyVoterSet]
   words:
@@ -1234,7 +1235,7 @@
 - name: PeerSealed
   effect: symptom
   summary: a server was sealed
-  says: "{reporter}, or a server that it asked, was sealed at that time."
+  says: Either {reporter} or a server that it asked [is|was] sealed.
   confirm: Ask each server for the status of its seal.
   level: warning
   words:
@@ -1245,7 +1246,7 @@
   effect: excludes
   role: operation
   summary: the join failed
-  says: An attempt of {subject} to join the cluster failed.
+  says: "{subject} failed to join the cluster."
   confirm: Check the join addresses of {subject}, that a server there is running and has a leader, and that the two reach each other.
   words:
     consul: [no servers to join, join cluster failed, retry join failed, join lan failed, join -wan failed]
@@ -1264,7 +1265,7 @@
 - name: NoStoredState
   effect: empty
   summary: not initialized
-  says: "{subject} had no stored state, so it has not been initialized and has not joined a cluster."
+  says: "{subject} [has|had] no stored state. Such a server is not initialized, and belongs to no cluster yet."
   confirm: Check whether the cluster has been initialized. If {subject} had data before, check that its volume is mounted.
   words:
     hashicorp-raft: ["initial configuration: index=0 servers=[]", "initial configuration (index=0): []"]
@@ -1279,8 +1280,8 @@
   effect: slows
   measures: disk
   summary: slow disk
-  says: The disk of {subject} was too slow for Raft's writes.
-  confirm: Measure the latency of the disk of {subject}, with `iostat -x 1`.
+  says: The disk of {subject} [is|was] too slow for Raft's writes.
+  confirm: On {subject}, measure the disk latency with `iostat -x 1`.
   repair: Move its data directory to a faster disk, or stop what competes for the disk.
   warnings: [SlowServer]
   words:
@@ -1292,7 +1293,7 @@
 - name: ClockOffset
   effect: slows
   summary: the clocks differ
-  says: The clock of {reporter} differed from that of a peer.
+  says: The clock of {reporter} [differs|differed] from that of a peer.
   confirm: Compare the servers' clocks, with `timedatectl`.
   repair: Synchronize them with NTP.
   warnings: [ClockSkew]
@@ -1304,9 +1305,9 @@
 - name: LateHeartbeats
   effect: slows
   summary: the leader sent heartbeats late
-  says: "{subject} sent its heartbeats late, which a slow disk or too little CPU usually causes."
+  says: "{subject} [sends|sent] its heartbeats late. The usual reason is a slow disk or too little CPU."
   confirm: Check the disk latency and the CPU of {subject}.
-  repair: Give it a faster disk or more CPU, or raise the heartbeat interval and the election timeout.
+  repair: Give {subject} a faster disk or more CPU, or raise the heartbeat interval and the election timeout.
   warnings: [SlowServer]
   words:
     etcd: [failed to send out heartbeat on time, server is likely overloaded]
@@ -1314,7 +1315,7 @@
 - name: SendBufferFull
   effect: slows
   summary: a peer does not keep up
-  says: "{reporter} dropped messages, because a peer or the network did not take them fast enough."
+  says: "{reporter} [drops|dropped] messages that a peer or the network [does|did] not take fast enough."
   confirm: Check the network's bandwidth and the load and disk of the receiving server.
   words:
     etcd: [sending buffer is full, receiving buffer is full]
@@ -1353,7 +1354,7 @@
 - name: NoQuorum
   effect: noLeader
   summary: too few votes or answers
-  says: "{reporter} did not get answers or votes from a majority of the voters."
+  says: "{reporter} [gets|got] too few answers or votes for a majority."
   confirm: Check that a majority of the voters is running, and that they reach each other's peer ports.
   warnings: [NoQuorum]
   words:
@@ -1370,7 +1371,7 @@
   variants:
     - when: insufficient remaining votes
       summary: the voters reject it
-      says: "{reporter} reached voters that run, but they refused their votes. Probably its log is behind, or they chose another server."
+      says: "{reporter} was rejected by the voters that answered. Either the candidate's log is behind, or they chose another server."
       confirm: Look in the logs of those voters for their leader, and for why they refused.
 
 # Requests are slow without a quorum too.
@@ -1379,7 +1380,7 @@
   role: consequence
   measures: request
   summary: slow requests
-  says: "{subject} took too long to apply or answer requests."
+  says: "{subject} [takes|took] too long to apply or answer requests."
   confirm: Check the disk latency, the CPU and the memory of {subject}, and look for large range requests. If the requests are slow on all servers, check the network between them.
   warnings: [SlowServer]
   level: warning
@@ -1395,7 +1396,7 @@
 - name: NoLeader
   effect: noLeader
   summary: no leader
-  says: "{reporter} knew no leader."
+  says: "{reporter} [knows|knew] no leader."
   confirm: Check that a majority of the voters is running and connected, and that the stored configuration lists no servers that are gone.
   words:
     braft jraft: [fail to get leader, unknown leader]
@@ -1435,7 +1436,7 @@
 - name: DatastoreUnavailable
   effect: symptom
   summary: etcd does not answer
-  says: "{reporter} got no answer from etcd. These are the lines of a client, which do not show why."
+  says: "{reporter} [gets|got] no answer from etcd. These are the lines of a client, which do not show why."
   confirm: Check that etcd is running and has a quorum.
   words:
     etcd kubernetes other tikv vault: [retrying of unary invoker failed]
@@ -1445,7 +1446,7 @@
 - name: NotCurrent
   effect: symptom
   summary: a replica is behind
-  says: "{reporter} was behind its leader, so its health check failed."
+  says: "{reporter} [is|was] too far behind its leader to pass the health check."
   confirm: Check whether the applied index of {reporter} advances. If it does not, take a stack dump.
   words:
     nats: [is not current with, falling behind in health check, catchup for stream*stalled]
@@ -1453,7 +1454,7 @@
 - name: RequestTimeout
   effect: symptom
   summary: requests time out
-  says: Requests of {reporter} timed out before Raft committed them.
+  says: Requests on {reporter} [time|timed] out before Raft [commits|committed] them.
   confirm: Check that the cluster has a leader and a majority of its voters, and that their disks are fast enough.
   level: warning
   words:

@@ -23,7 +23,10 @@ import Testing
 
   @Test func onlyUnusableDataIsEverDestroyed() {
     let causes = Self.entries.filter { $0.advice.repair.contains(where: \.isDestructive) }.map(\.cause)
-    #expect(Set(causes) == ["DamagedData", "EmptyDataDirectory", "InconsistentData", "NeverStarted"])
+    #expect(
+      Set(causes) == [
+        "ClusterIDMismatch", "DamagedData", "EmptyDataDirectory", "InconsistentData", "NeverStarted",
+      ])
   }
 
   @Test func everyStepThatRemovesSomethingIsMarked() {

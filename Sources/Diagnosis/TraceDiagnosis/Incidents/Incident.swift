@@ -49,6 +49,10 @@ package struct Incident: Sendable {
   package internal(set) var atLeast: Int64?
   /// The logged errors, starting with the one that names the cause, and the effects on Raft.
   package internal(set) var evidence: [any Fact] = []
+  /// How many starts in a row, up to the last, ended for this cause; 0 unless a fatal error keeps one server down.
+  package internal(set) var failedStarts = 0
+  /// Whether the culprit began a cluster of its own, beside the working one of the reporters.
+  package private(set) var isStray = false
   /// Whether an operator asked for it: a shutdown or a removal.
   package internal(set) var isPlanned = false
   /// Whether it is a routine failure: one server crashed or was stopped without an error, and restarted.
@@ -107,58 +111,18 @@ package struct Incident: Sendable {
     return incident
   }
 
-  /// What happened to the cluster, as a clause; nil if the logs show no effect.
-  package func effect(_ words: any Wording) -> String? {
-    guard impact != .split else {
-      return "the cluster \(isOngoing ? "is" : "was") \(isEffectGuess ? "probably " : "")split in two"
-    }
-    guard let claim = effects.first(where: { $0.isGuess == isEffectGuess }) ?? effects.first else {
-      return nil
-    }
-    if claim.kind == .leadershipEnded {
-      let reason = cause == nil ? (claim.fact as? ClusterHistory.LeadershipEnd)?.cause(words) : nil
-      return "\(words.names(victims)) lost leadership" + (reason.map { ": \($0)" } ?? "")
-    }
-    let length = atLeast.flatMap { $0 >= Interval.second ? " for at least \(words.duration($0))" : nil } ?? ""
-    return claim.tense(isCurrent: isOngoing, others: effects.flatMap(\.says.others).uniqued).clause(
-      words, about: victims.isEmpty ? nil : victims) + length
-  }
-
-  /// The effect and the cause in one clause.
-  package func headline(_ words: any Wording) -> String {
-    // The cause is omitted if it would only repeat the effect.
-    let isRepetition =
-      cause == Cause.memberRemoved && impact == .removed || cause == Cause.noLeader && impact == .noLeader
+  /// Whether the cause would only repeat the effect.
+  package var restatesEffect: Bool {
+    cause == Cause.memberRemoved && impact == .removed || cause == Cause.noLeader && impact == .noLeader
       || cause == Cause.joinFailed && impact == .cannotJoin || impact == .split
-    let isQualified = isEffectGuess && effects.first?.kind != .leadershipEnded
-    let summary =
-      isRepetition
-      ? nil : cause.map { (isGuess && !isQualified ? "probably " : "") + words.escaped($0.summary) }
-    guard let effect = effect(words) else {
-      let others = culprits.filter { !reporters.contains($0) }
-      let subject = others.isEmpty ? "" : " about \(words.names(others))"
-      return "\(words.names(reporters)) reported\(subject): \(summary ?? "errors")"
-    }
-    return effect + (summary.map { ": \($0)" } ?? "")
   }
 
-  /// The cause as a sentence, and the voters that are missing for other reasons.
-  package func explanation(_ words: any Wording) -> String? {
-    let others = missingVoters.filter { !culprits.contains($0.party) && $0.explanation?.says.cause != cause }
-      .map { voter in
-        let reason =
-          voter.explanation?.says.cause.map { words.escaped($0.summary) } ?? voter.fault.clause(words)
-        return
-          "\(words.name(voter.party)) (\(voter.explanation?.isGuess == true ? "probably " : "")\(reason))"
-      }
-    return cause.map {
-      $0.statement(about: culprits, reporters: reporters, address: address, words).asSentenceStart
-        + (others.isEmpty ? "" : " Also missing: \(words.list(others.uniqued, "and")).")
-    }
+  /// Lays a mismatch of cluster IDs on its reporter, if that began without data and `majority` have a leader.
+  package mutating func singleOutReporter(from majority: [ServerID]) {
+    guard let steps = plan.stepsForStray else { return }
+    (culprits, reporters, address) = (reporters, majority.map(Party.server), nil)
+    (plan.steps, isStray, missingVoters) = (steps, true, [])
   }
-
-  /// What to put before the cause's sentence.
-  package var label: String { isVague ? "Symptom" : isGuess ? "Probable cause" : "Cause" }
 
   /// Whether a server's timestamp is close enough to the incident to be one of its symptoms.
   package func isNear(_ time: Int64) -> Bool {
@@ -212,8 +176,6 @@ extension Incident: Fact {
   }
 
   package var subject: ServerID? { (victims + culprits).lazy.compactMap(\.server).first }
-
-  package func sentence(_ words: any Wording) -> String { explanation(words) ?? "The logs show no cause." }
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     start = start.map(move)

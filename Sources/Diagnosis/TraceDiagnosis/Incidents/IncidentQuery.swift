@@ -232,7 +232,26 @@ struct IncidentQuery {
       incident.cause?.isRequestedStop == true && incident.isOngoing && incident.impact == .down
       && draft.effects.allSatisfy { seen.coverage.isNearEnd($0.during.begin, within: Thresholds.shutdown) }
     evidence.add(to: &incident, effects: draft.effects, causes: draft.causes)
+    incident.failedStarts = failedStarts(in: incident)
     return incident
+  }
+
+  /// Counts the latest ends of a server that have one cause, and between which it ran only briefly.
+  private func failedStarts(in incident: Incident) -> Int {
+    guard incident.isOngoing, incident.culprits.count == 1,
+      incident.evidence.all(Problem.self).contains(where: { $0.level == .fatal && $0.cause == incident.cause }
+      )
+    else { return 0 }
+    func latest(_ kind: Proposition.Kind) -> [Claim] {
+      ledger.all(kind).filter { $0.subject == incident.culprits[0] }.sorted {
+        $0.during.begin > $1.during.begin
+      }
+    }
+    let ends = latest(.down).prefix { ledger.cause(of: $0)?.says.cause == incident.cause }
+    let brief = Array(zip(latest(.started), ends)).prefix { start, end in
+      (0...Thresholds.staleReport).contains(end.during.begin &- start.during.begin)
+    }
+    return min(ends.count, brief.count + 1)
   }
 }
 

@@ -1,7 +1,7 @@
 import TraceCore
 
 /// The hosts of servers, because advice has to say where to go, which an ID does not.
-struct PartyHosts: Sendable {
+package struct PartyHosts: Sendable {
   private var hosts: [Party: String] = [:]
 
   init() {}
@@ -24,13 +24,5 @@ struct PartyHosts: Sendable {
     hosts = hosts.filter { _, host in all.count { $0 == host } == 1 }
   }
 
-  /// Replaces by its host each party that a report calls by its file, by an ID, or by an address with a port.
-  func naming(_ parties: [Party], _ words: any Wording) -> [Party] {
-    parties.map { party in
-      let name = words.name(party)
-      let isID = name.count >= 8 && name.allSatisfy { $0.isHexDigit || $0 == "-" }
-      return (isID || name.contains(":") || party.server == nil ? hosts[party] : nil).map(Party.address)
-        ?? party
-    }
-  }
+  package subscript(party: Party) -> String? { hosts[party] }
 }

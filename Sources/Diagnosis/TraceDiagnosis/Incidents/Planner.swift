@@ -2,8 +2,6 @@ import TraceCore
 
 /// Chooses the advice for an incident's cause and program, and keeps the steps that fit what the ledger knows.
 struct Planner {
-  private static let backup = "Back up the data directories of all servers."
-
   let ledger: Ledger
   let seen: Observations
   let files: [FileErrors]
@@ -19,6 +17,19 @@ struct Planner {
     }
     if let text = advice.confirmation { add(.confirm, Advice.Step(text: text), about: incident.culprits) }
     guard incident.isOngoing, !incident.isGuess else { return plan }
+    let backup = Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? "")
+    if mayBeStray(incident) {
+      let replacement = advice.repair.first {
+        $0.isDestructive && !$0.conditions.contains(.quorumLost) && $0.details.isEmpty
+      }
+      var steps = plan.steps.map { ($0.kind, $0.advice) }
+      if let replacement {
+        steps += [(.backup, backup), (.repair, replacement)]
+      } else {
+        steps += advice.repair.prefix { !$0.isDestructive }.filter(\.conditions.isEmpty).map { (.repair, $0) }
+      }
+      plan.stepsForStray = steps.map { Plan.Step(kind: $0.0, advice: $0.1, subjects: incident.reporters) }
+    }
     // The steps after a destructive one rely on it.
     let destroys =
       allowsDestruction(incident) && advice.repair.contains { $0.isDestructive && fitsQuorum($0, incident) }
@@ -29,8 +40,7 @@ struct Planner {
       guard subjects.isEmpty == incident.culprits.isEmpty, fitsQuorum(step, incident)
       else { continue }
       if step.isDestructive, !plan.steps.contains(where: { $0.kind == .backup }) {
-        add(
-          .backup, Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? Self.backup), about: subjects)
+        add(.backup, backup, about: subjects)
       }
       add(.repair, step, about: subjects)
       for text in step.details {
@@ -52,6 +62,16 @@ struct Planner {
     }
     let program = Program.likeliest(of: related)
     return (program, (own + files).lazy.compactMap(\.advice).first.asList + (program?.advice ?? []))
+  }
+
+  /// Whether the only server of this cluster ID began in term 0 and never had a leader, so that it holds no writes.
+  private func mayBeStray(_ incident: Incident) -> Bool {
+    guard incident.cause?.name == "ClusterIDMismatch", incident.reporters.count == 1,
+      seen.group.servers.count == 1,
+      ledger.all(.elected, .leads, .hasLeader).isEmpty
+    else { return false }
+    let segments = seen.group.servers.flatMap(\.segments)
+    return segments.compactMap(\.term).first?.rawValue == 0 && segments.allSatisfy { $0.leader == nil }
   }
 
   /// A former member that starts with its old data can split the cluster.
@@ -82,6 +102,8 @@ struct Planner {
 
   /// Whether the effect is as certain as the cause, and shows that a known server cannot go on as it is.
   private func allowsDestruction(_ incident: Incident) -> Bool {
+    // Either side of a mismatch sees the other as the culprit.
+    guard incident.cause?.name != "ClusterIDMismatch" else { return false }
     // A log without a line about Raft may be that of a client.
     guard !incident.isEffectGuess, !incident.culprits.isEmpty,
       incident.culprits.allSatisfy({ $0.server != nil }),

@@ -25,7 +25,8 @@ extension Problem {
   func quotation(_ words: StatisticsSentences) -> String {
     var message = words.quotation(text)
     let first = message.prefix { $0 != " " }
-    if first.hasSuffix(":"), first != message, Self.loggers.contains(first.prefix { $0 != "." && $0 != ":" }) {
+    if first.hasSuffix(":"), first != message, Self.loggers.contains(first.prefix { $0 != "." && $0 != ":" })
+    {
       message.removeFirst(first.count + 1)
     }
     // Where an ID is the fault, a name would hide it.

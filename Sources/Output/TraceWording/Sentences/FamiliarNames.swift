@@ -19,8 +19,14 @@ struct FamiliarNames {
       })
     let own = UniqueNames(symbols, yielding: mentions)
     let logs = symbols.logOwners.names(symbols)
+    // Beside a server that is called db-1, db-0.internal:8201 is db-0.
+    let series = Set(symbols.servers.compactMap { Self.series(of: own[$0][...]) })
     let wanted = symbols.servers.map { server -> String in
       let (name, known) = (own[server], symbols.canonical(server))
+      let label = name.prefix { $0 != "." }
+      if name.dropFirst(label.count).contains(":"), Self.series(of: label).map(series.contains) == true {
+        return String(label)
+      }
       guard Self.isID(name) || Self.hasNumericAddress(name) else { return name }
       // A host keeps its name when it joins a new lifetime of the cluster under another ID.
       if !symbols.lifetimes.later.isEmpty,
@@ -50,6 +56,11 @@ struct FamiliarNames {
   }
 
   subscript(server: ServerID) -> String { names[Int(server.rawValue)] }
+
+  /// The name without the number that it ends with; nil unless it has both parts.
+  private static func series(of name: Substring) -> Substring? {
+    name.last?.isNumber == true ? name.lastIndex { !$0.isNumber }.map { name[...$0] } : nil
+  }
 
   /// Whether a name is a number, a hexadecimal ID or a UUID.
   private static func isID(_ name: String) -> Bool {

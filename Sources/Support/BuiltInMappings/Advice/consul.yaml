@@ -10,7 +10,7 @@ advice:
 
   DiskFull:
     source: https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file
-    confirm: Run `df -h DATA_DIR` on {subject}.
+    confirm: On {subject}, run `df -h DATA_DIR`.
     repair:
       - Enlarge the volume, or free space outside DATA_DIR/raft. Keep raft.db and the snapshots.
       - step: Start {subject} with the same `data_dir` and address.
@@ -38,7 +38,7 @@ advice:
 
   UnreadableData:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
-    confirm: Check the owners and sizes of the files of {subject}, with `ls -lR DATA_DIR/raft`.
+    confirm: On {subject}, check the owners and sizes in `ls -lR DATA_DIR/raft`.
     repair:
       - Copy the data directory, and correct its owner, its mount or the version of Consul, as the message suggests.
       - step: Start {subject} with the same `data_dir` and address.
@@ -46,7 +46,7 @@ advice:
 
   DataDirectoryLocked:
     source: https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file
-    confirm: Look for a second agent on the host of {subject}, with `pgrep -a consul`.
+    confirm: On {subject}, look for a second agent with `pgrep -a consul`.
     repair:
       - Stop that agent if it is a leftover, and start {subject} again. Two agents need a `data_dir` each.
 
@@ -60,7 +60,7 @@ advice:
 
   TooManyOpenFiles:
     source: https://developer.hashicorp.com/consul/docs/error-messages/consul
-    confirm: Run `systemctl show -p LimitNOFILE UNIT` on {subject}, or read /proc/PID/limits if it is running.
+    confirm: On {subject}, run `systemctl show -p LimitNOFILE UNIT`, or read /proc/PID/limits if it is running.
     repair:
       - Raise `LimitNOFILE` in the unit of Consul, or `ulimit -n` where it is started, and restart {subject}.
 
@@ -156,7 +156,7 @@ advice:
 
   JoinFailed:
     source: https://developer.hashicorp.com/consul/commands/join
-    confirm: Run `nc -vz -w 5 HOST 8301` on {subject}, for each host in its `retry_join`.
+    confirm: On {subject}, run `nc -vz -w 5 HOST 8301` for each host in its `retry_join`.
     repair:
       - Correct `retry_join`, open port 8301 for TCP and UDP, and run `consul join HOST` on {subject}.
 
@@ -220,7 +220,7 @@ advice:
 
   InvalidConfiguration:
     source: https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file
-    confirm: Run `consul validate CONFIG_DIR` on {subject}.
+    confirm: On {subject}, run `consul validate CONFIG_DIR`.
     repair:
       - Correct the setting that it names, and start {subject}.
 
@@ -247,7 +247,7 @@ advice:
 
   Killed:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
-    confirm: Check whether {subject} is back with `consul members` on a peer, and look for an OOM kill in `dmesg -T`.
+    confirm: Run `consul members` on a peer to see whether {subject} is back. On its host, look for an OOM kill in `dmesg -T`.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
@@ -281,7 +281,7 @@ advice:
 
   ConnectionRefused:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
-    confirm: Check with `ss -ltnp` on {subject} whether Consul is running and listens on its RPC port, by default 8300.
+    confirm: On {subject}, run `ss -ltnp` to see whether Consul is running and listens on its RPC port, by default 8300.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
@@ -309,7 +309,7 @@ advice:
 
   SlowDisk:
     source: https://developer.hashicorp.com/consul/docs/reference/agent/telemetry
-    confirm: Watch the write latency (w_await) of the data disk of {subject}, with `iostat -x 1 10`.
+    confirm: On {subject}, run `iostat -x 1 10` and watch the write latency (w_await) of the data disk.
     repair:
       - If it leads, run `consul operator raft transfer-leader -id=ID` with the ID of a faster server.
       - Stop what competes for its disk, or move its `data_dir` to a dedicated SSD while it is stopped.

@@ -18,10 +18,10 @@ advice:
 
   DiskFull:
     source: https://etcd.io/docs/v3.6/op-guide/maintenance/
-    confirm: Run `df -h DATA_DIR` on {subject}.
+    confirm: On {subject}, run `df -h DATA_DIR`.
     repair:
       - Free space outside the data directory, or enlarge the volume. Keep every file in member/wal and member/snap.
-      - step: Start {subject} with the same data directory.
+      - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   InconsistentData:
@@ -62,15 +62,15 @@ advice:
 
   UnreadableData:
     source: https://etcd.io/docs/v3.6/learning/persistent-storage-files/
-    confirm: Check the owners and sizes of the files of {subject}, with `ls -lR DATA_DIR/member`.
+    confirm: On {subject}, check the owners and sizes in `ls -lR DATA_DIR/member`.
     repair:
       - Copy the data directory, and correct its owner, its mount or the version of etcd, as the message suggests.
-      - step: Start {subject} with the same data directory.
+      - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   DataDirectoryLocked:
     source: https://etcd.io/docs/v3.6/op-guide/configuration/
-    confirm: Find the process that holds the database of {subject}, with `fuser -v DATA_DIR/member/snap/db`.
+    confirm: On {subject}, run `fuser -v DATA_DIR/member/snap/db` to find the process that holds the database.
     repair:
       - Stop that process if it is a leftover, and start {subject} again. Two members need a `--data-dir` each.
 
@@ -79,12 +79,12 @@ advice:
     confirm: Compare the user that runs {subject} with the owners in `namei -l FILE`, for the path in the message.
     repair:
       - Run `chown -R USER DATA_DIR` and `chmod -R u+rwX DATA_DIR`. USER must also be able to read the certificates and keys.
-      - step: Start {subject} with the same data directory.
+      - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   TooManyOpenFiles:
     source: https://etcd.io/docs/v3.6/op-guide/monitoring/
-    confirm: Run `systemctl show -p LimitNOFILE UNIT` on {subject}, or read /proc/PID/limits if it is running.
+    confirm: On {subject}, run `systemctl show -p LimitNOFILE UNIT`, or read /proc/PID/limits if it is running.
     repair:
       - Raise `LimitNOFILE` in the unit of etcd, or `ulimit -n` where it is started, and restart {subject}.
 
@@ -106,10 +106,12 @@ advice:
 
   ClusterIDMismatch:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
-    confirm: Compare the header X-Etcd-Cluster-ID in `curl -i PEER_URL/members` for each server. Look for one that started without data and with `--initial-cluster-state=new`.
+    confirm: Run `curl -i PEER_URL/members` for each server, and compare X-Etcd-Cluster-ID. Check for a wrong volume, or a start without data and with `--initial-cluster-state=new`.
     repair:
       - Find out which cluster has the data that you need. Stop the servers of the other one, and keep their data.
       - If one of them ran with the wrong volume or `--data-dir`, start it with the right one.
+      # Only for a single server that began without data, beside a cluster that has a leader.
+      - *replace
 
   MemberRemoved:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
@@ -156,7 +158,7 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
     confirm: Look for a member without a name in `curl PEER_URL/members`, and check its peer URL.
     repair:
-      - step: Start {subject} at that URL with `--initial-cluster-state=existing` and the full `--initial-cluster`.
+      - step: Start {subject} with that URL, `--initial-cluster-state=existing` and the full `--initial-cluster`.
         requires: subjectNotRunning
       - step: To remove it if it is not wanted, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
         destructive: true
@@ -233,16 +235,16 @@ advice:
 
   Killed:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
-    confirm: Check whether {subject} is back with `etcdctl endpoint status --endpoints=URL`, and look for an OOM kill in `dmesg -T`.
+    confirm: Run `etcdctl endpoint status --endpoints=URL` to see whether {subject} is back. On its host, look for an OOM kill in `dmesg -T`.
     repair:
-      - step: Start {subject} with the same data directory.
+      - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   ShutDown:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
-    confirm: Find who stopped {subject}, and whether it is back, in `journalctl -u etcd` or `kubectl describe pod NAME`.
+    confirm: On {subject}, run `journalctl -u etcd` or `kubectl describe pod NAME` to see who stopped it and whether it is back.
     repair:
-      - step: Start {subject} with the same data directory.
+      - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   StoppedAfterStart:
@@ -259,9 +261,9 @@ advice:
 
   ConnectionRefused:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
-    confirm: Check with `ss -ltnp` on {subject} whether etcd listens on its peer port, by default 2380.
+    confirm: On {subject}, run `ss -ltnp` to see whether etcd listens on its peer port, by default 2380.
     repair:
-      - step: Start {subject} with the same data directory.
+      - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   NoAnswer:

@@ -17,7 +17,7 @@ advice:
 
   DiskFull:
     source: https://docs.k3s.io/installation/requirements
-    confirm: Run `df -h /var/lib/rancher/k3s/server/db` on {subject}.
+    confirm: On {subject}, run `df -h /var/lib/rancher/k3s/server/db`.
     repair:
       - Enlarge the volume, or free space outside db/etcd, for example with `k3s crictl rmi --prune`.
       - Run `systemctl restart k3s`.
@@ -75,7 +75,7 @@ advice:
 
   TooManyOpenFiles:
     source: https://docs.k3s.io/advanced
-    confirm: Run `systemctl show -p LimitNOFILE UNIT` on {subject}, or read /proc/PID/limits if it is running.
+    confirm: On {subject}, run `systemctl show -p LimitNOFILE UNIT`, or read /proc/PID/limits if it is running.
     repair:
       - If it is near the limit, raise `LimitNOFILE` with `systemctl edit k3s`. Otherwise raise the sysctl `fs.inotify.max_user_instances`.
       - Run `systemctl restart k3s`.
@@ -167,7 +167,7 @@ advice:
 
   CertificateExpired:
     source: https://docs.k3s.io/cli/certificate
-    confirm: Run `k3s certificate check` on {subject}.
+    confirm: On {subject}, run `k3s certificate check`.
     repair:
       - If its clock is right, run `systemctl restart k3s`. k3s renews expired certificates at its start, except those of its CAs.
 
@@ -189,7 +189,7 @@ advice:
 
   CertificateRejected:
     source: https://docs.k3s.io/cli/certificate
-    confirm: Run `k3s certificate check` on {subject}.
+    confirm: On {subject}, run `k3s certificate check`.
     repair:
       - On {subject}, run `systemctl stop k3s`, `k3s certificate rotate --service etcd` and `systemctl start k3s`.
 
@@ -207,7 +207,7 @@ advice:
 
   JoinFailed:
     source: https://docs.k3s.io/datastore/ha-embedded
-    confirm: Run `curl -k https://HOST:6443/ping` on {subject}, for the host in its `--server`.
+    confirm: On {subject}, run `curl -k https://HOST:6443/ping` for the host in its `--server`.
     repair:
       - Point `--server` at a running server, open the TCP ports 6443, 2379 and 2380, and run `systemctl restart k3s`.
 
@@ -268,19 +268,19 @@ advice:
 
   SlowDisk:
     source: https://docs.k3s.io/installation/requirements
-    confirm: Run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync` on {subject}. 99% of the syncs should take less than 10 ms.
+    confirm: On {subject}, run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync`. 99% of the syncs should take less than 10 ms.
     repair:
       - Move busy pods off the server, or put /var/lib/rancher/k3s/server/db on an SSD while k3s is stopped. SD cards are too slow for etcd.
 
   LateHeartbeats:
     source: https://docs.k3s.io/installation/requirements
-    confirm: Run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync` on {subject}. 99% of the syncs should take less than 10 ms.
+    confirm: On {subject}, run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync`. 99% of the syncs should take less than 10 ms.
     repair:
       - Move busy pods off the server, or put /var/lib/rancher/k3s/server/db on an SSD while k3s is stopped. SD cards are too slow for etcd.
 
   SlowRequests:
     source: https://docs.k3s.io/installation/requirements
-    confirm: Run `curl -s 127.0.0.1:2381/metrics | grep backend_commit` on {subject}. 99% of the commits should take less than 25 ms.
+    confirm: On {subject}, run `curl -s 127.0.0.1:2381/metrics | grep backend_commit`. 99% of the commits should take less than 25 ms.
     repair:
       - If they are slower, put /var/lib/rancher/k3s/server/db on an SSD. Otherwise give the server more CPU, or move pods off it.
 

@@ -10,14 +10,14 @@ advice:
 
   Killed:
     source: https://kafka.apache.org/41/operations/kraft/
-    confirm: On the host of {subject}, check whether it runs again, with `pgrep -f kafka.Kafka`.
+    confirm: On {subject}, check whether it runs again, with `pgrep -f kafka.Kafka`.
     repair:
       - step: Start {subject} with the same `node.id` and log directories. Do not format them.
         requires: subjectNotRunning
       - Look in `journalctl -k` for an out-of-memory kill. The heap in `KAFKA_HEAP_OPTS` must be well below the memory limit.
   ShutDown:
     source: https://kafka.apache.org/41/operations/kraft/
-    confirm: On the host of {subject}, check whether it runs again, with `pgrep -f kafka.Kafka`.
+    confirm: On {subject}, check whether it runs again, with `pgrep -f kafka.Kafka`.
     repair:
       - step: Start {subject} with the same `node.id` and log directories.
         requires: subjectNotRunning
@@ -27,7 +27,7 @@ advice:
 
   ConnectionRefused:
     source: https://kafka.apache.org/41/operations/kraft/
-    confirm: On the host of {subject}, check with `ss -ltnp` that Kafka listens on the controller port (usually 9093).
+    confirm: On {subject}, check with `ss -ltnp` that Kafka listens on the controller port (usually 9093).
     repair:
       - step: Start {subject} with the same `node.id` and log directories.
         requires: subjectNotRunning

@@ -17,7 +17,7 @@ advice:
 
   DiskFull:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    confirm: Run `df -h /var/lib/etcd` on {subject}.
+    confirm: On {subject}, run `df -h /var/lib/etcd`.
     repair:
       - Enlarge the volume, or free space outside /var/lib/etcd, such as old logs. The kubelet then restarts etcd.
 
@@ -64,13 +64,13 @@ advice:
 
   UnreadableData:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    confirm: Check the owners and sizes of the files of {subject}, with `ls -lR /var/lib/etcd/member`.
+    confirm: On {subject}, check the owners and sizes in `ls -lR /var/lib/etcd/member`.
     repair:
       - Copy /var/lib/etcd, and check the image, `--data-dir` and the hostPath in /etc/kubernetes/manifests/etcd.yaml.
 
   DataDirectoryLocked:
     source: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
-    confirm: Find the process that holds the database of {subject}, with `fuser -v /var/lib/etcd/member/snap/db`.
+    confirm: On {subject}, run `fuser -v /var/lib/etcd/member/snap/db` to find the process that holds the database.
     repair:
       - Stop the second etcd, such as a systemd service or a leftover container. Keep no copy of etcd.yaml in /etc/kubernetes/manifests.
 
@@ -174,7 +174,7 @@ advice:
 
   CertificateExpired:
     source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
-    confirm: Run `kubeadm certs check-expiration` on {subject}.
+    confirm: On {subject}, run `kubeadm certs check-expiration`.
     repair:
       - Run `kubeadm certs renew all` on each control plane node.
       - Move the files in /etc/kubernetes/manifests away for 20 seconds and back, one node at a time, to restart the pods.
@@ -195,13 +195,13 @@ advice:
 
   CertificateRejected:
     source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
-    confirm: Run `kubeadm certs check-expiration` on {subject}, and look at the lines for etcd.
+    confirm: On {subject}, run `kubeadm certs check-expiration`, and look at the lines for etcd.
     repair:
       - If one has expired, run `kubeadm certs renew all`, and restart etcd and the API server with `crictl stop ID`.
 
   CertificateUsage:
     source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
-    confirm: Run `openssl x509 -noout -ext extendedKeyUsage -in /etc/kubernetes/pki/etcd/peer.crt` on {subject}.
+    confirm: On {subject}, run `openssl x509 -noout -ext extendedKeyUsage -in /etc/kubernetes/pki/etcd/peer.crt`.
     repair:
       - Move peer.crt and peer.key out of /etc/kubernetes/pki/etcd, and run `kubeadm init phase certs etcd-peer --config FILE`.
       - Restart etcd with `crictl stop ID`.
@@ -228,7 +228,7 @@ advice:
 
   Killed:
     source: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
-    confirm: Run `crictl ps -a --name etcd` on {subject}, and read the exit code and reason in `crictl inspect ID`.
+    confirm: On {subject}, run `crictl ps -a --name etcd`, and read the exit code and reason in `crictl inspect ID`.
     repair:
       - step: Check that /etc/kubernetes/manifests/etcd.yaml exists on {subject}, and run `systemctl restart kubelet`.
         requires: subjectNotRunning
@@ -282,19 +282,19 @@ advice:
 
   SlowDisk:
     source: https://etcd.io/docs/v3.6/op-guide/hardware/
-    confirm: Run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync` on {subject}. 99% of the syncs should take less than 10 ms.
+    confirm: On {subject}, run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync`. 99% of the syncs should take less than 10 ms.
     repair:
       - Move busy pods off the node, or put /var/lib/etcd on a dedicated SSD while etcd is stopped, one node at a time.
 
   LateHeartbeats:
     source: https://etcd.io/docs/v3.6/op-guide/hardware/
-    confirm: Run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync` on {subject}. 99% of the syncs should take less than 10 ms.
+    confirm: On {subject}, run `curl -s 127.0.0.1:2381/metrics | grep wal_fsync`. 99% of the syncs should take less than 10 ms.
     repair:
       - Move busy pods off the node, or put /var/lib/etcd on a dedicated SSD while etcd is stopped, one node at a time.
 
   SlowRequests:
     source: https://etcd.io/docs/v3.6/op-guide/performance/
-    confirm: Run `curl -s 127.0.0.1:2381/metrics | grep backend_commit` on {subject}. 99% of the commits should take less than 25 ms.
+    confirm: On {subject}, run `curl -s 127.0.0.1:2381/metrics | grep backend_commit`. 99% of the commits should take less than 25 ms.
     repair:
       - If they are slower, put /var/lib/etcd on a dedicated SSD. Otherwise give the node more CPU, or find the client that lists many objects.
 

@@ -33,14 +33,14 @@ advice:
 
   ConnectionRefused:
     source: https://docs.nats.io/running-a-nats-service/configuration/clustering
-    confirm: On the host of {subject}, check with `ss -ltnp` that nats-server listens on the route port (usually 6222).
+    confirm: On {subject}, check with `ss -ltnp` that nats-server listens on the route port (usually 6222).
     repair:
       - step: Start {subject} with the same `server_name` and `store_dir`.
         requires: subjectNotRunning
       - If it runs, make its `cluster.listen` and `cluster.advertise` agree with its peers' `routes`, and restart the servers that you changed.
   NoAnswer:
     source: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
-    confirm: On the host of {subject}, run `curl -m 5 HOST:8222/routez`. An answer points to the network, and a timeout to the process.
+    confirm: On {subject}, run `curl -m 5 HOST:8222/routez`. An answer points to the network, and a timeout to the process.
     repair:
       - If {subject} answers there, open the route port (usually 6222) in both directions. Otherwise resume or restart it.
   NetworkPartition:
@@ -79,7 +79,7 @@ advice:
 
   DiskFull:
     source: https://docs.nats.io/running-a-nats-service/configuration/resource_management
-    confirm: Run `df -h STORE_DIR` and `df -i STORE_DIR` on {subject}.
+    confirm: On {subject}, run `df -h STORE_DIR` and `df -i STORE_DIR`.
     repair:
       - Enlarge the volume or free space outside `store_dir`, and keep `max_file_store` below the volume's size.
       - Restart {subject}, even if it still runs. JetStream stays disabled after it runs out of space.

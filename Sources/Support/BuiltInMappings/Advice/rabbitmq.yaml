@@ -49,7 +49,7 @@ advice:
       - If it runs, check that its host name resolves to the right address, and open ports 4369 (epmd) and 25672.
   NoAnswer:
     source: https://www.rabbitmq.com/docs/nettick
-    confirm: On the host of {subject}, run `rabbitmq-diagnostics ping -t 10`. An answer points to the network, and a timeout to the process.
+    confirm: On {subject}, run `rabbitmq-diagnostics ping -t 10`. An answer points to the network, and a timeout to the process.
     repair:
       - If {subject} answers there, open ports 4369 (epmd) and 25672 in both directions. Otherwise resume or restart it.
   NetworkPartition:
@@ -83,7 +83,7 @@ advice:
 
   DiskFull:
     source: https://www.rabbitmq.com/docs/disk-alarms
-    confirm: Run `df -h DATA_DIR` and `df -i DATA_DIR` on {subject}.
+    confirm: On {subject}, run `df -h DATA_DIR` and `df -i DATA_DIR`.
     repair:
       - Enlarge the volume or free space outside the data directory. Do not delete .wal or .segment files.
       - Raise `disk_free_limit.absolute` (50 MB by default), so that publishers are blocked in time, and restart {subject}.
@@ -158,7 +158,7 @@ advice:
     source: https://www.rabbitmq.com/docs/upgrade#downgrades
     confirm: Compare `rabbitmqctl version` on {subject} with the version in the startup lines of its earlier log.
     repair:
-      - Install the newer version that {subject} ran before, and restart it with the same data directory. RabbitMQ does not support downgrades.
+      - Install the newer version that {subject} ran before, and restart it with its data directory. RabbitMQ does not support downgrades.
 
   # Certificates and credentials
 

@@ -47,7 +47,7 @@ advice:
 
   DataDirectoryLocked:
     source: https://developer.hashicorp.com/vault/docs/configuration/storage/raft
-    confirm: Find the process that holds the database of {subject}, with `fuser -v DATA_DIR/vault.db`.
+    confirm: On {subject}, run `fuser -v DATA_DIR/vault.db` to find the process that holds the database.
     repair:
       - Stop that process if it is a leftover, and start and unseal {subject}. Two servers need a storage `path` each.
 
@@ -61,7 +61,7 @@ advice:
 
   TooManyOpenFiles:
     source: https://developer.hashicorp.com/vault/docs/configuration
-    confirm: Run `systemctl show -p LimitNOFILE UNIT` on {subject}, or read /proc/PID/limits if it is running.
+    confirm: On {subject}, run `systemctl show -p LimitNOFILE UNIT`, or read /proc/PID/limits if it is running.
     repair:
       - Raise `LimitNOFILE` in the unit of Vault, or `ulimit -n` where it is started. Restart and unseal {subject}.
 
@@ -224,7 +224,7 @@ advice:
 
   Killed:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
-    confirm: Check whether {subject} is back and unsealed with `vault status -address=URL`, and look for an OOM kill in `dmesg -T`.
+    confirm: Run `vault status -address=URL` to see whether {subject} is back and unsealed. On its host, look for an OOM kill in `dmesg -T`.
     repair:
       - step: Start {subject} with the same storage `path`, and run `vault operator unseal` on it unless it unseals itself.
         requires: subjectNotRunning
@@ -279,7 +279,7 @@ advice:
 
   SlowDisk:
     source: https://developer.hashicorp.com/vault/docs/configuration/storage/raft
-    confirm: Watch the write latency (w_await) of the data disk of {subject}, with `iostat -x 1 10`.
+    confirm: On {subject}, run `iostat -x 1 10` and watch the write latency (w_await) of the data disk.
     repair:
       - If it is the active server, run `vault operator step-down`.
       - Stop what competes for its disk, or move its storage `path` to a dedicated SSD while it is stopped.

@@ -1,0 +1,102 @@
+package import RaftTraceChecker
+import TraceFormat
+
+extension IncidentSentences {
+  /// The harmless step that confirms the cause.
+  package var confirmation: String? { steps.first { $0.kind == .confirm }.map(sentence) }
+
+  /// The steps of the repair; a long procedure is only named, because a part of one could do harm.
+  package var repair: String? {
+    if let procedure { return "\(sentence(of: procedure)) --details has the steps." }
+    let texts = repairSteps
+    return texts.count > 1 ? zip(1..., texts).map { "(\($0)) \($1)" }.joined(separator: " ") : texts.first
+  }
+
+  /// The page of the system's manual, unless a step links to it.
+  package var source: String? {
+    guard let link = incident.plan.source, !steps.isEmpty else { return nil }
+    return steps.contains { $0.advice.text.contains(link) } ? nil : words.escaped(link)
+  }
+
+  /// All advice as paragraphs with their labels.
+  package var fullAdvice: [(label: String, text: String)] { paragraphs(isBrief: false) }
+
+  fileprivate func paragraphs(isBrief: Bool) -> [(label: String, text: String)] {
+    var paragraphs: [(String, String?)] = [("To confirm it:", confirmation), ("To fix it:", repair)]
+    if procedure != nil, !isBrief {
+      paragraphs[1].1 = "Read all \(repairSteps.count) steps before you begin."
+      for (number, text) in zip(1..., repairSteps) { paragraphs.append(("(\(number))", text)) }
+    }
+    paragraphs.append(("See", source))
+    return paragraphs.compactMap { label, text in text.map { (label, $0) } }
+  }
+
+  /// An incident whose end the logs show needs no advice, unless it has left data lost or divided.
+  private var steps: [Plan.Step] {
+    let isOver =
+      !incident.isOngoing && incident.isEndShown && ![.lostState, .split].contains(incident.impact)
+    return isOver ? [] : incident.plan.steps
+  }
+
+  private var repairSteps: [String] { steps.filter { $0.kind != .confirm }.map(sentence) }
+
+  private var procedure: Plan.Step? { steps.first { !$0.advice.details.isEmpty } }
+
+  fileprivate func sentence(of step: Plan.Step) -> String {
+    if step.kind == .backup, step.advice.text.isEmpty {
+      return "Back up the data directories of all servers."
+    }
+    let reporter = incident.reporters.isEmpty ? "its peers" : words.names(hosts(of: incident.reporters))
+    let pieces = words.escaped(step.advice.text).split(
+      separator: "{subject}", omittingEmptySubsequences: false
+    ).map {
+      Cause.fill(String($0), subject: "", reporter: reporter, address: incident.address.map(words.quotation))
+    }
+    let text = pieces.dropFirst().reduce(pieces.first ?? "") { $0 + name(step.subjects, after: $0) + $1 }
+    // The details of a procedure have no conditions of their own.
+    guard step.isDestructive, !step.advice.conditions.isEmpty else { return text.asSentenceStart }
+    return step.advice.conditions.contains(.quorumLost)
+      ? "Only if a majority of the voters is gone for good: \(text)"
+      : "Only if other voters run and have a quorum: \(text)"
+  }
+
+  /// One runs a command on an address, but starts the server at it.
+  private func name(_ subjects: [Party], after text: String) -> String {
+    guard !subjects.isEmpty else { return "the other server" }
+    let parties = hosts(of: subjects)
+    let names = words.names(parties)
+    let isPlace = [" on ", " from "].contains(where: (" " + text.lowercased()).hasSuffix)
+    if isPlace || !text.count(where: { $0 == "`" }).isMultiple(of: 2) { return names }
+    let areAddresses = parties.map { words.name($0) }.allSatisfy {
+      $0.contains(".") && !$0.contains(where: \.isLetter)
+    }
+    // The steps are written for one server.
+    if parties.count > 1 { return areAddresses ? "each of the servers at \(names)" : "each of \(names)" }
+    return areAddresses ? "the server at \(names)" : names
+  }
+
+  /// Replaces by its host each party that a report calls by its file, by an ID, or by an address with a port.
+  private func hosts(of parties: [Party]) -> [Party] {
+    parties.map { party in
+      let name = words.name(party)
+      let needsHost = name.isLongID || name.contains(":") || party.server == nil
+      return (needsHost ? incident.plan.hosts[party] : nil).map(Party.address) ?? party
+    }
+  }
+}
+
+extension Incident {
+  package func sentence(of step: Plan.Step, _ words: StatisticsSentences) -> String {
+    IncidentSentences(self, words).sentence(of: step)
+  }
+
+  package func advice(_ words: StatisticsSentences, isBrief: Bool = false) -> [(label: String, text: String)]
+  {
+    IncidentSentences(self, words).paragraphs(isBrief: isBrief)
+  }
+
+  /// All steps as one text; nil if there are none.
+  package func action(_ words: StatisticsSentences) -> String? {
+    plan.steps.isEmpty ? nil : plan.steps.map { sentence(of: $0, words) }.joined(separator: " ")
+  }
+}

@@ -1,0 +1,224 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// The sentences about one incident: what happened, why, which line shows it, and what to do.
+package struct IncidentSentences {
+  let incident: Incident
+  let words: StatisticsSentences
+
+  package init(_ incident: Incident, _ words: StatisticsSentences) {
+    (self.incident, self.words) = (incident, words)
+  }
+
+  // MARK: - The cause
+
+  /// What to put before `cause`.
+  package var label: String { incident.label }
+
+  /// The cause in whole sentences; nil if the logs show none.
+  package var cause: String? {
+    guard let statement = statement(isGuess: incident.isGuess && !incident.isCauseLogged) else { return nil }
+    if incident.isStray {
+      return "\(words.names(incident.culprits)) started without data and began a cluster of its own, "
+        + "so \(words.names(incident.reporters)) reject its cluster ID."
+    }
+    let voters = incident.missingVoters
+    let others = voters.filter { !incident.culprits.contains($0.party) }
+    let (names, isOne) = (words.names(others.map(\.party)), Set(others.map(\.party)).count == 1)
+    let begin = voters.first { incident.culprits.contains($0.party) }?.fault.during.begin ?? .min
+    var sentences = [statement.opening + "."] + statement.remarks + repetition.asList
+    if statement.cause.isEndOfProcess, !others.isEmpty,
+      others.allSatisfy({ $0.fault.during.begin &+ Interval.second < begin })
+    {
+      sentences[0] = "\(statement.opening) while \(names) \(isOne ? "was" : "were") already out."
+    }
+    return sentences.joined(separator: " ")
+  }
+
+  /// The cause in a few words, for the row of a server.
+  package var reason: String? { incident.cause.map { Self.reason($0, isGuess: incident.isGuess, words) } }
+
+  package static func reason(_ cause: Cause, isGuess: Bool, _ words: StatisticsSentences) -> String {
+    (isGuess ? "probably " : "") + words.escaped(cause.summary)
+  }
+
+  private func statement(isGuess: Bool) -> CauseSentence? {
+    incident.cause.map { cause in
+      let own = problems.first { $0.cause == cause }
+      return CauseSentence(
+        cause: cause, subjects: incident.culprits, reporters: incident.reporters, address: incident.address,
+        isCurrent: incident.isOngoing && (own?.status ?? .ongoing) == .ongoing, isGuess: isGuess, words: words
+      )
+    }
+  }
+
+  private var repetition: String? {
+    guard incident.failedStarts > 1 else { return nil }
+    return
+      "That has happened \(words.times(incident.failedStarts)) in a row, so a restart alone has not helped."
+  }
+
+  // MARK: - The effect with its cause
+
+  /// The effect and the cause in one sentence.
+  package var summary: String { clause(startsSentence: true) + "." }
+
+  /// An incident that is over, with the change of leader that it led to.
+  package var past: String {
+    let end = incident.evidence.all(Failover.self).first?.end
+    let successor = end.flatMap { $0.successor?.leader == $0.server ? nil : $0.successor?.leader }
+    let takeover = successor.map { "\(words.name($0)) took over" }
+    guard let statement = statement(isGuess: incident.isGuess || incident.isEffectGuess),
+      statement.beginsWithSubject, Set(incident.victims) == Set(incident.culprits)
+    else { return summary + (takeover.map { " \($0)." } ?? "") }
+    let isOne = incident.victims.count == 1
+    switch (incident.impact, takeover) {
+    case (.down, nil) where statement.cause.isEndOfProcess:
+      return statement.opening + (length.map { ", and \(isOne ? "was" : "were") down for \($0)." } ?? ".")
+    case (.down, let takeover?) where statement.cause.isEndOfProcess:
+      return statement.opening
+        + (length.map { ", and \(isOne ? "was" : "were") down for \($0). \(takeover)." }
+          ?? ", and \(takeover).")
+    case (.leaderChange, let takeover?) where incident.effects.count == 1:
+      let stall = end?.stall.flatMap {
+        statement.cause == Cause.paused ? " for \(DurationWords.rough($0))" : nil
+      }
+      return "\(statement.opening)\(stall ?? ""), and \(takeover)."
+    case (.cutOff, let takeover?) where isToldByCause:
+      return "\(clause(startsSentence: true)), and \(takeover)."
+    default: return summary + (takeover.map { " \($0)." } ?? "")
+    }
+  }
+
+  /// What happened to the cluster, as a clause; nil if the logs show no effect.
+  var effect: String? {
+    guard incident.impact != .split else {
+      return
+        "the cluster \(incident.isOngoing ? "is" : "was") \(incident.isEffectGuess ? "probably " : "")split in two"
+    }
+    let (effects, victims) = (incident.effects, incident.victims)
+    guard let claim = effects.first(where: { $0.isGuess == incident.isEffectGuess }) ?? effects.first else {
+      return nil
+    }
+    if claim.kind == .leadershipEnded {
+      let isSilent = incident.cause == nil && (claim.fact as? ClusterHistory.LeadershipEnd)?.reason == .silent
+      return isSilent
+        ? "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
+        : "\(words.names(victims)) lost leadership"
+    }
+    if claim.kind == .noQuorum {
+      return "the cluster \(claim.isGuess ? "probably " : "")\(incident.isOngoing ? "has" : "had") no quorum"
+    }
+    return claim.tense(isCurrent: incident.isOngoing, others: effects.flatMap(\.says.others).uniqued)
+      .clause(words, about: victims.isEmpty ? nil : victims) + (length.map { " for \($0)" } ?? "")
+  }
+
+  /// The effect and the cause without a full stop.
+  func clause(startsSentence: Bool = false) -> String {
+    guard let effect = startsSentence ? effect?.asSentenceStart : effect else {
+      return statement(isGuess: incident.isGuess).map { startsSentence ? $0.opening : $0.clause() }
+        ?? "\(words.names(incident.reporters)) logged errors"
+    }
+    let isGuess = incident.isGuess && !effect.contains("probably")
+    guard var statement = statement(isGuess: false), !incident.restatesEffect else { return effect }
+    let named =
+      effect.lowercased().hasPrefix(words.names(incident.victims).lowercased()) ? incident.victims : []
+    let because = isGuess ? "probably because" : "because"
+    let missing = incident.missingVoters.map(\.party).uniqued
+    if missing.count > 1, !missing.allSatisfy(incident.culprits.contains) {
+      // A failed link does not show which of its ends is out.
+      guard let caller = incident.missingVoters.first(where: { $0.fault.kind == .cutOff })?.fault.subject,
+        !missing.contains(caller)
+      else { return "\(effect), \(because) \(words.names(missing)) are out" }
+      return
+        "\(effect), \(because) \(named == [caller] ? "it" : words.name(caller)) cannot reach \(words.names(missing))"
+    }
+    if isToldByCause {
+      statement.isGuess = (incident.isGuess || incident.isEffectGuess) && !incident.isCauseLogged
+      statement.isCurrent = statement.isCurrent && !(incident.isEffectGuess && incident.isCauseLogged)
+      let period = incident.impact == .cutOff ? length.map { " for \($0)" } : nil
+      return (startsSentence ? statement.opening : statement.clause()) + (period ?? "")
+    }
+    // A symptom or a failed connection shows the effect, and does not explain it.
+    let isSign =
+      incident.isVague
+      || statement.cause.effect.isNetworkFailure && [.down, .cutOff].contains(incident.impact)
+    if isSign {
+      statement.isGuess = isGuess && !incident.isCauseLogged
+      return "\(effect): \(statement.clause(after: named))"
+    }
+    return "\(effect), \(because) \(statement.clause(after: named))"
+  }
+
+  /// Whether the cause says all that "reports errors" or "is unreachable" would.
+  private var isToldByCause: Bool {
+    guard Set(incident.victims) == Set(incident.culprits) else { return false }
+    if incident.impact == .failing { return !incident.effects.contains { $0.fact is ServerNote } }
+    return incident.impact == .cutOff
+      && ["NetworkPartition", "NotListening"].contains(incident.cause?.name ?? "")
+  }
+
+  /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
+  private var length: String? {
+    guard let least = incident.atLeast, least >= Interval.second else { return nil }
+    let most = Interval(incident.period.lowerBound, incident.period.upperBound).length
+    return incident.isEndShown && most - least <= max(least / 4, Interval.second)
+      ? DurationWords.about(least) : "at least \(DurationWords.whole(least))"
+  }
+
+  // MARK: - The line
+
+  private var problems: [Problem] { incident.evidence.all(Problem.self) }
+
+  /// The line to cite for the incident.
+  package var line: SourcePosition? { decidingLine?.position ?? incident.start }
+
+  /// The quoted message that ended the process or names the cause; nil if the cause follows from events alone.
+  package var decidingLine: (position: SourcePosition, text: String, isFatal: Bool)? {
+    let own = problems.filter { $0.cause == incident.cause && $0.cause != nil }
+    if let problem = (own + problems).first(where: { $0.level == .fatal }) ?? own.first {
+      var text = problem.quotation(words)
+      if let reason = own.first, problem.cause != reason.cause {
+        text += " See also \(words.sentences.location(reason.lines[0])): \(reason.quotation(words))"
+      } else if let longest = problem.longest, problem.count > 1, problem.cause?.effect == .slows {
+        text += " (\(words.count(problem.count, "line")), up to \(words.duration(longest)))"
+      }
+      return (problem.lines[0], text, problem.level == .fatal)
+    }
+    return incident.evidence.all(LoggedExit.self).first.map {
+      ($0.exit.position, "“\(words.quotation($0.exit.text))”", $0.exit.manner != .stopped)
+    }
+  }
+}
+
+extension Incident {
+  /// What to put before the cause's sentence.
+  package var label: String { isVague ? "Symptom" : isGuess && isCauseLogged ? "Probable cause" : "Cause" }
+
+  /// Whether an error states the cause, so that a doubt is only about what it explains.
+  fileprivate var isCauseLogged: Bool { evidence.all(Problem.self).contains { $0.cause == cause } }
+
+  package func effect(_ words: StatisticsSentences) -> String? { IncidentSentences(self, words).effect }
+
+  /// The effect and the cause in one clause.
+  package func headline(_ words: StatisticsSentences) -> String { IncidentSentences(self, words).clause() }
+
+  package func explanation(_ words: StatisticsSentences) -> String? { IncidentSentences(self, words).cause }
+
+  func worded(_ words: StatisticsSentences) -> String { explanation(words) ?? "The logs show no cause." }
+}
+
+extension DurationWords {
+  /// A duration in one unit, rounded to the nearest: `about 6 s`, `about 25 min`.
+  package static func about(_ nanoseconds: Int64) -> String { "about \(whole(nanoseconds, isNearest: true))" }
+
+  /// A duration in the largest unit of which it has two, rounded down unless `isNearest`.
+  fileprivate static func whole(_ nanoseconds: Int64, isNearest: Bool = false) -> String {
+    let units: [(seconds: Int64, name: String)] = [(86_400, "days"), (3600, "h"), (60, "min"), (1, "s")]
+    guard let unit = units.first(where: { nanoseconds / Interval.second >= 2 * $0.seconds }) else {
+      return rough(nanoseconds)
+    }
+    let halves = nanoseconds / (unit.seconds * Interval.second / 2)
+    return "\((halves + (isNearest ? 1 : 0)) / 2) \(unit.name)"
+  }
+}
