@@ -100,7 +100,7 @@ struct CheckOfEach {
   }
 
   /// Violations come first, then errors, then whatever else makes the command fail; ties keep the order of the arguments.
-  private static func rank(_ row: ClusterRow) -> (Int, ClusterRow.Standing, WarningKind) {
+  private static func rank(_ row: ClusterRow) -> (Int, ClusterRow.Standing, Int, WarningKind) {
     let severity =
       switch ExitStatus(rawValue: Int32(row.exitStatus)) {
       case _ where row.standing <= .error: 0
@@ -109,6 +109,9 @@ struct CheckOfEach {
       default: 3
       }
     let leastSerious = WarningKind.all[WarningKind.all.count - 1]
-    return (severity, row.standing, row.standing <= .error ? leastSerious : row.warning ?? leastSerious)
+    let state = ClusterAccount.State.allCases.firstIndex(of: row.state ?? .noFault) ?? 0
+    return (
+      severity, row.standing, state, row.standing <= .error ? leastSerious : row.warning ?? leastSerious
+    )
   }
 }

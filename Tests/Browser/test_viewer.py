@@ -286,7 +286,7 @@ def test_hostile_names_stay_text(page, viewer, tmp_path):
     press(page, "Home")
     assert sentences(page)[0].startswith("</script><b id=injected> ")
     assert "a\\u{202E}\\u{1B}[31m becomes leader in term 9223372036854775808" in sentences(page)
-    assert page.title().startswith("<b id=injected>.ndjson")
+    assert page.title().endswith("<b id=injected>.ndjson – raft-trace")
     expect(page.locator("#injected, i:not(.timeline-legend *), u")).to_have_count(0)
     assert page.evaluate("document.documentElement.scrollWidth") == 1280
     assert page.locator(".diagram-scroller").bounding_box()["height"] > 300

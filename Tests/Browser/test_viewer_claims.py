@@ -68,7 +68,7 @@ def test_a_guess_looks_different_and_names_its_assumption(page, viewer):
     certain, guess = page.locator(".incident.ongoing"), page.locator(".incident.ended")
     expect(certain).to_have_css("border-top-style", "solid")
     expect(guess).to_have_css("border-top-style", "dashed")
-    expect(guess).to_contain_text("Probable cause:")
+    expect(guess).to_contain_text("Cause: n1 was probably")
     guess.get_by_role("button", name="Why?").click()
     expect(guess.locator(".assumption").first).to_contain_text("To confirm it:")
     expect(page.locator(".overview > .caption")).to_contain_text("marks a guess")

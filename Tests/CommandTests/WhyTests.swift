@@ -14,13 +14,22 @@ struct WhyTests {
     #expect(why.status == screen.status && why.output.hasPrefix(screen.output))
     #expect(why.output.split(separator: "\n").allSatisfy { $0.count <= 80 })
     let text = words(String(why.output.dropFirst(screen.output.count)))
-    for phrase in ["When the logs end", "inferred by LeaderInOffice", "by NoShutdownMessage", "observed: n"] {
+    for phrase in ["leads term", "inferred by LeaderInOffice", "by NoShutdownMessage", "observed: n"] {
       #expect(text.contains(phrase), "\(why.output)")
     }
   }
 
+  @Test func theDecidingLineComesFirstAndClocksAreOneStep() throws {
+    let check = "raft-trace check samples/etcd-certificate-expired"
+    let screen = try Sandbox().run(check).output
+    let why = try Sandbox().run("\(check) --why").output.dropFirst(screen.count)
+    #expect(why.hasPrefix("\nDeciding line: n2.log:102") && why.count { $0 == "\n" } <= 24, "\(why)")
+    #expect(!why.contains("runs from") && why.contains("periods"), "\(why)")
+    #expect(try Sandbox().run("\(check) --why --details").output.contains("runs from"))
+  }
+
   @Test func everyRuleThatItNamesIsExplained() throws {
-    let text = words(try Sandbox().run("\(Self.logs) --why *.gz").output)
+    let text = words(try Sandbox().run("\(Self.logs) --why --details *.gz").output)
     let rules = Set(text.matches(of: /(?:inferred|guessed) by (\w+)/).map(\.1))
     #expect(rules.count > 3)
     for rule in rules {
@@ -28,8 +37,8 @@ struct WhyTests {
     }
   }
 
-  @Test(arguments: ["--details", "--each", "--output json"])
-  func itNeedsTheShortTextReport(option: String) throws {
+  @Test(arguments: ["--each", "--output json"])
+  func itNeedsTheTextReport(option: String) throws {
     let outcome = try Sandbox().run("\(Self.logs) --why \(option) *.gz")
     #expect(outcome.status == 64 && outcome.errors.contains("--why explains"))
   }

@@ -13,6 +13,15 @@ package enum ReportedViolation: Sendable {
     report.ownRefutations.map { .step($0) } + report.violations.map { .property($0) }
   }
 
+  /// The violation that a report is about.
+  package static func leading(in report: CheckReport, _ diagnosis: Diagnosis) -> ReportedViolation? {
+    switch diagnosis.story?.subject {
+    case .violation(let violation): .property(violation)
+    case .refutation(let refutation): .step(refutation)
+    case nil: all(in: report).first
+    }
+  }
+
   package var group: GroupID {
     switch self {
     case .property(let violation): violation.group

@@ -80,7 +80,7 @@ struct Check: Subcommand {
     help: "Print everything instead of one screen. This lists every violation, warning, property and file.")
   var details = false
 
-  @Flag(help: "Show how each sentence follows from the lines.")
+  @Flag(help: "Show how the result follows from the lines.")
   var why = false
 
   @OptionGroup var report: ReportFormatOptions<Output>
@@ -93,9 +93,9 @@ struct Check: Subcommand {
     if mode.follow, output != .text, output != .json {
       throw ValidationError("--follow writes text or json, not \(output.rawValue).")
     }
-    if why, mode.each || details || output != .text {
+    if why, mode.each || output != .text {
       throw ValidationError(
-        "--why explains the short text report of one cluster. The JSON report has the same under claims.")
+        "--why explains the text report of one cluster. The JSON report has the same under claims.")
     }
   }
 
@@ -123,6 +123,7 @@ struct Check: Subcommand {
   func context(of result: CheckResult) -> ReportContext {
     var context = ReportContext(result)
     context.readingOptions = input.readingOptions
+    if !mode.each, !Redaction.isActive { context.arguments = input.files }
     context.failingWarnings = failure.failingWarnings
     return context
   }

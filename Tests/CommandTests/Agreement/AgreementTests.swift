@@ -187,11 +187,16 @@ struct AgreementTests {
     #expect(prose.contains("Violates ") == !outputs.violations.isEmpty, "\(output)")
     #expect(outputs.violations.allSatisfy { prose.contains($0) }, "\(output)")
     guard outputs.violations.isEmpty else { return }
-    let listed = prose.matches(of: /Warning: .*?\[(\w+)\]/).map { String($0.1) }
+    let listed = prose.matches(of: /Warning: (.*?)\.(?= |$)/).map { $0.1.lowercased() }
+    let titles = outputs.report.list("warnings").compactMap { $0["says"]?.text?.lowercased() }
+    let headline = outputs.report["headline"]?.text?.lowercased() ?? ""
     let others = prose.firstMatch(of: /(\d+) more warning/).flatMap { Int($0.1) } ?? 0
-    #expect(listed.allSatisfy(outputs.warnings.contains), "\(output)")
-    let hasIncident = ["Cause: ", "Probable cause: ", "Symptom: "].contains(where: prose.contains)
-    let (count, all) = (listed.count + others, outputs.warnings.count)
+    // A diagram shortens the names of servers.
+    for words in listed.map({ $0.replacing(/&#?\w+;/, with: " ").split { !$0.isLetter && !$0.isNumber } }) {
+      #expect(titles.contains { title in words.allSatisfy { title.contains($0) } }, "\(output): \(words)")
+    }
+    let hasIncident = ["Cause: ", "Symptom: ", "Earlier: "].contains(where: prose.contains)
+    let (count, all) = (listed.count + others, titles.count { !headline.contains($0) })
     #expect(hasIncident ? count <= all : count == all, "\(output)")
   }
 

@@ -10,19 +10,19 @@ package struct StoryMarks: Sendable {
 
   /// The violated property, or "Raft" for an event that no step explains; nil if nothing is violated.
   package private(set) var property: String?
-  /// What happened, without a full stop: "n2 and n3 were both elected leader in term 2".
+  /// The title of the report: "n2 and n3 were both elected leader in term 2".
   private(set) var headline: String
   /// Why the verdict is inconclusive; nil if it is not.
   let inconclusiveReason: String?
   /// The violated rule with its reference, as a sentence that begins with "Rule:".
   private(set) var rule: String?
-  /// A sentence that begins with "Cause:" or "Probable cause:", or says that the trace does not show the cause.
+  /// The cause with its label.
   private(set) var cause: String?
   /// What a read that is not linearizable returned, and what it could have returned.
   private var alternatives: String?
-  /// Who leads and who is missing when the logs end; nil if something is violated.
-  private var finalState: String?
-  /// What the report says about a behavior.
+  /// The report's verdict, if the title is about something else.
+  private var verdict: String?
+  /// What the report says after its headline.
   private var account: [String] = []
   /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
   private(set) var violatedIndices: [LogIndex] = []
@@ -45,24 +45,34 @@ package struct StoryMarks: Sendable {
   package init(_ result: CheckResult, behavior: DrawnBehavior? = nil, includesWarnings: Bool = false) {
     let words = StatisticsSentences(forDiagrams: result.symbols)
     let lines = LinePlaces(result.symbols)
-    inconclusiveReason = InconclusiveReason(result)?.clause
-    headline = inconclusiveReason.map { "Inconclusive: \($0)" } ?? Self.verdict(of: result)
+    let report = Headline(result)
+    inconclusiveReason = result.verdict == .inconclusive ? report.clause : nil
+    let outcome =
+      inconclusiveReason.map { "Inconclusive: \($0)" } ?? String(report.clause.asSentence.dropLast())
+    (property, verdict) = (report.name, report.finding.map { _ in "\(outcome)." })
+    headline = report.name == nil && report.finding == nil ? outcome : report.title
+    cause = report.story?.cause.map { "\($0.label) \($0.text)" }
+    rule = report.story?.rule.map { "Rule: \($0)" }
+    otherProperties = report.story?.alsoViolated ?? []
     if let behavior {
       describe(behavior)
       for mark in behavior.marks { add(mark) }
       return
     }
     if let story = result.diagnosis.story {
-      describe(story, words)
+      group = story.group
       markSteps(of: story, words, lines)
-      if case .violation(let violation) = story.subject { violatedIndices = violation.clash.index.asList }
+      if case .violation(let violation) = story.subject {
+        violatedIndices = violation.clash.index.asList
+        alternatives = words.sentences.alternatives(to: violation)
+      }
       violatedIndices = (violatedIndices + logIndices).uniqued.filter { $0 > .zero }
       markConsequences(of: story, words, lines)
     }
-    if !isViolation, let cluster = result.diagnosis.cluster {
-      describe(cluster, result.diagnosis.leadingIncident, words, lines)
-    }
-    if includesWarnings || !isViolation { mark(Self.shownWarnings(of: result.diagnosis), words, lines) }
+    if let cluster = report.cluster { describe(cluster, words, lines) }
+    let hasIncident = report.cluster != nil && cause != nil
+    let shown = hasIncident ? result.diagnosis.unexplainedWarnings : result.diagnosis.warnings
+    if includesWarnings || !isViolation { mark(shown, words, lines) }
     if !isViolation { warnings += DeviationSentences.summary(of: result.report).map { [$0] } ?? [] }
     let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
     for (number, place) in zip(1..., cited) { all[place].number = number }
@@ -93,55 +103,25 @@ package struct StoryMarks: Sendable {
   var explanation: [String] {
     let others = otherProperties.isEmpty ? nil : "Also violated: \(otherProperties.joined(separator: ", "))."
     let further = furtherWarnings > 0 ? ["\(Numerals.count(furtherWarnings, "more warning")) not shown."] : []
-    return account + [cause, finalState, alternatives, rule, others].compactMap { $0 }
-      + warnings.map { "Warning: \($0)." }
-      + further
+    let findings = [cause, alternatives, rule, others].compactMap { $0 }
+    let unsaid = warnings.filter { !headline.lowercased().contains($0.lowercased()) }.map {
+      "Warning: \($0)."
+    }
+    return Array([account, findings, unsaid, further, verdict.asList].joined())
   }
 
   /// The log indices that the marked lines are about.
   var logIndices: [LogIndex] { all.flatMap(\.statements).compactMap(\.logIndex).uniqued }
 
-  private static func shownWarnings(of diagnosis: Diagnosis) -> [ClusterWarning] {
-    diagnosis.leadingIncident == nil ? diagnosis.warnings : diagnosis.unexplainedWarnings
-  }
-
-  /// The headline of a verdict that is not inconclusive.
-  private static func verdict(of result: CheckResult) -> String {
-    guard result.verdict != .violates else { return "Violates Raft" }
-    let isSuspected = shownWarnings(of: result.diagnosis).contains { $0.kind.category == .suspectedViolation }
-    return "No \(isSuspected ? "proven " : "")safety violation"
-      + (result.wasReadToEnd ? "" : " in the part that was read")
-  }
-
-  private mutating func describe(_ story: ViolationStory, _ words: StatisticsSentences) {
-    group = story.group
-    otherProperties = (story.consequences + story.others).map(\.property.rawValue)
-    cause =
-      words.cause(of: story).map { "\($0.label) \($0.text)" }
-      ?? "The trace proves the violation but does not show its cause."
-    switch story.subject {
-    case .violation(let violation):
-      let description = TraceChecker.description(of: violation.property)
-      property = violation.property.rawValue
-      headline = words.sentences.title(of: violation)
-      alternatives = words.sentences.alternatives(to: violation)
-      rule = "Rule: \(description.sentence) (\(description.reference))."
-    case .refutation(let refutation):
-      property = "Raft"
-      headline = words.sentences.fault(refutation)
-      rule = refutation.nearMisses.first.map { "Rule: " + words.sentences.rule($0) }
-    }
-  }
-
-  private mutating func describe(
-    _ cluster: StatisticsReport.Group, _ incident: Incident?, _ words: StatisticsSentences,
-    _ lines: LinePlaces
-  ) {
-    finalState = cluster.state(words)?.text
-    guard let incident else { return }
-    group = cluster.group
-    headline += (inconclusiveReason == nil ? ", but " : "; ") + incident.headline(words)
-    cause = "\(incident.label): \(incident.sentence(words))"
+  /// Marks the first current incident, or else the most serious one.
+  private mutating func describe(_ cluster: ClusterAccount, _ words: StatisticsSentences, _ lines: LinePlaces)
+  {
+    if !cluster.remarks.isEmpty { account = [cluster.remarks.joined(separator: " ")] }
+    let past = cluster.group.incidents.first { $0.cause != nil && !$0.isRoutine && !$0.isOngoing }
+    guard let incident = cluster.current.first ?? past else { return }
+    let says = IncidentSentences(incident, words)
+    group = cluster.group.group
+    cause = cluster.current.isEmpty ? "Earlier: \(says.past)" : says.cause.map { "\(says.label): \($0)" }
     let evidence = incident.evidence.prefix(Self.listMaximum).sorted {
       $0.mainLine?.time?.nanoseconds ?? 0 < $1.mainLine?.time?.nanoseconds ?? 0
     }
@@ -205,7 +185,7 @@ package struct StoryMarks: Sendable {
     self.group = group
     defer { furtherWarnings = found.count - warnings.count }
     for warning in found.filter({ $0.group == group }).prefix(Self.listMaximum) {
-      warnings.append("\(words.title(warning)) [\(warning.kind.name)]")
+      warnings.append(words.title(warning))
       for fact in warning.facts.prefix(Self.listMaximum) { mark(fact, "warning", words, lines) }
     }
   }

@@ -31,7 +31,7 @@ package struct TraceSetGraph {
     var finding: FoldedGraph.Finding?
     if let marks = selection.marks, let property = marks.property {
       finding = FoldedGraph.Finding(
-        property: property, sentence: property == "Raft" ? marks.cause ?? marks.headline : marks.headline,
+        property: property, sentence: marks.headline,
         locations: [Self.location(end.map { path.steps[$0].step.location }, in: name)])
     }
     traces.append(

@@ -59,7 +59,7 @@ package struct ClusterDocument {
       "| verdict | cluster | events | finding |", "|---|---|--:|---|",
     ]
     for row in rows {
-      let finding = (row.finding.map { "\($0): " } ?? "") + row.summary
+      let finding = (row.label.map { "\($0): " } ?? "") + row.summary
       let cells = [
         row.word.text, VisibleText.name(row.name), row.events.map(Numerals.grouped) ?? "–", finding,
       ]

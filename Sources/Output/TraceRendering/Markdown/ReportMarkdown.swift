@@ -1,16 +1,14 @@
 public import RaftTraceChecker
 import TraceFormat
 
-/// The report as Markdown for an issue: the verdict, its proof, a sequence diagram, and the rest in a collapsed section.
-///
-/// Nothing is collapsed if there is no violation, because the warnings and unobservable properties qualify that verdict.
+/// The report as Markdown for an issue: the first screen, a sequence diagram, and the rest in a collapsed section.
 public struct ReportMarkdown {
   private let report: CheckReport
   private let context: ReportContext
   private let diagram: SequenceDiagram?
   private let sentences: Sentences
 
-  /// The most lines of a proof in the table; a longer proof appears in full only in the collapsed report.
+  /// The most steps or past incidents in a table; the collapsed report has all.
   static let witnessMaximum = 12
 
   /// - Parameter diagram: what happened around the violation; GitHub and GitLab draw it.
@@ -23,107 +21,117 @@ public struct ReportMarkdown {
 
   /// The document, ended by a newline.
   public var text: String {
-    if let account = BehaviorAccount(report, context: context) {
-      return (self.lines(of: account) + picture + folded(whole)).joined(separator: "\n") + "\n"
+    let headline = Headline(report, context: context)
+    let word = ([headline.word] + headline.name.asList).joined(separator: " ")
+    var blocks = ["**\(word)** – \(MarkdownText.escaped(headline.clause))"]
+    if let behavior = headline.behavior {
+      blocks += self.blocks(of: behavior)
+    } else {
+      blocks += headline.cluster.map(self.blocks(of:)) ?? paragraphs(headline.finding.asList)
+      blocks += headline.story.map(self.blocks(of:)) ?? []
+      blocks += [warnings(besides: headline.story?.warning)] + paragraphs(caveats)
     }
-    let violations = ReportedViolation.all(in: report)
-    var lines = violations.first.map(proof) ?? []
-    let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
-    if let cause = diagnosis.story.flatMap(words.cause) {
-      lines = ["**\(cause.label)** \(MarkdownText.escaped(cause.text))", ""] + lines
-    }
-    lines += diagnosis.statistics?.clusters.flatMap(words.markdown(situationOf:)) ?? []
-    lines += words.markdown(diagnosis.warnings) + deviations
-    lines += picture
-    lines += report.verdict == .violates ? folded(whole) : whole
-    return (heading(violations.first) + lines).joined(separator: "\n") + "\n"
+    blocks += diagram.map { block($0.mermaid(), language: "mermaid") }.asList
+    blocks += ["<details><summary>Full report</summary>", whole, "</details>"]
+    return blocks.filter { !$0.isEmpty }.joined(separator: "\n\n") + "\n"
   }
 
-  private var picture: [String] {
-    diagram.map { MarkdownText.block($0.mermaid(), language: "mermaid") + [""] } ?? []
+  private func blocks(of account: ClusterAccount) -> [String] {
+    let words = StatisticsSentences(context)
+    var blocks = [labelled(account.state.word, account.paragraph)]
+    if !account.rows.isEmpty { blocks += paragraphs(account.rowsTitle.asList) }
+    let servers = account.rows.map { paragraphs([$0.servers, $0.condition, $0.reason]) + [place($0.line)] }
+    blocks.append(table(["server", "condition", "reason", "line"], servers))
+    for says in account.current.map({ IncidentSentences($0, words) }) {
+      blocks += says.cause.map { labelled("\(says.label):", $0) }.asList
+      blocks += says.decidingLine.map { "> \(MarkdownText.escaped($0.text)) (\(place($0.position)))" }.asList
+      blocks += says.fullAdvice.map { labelled($0.label, $0.text) }
+    }
+    blocks += (account.group.situation?.survivor).map { labelled("To recover:", words.sentence($0)) }.asList
+    let past = account.earlier(atMost: Self.witnessMaximum).map {
+      paragraphs([$0.age, $0.sentence]) + [place($0.line)]
+    }
+    blocks.append(table(["earlier", "incident", "line"], past))
+    return blocks + [omission(account.earlier.count - past.count, "more incident")]
   }
 
-  private func lines(of account: BehaviorAccount) -> [String] {
-    let verdict = report.verdict.rawValue.uppercased() + (account.violation.map { " \($0.name)" } ?? "")
+  private func blocks(of story: RunStory) -> [String] {
+    let steps = story.steps(atMost: Self.witnessMaximum)
+    let rows = (story.failures + steps).map { step in
+      [place(step.line), MarkdownText.escaped(step.sentence) + (step.isWrong ? " **(wrong)**" : "")]
+    }
+    var blocks = [table(["line", "event"], rows), omission(story.steps.count - steps.count, "more line")]
+    blocks += paragraphs(story.remarks)
+    blocks += story.cause.map { labelled($0.label, $0.text) }.asList
+    blocks += story.rule.map { labelled("Rule:", $0) }.asList + paragraphs(story.advice.asList)
+    guard !story.alsoViolated.isEmpty else { return blocks }
+    return blocks + [labelled("Also violated:", story.alsoViolated.joined(separator: ", "))]
+  }
+
+  private func blocks(of account: BehaviorAccount) -> [String] {
     let rows = account.steps.compactMap { account.words[$0] }.map { state in
       let number =
         state.number == account.wrongStep?.state ? "**\(state.number) (wrong)**" : "\(state.number)"
-      let cells = [account.words.label(of: state) ?? "", account.words.effect(of: state)]
-      return "| \(number) | \(cells.map(MarkdownText.escaped).joined(separator: " | ")) |"
+      return [number] + paragraphs([account.words.label(of: state) ?? "", account.words.effect(of: state)])
     }
-    var blocks = [
-      "**\(verdict)** – \(MarkdownText.escaped(account.headline))", MarkdownText.escaped(account.opening),
-    ]
-    if !rows.isEmpty {
-      blocks.append((["| state | action | effect |", "|--:|---|---|"] + rows).joined(separator: "\n"))
-    }
-    blocks += (account.findings + account.asides).map { "**\($0.label)** \(MarkdownText.escaped($0.text))" }
-    blocks += [account.ending, account.coverage()].map(MarkdownText.escaped)
-    return blocks.filter { !$0.isEmpty }.flatMap { [$0, ""] }
+    var blocks = [MarkdownText.escaped(account.opening), table(["state", "action", "effect"], rows)]
+    blocks += (account.findings + account.asides).map { labelled($0.label, $0.text) }
+    return blocks + paragraphs([account.ending, account.coverage()])
   }
 
-  private func heading(_ violation: ReportedViolation?) -> [String] {
-    switch (report.verdict, violation) {
-    case (.violates, .property(let violation)?):
-      let description = context.describe(violation.property)
-      return [
-        "**VIOLATES \(violation.property.rawValue)** – \(MarkdownText.escaped(description.sentence)) (\(description.reference))",
-        "",
-      ]
-    case (.violates, .step(let refutation)?):
-      return [
-        "**VIOLATES Raft** – \(MarkdownText.escaped(sentences.fault(refutation)))",
-        "",
-      ]
-    case (.violates, nil): return ["**VIOLATES Raft**", ""]
-    case (.conforms, _):
-      let incident = context.diagnosis?.leadingIncident?.headline(StatisticsSentences(context))
-      return [
-        "**CONFORMS** – no safety violation" + (incident.map { ", but \(MarkdownText.escaped($0))" } ?? ""),
-        "",
-      ]
-    case (.inconclusive, _):
-      guard let reason = InconclusiveReason(report, context: context) else { return [] }
-      let explanation = reason.explanation().map { [MarkdownText.escaped($0), ""] } ?? []
-      return ["**INCONCLUSIVE** – \(MarkdownText.escaped(reason.clause))", ""] + explanation
-    }
-  }
-
-  private func proof(_ violation: ReportedViolation) -> [String] {
-    let group = report.groups > 1 ? "group \(sentences.name(violation.group)): " : ""
-    let shown = violation.witnesses.prefix(Self.witnessMaximum)
-    var lines = [
-      MarkdownText.escaped(group + violation.sentence(by: sentences)), "", "| line | event |", "|---|---|",
-    ]
-    for witness in shown {
-      let place = MarkdownText.code(sentences.location(witness.position).replacing("|", with: "\\|"))
-      lines.append("| \(place) | \(MarkdownText.escaped(sentences.sentence(witness))) |")
-    }
-    lines.append("")
-    let rest = violation.witnesses.count - shown.count
-    if rest > 0 { lines += ["and \(Numerals.count(rest, "more line"))", ""] }
-    return lines
-  }
-
-  private var deviations: [String] {
-    let items = DeviationSentences.all(in: report, sentences).flatMap { words -> [String] in
+  /// The deviations, and the warnings that neither an incident nor the story covers.
+  private func warnings(besides told: ClusterWarning?) -> String {
+    let diagnosis = context.diagnosis(of: report)
+    let open = Set(diagnosis.unexplainedWarnings.map(\.kind)).subtracting([.testFailed] + (told?.kind).asList)
+    let others = diagnosis.warnings.filter { open.contains($0.kind) || context.fails(on: $0.kind.name) }
+    let deviations = DeviationSentences.all(in: report, sentences).flatMap { words -> [String] in
       let lines = words.deviation.lines.map {
-        "\(MarkdownText.escaped(words.sentence($0))) (\(MarkdownText.code(sentences.location($0.position))))"
+        "\(MarkdownText.escaped(words.sentence($0))) (\(place($0.position)))"
       }
       let remarks = [words.remainder(after: lines.count), words.reason, words.advice].compactMap { $0 }
       return ["- **warning:** \(MarkdownText.escaped(words.title)) (`\(words.name)`)"]
-        + (lines + remarks.map(MarkdownText.escaped)).map { "  - \($0)" }
+        + (lines + paragraphs(remarks)).map { "  - \($0)" }
     }
-    return items.isEmpty ? [] : items + [""]
+    return (StatisticsSentences(context).markdown(others).dropLast() + deviations).joined(separator: "\n")
   }
 
-  private var whole: [String] {
+  /// What the input could not show.
+  private var caveats: [String] {
+    let input = InputAccount(report, context: context)
+    let reason = InconclusiveReason(report, context: context)?.explanation()
+    let doubts: [String] = reason.asList + input.qualifications + input.caveats()
+    return doubts.uniqued + [input.failure, input.period, input.coverage].compactMap { $0 }
+  }
+
+  private var whole: String {
     var options = TextOptions()
     options.isDetailed = true
-    return MarkdownText.block(ReportText(report, context: context, options: options).text, language: "text")
+    return block(ReportText(report, context: context, options: options).text, language: "text")
   }
 
-  private func folded(_ lines: [String]) -> [String] {
-    ["<details><summary>Full report</summary>", ""] + lines + ["", "</details>"]
+  private func paragraphs(_ texts: [String]) -> [String] { texts.map(MarkdownText.escaped) }
+
+  private func labelled(_ label: String, _ text: String) -> String {
+    "**\(label)** \(MarkdownText.escaped(text))"
+  }
+
+  private func place(_ line: SourcePosition?) -> String {
+    line.map { MarkdownText.code(sentences.location($0).replacing("|", with: "\\|")) } ?? ""
+  }
+
+  private func omission(_ count: Int, _ noun: String) -> String {
+    count > 0 ? "and \(Numerals.count(count, noun))" : ""
+  }
+
+  private func block(_ text: String, language: String) -> String {
+    MarkdownText.block(text, language: language).joined(separator: "\n")
+  }
+
+  /// Empty without rows.
+  private func table(_ headings: [String], _ rows: [[String]]) -> String {
+    guard !rows.isEmpty else { return "" }
+    var lines = ([headings] + rows).map { "| \($0.joined(separator: " | ")) |" }
+    lines.insert("|" + String(repeating: "---|", count: headings.count), at: 1)
+    return lines.joined(separator: "\n")
   }
 }

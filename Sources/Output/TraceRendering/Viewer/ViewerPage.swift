@@ -19,7 +19,7 @@ package struct ViewerPage {
   package let lineExtent: String?
 
   package init(_ trace: ViewerTrace) {
-    self.init(title: trace.title, traces: [trace]) { $0.null() }
+    self.init(title: "\(trace.headline.title) – \(trace.title)", traces: [trace]) { $0.null() }
   }
 
   /// Shows two traces side by side.

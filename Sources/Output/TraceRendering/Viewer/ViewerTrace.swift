@@ -7,6 +7,7 @@ package import TraceFormat
 package struct ViewerTrace {
   let title: String
   let runs: [ViewerRun]
+  let headline: Headline
   private let report: CheckReport
   private let context: ReportContext
   private let recording: ViewerRecording
@@ -31,6 +32,7 @@ package struct ViewerTrace {
     self.title = VisibleText.name(title)
     report = recording.result.report
     context = ReportContext(recording.result)
+    headline = Headline(recording.result)
     self.recording = recording
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
@@ -81,7 +83,7 @@ package struct ViewerTrace {
     json.object { json in
       json.member("title", title)
       json.member("verdict", report.verdict.rawValue)
-      if let reason = InconclusiveReason(report, context: context) { json.member("reason", reason.clause) }
+      json.member("verdictLine", headline.verdict)
       writeReport(to: &json)
       if let key = words.sentences.shortenedNames { json.member("names", key) }
       json.member("kinds", EventCategory.allCases.map(\.plural))
@@ -99,26 +101,18 @@ package struct ViewerTrace {
 
   /// Writes the sentences of the report's first screen, unwrapped.
   private func writeReport(to json: inout JSONWriter) {
-    var options = TextOptions()
-    options.width = 10_000
-    let screen = FirstScreen(ReportText(report, context: context, options: options), limits: .standard)
-    func lines(_ write: (inout TextPage) -> Void) -> [String] {
-      screen.section(write).text(.none).split(separator: "\n").map {
-        String($0.drop { $0 == " " }).replacing(" (--details)", with: "")
-      }
-    }
+    let input = InputAccount(report, context: context)
+    let unread = input.indecision.asList + input.caveats()
     if let story = findings.first?.finding, story.states != nil {
       json.member("headline", story.headline)
       json.member("grade", story.isViolation ? "bad" : "unknown")
       json.member("answers", [String]())
       json.member("summary", BehaviorAccount(report, context: context)?.coverage() ?? "")
-      return json.member("notices", omissions + lines(screen.writeUnread))
+      return json.member("notices", omissions + unread)
     }
-    let verdict = lines(screen.writeVerdict).joined().split(separator: " – ", maxSplits: 1)
-    json.member(
-      "headline", findings.first { $0.finding.isViolation }?.finding.headline ?? String(verdict.last ?? ""))
-    let assessment = Assessment(
-      report, context: context, words: StatisticsSentences(forDiagrams: context.symbols))
+    let assessment = headline.assessment
+    json.member("state", headline.state?.word)
+    json.member("headline", headline.sentence)
     json.member("grade", assessment.grade.rawValue)
     json.objects("answers", [("Safety", assessment.safety), ("Availability", assessment.availability)]) {
       json, answer in
@@ -126,11 +120,13 @@ package struct ViewerTrace {
       json.member("grade", answer.1.grade.rawValue)
       json.member("text", answer.1.text)
     }
-    json.member("summary", lines(screen.writeSummary).joined(separator: "\n"))
+    json.member("remarks", headline.cluster?.remarks.joined(separator: " "))
+    json.member("summary", input.coverage.replacing(" (--details)", with: ""))
+    let stated = input.statedVerdict.map { "\($0.place) \($0.text)" }
     json.member(
       "notices",
-      screen.qualifications + deviations + omissions + lines(screen.writeUnread)
-        + lines(screen.writeStatedVerdict))
+      input.qualifications + deviations + omissions + unread
+        + stated.asList)
   }
 
   private var deviations: [String] {

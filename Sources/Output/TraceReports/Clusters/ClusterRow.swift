@@ -31,6 +31,11 @@ package struct ClusterRow: Sendable {
   package private(set) var json = ""
 
   private(set) var isModel = false
+  /// Nil unless the report is about the state of a cluster.
+  package private(set) var state: ClusterAccount.State?
+
+  /// The word before the summary in a table.
+  package var label: String? { state?.word ?? finding }
 
   package static let schema = "raft-trace/cluster/1"
 
@@ -43,6 +48,7 @@ package struct ClusterRow: Sendable {
 
   package init(_ name: String, _ result: CheckResult, exitStatus: Int, withJSON: Bool) {
     let context = ReportContext(result)
+    let headline = Headline(result.report, context: context)
     let worst = result.diagnosis.warnings.first
     (self.name, self.exitStatus, warning, events) = (name, exitStatus, worst?.kind, result.report.events)
     standing =
@@ -50,7 +56,9 @@ package struct ClusterRow: Sendable {
       case .violates: .violates
       case _ where !result.wasReadToEnd: .error
       case .inconclusive: .inconclusive
-      case .conforms: worst == nil && result.deviations.isEmpty ? .conforms : .warned
+      case .conforms:
+        worst == nil && result.deviations.isEmpty && headline.state ?? .noFault == .noFault
+          ? .conforms : .warned
       }
     if standing == .error {
       let stopped = result.files.first { !$0.wasReadToEnd }?.errors.last
@@ -58,17 +66,11 @@ package struct ClusterRow: Sendable {
         nil, (stopped ?? result.readErrors.first)?.description ?? "the input is incomplete"
       )
     } else {
-      let (name, sentence) = Self.headline(of: result, context)
-      (finding, summary) = (name, sentence + Self.omissions(of: result, context))
+      finding = Self.topic(of: headline, result)
+      summary = Self.summary(of: headline, result, context)
+      (word, state) = (headline.spans[0], headline.state)
     }
     isModel = result.symbols.runKind == .model
-    let tone = Assessment(result.report, context: context, words: StatisticsSentences(context)).tone
-    switch standing {
-    case .violates: word = TextSpan("VIOLATES", .violated)
-    case .error: break
-    case .inconclusive: word = TextSpan("INCONCLUSIVE", .undecided)
-    case .warned, .conforms: word = TextSpan("CONFORMS", tone)
-    }
     guard withJSON else { return }
     json = line(
       errors: result.readErrors, notes: result.omissions.map(\.description),
@@ -85,63 +87,59 @@ package struct ClusterRow: Sendable {
     }
   }
 
-  private static func headline(of result: CheckResult, _ context: ReportContext) -> (String?, String) {
-    if let account = BehaviorAccount(result.report, context: context) {
-      if case .property(let violation)? = account.violation {
-        return (violation.property.rawValue, account.summary)
-      }
-      let rule = account.wrongStep?.fault.kind ?? account.violation?.rule
-      if rule != nil || result.deviations.isEmpty { return (rule, account.summary) }
-    }
-    let sentences = Sentences(symbols: result.symbols)
-    switch result.diagnosis.story?.subject {
-    case .violation(let violation): return (violation.property.rawValue, sentences.sentence(violation.clash))
-    case .refutation(let refutation):
-      let name = refutation.nearMisses.first?.rule.name ?? ConformanceDescription.name
-      return (name, sentences.fault(refutation))
+  /// The name of the property, rule, cause or warning that a headline is about.
+  private static func topic(of headline: Headline, _ result: CheckResult) -> String? {
+    let diagnosis = result.diagnosis
+    switch ReportedViolation.leading(in: result.report, diagnosis) {
+    case .property(let violation): return violation.property.rawValue
+    case .step(let refutation):
+      let rule = headline.behavior.map { $0.wrongStep?.fault.kind } ?? refutation.nearMisses.first?.rule.name
+      return rule ?? ConformanceDescription.name
     case nil: break
     }
-    let report = result.report
-    let reason = InconclusiveReason(report, context: context)?.clause
-    let reservation = reason.map { "; no verdict: \($0)" } ?? ""
-    if let incident = result.diagnosis.leadingIncident {
-      return (incident.cause?.name, incident.headline(StatisticsSentences(context)) + reservation)
+    if let cause = headline.cluster?.current.first?.cause ?? diagnosis.leadingIncident?.cause {
+      return cause.name
     }
-    let warnings = result.diagnosis.warnings
-    if let failed = warnings.first, failed.kind == .testFailed,
-      let step = warnings.first(where: { $0.missingStep != nil })
-    {
-      let words = StatisticsSentences(context)
-      return (step.kind.name, "\(words.title(failed)): \(words.title(step))\(reservation)")
-    }
-    if let warning = warnings.first {
-      let deviations = DeviationSentences.summary(of: report).map { "; \($0)" } ?? ""
-      return (warning.kind.name, StatisticsSentences(context).title(warning) + reservation + deviations)
-    }
-    if let words = DeviationSentences.all(in: report, sentences).first {
-      let line = words.deviation.lines[0]
-      let place = LinePlaces(result.symbols).location(line.position, isNamed: true)
-      return (words.name, "deviation at \(place): \(words.sentence(line))\(reservation)")
-    }
-    if let reason { return (nil, reason) }
-    guard !report.properties.isEmpty else { return (nil, "the replay found no wrong step") }
-    return (
-      nil,
-      "\(report.count(.held)) of \(Numerals.count(report.properties.count, "property", "properties")) checked"
-    )
+    let worst = diagnosis.warnings.first
+    let step = worst?.kind == .testFailed ? diagnosis.warnings.first { $0.missingStep != nil } : nil
+    return (step ?? worst)?.kind.name ?? result.deviations.first?.rule.name
   }
 
-  /// A clause to append to the summary, about input that was not checked; empty if there is none.
-  private static func omissions(of result: CheckResult, _ context: ReportContext) -> String {
+  /// The headline's sentence, and what a row would otherwise hide.
+  private static func summary(of headline: Headline, _ result: CheckResult, _ context: ReportContext)
+    -> String
+  {
+    var parts = [headline.behavior?.summary ?? headline.sentence]
+    if result.verdict == .inconclusive, headline.finding != nil {
+      parts.append("No verdict: \(headline.clause).")
+    }
+    if result.verdict != .violates,
+      let words = DeviationSentences.all(in: result.report, Sentences(symbols: result.symbols)).first
+    {
+      let line = words.deviation.lines[0]
+      let place = LinePlaces(result.symbols).location(line.position, isNamed: true)
+      parts.append("See the deviation at \(place): \(words.sentence(line)).")
+    }
+    parts += omissions(of: result, context).asList
+    parts += headline.cluster?.remarks ?? []
+    if headline.state == .noFault, let past = headline.cluster?.earlier(atMost: 1).first {
+      parts.append("Earlier: \(past.sentence)")
+    }
+    if parts.count > 1, !parts[0].hasSuffix(".") { parts[0] += "." }
+    return parts.joined(separator: " ")
+  }
+
+  /// A sentence about input that was not checked.
+  private static func omissions(of result: CheckResult, _ context: ReportContext) -> String? {
     guard result.verdict != .violates else {
-      return result.wasReadToEnd ? "" : "; not all input could be read"
+      return result.wasReadToEnd ? nil : "Not all input could be read."
     }
     let files = result.omissions.reduce(0) { count, omission in
       if case .unrecognized(let names, _) = omission { count + names.count } else { count }
     }
     let lines = context.tally.badLines
     let parts = [(files, "file"), (lines, "bad line")].filter { $0.0 > 0 }.map { Numerals.count($0, $1) }
-    return parts.isEmpty ? "" : "; skipped " + Numerals.list(parts, "and")
+    return parts.isEmpty ? nil : "The check skipped \(Numerals.list(parts, "and"))."
   }
 
   private func line(errors: [ReadingError], notes: [String], report: ReportJSON?) -> String {
@@ -150,6 +148,7 @@ package struct ClusterRow: Sendable {
       $0.member("cluster", name)
       $0.member("verdict", verdict)
       $0.member("exitStatus", exitStatus)
+      $0.member("state", state?.word)
       $0.member("finding", finding)
       $0.member("summary", summary)
       $0.member("errors", errors.map(\.description))

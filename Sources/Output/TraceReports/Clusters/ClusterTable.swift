@@ -108,8 +108,10 @@ package struct ClusterTable {
       cells(TextSpan("verdict", .heading), noun, "events", .heading), column: column,
       [TextSpan("finding", .heading)])
     for (row, (name, count)) in zip(shown, zip(names, events)) {
-      let tone: TextTone = row.standing == .violates ? .heading : .undecided
-      let finding = row.finding.map { [TextSpan($0 + ":", tone)] } ?? []
+      let tone: TextTone =
+        row.state == .outage
+        ? .violated : row.standing == .violates || row.state == .noFault ? .heading : .undecided
+      let finding = row.label.map { [TextSpan($0 + ":", tone)] } ?? []
       page.row(
         cells(row.word, name, count, .plain), column: column, finding + [TextSpan(row.summary)],
         maximum: linesPerRow)

@@ -47,6 +47,9 @@ public struct ReportJSON {
   private func writeSummary(to writer: inout JSONWriter) {
     writer.member("schema", Self.schema)
     writer.member("verdict", report.verdict.rawValue)
+    let headline = Headline(report, context: context)
+    writer.member("state", headline.state?.word)
+    writer.member("headline", headline.sentence)
     if let reason = InconclusiveReason(report, context: context) {
       writer.object("inconclusive") { reason.write(to: &$0) }
     }
@@ -101,7 +104,7 @@ public struct ReportJSON {
     case .property(let violation):
       let description = context.describe(violation.property)
       (layer, rule, reference) = (.facts, description.sentence, description.reference)
-      (because, firstUnexplained) = (sentences.sentence(violation.clash), violation.firstUnexplained)
+      (because, firstUnexplained) = (sentences.title(of: violation), violation.firstUnexplained)
     case .step(let refutation):
       (layer, rule) = (.conformance, ConformanceDescription.sentence)
       reference = refutation.nearMisses.first?.rule.reference ?? ConformanceDescription.reference

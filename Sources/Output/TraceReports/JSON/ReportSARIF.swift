@@ -86,12 +86,15 @@ public struct ReportSARIF {
       rules.append(
         SARIFRun.Rule(id: ConformanceDescription.name, summary: summary, why: ConformanceDescription.why))
     }
+    let isTest = context.symbols.runKind == .test
     rules += warnings.map(\.kind).uniqued.map {
-      SARIFRun.Rule(id: $0.name, summary: $0.summary, why: "\($0.meaning) \($0.causes) \($0.remedy)")
+      SARIFRun.Rule(
+        id: $0.name, summary: $0.summary,
+        why: "\($0.meaning) \($0.background(isTest: isTest)) \($0.advice(isTest: isTest))")
     }
     rules += incidents.compactMap(\.cause).uniqued.map {
       SARIFRun.Rule(
-        id: Self.rule(of: $0), summary: $0.summary, why: "\($0.general($0.says)) \($0.generalAdvice)")
+        id: Self.rule(of: $0), summary: $0.summary, why: "\($0.meaning) \($0.generalAdvice)")
     }
     rules += report.deviations.map(\.rule).uniqued.map {
       SARIFRun.Rule(id: $0.name, summary: "\($0.sentence) (\($0.reference))", why: $0.harmlessness ?? "")
@@ -107,9 +110,8 @@ public struct ReportSARIF {
   }
 
   private func result(of violation: ReportedViolation) -> SARIFResult {
-    let text = [violation.headline(by: sentences), violation.sentence(by: sentences)].uniqued
-    return SARIFResult(
-      rule: violation.rule, level: .error, message: text.joined(separator: ": "),
+    SARIFResult(
+      rule: violation.rule, level: .error, message: violation.sentence(by: sentences),
       locations: violation.position.map { [location($0)] } ?? [],
       proof: violation.witnesses.map { (location($0.position), sentences.sentence($0)) })
   }

@@ -56,14 +56,17 @@ public struct ReportJUnit {
     var cases = [conclusiveness, reading] + report.properties.map(property)
     if let conformance = report.conformance { cases.append(replay(conformance)) }
     cases += [warnings, incidents]
-    if let account = BehaviorAccount(report, context: context) {
-      if let i = cases.firstIndex(where: { $0.name == account.violation?.rule }) {
-        cases[i].outcome = (
-          "failure", account.summary, account.lines + [""] + (cases[i].outcome?.lines ?? [])
-        )
-      } else {
-        cases[0].output = account.lines
-      }
+    let headline = Headline(report, context: context)
+    let violation = ReportedViolation.leading(in: report, context.diagnosis(of: report))
+    let steps = headline.behavior?.lines ?? []
+    if report.verdict == .violates, let i = cases.firstIndex(where: { $0.name == violation?.rule }) {
+      cases[i].outcome = (
+        "failure", headline.behavior?.summary ?? headline.sentence,
+        steps + (steps.isEmpty ? [] : [""]) + (cases[i].outcome?.lines ?? [])
+      )
+    } else {
+      cases[0].output = [headline.title] + steps
+      if headline.finding != nil { cases[0].outcome?.lines.insert(headline.title, at: 0) }
     }
     return Self.suite(named: name, cases)
   }
@@ -107,7 +110,7 @@ public struct ReportJUnit {
   private var reading: TestCase {
     let bad = context.inputs.filter { !$0.wasReadToEnd || $0.tally.badLines > 0 }
     var testCase = TestCase(name: "Reading", assertions: context.inputs.count)
-    testCase.output = FirstScreen(ReportText(report, context: context), limits: .unlimited).qualifications
+    testCase.output = InputAccount(report, context: context).qualifications
     if !bad.isEmpty {
       testCase.outcome = (
         "error", "\(Numerals.count(bad.count, "file")) could not be read completely",

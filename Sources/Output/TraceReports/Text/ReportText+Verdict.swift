@@ -11,7 +11,7 @@ extension ReportText {
     let exception = DeviationSentences.summary(of: report).map { ", apart from \($0)" } ?? ""
     page.flow(
       [
-        TextSpan("CONFORMS", Assessment(report, context: context, words: StatisticsSentences(context)).tone),
+        TextSpan("CONFORMS", Headline(report, context: context).assessment.tone),
         TextSpan("\(extent)– nothing in the trace contradicts \(scope)\(exception)"),
       ],
       hanging: 4)

@@ -1,4 +1,4 @@
-package import RaftTraceChecker
+import RaftTraceChecker
 import TraceFormat
 
 /// The two answers of a check: whether Raft's guarantees held, and whether the cluster was available.
@@ -32,16 +32,21 @@ package struct Assessment {
   /// The tone of the word CONFORMS.
   package var tone: TextTone { grade == .good ? .held : grade == .unknown ? .heading : .undecided }
 
-  package init(_ report: CheckReport, context: ReportContext, words: StatisticsSentences) {
-    let diagnosis = context.diagnosis(of: report)
-    safety = Self.safety(of: report, diagnosis, isWhole: context.unfinishedCount == 0)
-    // Only a cluster's main group has incidents. The warnings cover its other groups.
-    let groups = diagnosis.cluster == nil ? diagnosis.statistics?.groups : diagnosis.statistics?.clusters
-    let states = (groups ?? []).filter { !$0.history.isReplaced }.map { Self.finalState(of: $0, words) }
-    let state = states.min { $0.grade < $1.grade } ?? Self.unknown
+  init(_ report: CheckReport, context: ReportContext, account: ClusterAccount?) {
+    let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
+    safety = Self.safety(of: report, diagnosis, context)
+    let groups = account.map { [$0.group] } ?? diagnosis.statistics?.groups ?? []
+    let states = groups.filter { !$0.history.isReplaced }.map { Self.leadership(in: $0, words) }
+    let leader = states.min { $0.grade < $1.grade } ?? Self.unknown
+    let fault = account?.current.first?.effect(words) ?? account?.warnings.first.map { words.title($0) }
     availability =
-      state.grade <= .warn
-      ? state : Self.disruption(diagnosis, words).map { Answer(.warn, "\($0); \(state.text)") } ?? state
+      switch account?.state {
+      case .outage: Answer(.bad, leader.grade == .bad ? leader.text : "outage; \(leader.text)")
+      case .degraded, .fault: Answer(.warn, ([leader.text] + fault.asList).joined(separator: ", but "))
+      case nil where leader.grade == .bad: leader
+      case .noFault, nil:
+        Self.disruption(diagnosis, words).map { Answer(.warn, "\($0); \(leader.text)") } ?? leader
+      }
   }
 
   /// What went wrong before the end, apart from an operator's restarts and the faults of a test.
@@ -60,36 +65,34 @@ package struct Assessment {
 
   private static let unknown = Answer(.unknown, "the state at the end is unknown")
 
-  private static func safety(of report: CheckReport, _ diagnosis: Diagnosis, isWhole: Bool) -> Answer {
+  private static func safety(of report: CheckReport, _ diagnosis: Diagnosis, _ context: ReportContext)
+    -> Answer
+  {
     switch report.verdict {
     case .violates: return Answer(.bad, "violated")
-    case .inconclusive: return Answer(.unknown, "not decided")
+    case .inconclusive:
+      let reason = InconclusiveReason(report, context: context)
+      return Answer(.unknown, reason.map { "not decided; \($0.clause)" } ?? "not decided")
     case .conforms: break
     }
-    guard isWhole else { return Answer(.warn, "no violation in the part that was read") }
+    guard context.unfinishedCount == 0 else { return Answer(.warn, "no violation in the part that was read") }
     guard report.serversInParts.isEmpty else { return Answer(.warn, "no violation where the order is known") }
     let warning = diagnosis.warnings.first { !$0.kind.category.isAboutAvailability }
     return warning.map { Answer(.warn, "no proven violation, but see \($0.kind.name)") }
       ?? Answer(.good, "no violation")
   }
 
-  private static func finalState(of group: StatisticsReport.Group, _ words: StatisticsSentences) -> Answer {
+  /// Whether a group has a leader and accepts writes when the input ends.
+  private static func leadership(in group: StatisticsReport.Group, _ words: StatisticsSentences) -> Answer {
     guard let ledger = group.ledger else { return unknown }
     if group.history.finalState.hasShutDown { return Answer(.unknown, "all servers have shut down") }
-    func answer(_ grade: Grade, _ claims: [Claim]) -> Answer? {
-      (claims.first { !$0.isGuess } ?? claims.first).map { Answer(grade, $0.clause(words)) }
+    let outages = ledger.current(.noLeader, .noQuorum, .refusesWrites)
+    if let outage = outages.first(where: { !$0.isGuess }) ?? outages.first {
+      return Answer(.bad, outage.clause(words))
     }
-    let removed = ledger.current(.removed).compactMap(\.subject)
-    let faults = ledger.current(.lacksLeader, .down, .unreachable, .cannotJoin, .cutOff, .failing).filter {
-      $0.subject.map(removed.contains) != true
-    }
+    guard let leader = ledger.current(.leads).first else { return unknown }
     let name = ledger.groupName.map { " in group \(words.escaped($0))" } ?? ""
-    let leader = ledger.current(.leads).first.map {
-      Answer($0.isGuess ? .unknown : .good, "\($0.clause(words))\(name) at the end")
-    }
-    return answer(.bad, ledger.current(.noLeader, .noQuorum, .refusesWrites)) ?? answer(.warn, faults)
-      ?? leader
-      ?? unknown
+    return Answer(leader.isGuess ? .unknown : .good, "\(leader.clause(words))\(name) at the end")
   }
 }
 

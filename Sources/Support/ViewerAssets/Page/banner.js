@@ -4,7 +4,7 @@ import { clipped } from './format.js';
 /**
  * @typedef {object} BannerText
  * @property {import('./data.js').Grade} tone
- * @property {string} word The verdict, as the report's first word.
+ * @property {string} word The verdict, or the state of a cluster.
  * @property {string} name The property or warning; may be empty.
  * @property {string} headline
  * @property {import('./data.js').AnswerData[]} [answers]
@@ -50,8 +50,8 @@ export class Banner {
     this.element.dataset.tone = tone;
     this.element.classList.toggle('summary', number < 0);
     fill(this.text,
-      // Red is for a violation, so the verdict of an outage has no colour.
-      html('h1', { title: headline }, html('span', { class: 'verdict', 'data-tone': tone === 'bad' && word !== 'VIOLATES' && 'unknown' }, word, name && html('b', {}, ` ${name}`)), ' ', headline),
+      // Red is for a word that is bad news itself.
+      html('h1', { title: headline }, html('span', { class: 'verdict', 'data-tone': tone === 'bad' && !['VIOLATES', 'OUTAGE'].includes(word) && 'unknown' }, word, name && html('b', {}, ` ${name}`)), ' ', headline),
       answers.length > 0 && html('div', { class: 'answers' },
         ...answers.map(({ question, grade, text }) => html('span', { 'data-tone': grade }, html('b', {}, `${question}: `), text))),
       ...details.map(({ label, text }) => html('p', { title: text }, label && html('b', {}, `${label} `), text)));

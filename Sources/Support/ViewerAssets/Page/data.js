@@ -8,8 +8,10 @@
  * @typedef {object} TraceData
  * @property {string} title The names of the input files.
  * @property {'conforms'|'violates'|'inconclusive'} verdict
- * @property {string} [reason] Why the verdict is inconclusive.
- * @property {string} headline The first sentence of the report.
+ * @property {string} verdictLine The first line of the report.
+ * @property {string} [state] The word for a cluster's state.
+ * @property {string} headline The sentence that says what the check found.
+ * @property {string} [remarks] The sentences that follow a cluster's headline.
  * @property {Grade} grade The worse of the answers.
  * @property {AnswerData[]} answers Safety and availability; empty for a behavior.
  * @property {string} summary How much was checked.
@@ -131,6 +133,7 @@
  * @property {string} [assuming]
  * @property {string} [toConfirm]
  * @property {boolean} [isRepeated] Whether an earlier step shows its lines and premises.
+ * @property {boolean} [isBackground] Whether it only gathers the claims about clocks and coverage.
  * @property {PlaceData[]} lines
  * @property {ClaimData[]} premises
  */

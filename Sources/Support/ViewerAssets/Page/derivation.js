@@ -45,7 +45,8 @@ export class Derivation {
   tree(claims, shown) {
     /** @param {string} key */
     const isNew = (key) => !shown.has(key) && Boolean(shown.add(key));
-    return html('ul', {}, ...claims.map(({ text, basis, rule, assuming, toConfirm, isRepeated, lines, premises }) => {
+    return html('ul', {}, ...claims.map(({ text, basis, rule, assuming, toConfirm, isRepeated, isBackground, lines, premises }) => {
+      if (isBackground) return html('li', {}, html('details', {}, html('summary', {}, tag(basis), ` ${text}`), this.tree(premises, shown)));
       if (isRepeated || (premises.length === 0 && !isNew(JSON.stringify([text, lines])))) return html('li', {}, html('p', {}, tag(basis), ` ${text}`, html('i', {}, ' (as above)')));
       return html('li', {},
         html('p', {}, tag(basis), ` ${text}`),

@@ -56,7 +56,8 @@ export class ViewState {
   }
 
   get hasOverview() {
-    return this.trace.runs.some(({ overview }) => overview.leaders.length + overview.incidents.length > 0);
+    const { state, findings, runs } = this.trace;
+    return (state !== undefined && findings.length > 0) || runs.some(({ overview }) => overview.leaders.length + overview.incidents.length > 0);
   }
 
   /** @returns {import('./data.js').FindingData|undefined} */

@@ -25,8 +25,8 @@ import { ViewState } from './view-state.js';
 function bannerText(trace, finding) {
   const word = trace.verdict.toUpperCase();
   if (!finding) {
-    const details = [...trace.summary.split('\n').reverse(), ...(trace.names ? [trace.names] : [])].map((text) => ({ label: '', text }));
-    return { tone: trace.grade, word, name: '', headline: trace.headline, answers: trace.answers, details };
+    const details = [trace.remarks, trace.summary, trace.names].flatMap((text) => (text ? [{ label: '', text }] : []));
+    return { tone: trace.grade, word: trace.state ?? word, name: '', headline: trace.headline, answers: trace.answers, details };
   }
   const { name, headline } = finding;
   const details = [...finding.details];
@@ -35,14 +35,6 @@ function bannerText(trace, finding) {
   if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, answers: trace.answers, details };
   if (finding.severity === 'result') return { tone: trace.grade, word, name, headline, details };
   return { tone: trace.answers[1].grade === 'bad' ? 'bad' : 'warn', word: 'WARNING', name, headline, answers: trace.answers, details };
-}
-
-/**
- * The verdict without the clause that repeats the first warning.
- * @param {import('./data.js').TraceData} trace
- */
-function shortVerdict(trace) {
-  return trace.verdict === 'conforms' ? trace.headline.split(', but ')[0] : `inconclusive: ${trace.reason}`;
 }
 
 /** The page for one trace. */
@@ -64,7 +56,7 @@ export class Viewer {
     this.legend = html('div', { class: 'legend' });
     this.extent = html('span', { class: 'extent' });
     this.banner = new Banner({
-      title: trace.title, verdict: trace.findings[0]?.severity === 'warning' && trace.verdict !== 'violates' ? shortVerdict(trace) : '',
+      title: trace.title, verdict: trace.findings[0]?.severity === 'warning' ? trace.verdictLine : '',
       notices: trace.notices, noun: 'finding', choices: trace.findings.map((one) => `${one.name} – ${one.headline}`),
       onChoose: (number) => state.chooseFinding(number), onHelp: () => openHelp(),
     });

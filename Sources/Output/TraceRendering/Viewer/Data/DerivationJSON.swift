@@ -17,6 +17,7 @@ struct DerivationJSON {
     json.member("assuming", step.assumption?.text)
     json.member("toConfirm", step.assumption?.confirmation)
     if step.isRepeated { json.member("isRepeated", true) }
+    if step.isBackground { json.member("isBackground", true) }
     json.objects("lines", step.lines.map(symbols.located)) { json, place in
       json.member("file", lines.number(of: place.file))
       json.member("line", Int(place.line))

@@ -39,8 +39,11 @@ struct ViewerFinding {
     let rest: [ReportedViolation] =
       zip(violations, isFirst).filter(\.1).map { .property($0.0) } + refutations.map { .step($0) }
       + zip(violations, isFirst).filter { !$0.1 }.map { .property($0.0) }
-    let lead = diagnosis.story.map { [ViewerFinding($0, marks, context, words)] } ?? []
-    return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, context, words.sentences) }
+    let lead = ReportedViolation.leading(in: report, diagnosis).asList.filter { _ in diagnosis.story != nil }
+      .map {
+        ViewerFinding(leading: $0, Headline(report, context: context), marks, words.sentences)
+      }
+    return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, words.sentences) }
       + diagnosis.warnings.prefix(maximum).map {
         ViewerFinding($0, in: diagnosis.statistics?.groups ?? [], marks, words)
       }
@@ -55,7 +58,7 @@ struct ViewerFinding {
     story.property = refuted.first { $0.position == story.marks.first { $0.part == .cause }?.position }?.rule
     return [story]
       + result.report.violations.filter { seen.insert($0.property).inserted }.map { violation in
-        var finding = ViewerFinding(.property(violation), ReportContext(result), sentences)
+        var finding = ViewerFinding(.property(violation), sentences)
         let states = result.symbols.behaviors[violation.group]?.states ?? []
         for (i, mark) in finding.marks.enumerated() {
           finding.marks[i].number = states.first { $0.position == mark.position }?.number
@@ -73,7 +76,7 @@ struct ViewerFinding {
     states = behavior.steps.map(\.state).filter { isWhole || needed.contains($0.number) }.map(\.position)
   }
 
-  private init(_ violation: ReportedViolation, _ context: ReportContext, _ sentences: Sentences) {
+  private init(_ violation: ReportedViolation, _ sentences: Sentences) {
     (name, property, group) = (violation.name, violation.rule, violation.group)
     marks = []
     for witness in violation.witnesses {
@@ -90,33 +93,27 @@ struct ViewerFinding {
           sentences: [sentence], location: sentences.location(witness.position),
           statements: [witness.statement]))
     }
+    let says: RuleSentences
+    details = []
     switch violation {
     case .property(let violation):
-      let rule = context.describe(violation.property)
-      headline = sentences.title(of: violation)
-      details =
-        (sentences.alternatives(to: violation).map { [("Values:", $0)] } ?? [])
-        + [("Rule:", "\(rule.sentence) (\(rule.reference)).")]
-    case .step(let refutation):
-      headline = sentences.fault(refutation)
-      details = refutation.nearMisses.prefix(2).map { ("Rule:", sentences.rule($0)) }
+      says = sentences.explanation(of: violation)
+      details = sentences.alternatives(to: violation).map { [("Values:", $0)] } ?? []
+    case .step(let refutation): says = sentences.explanation(of: refutation)
     }
+    headline = says.headline
+    if let cause = says.cause { details.insert(("Cause:", cause), at: 0) }
+    details.append(("Rule:", says.rule))
   }
 
   private init(
-    _ story: ViolationStory, _ cited: StoryMarks, _ context: ReportContext, _ words: StatisticsSentences
+    leading violation: ReportedViolation, _ report: Headline, _ cited: StoryMarks,
+    _ sentences: Sentences
   ) {
-    switch story.subject {
-    case .refutation(let refutation): self.init(.step(refutation), context, words.sentences)
-    case .violation(let violation):
-      self.init(.property(violation), context, words.sentences)
-      let cause = words.cause(of: story)
-      details.insert(
-        (
-          cause?.label ?? "Cause:",
-          cause?.text ?? "the trace proves the violation but does not show its cause."
-        ),
-        at: 0)
+    self.init(violation, sentences)
+    headline = report.sentence
+    if let cause = report.story?.cause {
+      details = [(cause.label, cause.text)] + details.filter { $0.label != "Cause:" }
     }
     marks = cited.all.filter { $0.part != .consequence }
   }
@@ -131,7 +128,8 @@ struct ViewerFinding {
     isViolation = false
     (name, group, headline) = (warning.kind.name, warning.group, words.title(warning))
     details = [
-      ("Evidence:", words.sentence(warning.facts[0])), ("Background:", warning.kind.causes),
+      ("Evidence:", words.sentence(warning.facts[0])),
+      ("Background:", warning.kind.background(isTest: words.sentences.symbols.runKind == .test)),
     ]
     marks = []
     let shown = warning.facts.prefix(Self.evidenceMaximum)

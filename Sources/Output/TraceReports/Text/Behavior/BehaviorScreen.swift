@@ -76,15 +76,11 @@ struct BehaviorScreen {
   /// The verdict, the model checker's verdict, and the mapping to fill in.
   private func beginning(_ limits: ScreenLimits) -> [TextPage] {
     let verdict = section { page in
-      let word: [TextSpan] =
-        switch whole.report.verdict {
-        case .violates:
-          [TextSpan("VIOLATES", .violated), TextSpan(account.violation?.name ?? "Raft", .heading)]
-        case .conforms: [TextSpan("CONFORMS", account.behavior.failure == nil ? .held : .heading)]
-        case .inconclusive: [TextSpan("INCONCLUSIVE", .undecided)]
-        }
-      page.flow(word + [TextSpan("– \(account.headline)")], hanging: 4)
-      FirstScreen(whole, limits: limits).writeUnread(to: &page)
+      page.flow(Headline(whole.report, context: whole.context).spans, hanging: 4)
+      let input = InputAccount(whole.report, context: whole.context, nameWidth: page.width / 2)
+      for remark in input.indecision.asList + input.caveats(atMost: limits.remarks) {
+        page.paragraph(remark, .undecided, indent: 2, hanging: 4)
+      }
     }
     let mapping = section { page in
       guard needsMapping, let draft = account.behavior.mappingDraft else { return }
@@ -159,7 +155,7 @@ struct BehaviorScreen {
   }
 
   private func write(_ findings: [(label: String, text: String)], to page: inout TextPage) {
-    for (label, text) in findings { page.flow([TextSpan(label, .heading), TextSpan(text)], hanging: 2) }
+    for (label, text) in findings { page.labelled(label, text, label == "Cause:" ? .heading : .plain) }
   }
 
   private func write(_ text: String, to page: inout TextPage) {
@@ -171,11 +167,6 @@ struct BehaviorScreen {
   }
 
   private func joined(_ sections: [TextPage]) -> TextPage {
-    section { page in
-      for section in sections where section.height > 0 {
-        if page.height > 0 { page.blank() }
-        page.append(section)
-      }
-    }
+    TextPage(width: whole.options.width, joining: sections)
   }
 }

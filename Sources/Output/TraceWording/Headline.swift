@@ -1,0 +1,93 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// The opening words of a report, which are also the title of every other output.
+package struct Headline {
+  /// The report's first word.
+  package let word: String
+  /// The violated property, or "Raft"; nil if nothing is violated.
+  package private(set) var name: String?
+  /// The text after the dash of the first line, without a full stop.
+  package private(set) var clause = ""
+  /// The sentence below the first line; nil if that line says all.
+  package private(set) var finding: String?
+  /// Nil unless the report is about the state of a cluster.
+  package private(set) var cluster: ClusterAccount?
+  package private(set) var story: RunStory?
+  package let behavior: BehaviorAccount?
+  package let assessment: Assessment
+  private var tone = TextTone.undecided
+
+  package init(_ result: CheckResult) { self.init(result.report, context: ReportContext(result)) }
+
+  package init(_ report: CheckReport, context: ReportContext) {
+    let diagnosis = context.diagnosis(of: report)
+    word = report.verdict.rawValue.uppercased()
+    behavior = BehaviorAccount(report, context: context)
+    let hasHistory = behavior == nil && Self.hasOneHistory(report)
+    let account =
+      hasHistory && context.symbols.runKind != .test ? ClusterAccount(report, context: context) : nil
+    assessment = Assessment(report, context: context, account: account)
+    if behavior == nil { story = RunStory(report, context: context) }
+    switch report.verdict {
+    case .violates:
+      let violation = behavior?.violation ?? ReportedViolation.leading(in: report, diagnosis)
+      (name, tone) = (violation?.name ?? "Raft", .violated)
+      clause = behavior?.headline ?? story?.headline ?? ""
+      return
+    case .conforms:
+      clause = behavior?.headline ?? Self.conformity(of: report, context, diagnosis)
+      tone = behavior.map { $0.behavior.failure == nil ? .held : .heading } ?? assessment.tone
+    case .inconclusive:
+      clause = behavior?.headline ?? InconclusiveReason(report, context: context)?.clause ?? ""
+    }
+    guard hasHistory else { return }
+    if story == nil { cluster = account }
+    finding =
+      cluster?.sentence ?? story.map { "\($0.headline)." }
+      ?? diagnosis.notableWarnings.first?.sentence(StatisticsSentences(context))
+      ?? DeviationSentences.summary(of: report).map { "The trace has \($0)." }
+  }
+
+  package var state: ClusterAccount.State? { cluster?.state }
+
+  /// What the check found.
+  package var sentence: String { finding ?? clause }
+
+  /// The first line.
+  package var verdict: String { spans.map(\.text).joined(separator: " ") }
+
+  package var spans: [TextSpan] {
+    [TextSpan(word, tone)] + name.map { TextSpan($0, .heading) }.asList
+      + (clause.isEmpty ? [] : [TextSpan("– \(clause)")])
+  }
+
+  /// The sentence after the word of the state, if there is one.
+  package var title: String { state.map { "\($0.word): \(sentence)" } ?? sentence }
+
+  /// False if the files may be of separate runs or clusters, which have no common state.
+  private static func hasOneHistory(_ report: CheckReport) -> Bool {
+    switch report.reservation {
+    case .separateRuns?, .undecidedRestart?: false
+    default: true
+    }
+  }
+
+  private static func conformity(of report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis)
+    -> String
+  {
+    let open = diagnosis.leadingIncident == nil ? diagnosis.notableWarnings : diagnosis.unexplainedWarnings
+    let isSuspected = open.contains { $0.kind.category == .suspectedViolation }
+    let count = report.properties.count
+    let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
+    let claim =
+      switch (report.isRestricted && count > 0, isSuspected) {
+      case (false, false): "no safety violation"
+      case (false, true): "no proven safety violation"
+      case (true, false): "no violation of \(chosen)"
+      case (true, true): "no proven violation of \(chosen)"
+      }
+    if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
+    return report.serversInParts.isEmpty ? claim : "\(claim) where the order is known"
+  }
+}
