@@ -23,25 +23,16 @@ struct FirstScreenTests {
       fixture.text() == """
         VIOLATES Raft – n2 voted twice in term 1
 
-        Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
-          Rule: a server casts at most one vote per term (Raft §5.2, Figure 2):
-            expected n1, found n3. [voteIsKept]
-          Rule: a server restarts with the vote that it had on disk
-            (Raft Figure 2, persistent state):
-            expected n1, found n3. [restartKeepsVote]
+          all.ndjson:17  n2 votes for n1 in term 1.
+          all.ndjson:25  n2 receives n3's RequestVote for term 1: its log is empty.
+        > all.ndjson:26  n2's vote in term 1 is for n3.
+          all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
-          all.ndjson:17  n2 votes for n1 in term 1                                 proof
-          all.ndjson:25  n2 receives n3's RequestVote for term 1: its log is       proof
-                         empty
-          all.ndjson:26  n2's vote in term 1 is for n3                             cause
+        Cause: n2 voted for n3, although it had already voted for n1 in term 1.
+        Rule: A server casts at most one vote per term (Raft §5.2, Figure 2).
+        Also violated: ElectionSafety, OneVotePerTerm
 
-        Violated here or later:
-          all.ndjson:34  ElectionSafety: n1 and n3 were both elected leader in term 1
-          all.ndjson:34  OneVotePerTerm: n1 and n3 were both elected leader in term 1
-
-        Read all.ndjson (40 lines, 18,204 events). Replayed 26 events against Raft's
-        rules. 2 properties are violated (--details).
-
+        Read 18,204 events.
         Next: raft-trace minimize -o small.ndjson all.ndjson
 
         """)

@@ -40,7 +40,10 @@ extension RunStory {
       describe(deviation)
     } else if failed.isEmpty {
       if report.verdict == .conforms { opening.append("The check found no wrong step.") }
-      opening += Self.leaders(of: groups, words).asList
+      // The table below the headline shows a single leader at a glance.
+      if opening.isEmpty || groups.flatMap(\.history.leaderships).count > 1 {
+        opening += Self.leaders(of: groups, words).asList
+      }
     }
     headline = String(opening.joined(separator: " ").dropLast())
     alsoSeen = (warnings.map { $0.sentence(words) } + deviations.map(\.brief)).uniqued

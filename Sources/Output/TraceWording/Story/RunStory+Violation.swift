@@ -111,6 +111,11 @@ extension StatisticsSentences {
     switch (step.content, story.refutation) {
     case (.restart(let state), _) where state.votedFor == .known(nil) && story.isAboutKeptVote:
       return "\(who) restarts\(sentences.phrase(state.term, after: "in")) without a vote"
+    case (.statement(.sent(let message)), _) where story.breaks(.leaderHasVotes):
+      return
+        "\(who) acts as leader\(sentences.phrase(message.term, after: "of")) and sends \(message.body.type.title)"
+    case (.statement(.commitIs(let index)), _) where story.breaks(.commitDoesNotFall):
+      return "\(who) lowers its commit index to \(index)"
     case (.statement(.commitIs(let index)), _): return "\(who)'s commit index is now \(index)"
     case (.statement(.committed(let index, _)), _):
       if case .commitFell? = story.clash { return "\(who) lowers its commit index to \(index)" }
@@ -164,11 +169,15 @@ extension ViolationStory {
     if case .violation(let violation) = subject { violation.clash } else { nil }
   }
 
+  fileprivate func breaks(_ rule: ReplayRequirement) -> Bool {
+    refutation?.nearMisses.first?.requirement == rule
+  }
+
   fileprivate var isAboutKeptVote: Bool {
     if case .voteForgotten? = clash {
       true
     } else {
-      refutation?.nearMisses.first?.requirement == .restartKeepsVote
+      breaks(.restartKeepsVote)
     }
   }
 }

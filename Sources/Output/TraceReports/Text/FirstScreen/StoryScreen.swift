@@ -21,7 +21,12 @@ struct StoryScreen {
   var details: [TextPage] {
     guard let story = frame.headline.story else { return [] }
     guard isViolation else { return [frame.section { $0.paragraph(story.testerFaults ?? "") }] }
-    return [steps(of: story, .unlimited), frame.section { writeCause(of: story, to: &$0) }]
+    let proof = Set(
+      ReportedViolation.leading(in: frame.report, frame.diagnosis)?.witnesses.map(\.position) ?? [])
+    let addsLines = !proof.isSuperset(of: story.steps.compactMap(\.line))
+    return (addsLines ? [steps(of: story, .unlimited)] : []) + [
+      frame.section { writeCause(of: story, to: &$0) }
+    ]
   }
 
   private func body(_ limits: ScreenLimits) -> [TextPage] {
