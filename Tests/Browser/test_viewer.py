@@ -210,7 +210,7 @@ def test_links_to_a_step(page, viewer):
 
 def test_timeline_zooms_and_selects(page, viewer):
     page.goto(viewer(*LEADER_KILLED))
-    expect(page.locator("h1")).to_have_text("CONFORMS no safety violation; the leader changed twice")
+    expect(page.locator("h1")).to_contain_text("All servers were shut down on request")
     canvas = page.locator("canvas")
     whole = canvas.screenshot()
     press(page, "+", "+")

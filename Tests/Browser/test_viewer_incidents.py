@@ -34,9 +34,9 @@ def test_opens_on_the_final_state_the_incidents_and_the_leaders(page, viewer):
     page.goto(viewer(*PARTITION))
     expect(page.locator(".final-state").last).to_contain_text("The cluster refuses writes")
     quota = page.locator(".incident").first
-    for words in ["ongoing", "the database reached its quota", "Cause:", "To fix it:"]:
+    for words in ["ongoing", "the database has reached its size quota", "Cause:", "To fix it:"]:
         expect(quota).to_contain_text(words)
-    expect(page.locator(".incident.ended")).to_contain_text("network partition")
+    expect(page.locator(".incident.ended")).to_contain_text("cut off from the other servers")
     expect(page.locator("table.leaders tbody").last).to_contain_text("n1")
     expect(page.locator(".diagram")).to_be_hidden()
 
