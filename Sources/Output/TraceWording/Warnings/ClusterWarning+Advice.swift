@@ -16,6 +16,12 @@ extension WarningKind {
     switch self {
     case .splitCluster, .clusterRecreated:
       "If the test does not wipe the servers on purpose, check that a restart loads the saved term, vote and log."
+    case .suspectedTwoLeaders:
+      "Check that a server votes once per term, and that a candidate ignores replies from an earlier term (Raft §5.2)."
+    case .suspectedSecondVote:
+      "Check that votedFor is cleared only when the term rises, and that it survives a restart (Raft Figure 2)."
+    case .suspectedDivergence:
+      "Check the up-to-date test for votes, and that a leader commits only entries of its own term (Raft §5.4)."
     case .suspectedLostWrites:
       "Check that entries are saved before they are acknowledged, and that a voter refuses a candidate whose log is behind its own (Raft §5.4.1)."
     case .panic, .serverError, .writesRefused:
