@@ -30,6 +30,7 @@ struct ReadmeTests {
       let outcome = try sandbox.run(command.contains("--serve") ? Self.interrupted(command) : command)
       let isViolation = outcome.status == 1 && outcome.output.hasPrefix("VIOLATES ")
       #expect(outcome.status == 0 || isViolation, "$ \(command)\n\(outcome)")
+      #expect(!outcome.errors.contains("skipped"), "$ \(command)\n\(outcome.errors)")
     }
     let makefile = try PackageFile.text("Makefile")
     for line in indented where line.hasPrefix("make ") {
@@ -58,7 +59,7 @@ struct ReadmeTests {
     }
     let sandbox = try Sandbox()
     try #require(fences.count == 2)
-    for (fence, summary) in zip(fences, ["Checked the messages", "Replayed"]) {
+    for (fence, summary) in zip(fences, ["They show the messages", "Each step was checked"]) {
       try sandbox.write(fence, to: "trace.ndjson")
       let outcome = try sandbox.run("raft-trace check --fail-on warning trace.ndjson")
       #expect(outcome.status == 0 && outcome.output.contains(summary), "\(outcome)")
