@@ -27,7 +27,7 @@ struct AdviceTests {
     ("etcd-late-heartbeats", "up to 57.9 ms", "up to 100 ms"),
     ("etcd-majority-damaged", "snapshot restore", "member remove"),
     ("etcd-member-copied", "two servers used the same name, ID or address", "member remove"),
-    ("etcd-only-member-terminated", "was shut down on request", "remove"),
+    ("etcd-only-member-terminated", "who sent the signal", "remove"),
     ("etcd-wal-owned-by-root", "`chown -R USER DATA_DIR`", "amaged"),
     ("k3s-address-changed", "address of the server has changed", "peers file"),
     ("nats-disk-filled", "stopped Raft, because its disk is full", "is down"),

@@ -262,7 +262,8 @@ struct CauseTests {
     }
     let text = try report(lines.joined(separator: "\n"), "stats --details").text
     #expect(text.contains("0 3 3, 2 s, 8 s 0") && text.contains("03-04 06:00"), "\(text)")
-    #expect(text.contains(":4 like “slow fdatasync took=1s"), "line 4 took 4 s, so its words are not these")
+    #expect(
+      text.contains(":4 a line like “slow fdatasync took=1s"), "line 4 took 4 s, so its words are not these")
   }
 
   @Test func theGuideListsEveryCause() throws {

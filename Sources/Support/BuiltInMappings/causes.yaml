@@ -991,7 +991,7 @@
   effect: stops
   summary: shut down on request
   says: "{subject} was shut down on request."
-  confirm: Find out from the supervisor's log who stopped {subject}.
+  confirm: Find out from the supervisor's log who sent the signal or the request that stopped {subject}.
   repair:
     - step: Start {subject} again.
       requires: subjectNotRunning
@@ -1036,7 +1036,7 @@
 
 - name: Paused
   effect: slows
-  summary: the process stalled
+  summary: stalled
   says: "{subject} stalled."
   confirm: On {subject}, look for a stalled disk, CPU throttling, swapping, a long garbage collection or a VM pause at that time.
   words:
@@ -1051,7 +1051,7 @@
 
 - name: NetworkPartition
   effect: silent
-  summary: network partition
+  summary: a network partition
   says: "{subject} [is|was] cut off from the other servers."
   confirm: Test the peer port between {subject} and the other servers in both directions, with `nc -vz HOST PORT`.
   repair: Repair the network or the firewall rule. The servers reconnect by themselves.
@@ -1074,6 +1074,7 @@
       - context canceled
       - server shutdown
     consul: ["bootstrap = true: do not enable", "bootstrap_expect > 0: expecting", "agent.http:*no path to datacenter", check socket connection failed, check is now critical]
+    consul nomad: ["unrecognized rpc byte*byte=71"]
     etcd:
       - not cryptographically signed
       - automatically generate certificates
@@ -1196,7 +1197,7 @@
   effect: silent
   role: operation
   summary: failed connections
-  says: Connections or requests from {reporter} to {subject}{at} [fail|failed].
+  says: "{reporter} [fails|failed] to reach {subject}{at}."
   confirm: Check that a process listens at the address of {subject}, and that {reporter} can reach the port.
   words:
     any:
@@ -1304,7 +1305,7 @@
 
 - name: LateHeartbeats
   effect: slows
-  summary: the leader sent heartbeats late
+  summary: late heartbeats
   says: "{subject} [sends|sent] its heartbeats late. The usual reason is a slow disk or too little CPU."
   confirm: Check the disk latency and the CPU of {subject}.
   repair: Give {subject} a faster disk or more CPU, or raise the heartbeat interval and the election timeout.

@@ -87,8 +87,14 @@ extension Situation {
     guard let worst, worst.impact != .none, !worst.isPlanned, worst.cause != Cause.loopbackAddress else {
       return
     }
+    // A writer that never names itself may be the leader that it names, unless it logs errors about that leader.
+    let leader =
+      group.servers.contains { group.symbols.isNamedByFile($0.server) }
+      ? ledger.all(.leads).last?.subject : nil
+    let possibleWriter = ledger.all(.reported).contains { $0.subject == leader } ? nil : leader?.server
     let members = group.withoutLog.filter {
-      history.server($0)?.state != .removed && !group.symbols.lifetimes.formerServers.contains($0)
+      $0 != possibleWriter && history.server($0)?.state != .removed
+        && !group.symbols.lifetimes.formerServers.contains($0)
         && !evidence.writers.contains($0) && !group.symbols.isDoubtful($0)
     }
     // An address may be that of a member, or of the server of a file that never names itself.

@@ -104,7 +104,7 @@ struct CauseSentence {
     let isNamedByAddress =
       cause.says.contains("{subject}") && subjects.contains { words.name($0) == address.map(words.quotation) }
     var (subject, reporter) = (words.names(subjects), words.names(reporters))
-    var template = template
+    var template = isPlural(subjects) ? template.replacing("host name of", with: "host names of") : template
     if isMutual {
       template = template.replacing("between {reporter} and {subject}", with: "between {reporter}")
       let isSubjectFirst = template.drop { $0 != "{" }.hasPrefix("{subject}")

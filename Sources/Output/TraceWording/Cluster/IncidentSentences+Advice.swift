@@ -35,7 +35,11 @@ extension IncidentSentences {
   private var steps: [Plan.Step] {
     let isOver =
       !incident.isOngoing && incident.isEndShown && ![.lostState, .split].contains(incident.impact)
-    return isOver ? [] : incident.plan.steps
+    // The loss of leadership is a moment, and only a successor shows recovery.
+    let lacksSuccessor =
+      incident.impact == .leaderChange
+      && !incident.effects.contains { ($0.fact as? ClusterHistory.LeadershipEnd)?.successor != nil }
+    return isOver && !lacksSuccessor ? [] : incident.plan.steps
   }
 
   private var repairSteps: [String] { steps.filter { $0.kind != .confirm }.map(sentence) }

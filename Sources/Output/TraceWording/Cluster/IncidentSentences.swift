@@ -3,6 +3,8 @@ package import TraceFormat
 
 /// The sentences about one incident: what happened, why, which line shows it, and what to do.
 package struct IncidentSentences {
+  private static let inferredLinkFaults = ["NetworkPartition", "NotListening"]
+
   let incident: Incident
   let words: StatisticsSentences
 
@@ -39,7 +41,9 @@ package struct IncidentSentences {
   package var reason: String? { incident.cause.map { Self.reason($0, isGuess: incident.isGuess, words) } }
 
   package static func reason(_ cause: Cause, isGuess: Bool, _ words: StatisticsSentences) -> String {
-    (isGuess ? "probably " : "") + words.escaped(cause.summary)
+    // How a connection failed is logged, even if its effect is a guess.
+    let isLogged = cause.effect.isNetworkFailure && !inferredLinkFaults.contains(cause.name)
+    return (isGuess && !isLogged ? "probably " : "") + words.escaped(cause.summary)
   }
 
   private func statement(isGuess: Bool) -> CauseSentence? {
@@ -65,6 +69,12 @@ package struct IncidentSentences {
 
   /// An incident that is over, with the change of leader that it led to.
   package var past: String {
+    if let shortage = incident.evidence.all(ClusterHistory.VoterShortage.self).first {
+      let reason = statement(isGuess: false)?.clause() ?? "\(words.names(shortage.down)) were down"
+      let because = incident.isGuess && !shortage.isGuess ? "probably because" : "because"
+      return "The cluster \(shortage.isGuess ? "probably " : "")had no quorum for at least "
+        + "\(DurationWords.whole(shortage.atLeast)), \(because) \(reason)."
+    }
     let end = incident.evidence.all(Failover.self).first?.end
     let successor = end.flatMap { $0.successor?.leader == $0.server ? nil : $0.successor?.leader }
     let takeover = successor.map { "\(words.name($0)) took over" }
@@ -101,10 +111,13 @@ package struct IncidentSentences {
       return nil
     }
     if claim.kind == .leadershipEnded {
-      let isSilent = incident.cause == nil && (claim.fact as? ClusterHistory.LeadershipEnd)?.reason == .silent
-      return isSilent
-        ? "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
-        : "\(words.names(victims)) lost leadership"
+      switch (claim.fact as? ClusterHistory.LeadershipEnd)?.reason {
+      case .silent? where incident.cause == nil:
+        return "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
+      default:
+        return
+          "\(words.names(victims)) \(incident.cause?.name == "FollowersSilentAtOnce" ? "stepped down" : "lost leadership")"
+      }
     }
     if claim.kind == .noQuorum {
       return "the cluster \(claim.isGuess ? "probably " : "")\(incident.isOngoing ? "has" : "had") no quorum"
@@ -121,6 +134,9 @@ package struct IncidentSentences {
     }
     let isGuess = incident.isGuess && !effect.contains("probably")
     guard var statement = statement(isGuess: false), !incident.restatesEffect else { return effect }
+    if incident.impact == .down, statement.cause == Cause.killed, incident.isEffectGuess, incident.isOngoing {
+      return "\(effect) after a crash or a kill"
+    }
     let named =
       effect.lowercased().hasPrefix(words.names(incident.victims).lowercased()) ? incident.victims : []
     let because = isGuess ? "probably because" : "because"
@@ -150,12 +166,20 @@ package struct IncidentSentences {
     return "\(effect), \(because) \(statement.clause(after: named))"
   }
 
-  /// Whether the cause says all that "reports errors" or "is unreachable" would.
+  /// Whether the cause says all that the effect would.
   private var isToldByCause: Bool {
-    guard Set(incident.victims) == Set(incident.culprits) else { return false }
-    if incident.impact == .failing { return !incident.effects.contains { $0.fact is ServerNote } }
-    return incident.impact == .cutOff
-      && ["NetworkPartition", "NotListening"].contains(incident.cause?.name ?? "")
+    guard let cause = incident.cause else { return false }
+    let isOwn = Set(incident.victims) == Set(incident.culprits)
+    switch incident.impact {
+    case .failing:
+      return cause.name == "RaftStopped" || isOwn && !incident.effects.contains { $0.fact is ServerNote }
+    case .lostState: return isOwn && cause.name == "EmptyDataDirectory"
+    case .down: return isOwn && cause.name == "SealedOnRequest"
+    case .cutOff:
+      let namesBothEnds = ["{subject}", "{reporter}"].allSatisfy { cause.says.contains($0) }
+      return isOwn ? Self.inferredLinkFaults.contains(cause.name) : namesBothEnds && incident.isCauseLogged
+    default: return false
+    }
   }
 
   /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
@@ -213,7 +237,7 @@ extension DurationWords {
   package static func about(_ nanoseconds: Int64) -> String { "about \(whole(nanoseconds, isNearest: true))" }
 
   /// A duration in the largest unit of which it has two, rounded down unless `isNearest`.
-  fileprivate static func whole(_ nanoseconds: Int64, isNearest: Bool = false) -> String {
+  static func whole(_ nanoseconds: Int64, isNearest: Bool = false) -> String {
     let units: [(seconds: Int64, name: String)] = [(86_400, "days"), (3600, "h"), (60, "min"), (1, "s")]
     guard let unit = units.first(where: { nanoseconds / Interval.second >= 2 * $0.seconds }) else {
       return rough(nanoseconds)

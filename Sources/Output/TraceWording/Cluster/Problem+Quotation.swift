@@ -39,7 +39,7 @@ extension Problem {
         message.replaceSubrange(token.startIndex..<token.endIndex, with: words.name(server))
       }
     }
-    return hasEarlierText ? "like “\(message)”" : "“\(message)”"
+    return hasEarlierText ? "a line like “\(message)”" : "“\(message)”"
   }
 }
 

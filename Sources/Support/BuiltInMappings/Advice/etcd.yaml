@@ -235,14 +235,14 @@ advice:
 
   Killed:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
-    confirm: Run `etcdctl endpoint status --endpoints=URL` to see whether {subject} is back. On its host, look for an OOM kill in `dmesg -T`.
+    confirm: On {subject}, look for an OOM kill in `dmesg -T`. Run `etcdctl endpoint status --endpoints=URL` to see whether the server is back.
     repair:
       - step: Start {subject} with its data directory.
         requires: subjectNotRunning
 
   ShutDown:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
-    confirm: On {subject}, run `journalctl -u etcd` or `kubectl describe pod NAME` to see who stopped it and whether it is back.
+    confirm: On {subject}, run `journalctl -u etcd` or `kubectl describe pod NAME` to see who sent the signal, and whether etcd is back.
     repair:
       - step: Start {subject} with its data directory.
         requires: subjectNotRunning

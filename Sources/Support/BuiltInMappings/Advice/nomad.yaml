@@ -234,7 +234,7 @@ advice:
 
   Killed:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
-    confirm: Run `nomad server members` on a peer to see whether {subject} is back. On its host, look for an OOM kill in `dmesg -T`.
+    confirm: On {subject}, look for an OOM kill in `dmesg -T`. Run `nomad server members` on a peer to see whether the server is back.
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning

@@ -152,7 +152,7 @@ advice:
     source: https://www.rabbitmq.com/docs/upgrade#rabbitmq-version-upgradability
     confirm: Compare `rabbitmqctl version` on all hosts, and run `rabbitmqctl list_feature_flags` on a running node.
     repair:
-      - Run {subject} with the same version as the other nodes.
+      - Run the same version on all nodes.
       - Before an upgrade, run `rabbitmqctl enable_feature_flag all` on the old version, which cannot be undone. Skip no release series that the upgrade guide requires.
   Downgrade:
     source: https://www.rabbitmq.com/docs/upgrade#downgrades

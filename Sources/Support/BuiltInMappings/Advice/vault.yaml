@@ -224,7 +224,7 @@ advice:
 
   Killed:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
-    confirm: Run `vault status -address=URL` to see whether {subject} is back and unsealed. On its host, look for an OOM kill in `dmesg -T`.
+    confirm: On {subject}, look for an OOM kill in `dmesg -T`. Run `vault status -address=URL` to see whether the server is back and unsealed.
     repair:
       - step: Start {subject} with the same storage `path`, and run `vault operator unseal` on it unless it unseals itself.
         requires: subjectNotRunning
