@@ -22,7 +22,7 @@ struct AdviceTests {
     ("consul-recovered", "10.7.2.5:8300 leads term 6", "To fix it"),
     ("consul-peer-stopped", "whether Consul is running", "To fix it"),
     ("consul-peer-stopped", "/operate-consul/recovery-outage ", "disaster-recovery"),
-    ("etcd-added-member-never-started", "a new voter never joined", "member remove"),
+    ("etcd-added-member-never-started", "added as a voter but never seen to answer", "member remove"),
     ("etcd-downgraded", "Start n1 with the version that it ran before", "empty"),
     ("etcd-late-heartbeats", "up to 57.9 ms", "up to 100 ms"),
     ("etcd-majority-damaged", "snapshot restore", "member remove"),
@@ -46,7 +46,7 @@ struct AdviceTests {
   func recordedSituation(folder: String, said: String, unsaid: String) throws {
     let output = try Sandbox().run("cd Tests/Fixtures/Advice/\(folder) && raft-trace check *").output
     #expect(words(output).contains(said) && !words(output).contains(unsaid), "\(output)")
-    let hasSeveralFaults = output.ranges(of: "To confirm it:").count > 1
+    let hasSeveralFaults = output.contains("\nAlso:")
     #expect(output.count { $0 == "\n" } <= (hasSeveralFaults ? 36 : 24), "\(output)")
   }
 

@@ -85,7 +85,7 @@ struct CauseTests {
     let text = words(output)
     for phrase in said + ["To confirm it:"] { #expect(text.contains(phrase), "\(output)") }
     #expect(!text.contains(unsaid), "\(output)")
-    let hasSeveralFaults = output.ranges(of: "To confirm it:").count > 1
+    let hasSeveralFaults = output.contains("\nAlso:")
     #expect(output.count { $0 == "\n" } <= (hasSeveralFaults ? 36 : 24), "\(output)")
   }
 
