@@ -16,7 +16,7 @@ struct CommandInput {
     files = try InputFiles(paths, options: options) { output?.inputs(among: $0) ?? $0 }
     protected = ProtectedFiles(inputs: paths + files.paths + mappings, isForced: output?.isForced ?? false)
     if let output { try protected.requireUnprotected(output.path) }
-    for omission in files.omissions { Console.say("raft-trace: \(omission)") }
+    for omission in files.omissions.compactMap(\.notable) { Console.say("raft-trace: \(omission)") }
   }
 
   /// Reads the trace to its end, reports what could not be read, and returns the exhausted input.

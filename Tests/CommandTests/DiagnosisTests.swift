@@ -11,7 +11,7 @@ struct DiagnosisTests {
 
   @Test(arguments: [
     (
-      "check-silent-on-outage", "check", "192.0.2.44:8107:8108 was not a voter in the Raft configuration",
+      "check-silent-on-outage", "check", "192.0.2.44:8107:8108 is not a voter in the Raft configuration",
       "VIOLATES"
     ),
     ("disruptor-named-by-uuid", "stats", "higher term from cat.example:8201", "33333333"),
@@ -40,7 +40,7 @@ struct DiagnosisTests {
 
   @Test(arguments: [
     ("json", #""name": "NotAMember""#, #""name": "NotAMember""#),
-    ("markdown", "(`NotAMember`)", "(`NotAMember`)"),
+    ("markdown", "[NotAMember]", "[NotAMember]"),
     ("sarif", #""level": "warning""#, #""level": "error""#),
     ("junit", "<system-out>warning:", #"failures="1""#),
   ])
@@ -75,7 +75,7 @@ struct DiagnosisTests {
       "raft-trace check --fail-on warning --since 06:52:24 samples/etcd-leader-killed/n?.log")
     #expect(late.status == 0)
     #expect(
-      late.output.contains("transferred leadership") && !late.output.contains("first election"), "\(late)")
+      late.output.contains("transferred its leadership") && !late.output.contains("crashed"), "\(late)")
     #expect(try sandbox.run("raft-trace check --until 06:00 samples/etcd-two-leaders/n?.log").status == 1)
     let bad = try sandbox.run("raft-trace check --since noon \(Self.stuck)")
     #expect(bad.status == 64 && bad.errors.contains("07:00"), "\(bad)")
@@ -94,7 +94,8 @@ struct DiagnosisTests {
     let follower = #"[INFO]  raft: entering follower state: follower="Node at ant:8300 [Follower]" leader="#
     try sandbox.write(
       "2031-03-02T10:00:00.100Z \(follower)\n2031-03-02T10:00:07.200Z \(line)\n", to: "ant.log")
-    let outcome = try sandbox.run("raft-trace check ant.log")
+    #expect(try sandbox.run("raft-trace check ant.log").output.contains("ant.log:2"))
+    let outcome = try sandbox.run("raft-trace check --details ant.log")
     #expect(
       outcome.output.contains("[\(warning)]") && outcome.output.contains("10:00:07.200  ant.log:2"),
       "\(outcome)")

@@ -13,8 +13,8 @@ struct LostQuorumTests {
     (
       "tally",
       [
-        "cannot reach maple-1 and maple-2, which leaves it no majority of the 3 voters",
-        "Also missing: maple-1 (connection refused)",
+        "cannot reach maple-1 and maple-2", "needs 2 of the 3 voters",
+        "maple-1 refuses connections",
       ],
       "8201 is unreachable"
     ),
@@ -22,22 +22,28 @@ struct LostQuorumTests {
       "../Reports/quote-shows-prefix-not-message", ["server 5 needs 2 of at most 3 voters"],
       "the cluster has no"
     ),
-    ("two-voters", ["no leader: no route to host", "no majority of the 2 voters"], "Also seen"),
-    ("elected-learner", ["vc leads term 5 and va is unreachable"], "no quorum"),
+    ("two-voters", ["no leader, because 3fa1c07be2d94a15 has no route", "needs both voters"], "Also seen"),
+    ("elected-learner", ["vc leads term 5", "va is unreachable"], "no quorum"),
     ("no-voters", ["k7.log:4 server 7 could not start an election because it knows no voters"], "CONFORMS"),
     (
       "two-cluster-ids",
       [
-        "m3 has no leader", "The cluster ID of m1 and m2 differed",
-        "m1 and m2 are in another cluster, in which m2 leads term 3",
+        "m3 is outside the cluster", "m1 and m2 reject its cluster ID",
+        "m1 and m2 form the cluster, in which m2 leads term 3",
       ],
       "add the log"
     ),
-    ("three-faults", ["at most 2 of 5 voters", "Cause: n5 shut down", "Start n5"], "Also seen"),
+    (
+      "three-faults", ["n3, n4 and n5 are out", "3 of the 5 voters", "Cause: n5 was shut down", "Start n5"],
+      "Also seen"
+    ),
     ("stalling-leaders", ["probably keeps losing its leader (5 times", "stalled"], "was unreachable"),
     (
       "down-and-starved",
-      ["losing its leader (8 times", "n3 sent its heartbeats late", "n2 is down: read-only"], "n3 is down"
+      [
+        "losing its leader (8 times", "n3 sends its heartbeats late",
+        "n2 is down, because it cannot write to a read-only",
+      ], "n3 is down"
     ),
   ])
   func report(folder: String, said: [String], unsaid: String) throws {

@@ -76,25 +76,25 @@ struct RecoveryTests {
 
   @Test("The same wipe of all servers at once is a new lifetime, also without terms")
   func wipeWithoutTerms() throws {
-    #expect(try check("nats-wipe-all").text.contains("the cluster was re-created"))
+    #expect(try check("nats-wipe-all").text.contains("The cluster was re-created"))
   }
 
   @Test(
     "Two lifetimes that run at the same time are the first incident",
     arguments: [
-      ("ovn-founder-wiped", "the cluster is split in two"),
-      ("etcd-founder-alone", "the cluster is split in two"),
-      ("etcd-force-beside-majority", "the cluster is probably split in two"),
+      ("ovn-founder-wiped", "The cluster is split in two"),
+      ("etcd-founder-alone", "The cluster is split in two"),
+      ("etcd-force-beside-majority", "The cluster is probably split in two"),
     ])
   func split(run: String, headline: String) throws {
     let (text, status) = try check(run, "--fail-on SplitCluster *.gz")
-    #expect(text.hasPrefix("CONFORMS – no safety violation, but \(headline)"), "\(text)")
+    #expect(text.hasPrefix("CONFORMS – no safety violation FAULT \(headline)"), "\(text)")
     #expect(status != 0)
   }
 
   @Test("Two databases on the same hosts are two clusters")
   func twoDatabases() throws {
-    let (text, status) = try check("ovn-northbound-and-southbound")
+    let (text, status) = try check("ovn-northbound-and-southbound", "--details *.gz")
     #expect(status == 0)
     #expect(text.contains("Cluster of n1-sb, n2-sb and n3-sb"))
     #expect(!text.contains("also led") && !text.contains("lifetime"))

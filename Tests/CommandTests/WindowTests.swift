@@ -34,8 +34,8 @@ struct WindowTests {
     let lines = [compaction(at: "01:00:00"), compaction(at: "23:00:00")]
     let text = try screen(["n1": lines, "n2": [compaction(at: "02:00:00")]])
     #expect(
-      text.contains(
-        "No incident was found in these etcd logs, from 2026-03-01 01:00:00 to 2026-03-01 23:00:00."))
+      ["NO FAULT", "2026-03-01 23:00:00", "2 etcd logs that span 22 hours"].allSatisfy(text.contains),
+      "\(text)")
   }
 
   @Test(arguments: [
@@ -50,7 +50,8 @@ struct WindowTests {
     ),
   ])
   func routineLinesShowTheProgram(program: String, line: String) throws {
-    #expect(try screen(["n1": [line]]).contains("No incident was found in this \(program) log"))
+    let text = try screen(["n1": [line]])
+    #expect(text.contains("NO FAULT") && text.contains("1 \(program) log"), "\(text)")
   }
 
   @Test(arguments: ["n1.etcd.svc", "10.0.0.1"])
@@ -66,7 +67,7 @@ struct WindowTests {
   func oneSlowRequestMattersOnlyAtTheEnd(end: String, matters: Bool) throws {
     let slow =
       #"{"level":"warn","ts":"2026-03-01T10:00:00.100Z","caller":"etcdserver/util.go:170","msg":"apply request took too long","took":"148ms"}"#
-    #expect(try screen(["n1": [slow, compaction(at: end)]]).contains("slow requests") == matters)
+    #expect(try screen(["n1": [slow, compaction(at: end)]]).contains("took too long") == matters)
   }
 
   @Test func anExitShowsWhichLogIsThatOfTheLostPeer() throws {
@@ -87,7 +88,7 @@ struct WindowTests {
       echo 'Mar 01 10:00:00 h1 etcd[812]: \(compaction(at: "10:00:00"))' >> in
       raft-trace check in
       """)
-    #expect(outcome.output.contains("No incident was found in this etcd log"), "\(outcome)")
+    #expect(outcome.output.contains("NO FAULT") && outcome.output.contains("1 etcd log"), "\(outcome)")
   }
 
   @Test func aFileWithoutAServerIsNotCalledQuiet() throws {
@@ -97,7 +98,7 @@ struct WindowTests {
         "F0506 08:10:30.123456       1 instance.go:290] Error creating leases: open /x: no space left on device",
       ]
     ])
-    #expect(!text.contains("No incident") && !text.contains("Print the server"))
+    #expect(!text.contains("NO FAULT") && !text.contains("Print the server"))
   }
 
   @Test func aLeaderIsOneServerInItsOwnLogAndInOthers() throws {
@@ -105,7 +106,7 @@ struct WindowTests {
       "n1": ["[23] 2026/03/01 17:48:27.466812 [INF] JetStream cluster new metadata leader: n2/test"],
       "n2": ["[25] 2026/03/01 17:48:27.465990 [INF] Self is new JetStream cluster metadata leader"],
     ])
-    #expect(text.contains("the only leader shown is n2"), "\(text)")
+    #expect(text.contains("n2 leads") && !text.contains("Earlier"), "\(text)")
   }
 
   @Test func aLogThatGoesOnIsNotThatOfARefusingPeer() throws {
@@ -113,7 +114,9 @@ struct WindowTests {
       "n1": [compaction(at: "12:00:50")], "n2": reporter(2, missing: "10.0.0.4"),
       "n3": reporter(3, missing: "10.0.0.4"),
     ])
-    #expect(!text.contains("n1 is") && text.contains("Start 10.0.0.4") && !text.contains("Start 10.0.0.4:"))
+    #expect(
+      !text.contains("n1 is") && text.contains("Start the server at 10.0.0.4")
+        && !text.contains("Start the server at 10.0.0.4:"))
   }
 
   @Test(arguments: [
@@ -124,6 +127,6 @@ struct WindowTests {
   func clientsAndServicesAreNoPeers(line: String) throws {
     let text = try screen(["n1": (0..<9).map { line.replacing("#", with: String($0)) }])
     #expect(
-      text.contains("No incident was found") && !text.contains("To confirm") && text.contains("9 such lines"))
+      text.contains("NO FAULT") && !text.contains("To confirm") && text.contains("9 such lines"), "\(text)")
   }
 }

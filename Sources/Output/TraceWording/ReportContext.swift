@@ -32,6 +32,8 @@ public struct ReportContext {
   public var inputs: [Input]
   /// The options used to read the input, such as `--mapping`, `my.yaml`; a suggested command needs them too.
   public var readingOptions: [String] = []
+  /// The paths as the user gave them, with folders in place of their files.
+  package var arguments: [String]?
   /// The leaders, warnings and story that were found with the report; nil if only the report is at hand.
   public var diagnosis: Diagnosis?
   /// Whether a warning counts as a failure in the JUnit and SARIF reports.

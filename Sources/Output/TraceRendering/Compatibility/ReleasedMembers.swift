@@ -9,7 +9,7 @@ extension EventKind {
 }
 
 extension TraceSymbols {
-  package static let guessNotice = GuessNotice.text
+  package static let guessNotice = InputAccount.guessNotice
 }
 
 extension ViolationTarget {

@@ -20,8 +20,20 @@ struct LineFiller {
   mutating func add(_ span: TextSpan) {
     if span.isUncut { return add(uncut: span) }
     let staysTogether = span.isUnbroken && span.text.count <= width - hanging
-    let words = staysTogether ? [Substring(span.text)] : span.text.split(separator: " ")
+    let words = staysTogether ? [Substring(span.text)] : Self.words(of: span.text)
     for word in words where !word.isEmpty { add(word: word, span.tone) }
+  }
+
+  /// The words of a text, where "6 s" and "term 2" count as one.
+  private static func words(of text: String) -> [Substring] {
+    text.split(separator: " ").reduce(into: []) { words, word in
+      guard let last = words.last,
+        last == "term" && word.first?.isNumber == true
+          || last.last?.isNumber == true
+            && ["ms", "s", "min", "h"].contains(word.prefix { !".,;:)".contains($0) })
+      else { return words.append(word) }
+      words[words.count - 1] = last + " " + word
+    }
   }
 
   /// The lines, each with its margin as the first span; if they exceed the maximum, the last one kept ends in `…`.

@@ -8,6 +8,16 @@ extension ReportText {
     page.next { width in commands.flatMap { $0.lines(width: width, fileMaximum: options.fileMaximum) } }
   }
 
+  /// The command that leads from a guess towards a verdict; nil if the report is no guess.
+  var commandAfterGuess: ShellCommand? {
+    guard report.isGuess, !context.hasOnlyErrors(report) else { return nil }
+    let logs = context.inputs.filter { $0.format == LogGuess.format.name }.map(\.file)
+    guard report.events > 0, !logs.isEmpty, !logs.contains(ByteSource.standardInputName) else {
+      return .explain("guess")
+    }
+    return ShellCommand(["raft-trace", "formats", "--draft"], options: [], files: logs)
+  }
+
   private var nextCommands: [ShellCommand] {
     switch report.verdict {
     case .violates:
@@ -31,7 +41,11 @@ extension ReportText {
   func onInput(_ words: [String]) -> [ShellCommand] {
     let files = context.inputs.map(\.file)
     return files.contains(where: InputPath.isFromStandardInput)
-      ? [] : [ShellCommand(["raft-trace"] + words, options: context.readingOptions, files: files)]
+      ? []
+      : [
+        ShellCommand(
+          ["raft-trace"] + words, options: context.readingOptions, files: context.arguments ?? files)
+      ]
   }
 
   /// The `explain` command for the first property with this status.

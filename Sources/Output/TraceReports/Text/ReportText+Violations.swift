@@ -44,7 +44,7 @@ extension ReportText {
 
   private func write(_ violation: Violation, linesAreKnown: Bool, to page: inout TextPage) {
     let group = report.groups > 1 ? "group \(sentences.name(violation.group)): " : ""
-    page.paragraph(group + sentences.sentence(violation.clash), indent: 2, hanging: 4)
+    page.paragraph(group + sentences.title(of: violation), indent: 2, hanging: 4)
     page.blank()
     defer { page.blank() }
     if linesAreKnown {

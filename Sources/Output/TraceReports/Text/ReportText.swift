@@ -26,17 +26,22 @@ public struct ReportText {
     if let account = BehaviorAccount(report, context: context) {
       return BehaviorScreen(whole: self, account: account).page.text(options.colour)
     }
+    let frame = ScreenFrame(self)
     let fitsScreen =
       !options.isDetailed && (report.events > 0 || report.isGuess || context.isLogWithoutEvents(report))
-    return (fitsScreen ? FirstScreen.page(self) : wholePage).text(options.colour)
+    var page =
+      fitsScreen
+      ? frame.undecidedPage ?? ClusterScreen(frame)?.page ?? StoryScreen(frame).page : wholePage(frame)
+    if options.showsDerivations { page.append(DerivationText(self).page) }
+    return page.text(options.colour)
   }
 
   var inconclusiveReason: InconclusiveReason? { InconclusiveReason(report, context: context) }
 
-  private var wholePage: TextPage {
+  private func wholePage(_ frame: ScreenFrame) -> TextPage {
     var page = TextPage(width: options.width)
-    writeVerdict(to: &page)
-    for section in FirstScreen(self, limits: .unlimited).diagnosisSections {
+    writeVerdict(frame, to: &page)
+    for section in frame.details {
       page.append(section)
       page.blank()
     }
@@ -51,14 +56,14 @@ public struct ReportText {
     return page
   }
 
-  private func writeVerdict(to page: inout TextPage) {
+  private func writeVerdict(_ frame: ScreenFrame, to page: inout TextPage) {
     switch report.verdict {
     case .violates:
       writeRefutations(to: &page)
       writeViolations(to: &page)
     case .conforms: writeConformity(to: &page)
     case .inconclusive where report.isGuess:
-      FirstScreen(self, limits: .unlimited).writeVerdict(to: &page)
+      page.append(frame.heading)
       page.blank()
     case .inconclusive: writeIndecision(to: &page)
     }

@@ -13,6 +13,12 @@ package struct TextPage {
     write(&self)
   }
 
+  /// The sections that are not empty, with a blank line between them.
+  init(width: Int, joining sections: [TextPage]) {
+    self.init(width: width)
+    lines = Array(sections.map(\.lines).filter { !$0.isEmpty }.joined(separator: [[TextSpan]()]))
+  }
+
   var height: Int { lines.count }
 
   /// Adds the lines of another page of this width.
@@ -39,6 +45,11 @@ package struct TextPage {
     _ text: String, _ tone: TextTone = .plain, indent: Int = 0, hanging: Int? = nil, maximum: Int = .max
   ) {
     flow([TextSpan(text, tone)], indent: indent, hanging: hanging, maximum: maximum)
+  }
+
+  /// Adds a paragraph after a label such as "Cause:".
+  mutating func labelled(_ label: String, _ text: String, _ tone: TextTone = .plain) {
+    flow([TextSpan(label, .heading), TextSpan(text, tone)], hanging: 2)
   }
 
   /// Adds a numbered list.

@@ -11,6 +11,8 @@ package struct InconclusiveReason {
     package var line: Int?
   }
 
+  private static let tooFewLines = "these lines cannot show whether Raft was safe"
+
   /// The machine-readable name.
   let kind: String
   /// The clause after the verdict, without a full stop.
@@ -33,9 +35,9 @@ package struct InconclusiveReason {
     } else if context.hasOnlyTestResults(report) {
       self.init("onlyTestResults", "the log has only the tester's results")
     } else if context.hasOnlyErrors(report) {
-      self.init("onlyErrors", "no Raft events to check")
+      self.init("onlyErrors", Self.tooFewLines)
     } else if context.isRoutine(report) {
-      self.init("noEvents", "no Raft events to check")
+      self.init("noEvents", Self.tooFewLines)
     } else if report.isGuess {
       self.init("guess", CheckReport.guessReason)
     } else if let limit = report.properties.lazy.compactMap(\.gaveUp).first {
@@ -45,7 +47,8 @@ package struct InconclusiveReason {
     } else {
       let clause =
         report.layers.contains(.facts)
-        ? "too little information to check safety"
+        ? context.isFromLogs && !context.inputs.isEmpty
+          ? Self.tooFewLines : "too little information to check safety"
         : report.conformance?.whyInconclusive ?? "too little information to replay the trace"
       self.init("tooLittleInformation", clause)
     }

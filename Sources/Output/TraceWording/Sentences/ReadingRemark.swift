@@ -60,7 +60,7 @@ package struct ReadingRemark {
         ReadingRemark(
           kind: "severalFiles",
           summary:
-            "\(sentences.names(report.serversInSeveralFiles)): lines are in several files, whose order is unknown.",
+            "The lines of \(sentences.names(report.serversInSeveralFiles)) are in several files, whose order is unknown.",
           advice: "Concatenate each server's files, oldest first, to check across them."))
     }
     if case let count = context.inputs.reduce(0, { $0 + $1.tally.linesOnlyInCopy }), count > 0 {

@@ -7,7 +7,7 @@ public struct TextOptions: Hashable, Sendable {
   public var isDetailed = false
   /// Whether the short report is followed by the derivation of each of its sentences.
   public var showsDerivations = false
-  /// The most lines of a short report; a width below 80 columns may need more.
+  /// The most lines of a short report; several current faults get half as many again, and a width below 80 may need more.
   public var heightMaximum = 24
   /// The most input files that are listed individually, unless details are requested; the others are counted.
   public var fileMaximum = 8
@@ -43,6 +43,10 @@ package enum TextTone: Hashable, Sendable {
   case undecided
   case location
   case remark
+  /// What the eye may skip.
+  case faint
+  /// The word for a cluster's state, in reverse video.
+  case outage, fault, noFault
 
   fileprivate var code: String {
     switch self {
@@ -53,6 +57,10 @@ package enum TextTone: Hashable, Sendable {
     case .undecided: "33"
     case .location: "36"
     case .remark: "35"
+    case .faint: "2"
+    case .outage: "1;7;31"
+    case .fault: "1;7;33"
+    case .noFault: "1;7;32"
     }
   }
 }

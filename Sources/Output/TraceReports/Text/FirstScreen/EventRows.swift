@@ -18,6 +18,16 @@ struct EventRows {
 
   func place(_ position: SourcePosition) -> TextSpan { .location(places.location(position, isNamed: true)) }
 
+  /// Writes one line of evidence below the sentence that it supports.
+  func cite(_ position: SourcePosition?, _ text: [TextSpan], maximum: Int, to page: inout TextPage) {
+    guard let place = position.map(place) else { return page.flow(text, indent: 2, maximum: maximum) }
+    let column = place.text.count + 4
+    guard column <= page.width / 4 else {
+      return page.flow([place] + text, indent: 2, hanging: 4, maximum: maximum)
+    }
+    page.entry(place, column: column, text, maximum: maximum)
+  }
+
   /// Writes the rows, and a line with the date wherever it changes.
   ///
   /// - Parameter date: the date that the reader saw last; it is updated.

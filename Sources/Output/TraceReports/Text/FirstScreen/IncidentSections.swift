@@ -37,14 +37,16 @@ struct IncidentSections {
 
   /// A step is never cut short, because it could lose its condition.
   static func writeAdvice(
-    for incident: Incident, _ words: StatisticsSentences, _ limits: ScreenLimits, to page: inout TextPage
+    for incident: Incident, _ words: StatisticsSentences, _ limits: ScreenLimits,
+    besides said: Set<String> = [], to page: inout TextPage
   ) {
     let advice = incident.advice(words, isBrief: limits.advice != .max)
-    for (label, text) in advice.prefix(limits.advice) {
+    for (label, text) in advice.prefix(limits.advice) where !said.contains(text) {
       // A link that is broken cannot be opened. It gives up the indentation before it exceeds the width.
       let spans = text.split(separator: " ").map { TextSpan(String($0), isUncut: $0.hasPrefix("https://")) }
       let room = page.width - (spans.filter(\.isUncut).map(\.text.count).max() ?? 0)
-      page.flow([TextSpan(label, .heading)] + spans, hanging: (0..<2).contains(room) ? 0 : 2)
+      let start = spans.count == 1 && room <= label.count ? [] : [TextSpan(label, .heading)]
+      page.flow(start + spans, hanging: (0..<2).contains(room) ? 0 : 2)
     }
     if limits.advice == 1, incident.plan.steps.count > 1 {
       page.flow([TextSpan("To fix it:", .heading), TextSpan("--details has the steps.")])
@@ -54,21 +56,13 @@ struct IncidentSections {
   /// The server to recover from, and the logs that would show more.
   func writeNeeds(to page: inout TextPage) {
     if let survivor = situation.survivor {
-      let label =
-        survivor.basis == .dataDirectories && survivor.absent.isEmpty
-        ? "To recover:" : "If the others are gone:"
       page.flow(
-        [TextSpan(label, .heading), TextSpan(words.sentence(survivor))]
+        [TextSpan(words.label(of: survivor), .heading), TextSpan(words.sentence(survivor))]
           + survivor.lines.prefix(1).map(rows.place),
         hanging: 2, maximum: max(limits.textLines, 3))
     }
-    guard !situation.missingLogs.isEmpty, limits.notes > 0 else { return }
-    let logs = situation.missingLogs.count == 1 ? "log" : "logs"
-    let since =
-      situation.incidents.first?.start?.time.map { " from about \(rows.clock.time($0).prefix(8))" } ?? ""
-    page.paragraph(
-      "To see more, add the \(logs) of \(words.names(situation.missingLogs))\(since).", hanging: 2, maximum: 2
-    )
+    guard limits.notes > 0, let request = words.request(forLogsOf: situation) else { return }
+    page.paragraph(request, hanging: 2)
   }
 
   /// Writes one row per incident, in time order, and counts those that do not fit.
@@ -76,13 +70,7 @@ struct IncidentSections {
     guard !incidents.isEmpty else { return }
     let shown = incidents.prefix(limits.incidents)
     let rest = incidents.count - shown.count
-    guard !shown.isEmpty else {
-      let causes = incidents.compactMap(\.cause?.name).uniqued.joined(separator: ", ")
-      return page.flow(
-        [TextSpan("\(title):", .heading), TextSpan("\(causes) (--details)")], hanging: 2, maximum: 1)
-    }
-    page.paragraph(
-      rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
+    page.paragraph(words.listTitle(title, omitting: rest), .heading)
     let list = Self.inOrderOfTime(Array(shown), by: \.start).map {
       EventRows.Row(position: $0.start, text: [TextSpan($0.headline(words))])
     }
@@ -94,14 +82,6 @@ struct IncidentSections {
       date = nil
     }
     rows.write(list, maximum: 2, date: &date, to: &page)
-  }
-
-  /// For a short excerpt of a log, writes the facts that no other part of the screen shows.
-  func writeExcerpt(besides shown: [any Fact], to page: inout TextPage) {
-    let facts = situation.excerptFacts.filter { fact in
-      !shown.contains { $0.mainLine == fact.mainLine && !($0 is Problem) }
-    }
-    write(Array(facts.prefix(max(limits.errors - 1, 0))), to: &page)
   }
 
   /// Every incident in full.
@@ -127,14 +107,8 @@ struct IncidentSections {
     let last = all.max { Self.precedes($0.lines.last, $1.lines.last) }
     let chosen = Array((all.prefix(1) + last.asList + all).uniqued.prefix(limits.errors))
     let rest = all.count - chosen.count
-    let title =
-      limits.errors == .max
-      ? "Warnings and errors"
-      : all.allSatisfy({ !$0.isWithinCluster })
-        ? "Errors that name no known peer"
-        : !shown.isEmpty ? "Other errors" : explained.isEmpty ? "Errors without a known cause" : "Errors"
-    page.paragraph(
-      rest > 0 ? "\(title) (\(Numerals.grouped(rest)) more with --details):" : "\(title):", .heading)
+    let title = words.title(ofErrors: all, areAll: limits.isDetailed, followsOthers: !shown.isEmpty)
+    page.paragraph(words.listTitle(title, omitting: rest), .heading)
     write(chosen, to: &page)
     guard limits.errors == .max, situation.droppedCount > 0 else { return }
     page.paragraph("and \(Numerals.count(situation.droppedCount, "line")) in rarer wordings", indent: 2)

@@ -7,6 +7,10 @@ struct WarningList {
   let rows: EventRows
   let limits: ScreenLimits
   let namesGroups: Bool
+  /// Whether each warning has its name in brackets.
+  var showsNames = true
+
+  private var isTest: Bool { words.sentences.symbols.runKind == .test }
 
   /// The findings that `write` shows.
   func shownFacts(of warnings: [ClusterWarning]) -> [any Fact] {
@@ -31,7 +35,7 @@ struct WarningList {
       page.flow(
         [
           TextSpan("warning:", .undecided), TextSpan(words.title(warning)), TextSpan(group),
-          TextSpan("[\(warning.kind.name)]", .remark),
+          TextSpan(showsNames ? "[\(warning.kind.name)]" : "", .remark),
         ], hanging: 4, maximum: max(limits.textLines, 2))
       let findings = warning.facts.prefix(max(limits.findings, warning.essentialFactCount)).map { finding in
         EventRows.Row(
@@ -47,10 +51,11 @@ struct WarningList {
         continue
       }
       if i < limits.explainedWarnings, warning.kind != .testFailed, !(warning.facts[0] is Contradiction) {
-        page.paragraph(warning.kind.causes, indent: 2)
+        page.paragraph(warning.kind.background(isTest: isTest), indent: 2)
       }
       if i == 0, withRemedy, limits.notes > 0, warning.kind.category != .failedTest {
-        page.flow([TextSpan("To fix it:", .heading), TextSpan(warning.kind.remedy)], indent: 2, maximum: 3)
+        page.flow(
+          [TextSpan("To fix it:", .heading), TextSpan(warning.advice(isTest: isTest))], indent: 2, maximum: 3)
       }
     }
     writeNames(
@@ -77,7 +82,7 @@ struct WarningList {
   }
 
   /// References to a finding's other lines, with `--details` or if the finding needs all of its lines.
-  private func furtherLines(_ fact: any Fact) -> [TextSpan] {
+  func furtherLines(_ fact: any Fact) -> [TextSpan] {
     let lines = fact.lines.filter { $0 != fact.mainLine }
     let isNeeded = limits.findings == .max || fact.needsAllLines
     return isNeeded && !lines.isEmpty ? [TextSpan("See also")] + lines.map(rows.place) : []

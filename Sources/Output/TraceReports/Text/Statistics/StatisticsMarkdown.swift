@@ -12,7 +12,7 @@ public struct StatisticsMarkdown {
   }
 
   public var text: String {
-    var lines = words.sentences.symbols.hasGuesses ? ["**\(GuessNotice.text)**", ""] : []
+    var lines = words.sentences.symbols.hasGuesses ? ["**\(InputAccount.guessNotice)**", ""] : []
     for group in report.groups {
       if report.groups.count > 1 || group.group != TraceSymbols.defaultGroup {
         lines += ["## \(MarkdownText.escaped(words.heading(of: group)))", ""]

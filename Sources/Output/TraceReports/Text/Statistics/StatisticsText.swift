@@ -25,7 +25,7 @@ public struct StatisticsText {
     let groups = report.groups.mostEventful(options.isDetailed ? .max : Self.groupMaximum)
     let footer = footer(besides: groups)
     var page = TextPage(width: options.width)
-    if context.symbols.hasGuesses { page.paragraph(GuessNotice.text, .undecided) }
+    if context.symbols.hasGuesses { page.paragraph(InputAccount.guessNotice, .undecided) }
     let noticeHeight = page.height
     if groups.isEmpty { page.paragraph("No line was recognized as a Raft event.", .undecided) }
     for group in groups {

@@ -1,0 +1,203 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The text report for an operator: whether the cluster works now, why not, what to do, and what happened earlier.
+struct ClusterScreen {
+  private let frame: ScreenFrame
+  private let account: ClusterAccount
+  /// The current incidents, one for each sentence about a cause.
+  private let faults: [(incident: Incident, says: IncidentSentences)]
+  /// The warnings and deviations that nothing else on the screen covers.
+  private let asides: [String]
+
+  private var words: StatisticsSentences { frame.words }
+  private var situation: Situation { account.group.situation ?? Situation() }
+  private var isPaste: Bool { situation.restOfPaste != nil }
+
+  /// Nil if something is violated, or if the input shows no cluster's state.
+  init?(_ frame: ScreenFrame) {
+    guard let account = frame.headline.cluster else { return nil }
+    (self.frame, self.account) = (frame, account)
+    var causes: Set<String?> = []
+    faults = account.current.map { ($0, IncidentSentences($0, frame.words)) }.filter {
+      causes.insert($0.1.cause).inserted
+    }
+    asides =
+      (account.minorWarnings.map { frame.words.title($0) }
+      + DeviationSentences.all(in: frame.report, frame.sentences).map(\.title))
+      .uniqued
+  }
+
+  /// Several current faults get half a screen more.
+  var page: TextPage {
+    let height = frame.whole.options.heightMaximum
+    let hasSeveral =
+      faults.count + account.warnings.count > 1 || account.rows.count { !$0.reason.isEmpty } > 1
+    let top = [frame.verdict, state]
+    // In a few lines, several causes are usually sides of one fault, unless they cost several voters.
+    let needsRoom = isPaste ? faults.contains { $0.incident.missingVoters.count > 1 } : hasSeveral
+    let extra = needsRoom ? min(height / 2, .max - max(height, 0)) : 0
+    return ScreenLimits.page(height: height + extra, width: frame.whole.options.width, refills: true) {
+      limits in
+      top + [servers(limits)] + findings(limits) + [
+        unexplained(limits), earlier(limits), frame.ending(limits),
+      ]
+    }
+  }
+
+  var details: [TextPage] { [state, servers(.unlimited), earlier(.unlimited)] }
+
+  private var state: TextPage {
+    let tone: TextTone =
+      switch account.state {
+      case .outage: .outage
+      case .degraded, .fault: .fault
+      case .noFault: .noFault
+      }
+    return frame.section {
+      $0.entry(
+        TextSpan(account.state.word, tone), indent: 0, column: account.state.word.count + 2,
+        [TextSpan(account.sentence, .heading)] + account.remarks.map { TextSpan($0) })
+    }
+  }
+
+  private func servers(_ limits: ScreenLimits) -> TextPage {
+    frame.section { page in
+      guard !account.rows.isEmpty else { return }
+      if let title = account.rowsTitle { page.paragraph(title) }
+      // A single fault has its reason in a sentence.
+      let repeatsCause = account.rows.count == 1 && faults.count == 1
+      let rows = account.rows.prefix(limits.steps).map {
+        CitedTable.Row(
+          cells: [TextSpan($0.servers, .heading), TextSpan($0.condition)],
+          text: repeatsCause && $0.reason == faults[0].says.reason ? "" : $0.reason,
+          place: $0.line.map(frame.rows.place))
+      }
+      CitedTable(rows: rows).write(to: &page)
+      let rest = account.rows.dropFirst(rows.count).map(\.servers)
+      if !rest.isEmpty { page.paragraph(words.omission(ofServers: rest), indent: 2, maximum: 2) }
+    }
+  }
+
+  /// Each current fault with its lines and what to do; only the first keeps its advice on a full screen.
+  private func findings(_ limits: ScreenLimits) -> [TextPage] {
+    var said: Set<String> = []
+    var sections = faults.enumerated().map { i, fault in
+      frame.section { page in
+        if let cause = fault.says.cause, faults.count > 1 || !repeatsState(fault.incident, cause) {
+          page.labelled(i == 0 ? "\(fault.says.label):" : "Also:", cause, .heading)
+        }
+        let isFull = i < limits.warnings
+        if let line = fault.says.decidingLine, isFull && limits.textLines > 1 || line.isFatal {
+          if page.height == 0 { page.paragraph("Evidence:", .heading) }
+          frame.rows.cite(line.position, [TextSpan(line.text)], maximum: limits.quotationLines, to: &page)
+        }
+        guard isFull else { return }
+        cite(support(of: fault).prefix(min(limits.evidence - 1, 2)), limits, to: &page)
+        IncidentSections.writeAdvice(for: fault.incident, words, limits, besides: said, to: &page)
+        said.formUnion(fault.incident.advice(words, isBrief: true).map(\.text))
+      }
+    }
+    for (i, warning) in account.warnings.withoutIncidents.enumerated()
+    where said.insert(warning.kind.name).inserted {
+      sections.append(frame.section { write(warning, rank: faults.count + i, limits, to: &$0) })
+    }
+    // The faults that have only a sentence share a paragraph.
+    if sections.count > limits.warnings {
+      let rest = sections.dropFirst(limits.warnings)
+      sections = sections.prefix(limits.warnings) + [frame.section { for fault in rest { $0.append(fault) } }]
+    }
+    let needs = frame.section { if account.state != .noFault { incidents(limits).writeNeeds(to: &$0) } }
+    if sections.isEmpty { sections = [needs] } else { sections[sections.count - 1].append(needs) }
+    return sections
+  }
+
+  private func repeatsState(_ incident: Incident, _ cause: String) -> Bool {
+    incident.cause?.effect == .noLeader && incident.impact == .noLeader || account.states(cause)
+  }
+
+  /// The evidence that has to stand in for a cause, and the other errors of a paste, whose reader has seen them.
+  private func support(of fault: (incident: Incident, says: IncidentSentences)) -> [any Fact] {
+    let above = faults.prefix { $0.incident != fault.incident }.flatMap(\.incident.lines)
+    var cited = Set(above + faults.compactMap { $0.says.decidingLine?.position })
+    let rest = fault.incident.evidence.filter { $0.mainLine.map { cited.insert($0).inserted } ?? true }
+    if fault.incident.isVague || fault.says.decidingLine == nil && account.rows.isEmpty { return rest }
+    if isPaste, fault.incident.impact == .noLeader {
+      return rest.filter { !($0 is Problem) } + rest.filter { $0 is Problem }
+    }
+    return isPaste || fault.says.decidingLine?.isFatal == true ? rest.filter { $0 is Problem } : []
+  }
+
+  private func write(_ warning: ClusterWarning, rank: Int, _ limits: ScreenLimits, to page: inout TextPage) {
+    if rank > 0 || !account.states(warning.sentence(words)) {
+      page.labelled("Warning:", warning.sentence(words), .heading)
+    }
+    guard rank < limits.warnings else { return }
+    if page.height == 0 { page.paragraph("Evidence:", .heading) }
+    cite(warning.facts.prefix(max(limits.findings, warning.essentialFactCount)), limits, to: &page)
+    guard faults.allSatisfy(\.incident.isVague), rank == faults.count else { return }
+    if limits.explainedWarnings > 0, !(warning.facts[0] is Contradiction) {
+      page.paragraph(warning.kind.background(isTest: false))
+    }
+    if limits.notes > 0 { page.labelled("What to do:", warning.advice(isTest: false)) }
+  }
+
+  /// The errors and elections that no cause covers, if the screen would otherwise say less than the lines do.
+  private func unexplained(_ limits: ScreenLimits) -> TextPage {
+    let (history, first) = (account.group.history, faults.first?.incident)
+    let lacksLeader = history.finalState.hasLeader != true && !history.finalState.hasShutDown
+    let needsDigest =
+      situation.restOfPaste.map { rest in
+        first.map { $0.isVague || $0.isGuess || $0.isPlanned } != false
+          || rest.contains { $0.cause?.role == .reason && $0.isWithinCluster }
+      } ?? (first?.cause == nil && lacksLeader)
+    let shown = [any Fact](joining: account.current.flatMap(\.evidence), account.warnings.flatMap(\.facts))
+    let told = (shown + (account.group.answer(.noLeader)?.facts ?? [])).filter { !($0 is Problem) }.map {
+      $0.mainLine
+    }
+    let cited = Set(told + account.earlier.map(\.line) + faults.map { $0.says.decidingLine?.position })
+    let elections = situation.excerptFacts.filter { !cited.contains($0.mainLine) }.prefix(
+      max(limits.errors - 2, 0))
+    let errors: [any Fact] = faults.isEmpty && account.warnings.isEmpty ? account.errors : []
+    return frame.section { page in
+      cite(errors.prefix(max(limits.errors, 1)), limits, to: &page)
+      if !elections.isEmpty, !faults.isEmpty || !account.warnings.isEmpty {
+        page.paragraph("Also in the logs:")
+      }
+      cite(elections, limits, to: &page)
+      if needsDigest {
+        incidents(limits).writeDigest(besides: (shown + errors).flatMap { $0.lines }, to: &page)
+      }
+    }
+  }
+
+  private func earlier(_ limits: ScreenLimits) -> TextPage {
+    frame.section { page in
+      let shown = account.earlier(atMost: limits.incidents)
+      let rest = account.earlier.count - shown.count
+      if !shown.isEmpty {
+        page.paragraph(words.listTitle(account.earlierTitle, omitting: rest))
+        let rows = shown.map {
+          CitedTable.Row(cells: [TextSpan($0.age)], text: $0.sentence, place: $0.line.map(frame.rows.place))
+        }
+        CitedTable(rows: rows).write(to: &page)
+      } else if rest > 0, limits.errors > 0 {
+        page.paragraph(words.omission(ofPastIncidents: rest))
+      }
+      guard !limits.isDetailed, limits.notes > 0, let aside = words.aside(asides) else { return }
+      page.flow([TextSpan("Also seen:"), TextSpan(aside)], hanging: 2)
+    }
+  }
+
+  private func incidents(_ limits: ScreenLimits) -> IncidentSections {
+    IncidentSections(group: account.group, words: words, rows: frame.rows, limits: limits)
+  }
+
+  private func cite(_ facts: ArraySlice<any Fact>, _ limits: ScreenLimits, to page: inout TextPage) {
+    for fact in facts {
+      let more = frame.warningList(limits).furtherLines(fact)
+      frame.rows.cite(
+        fact.mainLine, [TextSpan(words.sentence(fact))] + more, maximum: limits.quotationLines, to: &page)
+    }
+  }
+}

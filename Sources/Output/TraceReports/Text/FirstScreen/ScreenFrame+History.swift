@@ -1,0 +1,108 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The incidents, warnings and leaders, for `--details` and for the screens that have no state to report.
+extension ScreenFrame {
+  /// The diagnosis as the detailed report shows it.
+  var details: [TextPage] {
+    let remarks = section { page in
+      for remark in input.qualifications
+        + [input.testResults, input.failure, input.period].compactMap({ $0 })
+      {
+        page.paragraph(remark, .undecided)
+      }
+      writeStatedVerdict(to: &page)
+    }
+    let situation = diagnosis.cluster.map {
+      IncidentSections(group: $0, words: words, rows: rows, limits: .unlimited)
+    }
+    let parts: [[TextPage]] = [
+      [remarks], StoryScreen(self).details,
+      ClusterScreen(self)?.details ?? [section { situation?.writeState(to: &$0) }],
+      [section { situation?.writeAll(to: &$0) }, warnings(.unlimited)], leaders(.unlimited),
+      [section { situation?.writeDigest(besides: [], to: &$0) }],
+    ]
+    return parts.joined().filter { $0.height > 0 }
+  }
+
+  /// The screen for files that may have no common history, so that no state, cause or repair can be given.
+  var undecidedPage: TextPage? {
+    guard diagnosis.story == nil else { return nil }
+    switch report.reservation {
+    case .separateRuns?: break
+    case .undecidedRestart(let restart, _)?:
+      if case .unseen = restart.kind { break }
+      return fitted { [verdict, warnings($0)] + leaders($0) + [ending($0)] }
+    default: return nil
+    }
+    return fitted { [verdict, ending($0)] }
+  }
+
+  /// What to do to a cluster whose violation comes from a server's lost or damaged data.
+  func repair(_ limits: ScreenLimits) -> TextPage {
+    section { page in
+      let incidents = diagnosis.cluster?.incidents ?? []
+      let loss = incidents.first {
+        $0.cause?.warnings.contains(WarningKind.stateLost.name) == true || $0.cause == Cause.duplicateIdentity
+      }
+      guard let loss = loss?.widened(by: incidents), !loss.plan.steps.isEmpty, limits.notes > 0 else {
+        return
+      }
+      let lacksCause = diagnosis.story.map { if case .lostState = $0.cause { false } else { true } } ?? false
+      if lacksCause || loss.isGuess, let cause = IncidentSentences(loss, words).cause {
+        page.paragraph(cause, hanging: 2)
+      }
+      IncidentSections.writeAdvice(for: loss, words, limits, to: &page)
+    }
+  }
+
+  func warningList(_ limits: ScreenLimits) -> WarningList {
+    WarningList(
+      words: words, rows: rows, limits: limits, namesGroups: max(report.groups, groups.count) > 1,
+      showsNames: limits.isDetailed)
+  }
+
+  private func shownWarnings(_ limits: ScreenLimits) -> [ClusterWarning] {
+    (limits.isDetailed ? diagnosis.warnings : diagnosis.notableWarnings).withoutIncidents
+  }
+
+  /// Deviations are harmless, so they get the room that other warnings leave.
+  func warnings(_ limits: ScreenLimits) -> TextPage {
+    section { page in
+      let shown = shownWarnings(limits)
+      let needsRemedy = headline.cluster?.current.isEmpty == true && report.reservation == nil
+      warningList(limits).write(shown, withRemedy: needsRemedy, to: &page)
+      DeviationList(deviations: DeviationSentences.all(in: report, sentences), rows: rows, limits: limits)
+        .write(atMost: max(limits.warnings - shown.count, 0), to: &page)
+    }
+  }
+
+  /// The leaders of the groups that matter most, and a count of the others.
+  func leaders(_ limits: ScreenLimits) -> [TextPage] {
+    // Kinds sort by severity: these groups have a failed test, or suspect leaders, votes or entries.
+    let suspects = groups.filter { group in
+      !limits.isDetailed
+        && diagnosis.warnings.contains { $0.group == group.group && $0.kind <= .suspectedDivergence }
+    }
+    let shown = (suspects.isEmpty ? groups : suspects).mostEventful(limits.groups)
+    let warned = warningList(limits).shownFacts(of: shownWarnings(limits))
+    let tables = shown.flatMap { group -> [TextPage] in
+      let table = LeaderTable(group: group, words: words, rows: rows, limits: limits)
+      var leaders = section { table.writeLeaders(besides: warned, to: &$0) }
+      // A failed test is explained by its warnings, which need the room.
+      let showsNotes = limits.isDetailed || diagnosis.warnings.first?.kind != .testFailed
+      let notes = section { if showsNotes { table.writeNotes(withChanges: true, to: &$0) } }
+      guard groups.count > 1 else { return [leaders, notes] }
+      leaders.append(notes)
+      guard leaders.height > 0 else { return [] }
+      return [
+        section { page in
+          page.paragraph(words.heading(of: group), .heading, maximum: 1)
+          page.append(leaders)
+        }
+      ]
+    }
+    guard shown.count < groups.count else { return tables }
+    return tables + [section { $0.paragraph(words.summary(of: groups, besides: shown), maximum: 2) }]
+  }
+}

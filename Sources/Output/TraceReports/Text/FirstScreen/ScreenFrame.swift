@@ -1,0 +1,100 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The parts that all first screens share: the verdict at the top, and what was read and what to run next at the bottom.
+struct ScreenFrame {
+  /// The full report, of which a screen is a summary.
+  let whole: ReportText
+  let diagnosis: Diagnosis
+  let headline: Headline
+  let input: InputAccount
+  let words: StatisticsSentences
+  let rows: EventRows
+
+  var report: CheckReport { whole.report }
+  var context: ReportContext { whole.context }
+  var sentences: Sentences { whole.sentences }
+  var groups: [StatisticsReport.Group] { diagnosis.statistics?.groups ?? [] }
+
+  init(_ whole: ReportText) {
+    self.whole = whole
+    diagnosis = whole.context.diagnosis(of: whole.report)
+    headline = Headline(whole.report, context: whole.context)
+    input = InputAccount(whole.report, context: whole.context, nameWidth: whole.options.width / 2)
+    (words, rows) = (StatisticsSentences(whole.context), EventRows(whole.context.symbols))
+  }
+
+  func section(_ write: (inout TextPage) -> Void) -> TextPage { TextPage(width: whole.options.width, write) }
+
+  /// The most detailed page that fits the height.
+  func fitted(_ sections: (ScreenLimits) -> [TextPage]) -> TextPage {
+    ScreenLimits.page(height: whole.options.heightMaximum, width: whole.options.width, sections: sections)
+  }
+
+  /// The first line.
+  var heading: TextPage { section { $0.flow(headline.spans, hanging: 4) } }
+
+  /// The first line, the input's own verdict, and why there is no better one.
+  var verdict: TextPage {
+    section { page in
+      page.append(heading)
+      writeStatedVerdict(to: &page)
+      if let reason = input.indecision { page.paragraph(reason, indent: 2) }
+    }
+  }
+
+  func writeStatedVerdict(to page: inout TextPage) {
+    guard let stated = input.statedVerdict else { return }
+    page.flow([.location(stated.place), TextSpan(stated.text)], indent: 2, hanging: 4)
+  }
+
+  /// What fails the command, what was and was not read, and the next command.
+  func ending(_ limits: ScreenLimits) -> TextPage {
+    section { page in
+      if let failure = input.failure { page.paragraph(failure, .violated, hanging: 2) }
+      for caveat in input.qualifications + input.caveats(atMost: limits.remarks) {
+        page.paragraph(caveat, .undecided, hanging: 2)
+      }
+      if let period = input.period, diagnosis.story == nil { page.paragraph(period, .faint) }
+      page.paragraph(input.coverage, .faint)
+      // An operator cannot change what a released program logs.
+      if report.verdict == .inconclusive, report.reservation == nil, !context.isFromLogs, !report.isGuess,
+        let wish = LoggingWish.all(in: report.properties).first
+      {
+        page.paragraph(InputAccount.wish(toLog: wish.fact), maximum: 2)
+      }
+      let command = whole.commandAfterGuess ?? nextCommand
+      page.next { width in
+        let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
+        let fits = wrapped.count == 1 || limits.wrapsCommand && wrapped.count == 2
+        return fits ? wrapped : command.lines(width: width, fileMaximum: 0)
+      }
+    }
+  }
+
+  /// More events than this are easier to understand after minimization.
+  private static let drawableEvents = 40
+
+  private var nextCommand: ShellCommand {
+    func run(_ words: String...) -> ShellCommand? {
+      context.inputs.isEmpty ? nil : whole.onInput(words).first
+    }
+    if case .separateRuns? = report.reservation, run() != nil {
+      return ShellCommand(
+        ["raft-trace", "check", "--each"], options: context.readingOptions, files: context.inputs.map(\.file))
+    }
+    guard report.verdict != .violates else {
+      let isSmall = context.isFromLogs || report.events <= Self.drawableEvents
+      return (isSmall ? run("view") : run("minimize", "-o", "small.ndjson"))
+        ?? .explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
+    }
+    let warning =
+      (headline.story?.warning ?? headline.cluster?.warnings.first)?.kind.name
+      ?? report.deviations.first?.rule.name
+    if let warning, headline.cluster == nil { return .explain(warning) }
+    let topic = headline.cluster?.current.first?.cause?.name ?? warning
+    return
+      (report.verdict == .inconclusive && headline.cluster != nil ? run("check", "--details") : run("view"))
+      ?? ShellCommand(["raft-trace", "explain"] + topic.asList)
+  }
+}

@@ -1,0 +1,60 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// The requests, titles and asides around a cluster's incidents.
+extension StatisticsSentences {
+  /// Asks for the logs that would show more.
+  package func request(forLogsOf situation: Situation) -> String? {
+    guard !situation.missingLogs.isEmpty else { return nil }
+    let logs = situation.missingLogs.count == 1 ? "log" : "logs"
+    let since = situation.incidents.first?.start.flatMap { time(of: $0) }.map { " from about \($0)" } ?? ""
+    return "To see more, add the \(logs) of \(names(situation.missingLogs))\(since)."
+  }
+
+  package func label(of survivor: BestSurvivor) -> String {
+    survivor.basis == .dataDirectories && survivor.absent.isEmpty ? "To recover:" : "If the others are gone:"
+  }
+
+  /// The title of a list, with the number of entries that did not fit.
+  package func listTitle(_ title: String, omitting count: Int) -> String {
+    count > 0 ? "\(title) (\(Numerals.grouped(count)) more with --details):" : "\(title):"
+  }
+
+  package func title(ofErrors errors: [Problem], areAll: Bool, followsOthers: Bool) -> String {
+    if areAll { return "Warnings and errors" }
+    if errors.allSatisfy({ !$0.isWithinCluster }) { return "Errors that name no known peer" }
+    if followsOthers { return "Other errors" }
+    return errors.allSatisfy { $0.cause == nil }
+      ? "Errors without a known cause" : "Errors without a known effect"
+  }
+
+  /// Stands for a list of past incidents that has no room.
+  package func omission(ofPastIncidents count: Int) -> String {
+    "--details lists \(Numerals.count(count, "earlier incident"))."
+  }
+
+  package func omission(ofServers names: [String]) -> String {
+    "--details also has the state of \(Numerals.list(names, "and"))."
+  }
+
+  /// The first of some findings without an effect, and the number of the others.
+  package func aside(_ clauses: [String]) -> String? {
+    clauses.first.map { clauses.count == 1 ? "\($0)." : "\($0) (\(clauses.count - 1) more with --details)." }
+  }
+}
+
+extension ClusterAccount {
+  /// Ages count back from the last line, so the title gives its time if nothing above does.
+  package var earlierTitle: String {
+    guard let end, rows.isEmpty, !paragraph.contains(end) else { return "Earlier" }
+    return "Earlier, counting back from \(end)"
+  }
+
+  /// Whether the paragraph already has every word of a sentence.
+  package func states(_ sentence: String) -> Bool {
+    func words(_ text: String) -> Set<Substring> {
+      Set(text.lowercased().split { !$0.isLetter && !$0.isNumber })
+    }
+    return words(sentence).subtracting(["the", "of"]).isSubset(of: words(paragraph))
+  }
+}

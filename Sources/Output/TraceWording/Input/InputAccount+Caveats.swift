@@ -1,0 +1,129 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// What was guessed, skipped or left unread.
+extension InputAccount {
+  /// The remarks that qualify the verdict.
+  package var qualifications: [String] { [guessRemark, unreadSteps].compactMap { $0 } }
+
+  /// What the verdict does not cover; if there are too many sentences, the last one counts the rest.
+  package func caveats(atMost limit: Int = .max) -> [String] {
+    let remarks = ReadingRemark.all(report, context, Sentences(symbols: context.symbols)).filter {
+      report.verdict != .violates || !$0.limitsConformity
+    }
+    let parts: [[String]] = [
+      unreadFiles, emptyFiles.asList, context.hasOnlyErrors(report) ? [] : skippedLines,
+      remarks.map(\.summary),
+      shortenedHistory.asList, untestedFormats, partialRecording.asList,
+    ]
+    let all = Array(parts.joined())
+    guard all.count > limit else { return all }
+    let rest = Numerals.count(all.count - limit + 1, limit == 1 ? "part" : "more part")
+    return all.prefix(limit - 1) + ["\(rest) of the input could not be checked (--details)."]
+  }
+
+  private var guessRemark: String? {
+    guard report.isGuess else { return nil }
+    guard report.events == 0 else { return Self.guessNotice }
+    if context.hasOnlyErrors(report) { return nil }
+    guard context.inputs.contains(where: \.tally.tests.isLabOutput) || testResults != nil else {
+      return "No line shows a Raft server's role or errors. Pass the logs of the servers themselves."
+    }
+    return
+      "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+  }
+
+  private var unreadSteps: String? {
+    let count = context.inputs.reduce(0) { $0 + $1.tally.unreadSteps.count }
+    guard let input = context.inputs.first(where: { $0.tally.unreadSteps.count > 0 }),
+      let line = input.tally.unreadSteps.example
+    else { return nil }
+    return "Not checked: \(Numerals.count(count, "line")) about applying, committing or voting, such as "
+      + "\(name(input.file)):\(line). Add rules to the mapping (formats --test lists the lines)."
+  }
+
+  private var unreadFiles: [String] {
+    context.inputs.compactMap { input in
+      let lines = Numerals.count(input.tally.badLines, "line")
+      switch (input.tally.badLines > 0, input.wasReadToEnd) {
+      case (true, true): return "\(name(input.file)): \(lines) could not be parsed."
+      case (true, false):
+        return "\(name(input.file)): \(lines) could not be parsed, and reading stopped early."
+      case (false, false): return "\(name(input.file)): reading stopped early."
+      case (false, true): return nil
+      }
+    }
+  }
+
+  private var emptyFiles: String? {
+    guard !context.hasOnlyTestResults(report), !context.isLogWithoutEvents(report),
+      context.symbols.behaviors.isEmpty
+    else { return nil }
+    let names = context.inputs.filter { input in
+      // The events of a rotated log are attributed to an older file, so a later file may count none.
+      input.tally.events == 0 && input.tally.badLines == 0 && input.wasReadToEnd && input.format != "tester"
+        && !context.symbols.isSequel(context.symbols.file(input.file)) && !isCompanion(input)
+    }.map { name($0.file) }
+    switch names.count {
+    case 0: return nil
+    case 1: return "\(names[0]) has no Raft events."
+    case 2, 3: return "\(Numerals.list(names, "and")) have no Raft events."
+    default: return "\(names[0]) and \(Numerals.grouped(names.count - 1)) other files have no Raft events."
+    }
+  }
+
+  /// Whether a file is another kind of log than those with events, such as `health.log` beside `server.log`.
+  private func isCompanion(_ input: ReportContext.Input) -> Bool {
+    func parts(_ path: String) -> (folder: [Substring], kind: String) {
+      let name = RotatedName(path)
+      return (name.log.split(separator: "/").dropLast(), name.kind)
+    }
+    let own = parts(input.file)
+    let others = context.inputs.filter { $0.tally.events > 0 && $0.format == input.format }.map {
+      parts($0.file)
+    }
+    return LogMappings.mapping(named: input.format)?.hasCompanionLogs == true
+      && others.contains { $0.folder == own.folder }
+      && !others.contains { $0.kind == own.kind }
+  }
+
+  private var skippedLines: [String] {
+    let tally = context.tally
+    // Lines without a server are not mentioned again if they are the reason for an inconclusive verdict.
+    var isExplained = false
+    if report.verdict == .inconclusive, case .unreadElectionLines(_, _, let lines) = report.reservation {
+      isExplained = lines.firstCause == .noServer
+    }
+    return [
+      (
+        isExplained ? 0 : tally.linesWithoutServer, "about Raft",
+        "no server is named, and the file may hold several servers' logs"
+      ),
+      (tally.cutLines, "without a newline", "a value may be truncated"),
+      (tally.linesOfOtherProcesses, "of killed instances", "the server's last start names another process"),
+    ].filter { $0.0 > 0 }.map { "Skipped \(Numerals.count($0, "line")) \($1): \($2)." }
+  }
+
+  private var shortenedHistory: String? {
+    let ignored = groups.flatMap { $0.facts(.missingEvidence, IgnoredEvents.self) }
+    guard !ignored.isEmpty else { return nil }
+    let count = Numerals.count(ignored.reduce(0) { $0 + $1.count }, "event")
+    return "The leaders and warnings omit \(count), because a server's history reached its limit."
+  }
+
+  private var untestedFormats: [String] {
+    context.inputs.map(\.format).uniqued.filter { LogMappings.mapping(named: $0)?.testing == .source }.map {
+      "The format \($0) was not tested on real logs."
+    }
+  }
+
+  /// Says that a recorder has marked its trace as partial, unless the verdict gives its reason.
+  private var partialRecording: String? {
+    guard context.symbols.testNotes.unrecorded.isEmpty,
+      let line = groups.lazy.compactMap(\.firstPartialLine).first
+    else { return nil }
+    return
+      "The trace is partial from line \(context.symbols.located(line).line) on: messages are missing, or the membership "
+      + "changes. Quorums and progress were not checked."
+  }
+}

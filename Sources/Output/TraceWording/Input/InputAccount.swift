@@ -1,0 +1,156 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// What a report says about its input: what was read, what that cannot show, and what the input reports itself.
+package struct InputAccount {
+  package static let guessNotice =
+    "No mapping describes this log, so its servers, roles and terms were guessed and may be wrong. A verdict needs a mapping."
+
+  let report: CheckReport
+  let context: ReportContext
+  let diagnosis: Diagnosis
+  private let places: LinePlaces
+  private let nameWidth: Int
+
+  /// - Parameter nameWidth: the most columns of a file's name.
+  package init(_ report: CheckReport, context: ReportContext, nameWidth: Int = 10_000) {
+    (self.report, self.context, self.nameWidth) = (report, context, nameWidth)
+    (diagnosis, places) = (context.diagnosis(of: report), LinePlaces(context.symbols))
+  }
+
+  var groups: [StatisticsReport.Group] { diagnosis.statistics?.groups ?? [] }
+
+  func name(_ file: String) -> String { VisibleText.keepingEnd(of: places.name(file), width: nameWidth) }
+
+  /// Why the verdict is inconclusive, if its line does not say all.
+  package var indecision: String? { InconclusiveReason(report, context: context)?.explanation(name: name) }
+
+  /// A failure that the input reports itself, and how the check relates to it.
+  package var statedVerdict: (place: String, text: String)? {
+    guard let input = context.inputs.first(where: { $0.tally.statedVerdict != nil }),
+      let stated = input.tally.statedVerdict,
+      diagnosis.warnings.first?.kind != .testFailed
+    else { return nil }
+    let response =
+      stated.kind == .liveness
+      ? " This check covers safety only."
+      : report.verdict == .violates ? "" : " This check found no safety violation that explains it."
+    return ("\(name(input.file)):\(stated.line)", "says “\(stated.text)”\(response)")
+  }
+
+  /// The period that `--since` and `--until` select.
+  package var period: String? {
+    diagnosis.statistics.flatMap {
+      StatisticsSentences(context).sentence($0.period, ClockWords(context.symbols))
+    }
+    .map { "\($0) Safety was checked on the whole trace." }
+  }
+
+  /// Names what makes the command fail under `--fail-on`.
+  package var failure: String? {
+    let warnings = diagnosis.warnings.map(\.kind.name) + report.deviations.map(\.rule.name)
+    let causes = diagnosis.incidents.filter { context.fails(on: $0) }.compactMap(\.cause?.name)
+    let names = (warnings.filter { context.fails(on: $0) } + causes).uniqued
+    guard !names.isEmpty, report.verdict != .violates else { return nil }
+    return "The check fails because --fail-on matches \(Numerals.list(names, "and"))."
+  }
+
+  /// How many tests passed and failed; nil unless a guessed log or MIT's Raft lab reports any.
+  package var testResults: String? {
+    let tests = context.inputs.map(\.tally.tests).filter { $0.isLabOutput || report.isGuess }
+    let (passed, failed) = (tests.reduce(0) { $0 + $1.passedCount }, tests.reduce(0) { $0 + $1.failedCount })
+    guard passed + failed > 0 else { return nil }
+    return
+      "\(Numerals.count(passed, "test")) passed and \(failed == 0 ? "none" : Numerals.grouped(failed)) failed."
+  }
+
+  /// What was read, and what it could not show.
+  package var coverage: String {
+    let undecided = report.verdict == .inconclusive ? nil : report.properties.first { $0.gaveUp != nil }
+    let limit = undecided.map { "\($0.name.rawValue) was not decided: \($0.gaveUp ?? "")." }
+    return [reading, scope, limit].compactMap { $0 }.joined(separator: " ")
+  }
+
+  /// Counts lines, logs or events, to which `scope` refers as "They".
+  private var reading: String {
+    // The checker also counts the lines about a whole process as a group.
+    let groupCount = groups.isEmpty ? report.groups : groups.count { !$0.history.isReplaced }
+    let inGroups = groupCount > 1 ? " in \(Numerals.count(groupCount, "group"))" : ""
+    let (formats, lines) = (context.inputs.map(\.format).uniqued, Numerals.count(context.tally.lines, "line"))
+    guard context.isFromLogs || report.events == 0, !formats.isEmpty else {
+      let files = context.inputs.count > 1 ? " from \(Numerals.count(context.inputs.count, "file"))" : ""
+      return "Read \(Numerals.count(report.events, "event"))\(inGroups)\(files)."
+    }
+    let programs = diagnosis.cluster?.situation?.programs ?? []
+    let kinds = programs.isEmpty ? formats.filter(LogMappings.isBuiltIn) : programs
+    let logs = Numerals.count(
+      context.inputs.count, kinds.count == 1 && !report.isGuess ? "\(kinds[0]) log" : "log")
+    let withGroups = groupCount > 1 ? ", with \(Numerals.count(groupCount, "group"))" : ""
+    guard context.inputs.count > 1 else { return "Read \(lines) of \(logs)\(withGroups)." }
+    return "Read \(logs)\(length.map { " that span \($0)" } ?? "")\(withGroups)."
+  }
+
+  /// The period of the longest log; different logs may be in different time zones.
+  private var length: String? {
+    let periods = (diagnosis.statistics?.clusters ?? []).flatMap(\.logs).map(\.during).filter { $0.begin > 0 }
+    guard period == nil, let longest = periods.max(by: { $0.length < $1.length }) else { return nil }
+    // A timestamp without a year cannot be compared with one that has it.
+    let dates = [longest.begin, longest.end].map {
+      ClockWords(context.symbols).date(WallTime(nanoseconds: $0))?.count
+    }
+    guard dates[0] == dates[1] else { return nil }
+    let seconds = Int(longest.length / Interval.second)
+    let hours = seconds / 3600
+    switch seconds {
+    case ..<2: return nil
+    case ..<120: return "\(seconds) seconds"
+    case ..<7200: return "\(seconds / 60) minutes"
+    case ..<172_800: return "\(hours) hours"
+    default: return Numerals.count(hours / 24, "day")
+    }
+  }
+
+  private var scope: String? {
+    if context.isLogWithoutEvents(report) {
+      return report.isGuess
+        ? "No mapping describes this log, so only its errors were read."
+        : "A safety check needs a start or an election."
+    }
+    if report.isGuess { return testResults }
+    if report.isRestricted, !report.properties.isEmpty { return "The other properties were not checked." }
+    let replay = report.conformance
+    if let count = replay?.refutationCount, count > 1 {
+      return "\(Numerals.grouped(count)) steps break a rule of Raft."
+    }
+    guard report.verdict != .inconclusive else { return nil }
+    let isReplayed = replay.map { $0.facts > 0 && $0.status != .inconclusive } ?? false
+    if isReplayed, replay?.partial == nil {
+      if report.verdict == .violates { return nil }
+      return replay?.limits.isEmpty == true
+        ? "Each step was checked against Raft's rules."
+        : "Some of Raft's rules could not be checked (--details)."
+    }
+    if isReplayed, replay?.checkedMessages != 0 { return "They show the messages, not the servers' state." }
+    guard !report.properties.isEmpty else { return "Only terms and elections were replayed." }
+    func shows(_ names: PropertyName...) -> Bool {
+      report.properties.contains { names.contains($0.name) && $0.status != .notObservable }
+    }
+    // A server's log mentions a few entries at each start, which is no view of replication.
+    let hasEntries =
+      !context.isFromLogs
+      || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.property) }
+    let replication =
+      hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
+    switch (shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate), replication) {
+    case (true, true): return "They show elections and some entries."
+    case (true, false): return "They show elections, not replication."
+    case (false, true): return "They show entries, but too little to check elections."
+    case (false, false):
+      return shows(.linearizability, .ackedSurvives)
+        ? "They show what clients saw, not elections or replication."
+        : "Votes and replication could not be checked."
+    }
+  }
+
+  package static func wish(toLog fact: String) -> String { "To check more, log \(fact)." }
+}
