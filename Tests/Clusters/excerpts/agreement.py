@@ -14,24 +14,44 @@ FAILING = "Leaderless"
 STATES = {"removed": ["removed"], "down": ["down"], "unreachable": ["unreachable"], "failing": ["failing", "cannotJoin"]}
 
 
-def kinds_in_headline(screen: str) -> set[str]:
-    """The kinds of claims that the headline states in the present tense. Nothing else here reads the screen."""
-    headline = " ".join(re.split(r"\n(?! {4})", screen)[0].replace("probably", "").split())
+def state_paragraph(screen: str) -> tuple[str | None, str]:
+    """The word for the state and the sentences after it. Nothing else here reads the screen."""
+    match = re.search(r"^(OUTAGE|DEGRADED|FAULT|NO FAULT)  (.+(\n .+)*)", screen, re.MULTILINE)
+    return (match[1], " ".join(match[2].split())) if match else (None, "")
+
+
+def kinds_in_headline(paragraph: str) -> set[str]:
+    """The kinds of claims that the sentences state in the present tense, before they turn to a cause."""
+    headline = ". ".join(re.split(": |because", each)[0] for each in paragraph.replace("probably ", "").split(". "))
     phrases = {
-        "noLeader": r"cluster has no leader",
+        "noLeader": r"cluster has (had )?no leader",
         "lacksLeader": r"(?<!cluster) ha(s|ve) no leader(?! when (its|their) log)",
-        "noQuorum": r"cluster has no quorum",
+        "noQuorum": r"cluster has (had )?no quorum",
         "refusesWrites": r"cluster refuses writes",
         "down": r" (is|are) down",
         "unreachable": r" (is|are) unreachable",
     }
-    return {kind for kind, phrase in phrases.items() if re.search(phrase, headline.split(": ")[0])}
+    return {kind for kind, phrase in phrases.items() if re.search(phrase, headline)}
+
+
+def compare_word(word: str | None, report: JSON) -> Iterator[str]:
+    claims = report.get("claims", [])
+    outages = current(claims, "noLeader", "noQuorum", "refusesWrites")
+    absent = servers(current(claims, "down", "unreachable", "failing", "cannotJoin")) - servers(current(claims, "removed"))
+    if word and word != report.get("state"):
+        yield f"the screen says {word}, and JSON {report.get('state')}"
+    if report.get("state") == "NO FAULT" and (outages or absent or current(claims, "keepsFailing", "keepsLosingLeader")):
+        yield "the state is NO FAULT, and a fault is claimed"
+    if report.get("state") == "OUTAGE" and not outages and current(claims, "leads", "runs"):
+        yield "the state is OUTAGE, and no outage is claimed"
 
 
 def disagreements(report: JSON, screen: str = "", status: int | None = None, page: str | None = None) -> Iterator[str]:
     """Compares the parts of the report with each other, and with those other outputs that are given."""
     claims, warnings = report.get("claims", []), report.get("warnings", [])
-    for kind in sorted(kinds_in_headline(screen) - {each["kind"] for each in claims if each["isCurrent"]}):
+    word, paragraph = state_paragraph(screen)
+    yield from compare_word(word, report)
+    for kind in sorted(kinds_in_headline(paragraph) - {each["kind"] for each in claims if each["isCurrent"]}):
         yield f"the headline says {kind}, and no claim does"
     fails = report.get("verdict") == "violates" or any(each["name"] == FAILING for each in warnings)
     if status is not None and (status == 1) != fails:

@@ -41,12 +41,19 @@ def has_leader(claim: Claim, case: Case, group: GroupStates) -> Verdict:
 
 
 def keeps_losing_leader(claim: Claim, _case: Case, group: GroupStates) -> Verdict:
-    """The truth can refute the past of a recurring fault, but does not know its future."""
-    return Verdict(None if len(group.all_leaderships) >= (claim.count or 0) else False, "there were fewer leaderships")
+    """The truth does not know the future of a recurring fault, so only its past is judged."""
+    lost = sum(each.ended is not None for each in group.all_leaderships)
+    if len(group.all_leaderships) < (claim.count or 0):
+        return Verdict(False, "there were fewer leaderships")
+    return Verdict(True if claim.count and lost >= claim.count else None, "")
 
 
-def keeps_failing(_claim: Claim, case: Case, _group: GroupStates) -> Verdict:
-    return Verdict(None if case.truth["faults"] else False, "the run had no fault")
+def keeps_failing(claim: Claim, case: Case, _group: GroupStates) -> Verdict:
+    if not case.truth["faults"]:
+        return Verdict(False, "the run had no fault")
+    processes = [each for name, server in case.truth["servers"].items() if name in claim.servers for each in server["processes"]]
+    crashes = sum(each.get("how") in ("killed", "exited") for each in processes)
+    return Verdict(True if claim.count and crashes >= claim.count else None, "")
 
 
 def no_leader(claim: Claim, case: Case, group: GroupStates) -> Verdict:

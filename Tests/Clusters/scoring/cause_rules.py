@@ -139,8 +139,8 @@ def has_silent_leader(report: JSON, names: Names, fault: Fault) -> bool:
 def score_fault(fault: Fault, report: JSON, names: Names, screen: str | None, score: Score) -> None:
     """Adds one mark: whether the first screen names this fault."""
     if fault["fault"] in ANNOUNCING:
-        warnings = ANNOUNCING[fault["fault"]] & {warning["name"] for warning in report.get("warnings", [])}
-        is_named = any(screen is None or name in screen for name in warnings)
+        warnings = [each["says"] for each in report.get("warnings", []) if each["name"] in ANNOUNCING[fault["fault"]]]
+        is_named = any(screen is None or states(screen, says) for says in warnings)
         what = fault["cause"] + (", which only the details have" if warnings else "")
         return score.add(Topic.CAUSE, Outcome.RIGHT if is_named else Outcome.MISSING, what)
     incidents = [each for each in report.get("incidents", []) if "cause" in each]
@@ -150,8 +150,8 @@ def score_fault(fault: Fault, report: JSON, names: Names, screen: str | None, sc
 def score_cause(fault: Fault, incidents: list[JSON], is_silent: bool, screen: str | None, score: Score) -> None:
     what = f"{fault['cause']} ({', '.join(fault['servers'])})"
     naming = [each for each in incidents if each["cause"] in naming_causes(fault) and is_during(each, fault)]
-    in_table = is_silent and (screen is None or "no heartbeats from" in " ".join(screen.split()))
-    if in_table or any(screen is None or is_shown(each, screen) for each in naming):
+    is_silence_shown = is_silent and (screen is None or states(screen, "its heartbeats stopped arriving"))
+    if is_silence_shown or any(screen is None or is_shown(each, screen) for each in naming):
         score.add(Topic.CAUSE, Outcome.RIGHT)
     elif fault.get("linesShowingCause") == 0:
         score.add(Topic.CAUSE, Outcome.UNDECIDED, f"{what}, which no line shows")
@@ -160,11 +160,21 @@ def score_cause(fault: Fault, incidents: list[JSON], is_silent: bool, screen: st
 
 
 def is_shown(incident: JSON, screen: str) -> bool:
-    """The table of leaders shows the routine failure of a leader in its own words."""
-    text = " ".join(screen.split())
-    summary = incident["says"].rpartition(": ")[2]
-    in_table = {"Killed": ["crashed or was killed", "without a shutdown message"], "ShutDown": ["shut down"]}
-    return any(words in text for words in [summary, incident["cause"], *in_table.get(incident["cause"], [])])
+    """A row names a crash or a shutdown in fewer words, and several planned stops are one restart."""
+    brief = {"Killed": ["crashed or killed"], "ShutDown": ["shut down", "were restarted"]}.get(incident["cause"], [])
+    return any(states(screen, text) for text in [incident.get("because") or incident["says"], incident["says"], *brief])
+
+
+def states(screen: str, text: str) -> bool:
+    """Whether the screen has the first sentence of a text, apart from names, pronouns, plurals and the columns beside it."""
+
+    def stems(sentence: str) -> str:
+        words = [word.strip(".,:") for word in sentence.lower().split()]
+        kept = [word for word in words if word.isalpha() and len(word) > 3 and word not in ("probably", "they", "their", "them", "were")]
+        return " ".join(word.removesuffix("s") for word in kept)
+
+    wanted = stems(text.split(". ")[0])
+    return bool(wanted) and wanted in stems(screen)
 
 
 def score_writes(report: JSON, truth: Truth, score: Score) -> None:

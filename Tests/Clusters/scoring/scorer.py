@@ -16,6 +16,7 @@ from scoring.quiet_logs import excuse_omissions, last_line
 from scoring.report import JSON, ClaimedGroup, read_groups, reported_names
 from scoring.score import Outcome, Score, Topic
 from scoring.server_rules import score_missing_restarts, score_processes, score_state
+from scoring.state_rules import score_word
 from truth import Truth
 
 
@@ -50,6 +51,7 @@ def score_report(report: JSON, truth: Truth, lost_connections: dict[str, list[fl
     score.group = ""
     score_missing_restarts(shown, truth, score)
     score_incidents(report, screen, truth, score)
+    score_word(report, truth, score)
     for why in judge_advice(report, truth, reported_names(report, truth), truth["end"][1]):
         score.expect(Topic.ADVICE, why is None, why or "")
     for other in claimed:

@@ -13,10 +13,11 @@ def claim(kind, *servers, seconds=(), **others):
     return common | {"kind": kind, "says": kind, "servers": list(servers), "evidence": evidence} | others
 
 
-def found(*, claims=(), warning=None, headline="n2 is down", status=0, bars=((0, 9, "down", 0),)):
+def found(*, claims=(), warning=None, headline="n2 is down", words=("DEGRADED", "DEGRADED"), status=0, bars=((0, 9, "down", 0),)):
     """By default, all outputs say that n1 leads and n2 is down."""
     servers = [{"name": "n1", "state": "up", "files": ["n1.log"]}, {"name": "n2", "state": "down"}, {"name": "n3"}]
     report = {
+        "state": words[1],
         "claims": [claim("leads", "n1"), claim("elected", "n1", seconds=[2]), claim("down", "n2"), *claims],
         "warnings": [{"name": warning, "group": "g", "says": "so"}] if warning else [],
         "history": [{"group": "g", "servers": servers, "final": {"leader": "n1"}}],
@@ -24,7 +25,7 @@ def found(*, claims=(), warning=None, headline="n2 is down", status=0, bars=((0,
     rows = [{"name": "n1", "bars": [[0, 9, "leader", 0]]}, {"name": "n2", "bars": bars}]
     data = json.dumps({"traces": [{"runs": [{"group": "g", "timeline": {"rows": rows}}]}]})
     page = f'<script id="data" type="application/json">{data}</script>'
-    return list(disagreements(report, f"CONFORMS, but {headline}\n\nn3 is unreachable", status, page))
+    return list(disagreements(report, f"CONFORMS\n\n{words[0]}  {headline}\n\nn3 is unreachable", status, page))
 
 
 def test_agreement():
@@ -43,6 +44,10 @@ def test_agreement():
         ({"claims": [claim("unreachable", "n3")]}, "n3 is None in the history"),
         ({"warning": "WritesRefused"}, "no claim is behind"),
         ({"headline": "n3 probably has\n    no leader"}, "the headline says lacksLeader"),
+        ({"headline": "n2 is down. The cluster has had no leader since noon."}, "the headline says noLeader"),
+        ({"words": ("FAULT", "DEGRADED")}, "the screen says FAULT"),
+        ({"words": ("NO FAULT", "NO FAULT")}, "a fault is claimed"),
+        ({"words": ("OUTAGE", "OUTAGE")}, "no outage is claimed"),
         ({"status": 1}, "exits with 1"),
         ({"bars": [(0, 8, "down", 0)]}, "ends as unknown"),
         ({"bars": [(0, 9, "down", 1)]}, "ends as probably down"),

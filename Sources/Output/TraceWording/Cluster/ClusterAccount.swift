@@ -74,8 +74,11 @@ package struct ClusterAccount {
     let (triage, words) = (Triage(diagnosis), StatisticsSentences(context))
     group = triage.clusters.first { triage.current.first.map($0.incidents.contains) == true } ?? main
     guard let ledger = group.ledger else { return nil }
-    let times = TimeWords(clock: ClockWords(context.symbols), end: triage.end)
     let logs = triage.clusters.flatMap(\.logs)
+    let begin = logs.map(\.during.begin).min() ?? 0
+    let times = TimeWords(
+      clock: ClockWords(context.symbols), end: triage.end,
+      isBrief: triage.isRecent(begin, within: Thresholds.pause))
     end = logs.max { $0.during.end < $1.during.end }?.lines.last?.time.map(times.full)
     (warnings, minorWarnings, errors) = (
       triage.currentWarnings + triage.interventions, triage.minorWarnings, triage.errors
@@ -93,11 +96,12 @@ package struct ClusterAccount {
       let past = PastEvents(triage, words, times, besides: triage.current)
       let since =
         past.lastIncident
-        ?? diagnosis.statistics?.period.since.map { max($0.nanoseconds, logs.map(\.during.begin).min() ?? 0) }
-      text.describeEnd(lastIncident: since, end: end, isViolated: report.verdict == .violates)
+        ?? diagnosis.statistics?.period.since.map { max($0.nanoseconds, begin) }
+      text.describeEnd(
+        lastIncident: since, justBefore: past.justBefore, end: end, isViolated: report.verdict == .violates)
       (current, earlier) = (triage.current, past.list)
       rows = ServerRows(triage: triage, words: words, times: times).rows
-      rowsTitle = end.map { "At the end of the \(logs.count > 1 ? "logs" : "log"), \($0):" }
+      rowsTitle = end.map { "At the end of the \(context.inputs.count > 1 ? "logs" : "log"), \($0):" }
     }
     (state, claims) = (text.state, text.claims)
     (sentence, remarks) = (text.sentences.first ?? "", Array(text.sentences.dropFirst()))

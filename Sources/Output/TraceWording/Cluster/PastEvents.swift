@@ -11,29 +11,40 @@ struct PastEvents {
     /// Lower for what cost more.
     let impact: Incident.Impact
     var isPlanned = false
+
+    /// An age counts from the end of an event, but a time of day is that of its line.
+    func shownTime(_ times: TimeWords) -> Int64 { times.isBrief ? line?.time?.nanoseconds ?? time : time }
   }
 
   private let triage: Triage
   private let words: StatisticsSentences
   private let times: TimeWords
   private var events: [Event] = []
+  /// One sentence about the worst incident of the last minutes.
+  private(set) var justBefore: String?
 
   init(_ triage: Triage, _ words: StatisticsSentences, _ times: TimeWords, besides shown: [Incident]) {
     (self.triage, self.words, self.times) = (triage, words, times)
     let loops = shown.filter { $0.failedStarts > 1 }
     let all = triage.past.filter { incident in
-      !shown.contains(incident)
+      !shown.contains(incident) && (incident.impact != .none || incident.cause?.role != .consequence)
         && !loops.contains { $0.cause == incident.cause && $0.culprits == incident.culprits }
     }.sorted { $0.lastTime < $1.lastTime }
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
-    events += warnings + leaderChanges
-    events.sort { ($0.time, $0.line?.line ?? 0) > ($1.time, $1.line?.line ?? 0) }
+    events += outages
+    let recent = events.filter { !$0.isPlanned && $0.impact != .none && triage.isRecent($0.time) }
+    justBefore = recent.min { ($0.impact, $1.time) < ($1.impact, $0.time) }?.sentence.split(separator: ". ")
+      .first.map {
+        $0.hasSuffix(".") ? String($0) : $0 + "."
+      }
+    events += warnings + triage.clusters.flatMap(leaderChanges)
+    events.sort { ($0.shownTime(times), $0.line?.line ?? 0) > ($1.shownTime(times), $1.line?.line ?? 0) }
   }
 
   /// Newest first.
   var list: [ClusterAccount.Past] {
     var list = events.map {
-      ClusterAccount.Past(age: times.age(of: $0.time), sentence: $0.sentence, line: $0.line)
+      ClusterAccount.Past(age: times.age(of: $0.shownTime(times)), sentence: $0.sentence, line: $0.line)
     }
     let costs = events.map { ($0.isPlanned ? 1 : 0, $0.impact) }
     for (place, i) in costs.indices.sorted(by: { costs[$0] < costs[$1] }).enumerated() {
@@ -43,7 +54,7 @@ struct PastEvents {
   }
 
   /// When the last event ended that no operator asked for.
-  var lastIncident: Int64? { events.first { !$0.isPlanned }?.time }
+  var lastIncident: Int64? { events.filter { !$0.isPlanned }.map(\.time).max() }
 
   /// The latest of several events, which stands for all.
   private func folded(_ latest: Event, count: Int, since first: Int64, others: [Party] = []) -> Event {
@@ -88,6 +99,12 @@ struct PastEvents {
       let (servers, begin) = (round.flatMap(\.victims).uniqued, alike[0][0].period.lowerBound)
       var latest = event(round[round.count - 1])
       guard servers.count > 1, round.count > 1 else {
+        if servers.count == 1,
+          round.allSatisfy({ $0.atLeast ?? 0 < Interval.second && $0.evidence.all(Failover.self).isEmpty })
+        {
+          latest.sentence = "\(words.names(servers)) was restarted."
+        }
+
         return folded(latest, count: alike.joined().count, since: begin)
       }
       let isRolling =
@@ -99,12 +116,33 @@ struct PastEvents {
     }
   }
 
+  /// The times in which a majority was down for longer than a restart takes.
+  private var outages: [Event] {
+    let all = triage.clusters.flatMap { $0.facts(.quorumMargin, ClusterHistory.VoterShortage.self) }
+    let claims = triage.clusters.flatMap { $0.ledger?.all(.noQuorum) ?? [] }.compactMap {
+      claim -> (Claim, Int64)? in
+      guard let fact = claim.fact as? ClusterHistory.VoterShortage, !fact.isOngoing,
+        fact.atLeast >= Thresholds.settling,
+        claim.says.count != 1, all.contains(where: { $0.lines == fact.lines })
+      else { return nil }
+      return (claim, fact.atLeast)
+    }
+    guard let (claim, length) = claims.last else { return [] }
+    let (who, isOne) = (words.names(claim.says.subjects), claim.says.subjects.count == 1)
+    let sentence =
+      "The cluster \(claim.isGuess ? "probably " : "")had no quorum for at least \(DurationWords.whole(length)), "
+      + "because \(who) \(isOne ? "was" : "were") down."
+    let latest = Event(
+      time: claim.during.end, sentence: sentence, line: claim.fact?.mainLine, impact: .noLeader)
+    return [folded(latest, count: claims.count, since: claims[0].0.during.begin)]
+  }
+
   private var warnings: [Event] {
     triage.pastWarnings.grouped(inOrderBy: \.kind).compactMap { alike in
       guard let warning = alike.max(by: { $0.evidence.latest < $1.evidence.latest }) else { return nil }
       let (time, category) = (warning.evidence.latest, warning.kind.category)
-      // The incidents at that time say which leaders were lost, and why.
-      if [.leaderChurn, .leaderCrashes].contains(warning.kind),
+      // The incidents at that time say which servers were lost or removed, and why.
+      if [.leaderChurn, .leaderCrashes, .notAMember, .noQuorum].contains(warning.kind),
         triage.past.contains(where: { $0.isNear(time) })
       {
         return nil
@@ -116,18 +154,31 @@ struct PastEvents {
     }
   }
 
+  private func sentence(ofChange fact: any Fact) -> String {
+    guard let end = fact as? ClusterHistory.LeadershipEnd, let next = end.successor?.leader,
+      next != end.server
+    else { return words.sentence(fact) }
+    let (old, new) = (words.name(Party.server(end.server)), words.name(Party.server(next)))
+    if end.reason == .transfer, !end.isGuess, end.transferee ?? next == next {
+      return "\(old) transferred its leadership to \(new)."
+    }
+    return end.reason == .unknown
+      ? "\(old) lost leadership for an unknown reason, and \(new) was elected." : words.sentence(fact)
+  }
+
   /// The changes of leader that are part of no incident and no warning.
-  private var leaderChanges: [Event] {
-    let incidents = (triage.current + triage.past).filter { $0.impact != .none }
+  private func leaderChanges(in group: StatisticsReport.Group) -> [Event] {
+    let incidents = group.incidents.filter { $0.impact != .none }
     let cited = Set((triage.currentWarnings + triage.pastWarnings).flatMap(\.evidence))
-    let facts = triage.clusters.flatMap { group -> [(fact: any Fact, reason: ClusterHistory.EndReason?)] in
-      let ends = group.shownLeaderships.suffix(Thresholds.detail).compactMap {
-        group.history.leaderships[$0].end
-      }
-      .filter { !$0.isReelectionOfOnlyVoter && ($0.successor != nil || !$0.reason.isPlanned) }
-      let unplaced = group.facts(.depositions, UnplacedLeader.self).suffix(Thresholds.detail)
-      return ends.map { ($0, $0.reason) } + unplaced.map { ($0, $0.reason) }
-    }.filter { fact, _ in
+
+    let ends = group.shownLeaderships.suffix(Thresholds.detail).compactMap {
+      group.history.leaderships[$0].end
+    }
+    .filter { !$0.isReelectionOfOnlyVoter && ($0.successor != nil || !$0.reason.isPlanned) }
+    let unplaced = group.facts(.depositions, UnplacedLeader.self).suffix(Thresholds.detail)
+    let all: [(fact: any Fact, reason: ClusterHistory.EndReason?)] =
+      ends.map { ($0, $0.reason) } + unplaced.map { ($0, $0.reason) }
+    let facts = all.filter { fact, _ in
       let (time, leader) = (fact.datingLines.latest, fact.subject.map(Party.server))
       return fact.mainLine.map(cited.contains) != true
         && !incidents.contains {
@@ -139,7 +190,7 @@ struct PastEvents {
     return facts.grouped { $0.reason }.map { alike in
       let (fact, reason) = alike[alike.count - 1]
       let latest = Event(
-        time: fact.datingLines.latest, sentence: words.sentence(fact), line: fact.mainLine,
+        time: fact.datingLines.latest, sentence: sentence(ofChange: fact), line: fact.mainLine,
         impact: .leaderChange,
         isPlanned: reason?.isPlanned == true)
       let others = alike.compactMap { $0.fact.subject }.uniqued.filter { $0 != fact.subject }.map(

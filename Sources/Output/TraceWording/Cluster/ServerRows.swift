@@ -18,7 +18,10 @@ struct ServerRows {
   /// Empty if a single row would only repeat the sentence about the state.
   var rows: [ClusterAccount.Row] {
     var seen: Set<String> = []
-    let ledgers = triage.clusters.filter { !$0.history.finalState.hasShutDown }.compactMap(\.ledger)
+    // A stray server and the others know each other only by IDs that are no longer valid.
+    let hasStray = triage.current.contains(where: \.isStray)
+    let ledgers = triage.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }.compactMap(
+      \.ledger)
     let entries =
       (ledgers.flatMap(faults) + triage.current.flatMap(culprits) + ledgers.flatMap(withoutLeader))
       .filter { seen.insert(words.name($0.party)).inserted }
@@ -67,9 +70,14 @@ struct ServerRows {
     let reason = cause?.says.cause.map {
       IncidentSentences.reason($0, isGuess: !isGuess && incident?.isGuess ?? (cause?.isGuess == true), words)
     }
+    // A crash loop began with its first failed start.
+    let loop = incident.flatMap {
+      $0.evidence.all(Problem.self).first { $0.level == .fatal && $0.count > 1 && $0.status == .ongoing }
+    }
+    let since = min(claim.during.begin, loop?.lines[0].time?.nanoseconds ?? .max)
     return Entry(
       party: party, condition: isGuess ? "probably \(condition)" : condition,
-      since: claim.kind == .keepsFailing ? 0 : claim.during.begin, reason: reason ?? "",
+      since: claim.kind == .keepsFailing ? 0 : since, reason: reason ?? "",
       line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
         ?? line(of: claim, ledger))
   }
@@ -94,11 +102,16 @@ struct ServerRows {
   }
 
   private func withoutLeader(in ledger: Ledger) -> [Entry] {
-    ledger.current(.lacksLeader).flatMap { claim in
-      claim.says.subjects.filter { ledger.current(.removed, about: $0).isEmpty }.map {
-        Entry(
-          party: $0, condition: claim.isGuess ? "probably no leader" : "no leader", reason: "",
-          line: line(of: claim, ledger))
+    let campaigns = triage.current.flatMap(\.evidence).all(FailedCampaign.self)
+    return ledger.current(.lacksLeader).flatMap { claim in
+      claim.says.subjects.filter { ledger.current(.removed, about: $0).isEmpty }.map { party in
+        let campaign = campaigns.first { $0.server == party.server && $0.votes != nil }
+        let votes = campaign?.asked.map {
+          "had \(campaign?.votes ?? 0) of \($0) votes and needed \(Quorum.majority(of: $0))"
+        }
+        return Entry(
+          party: party, condition: claim.isGuess ? "probably no leader" : "no leader", reason: votes ?? "",
+          line: campaign?.mainLine ?? line(of: claim, ledger) ?? ledger.timelines[party]?.atEnd.line)
       }
     }
   }

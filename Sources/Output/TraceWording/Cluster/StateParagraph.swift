@@ -48,6 +48,11 @@ struct StateParagraph {
     guard let worst else {
       state = warning == nil ? .noFault : .fault
       guard let warning else {
+        guard
+          group.logs.isEmpty || triage.clusters.flatMap(\.logs).contains(where: { period.overlaps($0.lines) })
+        else {
+          return say("No line was logged \(span), so the state at that time is unknown.")
+        }
         say("The \(isOneLog ? "log shows" : "logs show") no incident \(span).")
         return addMissingLogs()
       }
@@ -65,45 +70,62 @@ struct StateParagraph {
 
   /// - Parameters:
   ///   - lastIncident: when the last unplanned incident ended.
+  ///   - justBefore: a sentence about an incident that has only just ended.
   ///   - end: the time of the last line.
-  mutating func describeEnd(lastIncident: Int64?, end: String?, isViolated: Bool) {
+  mutating func describeEnd(lastIncident: Int64?, justBefore: String?, end: String?, isViolated: Bool) {
     let stated = addOutage()
     addFaults(besides: stated)
     if sentences.isEmpty, isViolated { say("The servers violated a safety property of Raft.") }
     let hasFault = !sentences.isEmpty
     if hasFault, state != .outage { state = hasLeader ? .degraded : .fault }
-    if !hasFault { addUnexplained() }
-    if !addSides(), !group.history.finalState.hasShutDown { addLeader() }
+    if !hasFault, !group.history.finalState.hasShutDown { addUnexplained() }
+    if group.history.finalState.hasShutDown { addShutdown() } else if !addSides() { addLeader() }
+    addOtherClusters()
     addGroups()
     if hasFault { addMargin() }
     for warning in triage.interventions.grouped(inOrderBy: \.kind) { say(warning[0].sentence(words)) }
     if state == .noFault {
-      addQuiet(since: lastIncident, end: end)
+      if !group.history.finalState.hasShutDown { addQuiet(since: lastIncident, end: end) }
+      if let justBefore {
+        say("Shortly before, \(justBefore.hasPrefix("The ") ? "t" + justBefore.dropFirst() : justBefore)")
+      }
       addMissingLogs()
     }
-    for claim in ledger.all(.lacksEntries).prefix(1) + ledger.all(.termRose).prefix(1) { say(claim) }
+    for claim in ledger.current(.lacksLeader) where !ledger.current(.removed, about: claim.subject).isEmpty {
+      say(
+        "\(words.names(claim.says.subjects)) is no longer a member, but \(claim.isGuess ? "probably " : "")still looks for a leader.",
+        [claim])
+    }
+    if let claim = ledger.all(.lacksEntries).first, sentences.count < 3 {
+      let terms = Numerals.count(claim.says.count ?? 0, "term")
+      say("\(words.names(claim.says.subjects)) has had no working leader for about \(terms).", [claim])
+    }
+    if let claim = ledger.all(.termRose).first { say(claim) }
   }
 
   /// A guess from a single log does not show the state of the cluster.
   private var hasLeader: Bool {
-    guard triage.current.first?.impact != .split else { return false }
+    let isSuspicion =
+      triage.current.isEmpty && triage.currentWarnings.first?.kind.category == .suspectedViolation
+    guard triage.current.first?.impact != .split, !isSuspicion else { return false }
     return group.leader.map { !$0.isGuess || !isOneLog } == true || !ledger.current(.hasLeader).isEmpty
       || group.situation?.otherSides.contains { $0.servers.count > 1 && $0.leader?.kind == .leads } == true
+  }
+
+  /// Stopping a whole cluster is no fault, unless its last servers were left waiting for the others.
+  private mutating func addShutdown() {
+    let downs = ledger.current(.down).filter { ledger.current(.removed, about: $0.subject).isEmpty }
+    let stops = downs.map(\.during.begin).sorted()
+    let last = stops.last.flatMap { $0 == 0 ? nil : ", the last at \(times.full(WallTime(nanoseconds: $0)))" }
+    if let end = stops.last, end &- stops[(stops.count - 1) / 2] > Thresholds.pause { state = .outage }
+    say("All servers were shut down on request\(last ?? "").", downs)
   }
 
   /// States that the cluster as a whole does not work.
   ///
   /// - Returns: the incidents that need no further sentence.
   private mutating func addOutage() -> [Incident] {
-    if group.history.finalState.hasShutDown {
-      let downs = ledger.current(.down).filter { ledger.current(.removed, about: $0.subject).isEmpty }
-      let last = downs.map(\.during.begin).max().flatMap {
-        $0 == 0 ? nil : ", the last at \(times.moment($0))"
-      }
-      state = .outage
-      say("All servers were shut down on request\(last ?? "").", downs)
-      return []
-    }
+    guard !group.history.finalState.hasShutDown else { return [] }
     let all = ledger.current(.noLeader, .noQuorum, .refusesWrites)
     guard let claim = all.first, triage.current.first.map({ $0.isStray || $0.impact == .split }) != true
     else {
@@ -118,10 +140,14 @@ struct StateParagraph {
       return []
     }
     let (voters, missing) = (incident.missingVoters, incident.missingVoters.map(\.party).uniqued)
+    let covered =
+      [incident] + triage.current.filter { !$0.culprits.isEmpty && $0.culprits.allSatisfy(missing.contains) }
     let isOneCause = missing.allSatisfy(incident.culprits.contains)
-    guard !missing.isEmpty, !isOneCause || incident.cause == Cause.killed else {
+    guard !missing.isEmpty, !voters.contains(where: { $0.fault.kind == .cutOff }),
+      !isOneCause || incident.cause == Cause.killed
+    else {
       say(incident)
-      return [incident]
+      return covered
     }
     // Without an earlier leader, the outage may be older than the logs.
     let isDated = !group.history.leaderships.isEmpty && times.span(since: claim.during.begin) != nil
@@ -137,12 +163,14 @@ struct StateParagraph {
     say(
       "\(effect), \(because) \(words.names(missing)) \(missing.count == 1 ? "is" : "are") \(condition).",
       [claim] + incident.explanations)
-    return [incident]
-      + triage.current.filter { !$0.culprits.isEmpty && $0.culprits.allSatisfy(missing.contains) }
+    return covered
   }
 
   private mutating func addFaults(besides stated: [Incident]) {
-    let incidents = triage.current.filter { !stated.contains($0) }
+    let isSplit = triage.current.first?.impact == .split
+    let incidents = triage.current.filter {
+      !stated.contains($0) && !(isSplit && $0.cause?.name == "ClusterIDMismatch")
+    }
     let hasIncident = triage.current.contains { !$0.isVague && $0.impact != .none }
     // Beside an incident, only a warning of another nature is a fault of its own.
     let warnings = triage.currentWarnings.grouped(inOrderBy: \.kind).map { $0[0] }.filter {
@@ -163,14 +191,24 @@ struct StateParagraph {
     let (symbols, text) = (words.sentences.symbols, warning.sentence(words))
     let needsGroup = triage.groups.count > 1 && !symbols.isUnnamed(warning.group)
     let name = words.sentences.name(symbols.source(of: warning.group))
-    say(needsGroup ? "\(text.dropLast()) (group \(name))." : text, warning.claims)
+    let count = (triage.currentWarnings + triage.pastWarnings).count {
+      $0.kind == warning.kind && $0.servers == warning.servers
+    }
+    let place = count > 1 ? "in \(Numerals.grouped(count)) groups" : "in group “\(name)”"
+    say(needsGroup ? "\(text.dropLast()) \(place)." : text, warning.claims)
   }
 
   /// States what keeps logs without an incident from being called free of faults.
   private mutating func addUnexplained() {
     let lacking = ledger.current(.lacksLeader).filter { ledger.current(.removed, about: $0.subject).isEmpty }
     let (reporters, ends) = (triage.errors.map(\.reporter), isOneLog ? "log ends" : "logs end")
-    if let first = lacking.first(where: \.isGuess) ?? lacking.first {
+    if let rise = ledger.all(.termRose).first, group.leader?.isGuess != false,
+      triage.isRecent(rise.during.end)
+    {
+      say("Elections are frequent.")
+      say(rise)
+      say("A slow disk or network, or a short election timeout, usually causes that many.")
+    } else if let first = lacking.first(where: \.isGuess) ?? lacking.first {
       let clause = first.clause(words, about: lacking.compactMap(\.subject).uniqued)
       let isElection = !group.history.finalState.candidates.isEmpty
       say(isElection ? "\(clause): the \(ends) during an election." : "\(clause) when the \(ends).", lacking)
@@ -184,15 +222,20 @@ struct StateParagraph {
       let what = triage.errors.contains { $0.level >= .error } ? "errors" : "warnings"
       say("\(words.names(reporters)) logged \(what) whose cause and effect on Raft are unknown.")
     }
-    if !sentences.isEmpty { state = hasLeader ? .degraded : .fault }
+    if !sentences.isEmpty { state = hasLeader && !lacking.isEmpty ? .degraded : .fault }
   }
 
   private mutating func addLeader() {
     guard ledger.current(.noLeader, .noQuorum).isEmpty else { return }
-    let name = ledger.groupName.map { " in group \(words.escaped($0))" } ?? ""
+    let name = ledger.groupName.map { " in group “\(words.escaped($0))”" } ?? ""
     let views = ledger.current(.hasLeader)
+    if group.leader == nil, !sentences.contains(where: { $0.contains("no leader") }),
+      case let lacking = ledger.current(.lacksLeader), lacking.count == 1
+    {
+      say(lacking[0])
+    }
     if let claim = group.leader, !claim.isGuess || !views.isEmpty {
-      return say("\(claim.clause(words))\(name).", [claim])
+      return say("\(claim.clause(words))\(name)\(claim.isGuess ? "" : takeover).", [claim])
     }
     guard let last = group.leader ?? ledger.all(.elected, .leads).first(where: { $0.extent != .ended }),
       let leader = last.subject.map({ words.name($0) })
@@ -210,11 +253,25 @@ struct StateParagraph {
     say("The last known leader\(name) is \(leader)\(last.says.term.map { " (term \($0))" } ?? "").", [last])
   }
 
+  /// How the leader came into office, if it replaced a server that is still out.
+  private var takeover: String {
+    let failovers = triage.current.filter { $0.isOngoing && $0.impact != .leaderChange }.flatMap {
+      $0.evidence.all(Failover.self)
+    }
+    guard let failover = failovers.first(where: { $0.end.successor == group.history.finalState.leader }),
+      failover.end.successor?.leader != failover.server
+    else { return "" }
+    let gap = failover.outage.flatMap { $0.endsWithCommit ? nil : $0.briefLength(words) }
+    return " in place of \(words.name(failover.server))"
+      + (gap.map { ", after \($0) without a leader" } ?? "")
+  }
+
   /// Describes the parts of a cluster that is split, or whose servers have different cluster IDs.
   ///
   /// - Returns: whether the leader of the main group has been stated.
   private mutating func addSides() -> Bool {
-    for (servers, leader) in group.situation?.otherSides ?? [] {
+    for (servers, leader) in group.situation?.otherSides ?? []
+    where triage.current.first?.impact != .split && (leader != nil || servers.count > 1) {
       let state = leader.map { ", in which \($0.clause(words))" } ?? ""
       let which = triage.current.first?.isStray == true ? "the" : "another"
       say("\(words.few(servers)) \(servers.count == 1 ? "forms" : "form") \(which) cluster\(state).")
@@ -235,6 +292,19 @@ struct StateParagraph {
     return true
   }
 
+  private mutating func addOtherClusters() {
+    guard group.situation?.otherSides.isEmpty != false, triage.current.first?.impact != .split else { return }
+    let others = triage.clusters.filter { $0.group != group.group }
+    guard others.count < Self.faultMaximum else {
+      return say("The logs have \(Numerals.count(others.count, "other cluster")).")
+    }
+    for other in others {
+      guard let claim = other.ledger?.current(.leads, .lacksLeader).first else { continue }
+      if claim.kind == .lacksLeader, state == .noFault { state = .fault }
+      say("In another cluster, \(claim.clause(words)).")
+    }
+  }
+
   /// Names the groups in which a server has no leader or quorum, if the input has several.
   private mutating func addGroups() {
     let symbols = words.sentences.symbols
@@ -246,15 +316,15 @@ struct StateParagraph {
       } && group.history.finalState.hasLeader != true
     }
     guard named.count > 1, !lacking.isEmpty, !group.history.finalState.hasShutDown else { return }
-    if state == .noFault { (state, sentences) = (hasLeader ? .degraded : .fault, []) }
-    let names = lacking.prefix(3).map { words.sentences.name(symbols.source(of: $0.group)) }
-    guard lacking.count > 1 || !sentences.contains(where: { $0.contains("(group \(names[0]))") }) else {
+    if state == .noFault { (state, sentences, claims) = (hasLeader ? .degraded : .fault, [], []) }
+    let names = lacking.prefix(3).map { "“\(words.sentences.name(symbols.source(of: $0.group)))”" }
+    guard lacking.count > 1 || !sentences.contains(where: { $0.hasSuffix(" in group \(names[0]).") }) else {
       return
     }
     let (share, total) = (Numerals.grouped(lacking.count), Numerals.grouped(named.count))
     let list = Numerals.list(
       names + (lacking.count > 3 ? ["\(Numerals.grouped(lacking.count - 3)) more"] : []), "and")
-    say("No leader is known in \(share) of the \(total) groups: \(list).")
+    say("No leader is known in \(share == total ? "any" : share) of the \(total) groups: \(list).")
   }
 
   private mutating func addMargin() {
@@ -265,7 +335,9 @@ struct StateParagraph {
     }
     if let claim = (ledger.current(.noQuorum) + minority).first, let voters = claim.says.count {
       let needed = "A leader needs \(Quorum.majority(of: voters)) of the \(voters) voters."
-      say(voters == 1 ? "The cluster has no other voter." : needed, [claim])
+      say(
+        voters == 1
+          ? "The cluster has no other voter." : voters == 2 ? "A leader needs both voters." : needed, [claim])
     } else if let tally = tallies.first {
       say(tally)
     } else if state != .outage, let claim = ledger.current(.bareMajority).first {
@@ -284,8 +356,11 @@ struct StateParagraph {
     let (other, their) = (triage.interventions.isEmpty ? "" : "other ", isOneLog ? "its" : "their")
     let begin = lastIncident ?? logs.map(\.during.begin).min() ?? 0
     guard let end, let span = times.span(since: begin, isSpelledOut: true), span != "1 second" else {
-      let what = lastIncident == nil ? "no \(other)incident" : "no fault at \(their) end"
-      return say("\(subject) \(what)\(end.map { lastIncident == nil ? " up to \($0)" : ", \($0)" } ?? "").")
+      guard lastIncident != nil else {
+        return say("\(subject) no \(other)incident\(end.map { " up to \($0)" } ?? "").")
+      }
+      return say(
+        "\(subject) no fault when \(isOneLog ? "it ends" : "they end")\(end.map { " at \($0)" } ?? "").")
     }
     say(
       lastIncident == nil
@@ -308,10 +383,12 @@ struct StateParagraph {
         missing.count == 1
           ? "The log of \(words.few(missing)) is missing." : "The logs of \(words.few(missing)) are missing.")
     } else if isOneLog, group.history.finalState.voters?.count != 1 {
-      say("The logs of any other servers are missing.")
-    } else if group.history.finalState.voters == nil || missing.count > logs.count {
-      let writers = logs.count > 3 ? "these \(logs.count)" : words.names(logs.compactMap(\.subject))
-      say("They do not show the state of any server besides \(writers).")
+      say("No other server's log was given.")
+    } else if missing.count > logs.count
+      || group.history.finalState.voters == nil
+        && (group.leader == nil || logs.count < Thresholds.usualVoters)
+    {
+      say("Check that these \(logs.count) are all the servers, because a dead one logs nothing.")
     }
     let early = ledger.logsThatEndEarly(group.history)
     guard let last = early.map(\.during.end).max(), let span = times.span(since: last, isSpelledOut: true)

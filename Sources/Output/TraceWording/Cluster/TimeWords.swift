@@ -6,6 +6,8 @@ struct TimeWords {
   let clock: ClockWords
   /// In nanoseconds; 0 without timestamps.
   let end: Int64
+  /// Whether the logs are so short that a time of day says more than an age.
+  var isBrief = false
 
   /// The date, the time of day and the zone: "2026-12-23 01:04:54 UTC".
   func full(_ time: WallTime) -> String {
@@ -24,7 +26,7 @@ struct TimeWords {
   /// The time from a moment to the last line in one unit, rounded down; nil if it is unknown or under a second.
   func span(since time: Int64, isSpelledOut: Bool = false) -> String? {
     let seconds = Int(Interval(min(time, end), end).length / Interval.second)
-    guard time != 0, end != 0, seconds > 0 else { return nil }
+    guard time != 0, end != 0, seconds > 0, isComparable(time) else { return nil }
     let units = [(86_400, "days", "day"), (3600, "h", "hour"), (60, "min", "minute")]
     let (size, symbol, noun) = units.first { seconds >= 2 * $0.0 } ?? (1, "s", "second")
     return isSpelledOut
@@ -33,6 +35,13 @@ struct TimeWords {
 
   /// "31 h ago"; empty without timestamps.
   func age(of time: Int64) -> String {
-    span(since: time).map { "\($0) ago" } ?? (time == 0 || end == 0 ? "" : "at the end")
+    if isBrief, time != 0 { return moment(time) }
+    return span(since: time).map { "\($0) ago" }
+      ?? (time != 0 && end != 0 && isComparable(time) ? "<1 s ago" : "")
+  }
+
+  /// False if only one of a time and the last line has a year.
+  private func isComparable(_ time: Int64) -> Bool {
+    clock.date(WallTime(nanoseconds: time))?.count == clock.date(WallTime(nanoseconds: end))?.count
   }
 }

@@ -45,12 +45,13 @@ struct Triage {
   }
 
   /// A time of 0 is unknown, and may be recent.
-  private func isRecent(_ time: Int64, within span: Int64 = Thresholds.silence) -> Bool {
+  func isRecent(_ time: Int64, within span: Int64 = Thresholds.silence) -> Bool {
     time == 0 || Interval(min(time, end), end).length <= span
   }
 
   private func isCurrent(_ incident: Incident, in group: StatisticsReport.Group) -> Bool {
     guard !group.history.isReplaced else { return false }
+    if isEviction(incident, in: group) { return true }
     if incident.impact == .removed {
       // A removal is a fault only for a server that still tries to take part, or whose log is all there is.
       let keepsTrying = incident.evidence.all(Problem.self).contains {
@@ -70,19 +71,45 @@ struct Triage {
       return !isSucceeded && (isPaste || !isWorse)
         && (!incident.isEndShown || [.leaderChange, .lostState].contains(incident.impact))
     }
+    if incident.impact == .none, !incident.isSign,
+      isRecent(incident.period.upperBound, within: Thresholds.retry)
+    {
+      return true
+    }
     return !incident.isEndShown && !incident.isRoutine && incident.impact != .leaderChange
       && (incident.cause?.isPermanent == true || isPaste && incident.period.upperBound >= leader.during.begin)
+  }
+
+  /// Whether it is a fault that has just ended with the removal of its server, or is that removal.
+  private func isEviction(_ incident: Incident, in group: StatisticsReport.Group) -> Bool {
+    guard isRecent(incident.period.upperBound, within: Thresholds.retry), !incident.victims.isEmpty else {
+      return false
+    }
+    let own = group.incidents.filter { $0.victims == incident.victims }
+    guard let removal = own.first(where: { $0.impact == .removed && $0.isOngoing }),
+      isRecent(removal.period.lowerBound, within: Thresholds.retry)
+    else { return false }
+    return (incident == removal ? own : [incident]).contains {
+      !$0.isPlanned && [.down, .cutOff].contains($0.impact)
+        && $0.period.lowerBound < removal.period.lowerBound
+        && $0.period.upperBound >= removal.period.lowerBound &- Thresholds.reaction
+    }
   }
 
   /// Leaves out the symptoms of a fault, and the same mismatch as the other side reports it.
   private func withoutEchoes(_ incidents: [Incident]) -> [Incident] {
     incidents.reduce(into: []) { kept, incident in
-      let isSymptom = incident.isVague || incident.cause?.effect.isNetworkFailure == true
+      let isSymptom = incident.isSign && incident.cause?.measure != .disk
       let isEcho = kept.contains { other in
         let named = other.victims + other.culprits
         let isSame = other.cause == incident.cause && incident.cause != nil
+        // A server that has yet to join has no state.
+        if incident.cause?.effect == .empty, other.impact == .cannotJoin, other.victims == incident.victims {
+          return true
+        }
         return isSame
-          && (other.isStray || !incident.isOngoing && incident.culprits.allSatisfy(named.contains))
+          && (other.isStray || incident.impact == .none
+            || !incident.isOngoing && incident.culprits.allSatisfy(named.contains))
           || isSymptom && incident.impact == .none && other.impact != .none && !other.isVague
             && !other.isPlanned
       }
@@ -92,6 +119,10 @@ struct Triage {
 
   private mutating func add(_ warning: ClusterWarning, of group: StatisticsReport.Group?) {
     let (kind, last) = (warning.kind, warning.evidence.latest)
+    let isRestated = current.contains {
+      $0.impact == .noLeader ? kind == .leaderless : $0.impact == .leaderChange && kind == .leaderChurn
+    }
+    guard !isRestated else { return }
     let isLate = isPaste || isRecent(last)
     switch kind.category {
     case .doubtfulInput,
@@ -100,19 +131,18 @@ struct Triage {
     case .failedTest,
       .suspectedViolation where kind != .panic:
       return currentWarnings.append(warning)
-    case .guaranteesSuspended where isLate:
-      let isFault = kind == .stateLost || kind == .clusterMismatch
-      return isFault ? currentWarnings.append(warning) : interventions.append(warning)
+    case .guaranteesSuspended where isLate && kind != .clusterMismatch:
+      return kind == .stateLost ? currentWarnings.append(warning) : interventions.append(warning)
     default: break
     }
     var isCurrent = isLate
     if let leader = group?.leader {
       // An election ends the trouble before it, unless the trouble is that there are so many.
-      let isSeries = kind == .leaderChurn || kind == .leaderCrashes
+      let isSeries = kind == .leaderChurn
       let isAfterElection =
         last == 0 ? kind.category == .noProgress : last > leader.during.begin &+ Thresholds.reaction
       isCurrent =
-        (isSeries || isAfterElection || kind.category == .noProgress)
+        kind != .leaderCrashes && (isSeries || isAfterElection || kind.category == .noProgress)
         && (isPaste
           || isRecent(last, within: kind.category == .noProgress ? Thresholds.retry : Thresholds.present))
     }
@@ -129,16 +159,24 @@ struct Triage {
   private func openErrors(of group: StatisticsReport.Group) -> [Problem] {
     guard let situation = group.situation else { return [] }
     let elected = group.leader?.during.begin
+    let actions = interventions.map(\.evidence.latest)
     return ((situation.restOfPaste ?? []).filter(\.isWithinCluster) + situation.otherErrors).filter {
       problem in
       let last = problem.lines.latest
       guard problem.level >= .error || isPaste && elected == nil else { return false }
+      // Beside a leader, the diagnosis has found an error with a known cause to have no effect.
+      guard problem.cause == nil || elected == nil else { return false }
       guard let elected else { return isPaste || isRecent(last) }
-      // Servers log errors until they have found a new leader.
-      return (last == 0 || last > elected &+ Thresholds.settling)
+      // Servers log errors until they have found a new leader, or have caught up with a recovery.
+      return (last == 0 || last > actions.reduce(elected, max) &+ Thresholds.settling)
         && (isPaste || problem.count >= Thresholds.repetitions && isRecent(last, within: Thresholds.present))
     }
   }
+}
+
+extension Incident {
+  /// Whether its cause is mere slowness, a failed connection or a symptom, all of which other faults bring about.
+  var isSign: Bool { isVague || cause?.effect.isNetworkFailure == true || cause?.effect == .slows }
 }
 
 extension StatisticsReport.Group {
