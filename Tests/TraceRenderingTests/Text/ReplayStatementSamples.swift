@@ -52,7 +52,7 @@ extension StatementSample {
         message(
           .requestVoteRequest(
             RequestVoteRequest(lastLogIndex: .known(LogIndex(7)), lastLogTerm: .known(Term(3)))))),
-      "n2 receives n1's RequestVote for term 4: its log ends at entry 7 (term 3)"),
+      "n2 receives n1's RequestVote for term 4: n1's log ends at entry 7 (term 3)"),
     Self(
       .sent(
         Message(

@@ -6,7 +6,7 @@ extension Sentences {
   /// `n2 receives n1's AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
   func receives(_ message: Message, _ server: ServerID) -> String {
     let sender = message.source == server ? "its own" : "\(name(message.source))'s"
-    return "\(name(server)) receives \(sender) \(title(message))" + details(message.body)
+    return "\(name(server)) receives \(sender) \(title(message))" + details(message)
   }
 
   /// `n1 sends n2 AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
@@ -19,9 +19,18 @@ extension Sentences {
         ? "\(name(server)) grants \(candidate) its vote\(term)"
         : "\(name(server)) denies \(candidate) its vote\(term)"
     }
+    if case .appendEntriesResponse(let reply) = message.body, let success = reply.success.value,
+      let peer = message.destination.value
+    {
+      let term = phrase(message.term, after: "in")
+      let match = reply.matchIndex.value.map { ", with matchIndex \($0)" } ?? ""
+      return success
+        ? "\(name(server)) accepts \(name(peer))'s AppendEntries\(term)\(match)"
+        : "\(name(server)) rejects \(name(peer))'s AppendEntries\(term)"
+    }
     let receiver = message.destination.value.map { " " + name($0, from: server) } ?? ""
     return "\(name(server)) sends\(receiver) \(article(message.body.type))\(title(message))"
-      + details(message.body)
+      + details(message)
   }
 
   private func article(_ type: MessageType) -> String { type.title.hasPrefix("reply") ? "a " : "" }
@@ -31,15 +40,16 @@ extension Sentences {
   }
 
   /// The main fields after a colon; empty if the trace shows none.
-  private func details(_ body: MessageBody) -> String {
-    let fields = fields(of: body)
+  private func details(_ message: Message) -> String {
+    let fields = fields(of: message)
     return fields.isEmpty ? "" : ": " + fields.joined(separator: ", ")
   }
 
-  private func fields(of body: MessageBody) -> [String] {
-    switch body {
-    case .requestVoteRequest(let request): lastLog(request.lastLogIndex, request.lastLogTerm)
-    case .preVoteRequest(let request): lastLog(request.lastLogIndex, request.lastLogTerm)
+  private func fields(of message: Message) -> [String] {
+    switch message.body {
+    case .requestVoteRequest(let request):
+      lastLog(request.lastLogIndex, request.lastLogTerm, of: message.source)
+    case .preVoteRequest(let request): lastLog(request.lastLogIndex, request.lastLogTerm, of: message.source)
     case .requestVoteResponse(let response): field(response.voteGranted, "vote granted", "vote denied")
     case .preVoteResponse(let response): field(response.voteGranted, "granted", "denied")
     case .appendEntriesRequest(let request): fields(of: request)
@@ -73,8 +83,10 @@ extension Sentences {
     }
   }
 
-  private func lastLog(_ index: Observed<LogIndex>, _ term: Observed<Term>) -> [String] {
-    phrase(LogEnd(index: index, term: term)).map { ["its log \($0)"] } ?? []
+  private func lastLog(_ index: Observed<LogIndex>, _ term: Observed<Term>, of candidate: ServerID)
+    -> [String]
+  {
+    phrase(LogEnd(index: index, term: term)).map { ["\(name(candidate))'s log \($0)"] } ?? []
   }
 
   private func field(_ value: Observed<Bool>, _ yes: String, _ no: String) -> [String] {
