@@ -13,7 +13,7 @@ struct ProgressReportTests {
     let write = "printf '%s\\n' " + lines.map { "'\($0)'" }.joined(separator: " ") + " > t.ndjson"
     let outcome = try Sandbox().run("\(write); raft-trace check t.ndjson")
     #expect(outcome.status == 0)
-    #expect(outcome.output.contains("a's nextIndex for b is 2; expected more than index 2."))
+    #expect(outcome.output.contains("a's nextIndex for b was 2, although its matchIndex was 2."))
     #expect(outcome.output.contains("This cannot break safety."))
   }
 }

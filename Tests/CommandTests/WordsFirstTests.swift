@@ -5,7 +5,7 @@ struct WordsFirstTests {
   @Test(
     "Only --details shows the formula",
     arguments: [
-      ("samples/vote-forgotten/trace.ndjson", "a server restarts with the vote that it had on disk"),
+      ("samples/vote-forgotten/trace.ndjson", "server stores its vote before it answers"),
       ("samples/commit-old-term-minimized/small.ndjson", "a leader advances its commit index only to"),
     ])
   func formula(trace: String, words: String) throws {

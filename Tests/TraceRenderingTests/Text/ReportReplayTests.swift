@@ -10,7 +10,7 @@ struct ReportReplayTests {
   func refuted() {
     #expect(
       ReportFixture.refuted.wholeText == """
-        VIOLATES Raft – n2 did not keep to one vote in a term
+        VIOLATES Raft – n2 voted twice in term 1
           all.ndjson:26 n2's vote in term 1 is for n3
 
         Closest matching steps (i is n2)

@@ -86,7 +86,7 @@ package struct LiveText {
     page.flow(
       [
         word, TextSpan(violation.property.rawValue, .heading),
-        TextSpan("– " + sentences.sentence(violation.clash)), group(violation.group),
+        TextSpan("– " + sentences.title(of: violation)), group(violation.group),
         TextSpan(remark, .remark, isUnbroken: true),
       ], hanging: 4)
   }
