@@ -526,7 +526,7 @@
   effect: cuts
   permanent: true
   summary: certificate from an unknown authority
-  says: The certificate of {subject} [is|was] signed by an authority that the other side [does|did] not trust.
+  says: The certificate of {subject} [is|was] signed by an untrusted authority.
   confirm: Check the certificate of {subject} against its peer's CA, with `openssl verify -CAfile CA_FILE FILE`.
   repair: Give all servers the same CA certificate, and a certificate that this CA signed. Restart those that you changed.
   words:
@@ -1198,7 +1198,7 @@
   role: operation
   summary: failed connections
   says: "{reporter} [fails|failed] to reach {subject}{at}."
-  confirm: Check that a process listens at the address of {subject}, and that {reporter} can reach the port.
+  confirm: On {subject}, check that the server runs and listens. Then test its port from {reporter}.
   words:
     any:
       - "remote error: tls: internal error"

@@ -209,7 +209,7 @@ advice:
 
   CertificateAuthority:
     source: https://etcd.io/docs/v3.6/op-guide/security/
-    confirm: Run `openssl verify -CAfile CA_FILE FILE` with a peer's `--peer-trusted-ca-file` and `--peer-cert-file` of {subject}. If it is a client, use `--trusted-ca-file` and its certificate.
+    confirm: Run `openssl verify -CAfile CA_FILE FILE`. FILE is the `--peer-cert-file` of {subject}, and CA_FILE is a peer's `--peer-trusted-ca-file`. For a client's certificate, use `--trusted-ca-file`.
     repair:
       - Give {subject} the same CA file as its peers and a certificate that this CA signed, and restart it.
 
