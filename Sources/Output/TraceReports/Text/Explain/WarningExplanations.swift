@@ -18,7 +18,7 @@ enum WarningExplanations {
       Explanation(
         name: cause.name, sentence: cause.summary,
         paragraphs: [
-          cause.general(cause.says), "What to do: \(cause.generalAdvice)",
+          cause.meaning, "What to do: \(cause.generalAdvice)",
           "This is a cause of incidents, which check and stats report, with the system's own commands where they are known.",
         ], source: "Documentation/Causes.md")
     }
