@@ -7,8 +7,8 @@ extension ClusterHistory {
     for (i, timeline) in zip(servers.indices, ledger.timelines.servers) { servers[i].read(timeline, seen) }
     let duplicates = Set(seen.startsOfDuplicates.map(\.line))
     restarts.removeAll { $0.lines.contains(where: duplicates.contains) }
-    shortages = ledger.timelines.cluster.quorums.compactMap(\.claim).compactMap {
-      ledger.claims[$0].fact as? VoterShortage
+    shortages = ledger.all(.bareMajority, .noQuorum).sorted { $0.id < $1.id }.compactMap {
+      $0.fact as? VoterShortage
     }
     finalState.read(ledger, seen)
     let logged = servers.filter { !$0.files.isEmpty && $0.state != .removed }

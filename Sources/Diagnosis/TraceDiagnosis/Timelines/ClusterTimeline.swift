@@ -9,7 +9,7 @@ package struct ClusterTimeline: Sendable {
     case server(Party)
   }
 
-  package enum Margin: Sendable { case lost, bare, spare }
+  package enum Margin: Sendable { case lost, bare }
 
   package enum Writes: Sendable { case refused, accepted }
 
@@ -23,8 +23,6 @@ package struct ClusterTimeline: Sendable {
   }
 
   package internal(set) var leaders: [TimelinePeriod<Leader>] = []
-  /// The times in which so many voters were down that none was left to spare.
-  package private(set) var quorums: [TimelinePeriod<Margin>] = []
   package private(set) var atEnd = Condition()
 
   init() {}
@@ -33,8 +31,6 @@ package struct ClusterTimeline: Sendable {
     atEnd = Condition(ledger, servers)
     for leadership in seen.history.leaderships.suffix(detail) { add(leadership, seen, servers) }
     if let last = atEnd.leader { leaders.cover(with: last) }
-    let shortages = ledger.all(.bareMajority, .noQuorum).filter { $0.fact is ClusterHistory.VoterShortage }
-    quorums = shortages.sorted { $0.id < $1.id }.map(TimelinePeriod.init(margin:))
   }
 
   /// Adds the certain part of the outage before a leadership, and its time in office.
@@ -65,20 +61,16 @@ extension ClusterTimeline.Condition {
     writes = (claims.first { !$0.isGuess } ?? claims.first).map {
       TimelinePeriod($0.kind == .acceptsWrites ? .accepted : .refused, by: $0)
     }
-    quorum = ledger.current(.noQuorum, .bareMajority).first.map(TimelinePeriod.init(margin:))
+    quorum = ledger.current(.noQuorum, .bareMajority).first.map {
+      TimelinePeriod($0.kind == .noQuorum ? .lost : .bare, by: $0)
+    }
 
     guard let claim = ledger.current(.voters).first else { return }
     let voters = claim.says.subjects.compactMap { servers[$0]?.health }.filter { $0.condition != .unknown }
     guard !voters.isEmpty, voters.count == claim.says.subjects.count else { return }
     let spare = voters.count { $0.condition == .up } - Quorum.majority(of: voters.count)
-    let (now, isGuess) = (
-      Interval(servers.end, servers.end), claim.isGuess || voters.contains(where: \.isGuess)
-    )
-    toleratedFailures = TimelinePeriod(condition: spare, during: now, isGuess: isGuess)
-    if quorum == nil, spare > 0 { quorum = TimelinePeriod(condition: .spare, during: now, isGuess: isGuess) }
+    toleratedFailures = TimelinePeriod(
+      condition: spare, during: Interval(servers.end, servers.end),
+      isGuess: claim.isGuess || voters.contains(where: \.isGuess))
   }
-}
-
-extension TimelinePeriod<ClusterTimeline.Margin> {
-  fileprivate init(margin claim: Claim) { self.init(claim.kind == .noQuorum ? .lost : .bare, by: claim) }
 }
