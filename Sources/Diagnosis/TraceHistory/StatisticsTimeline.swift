@@ -78,7 +78,7 @@ extension StatisticsTimeline {
 }
 
 extension Stamp {
-  init(at position: SourcePosition) { self.init(position: position, time: Observed(position.time)) }
+  package init(at position: SourcePosition) { self.init(position: position, time: Observed(position.time)) }
 
   func shifted(by nanoseconds: Int64) -> Stamp {
     Stamp(position: position, time: time.map { WallTime(nanoseconds: $0.nanoseconds &+ nanoseconds) })

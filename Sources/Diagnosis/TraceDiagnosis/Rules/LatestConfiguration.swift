@@ -100,7 +100,6 @@ extension ServerRecord {
   /// Whether it logged more configurations before it ever led than its starts account for.
   fileprivate var logsEveryConfiguration: Bool {
     let early = milestones.prefix { if case .role(.leader) = $0.kind { false } else { true } }
-    return early.count { if case .configuration = $0.kind { true } else { false } } > early.count(
-      where: \.isStart) + 1
+    return early.count { $0.configuration != nil } > early.count(where: \.isStart) + 1
   }
 }

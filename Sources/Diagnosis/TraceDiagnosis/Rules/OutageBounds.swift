@@ -22,11 +22,9 @@ extension Observations {
   /// What must be assumed for the bounds of the outage before a leadership; nil if the logs prove them.
   func doubt(aboutOutageBefore leadership: ClusterHistory.Leadership) -> Assumption? {
     guard let place = leadership.predecessor, let end = history.leaderships[place].end else { return nil }
-    let logs = [end.server, leadership.leader].map { coverage.logs[.server($0)] }
-    if logs.allSatisfy({ $0?.isComplete == true }) {
-      return leadership.outageBefore.assumesClocksAgree ? .clocksAgree : nil
-    }
     if leadership.outageBefore.assumesClocksAgree { return .clocksAgree }
+    let logs = [end.server, leadership.leader].map { coverage.logs[.server($0)] }
+    if logs.allSatisfy({ $0?.isComplete == true }) { return nil }
     // A leader that steps down or meets a higher term may have been without a quorum for long.
     let isDated = [.transfer, .shutdown, .fatalError, .killed].contains(end.reason)
     return isDated && logs.allSatisfy { $0 != nil } && evidence.hasAllLogs ? doubt(about: end) : .timelyLines

@@ -56,12 +56,7 @@ extension Observations {
   func wasHeard(_ party: Party, during period: Interval) -> Bool {
     group.servers.contains { record in
       record.milestones.contains { milestone in
-        let candidate: ServerID? =
-          switch milestone.kind {
-          case .heard(let from, _, _, _): from
-          case .decided(let vote, _): vote.candidate
-          default: nil
-          }
+        let candidate = milestone.comparison?.candidate
         guard let candidate, candidate == party.server, candidate != record.server else { return false }
         let time = time(milestone.stamp, of: record.server)
         return time > period.begin &+ Thresholds.reaction && time < period.end &- Thresholds.staleReport

@@ -37,7 +37,7 @@ struct ClockRelation {
 
     /// How much later than their timestamps the lines may have been written.
     var rounding: Int64 {
-      [first, second].map { Stamp(position: $0, time: Observed($0.time)).delayMaximum }.max() ?? 0
+      [first, second].map { Stamp(at: $0).delayMaximum }.max() ?? 0
     }
 
     func coincides(at candidate: Int64) -> Bool {

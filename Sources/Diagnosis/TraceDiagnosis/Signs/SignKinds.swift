@@ -76,7 +76,7 @@ extension Sign {
     guard let trouble = SignKinds.trouble(of: problem),
       problem.effect.isAboutLink || problem.culprit == problem.reporter
     else { return nil }
-    let stamps = problem.lines.map { Stamp(position: $0, time: $0.time.map { .known($0) } ?? .unknown) }
+    let stamps = problem.lines.map(Stamp.init(at:))
     self.init(TroubleReport(trouble), stamps[0])
     (last, reports, longest) = (stamps[stamps.count - 1], problem.count, problem.longest)
     // The trouble's name is vaguer than the reason in the line.

@@ -97,10 +97,7 @@ package struct GroupRecord {
   }
 
   /// The record of a server; nil if it has no lines of its own.
-  package func history(of server: ServerID) -> ServerRecord? { place(of: server).map { servers[$0] } }
-
-  /// The server's index in `servers`.
-  package func place(of server: ServerID) -> Int? { serverPlaces[server] }
+  package func history(of server: ServerID) -> ServerRecord? { serverPlaces[server].map { servers[$0] } }
 
   package func campaigns(of server: ServerID) -> [Campaign] {
     campaignsByServer[server]?.map { campaigns[$0] } ?? []

@@ -87,7 +87,7 @@ package struct Segment {
   /// The line from which the server certainly had no leader; a follower may have a leader that no line names.
   package var leaderlessSince: Stamp? {
     guard isUp, leader == nil else { return nil }
-    return role == .candidate || role == .preCandidate ? begin : leaderDenied
+    return isCampaigning ? begin : leaderDenied
   }
 
   mutating func noteFollower(_ server: ServerID) {

@@ -100,11 +100,9 @@ extension ServerTrack {
     case .installSnapshotRequest:
       obey(source, message.term, stamp)
     case .appendEntriesResponse(let response):
-      guard leads else { return }
-      if message.term.value ?? term == term { segments[segments.count - 1].noteFollower(source) }
-      guard response.success != .known(false), let match = response.matchIndex.value,
-        message.term.value ?? term == term
-      else { return }
+      guard leads, message.term.value ?? term == term else { return }
+      segments[segments.count - 1].noteFollower(source)
+      guard response.success != .known(false), let match = response.matchIndex.value else { return }
       replication.note(.acknowledged(by: source), term, match, stamp)
       work.acknowledge(by: source, match: match, last: lastLog.index.value, stamp)
     case .timeoutNow: add(.transferReceived(from: source), stamp)

@@ -31,9 +31,8 @@ extension Campaigns {
   /// This needs no line about the voters' logs, but it needs every server's log, because a server without one may have won.
   private var rivalries: SplitVotes? {
     guard group.withoutLog.isEmpty else { return nil }
-    let led = Set(group.leaderTerms.map(\.term))
     var runs: [[Term]] = []
-    for term in rivals.keys.sorted() where Set(rivals[term] ?? []).count > 1 && !led.contains(term) {
+    for term in rivals.keys.sorted() where Set(rivals[term] ?? []).count > 1 && group.leaders[term] == nil {
       if runs.last?.last?.next == term { runs[runs.count - 1].append(term) } else { runs.append([term]) }
     }
     guard let terms = runs.max(by: { $0.count < $1.count }), terms.count > 2 else { return nil }

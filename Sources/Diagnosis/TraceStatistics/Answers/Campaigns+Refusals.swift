@@ -68,7 +68,7 @@ extension Campaigns {
   /// The campaigns that are known only from rejections without a term.
   var termless: [FailedCampaign] {
     group.attempts.filter { !refusalsWithoutTerm(of: $0.server).isEmpty }.map { attempts in
-      let first = Stamp(position: attempts.lines[0], time: Observed(attempts.lines[0].time))
+      let first = Stamp(at: attempts.lines[0])
       var failure = failure(of: Campaign(server: attempts.server, isPreVote: false, begin: first))
       // Other voters may have granted their votes.
       failure.isOpen = true

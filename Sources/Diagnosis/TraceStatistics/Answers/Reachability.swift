@@ -12,7 +12,7 @@ struct Reachability {
 
   var answer: StatisticsAnswer {
     let members = Set(group.members)
-    let servers = group.participants.filter { group.place(of: $0) != nil || members.contains($0) }
+    let servers = group.participants.filter { group.history(of: $0) != nil || members.contains($0) }
     let showsMessages = group.servers.contains {
       !$0.contacts.received.isEmpty || !$0.contacts.sent.isEmpty
     }
@@ -66,8 +66,7 @@ struct Reachability {
         return milestone.stamp.position
       }
       guard !places.isEmpty else { return nil }
-      return SelfRejection(
-        server: history.server, count: places.count, lines: [places[0], places[places.count - 1]].uniqued)
+      return SelfRejection(server: history.server, count: places.count, lines: places.firstAndLast)
     }
   }
 

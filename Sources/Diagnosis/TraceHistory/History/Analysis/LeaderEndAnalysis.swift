@@ -36,9 +36,7 @@ struct LeaderEndAnalysis {
     (self.led, self.next, self.evidence, self.candidates) = (led, next, evidence, candidates)
     begin = evidence.clock.sighting(led.begin, of: led.witness)
     election = next.map { evidence.clock.sighting($0.begin, of: $0.witness) }
-    let place = next?.knownTerm.flatMap { term in
-      next.flatMap { evidence.group.campaign(of: $0.leader, in: term) }
-    }
+    let place = next.flatMap { $0.hasTerm ? evidence.group.campaign(of: $0.leader, in: $0.term) : nil }
     campaign = place.map { evidence.group.campaigns[$0] }
     firstAttempt = place.map(evidence.group.firstAttempt)
     losses = evidence.followers.losses(of: led.leader, from: begin.time, until: election?.time)
@@ -270,10 +268,7 @@ struct LeaderEndAnalysis {
     let last = record.memberships.last {
       (led.endsWithRestart ? led.end?.isAtOrAbove($0.stamp) : led.end?.isAbove($0.stamp)) != true
     }
-    guard let last, !last.stamp.isAbove(led.begin), case .configuration(let id, _) = last.kind else {
-      return nil
-    }
-    return id
+    return last.flatMap { $0.stamp.isAbove(led.begin) ? nil : $0.configuration }
   }
 
   /// Whether the successor reports before its campaign that its leader no longer has a vote.

@@ -57,22 +57,15 @@ struct PrecursorSearch {
     {
       return Precursor(problem: ReportedProblem([panic], of: history.server), lines: [line])
     }
+    let deathOrEnd = leaderTerm.endsWithRestart ? leaderTerm.last ?? end : end
     for trouble in Self.leaderProblems {
-      let found = precursor(of: history, before: deathOrEnd(leaderTerm, end)) { $0.trouble == trouble }
+      let found = precursor(of: history, before: deathOrEnd) { $0.trouble == trouble }
       guard let found else { continue }
       // Unreachable peers explain nothing if the leader still had a quorum without them.
       let isQuorumLeft = group.voters.count - found.problem.peers.count >= group.majority
       if trouble != .peerUnreachable || !isQuorumLeft { return found }
     }
     return nil
-  }
-
-  /// The leader's last line if its process crashed, otherwise `end`.
-  private func deathOrEnd(_ leaderTerm: LeaderTerm, _ end: Stamp) -> Stamp {
-    switch leaderTerm.ending {
-    case .overtaken, .died, .panicked: leaderTerm.last ?? end
-    case .notShown, .steppedDown, .higherTerm, .stopped: end
-    }
   }
 
   private func precursor(

@@ -20,7 +20,7 @@ package struct UsedConfiguration {
     var used: [UsedConfiguration] = []
     var recovered: UsedConfiguration?
     // A log that begins in the middle of a process shows changes.
-    let first = record.milestones.first { if case .configuration = $0.kind { false } else { true } }
+    let first = record.milestones.first { $0.configuration == nil }
     var takesPart = first?.isStart != true
     var (leads, wasShown) = (false, false)
     var (start, previous): (Stamp?, ConfigurationID?)
