@@ -88,9 +88,7 @@ extension Situation {
       return
     }
     // A writer that never names itself may be the leader that it names, unless it logs errors about that leader.
-    let leader =
-      group.servers.contains { group.symbols.isNamedByFile($0.server) }
-      ? ledger.all(.leads).last?.subject : nil
+    let leader = group.hasNamelessLog ? ledger.all(.leads).last?.subject : nil
     let possibleWriter = ledger.all(.reported).contains { $0.subject == leader } ? nil : leader?.server
     let members = group.withoutLog.filter {
       $0 != possibleWriter && history.server($0)?.state != .removed
@@ -104,8 +102,6 @@ extension Situation {
     missingLogs =
       (members.isEmpty || worst.victims.contains(where: addresses.contains)) && group.servers.count < 2
       ? addresses : members.map(Party.server)
-    if group.servers.count > 1, group.servers.contains(where: { group.symbols.isNamedByFile($0.server) }) {
-      missingLogs = []
-    }
+    if group.servers.count > 1, group.hasNamelessLog { missingLogs = [] }
   }
 }

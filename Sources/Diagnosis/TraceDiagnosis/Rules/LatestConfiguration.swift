@@ -64,7 +64,7 @@ extension Observations {
         guard !evidence.membership.isRemoved(record.server), let last = record.memberships.last,
           case .configuration(let id, _) = last.kind, time(last.stamp, of: record.server) >= since
         else { return false }
-        let own = Set(group.symbols[id].voters.map(group.symbols.canonical))
+        let own = group.voters(of: id)
         return !own.isEmpty && own != voters
       }
   }

@@ -85,11 +85,7 @@ package struct ClockAlignment {
         add(.departure(symbols.canonical(peer)), failure.first.position, of: server)
       }
     }
-    if case .start(let state)? = track.milestones.first?.kind, state.currentTerm.value ?? .zero == .zero,
-      state.currentTerm.isKnown || state.lastLogIndex == .known(.zero)
-    {
-      newServers.insert(server)
-    }
+    if track.milestones.first?.isEmptyStart == true { newServers.insert(server) }
     var start: Stamp?
     // Candidates that are cut off from each other pass through the same terms at unrelated times.
     let campaigns = Set(

@@ -13,7 +13,7 @@ package struct Attempts: ServerFact {
       servers.filter { $0.timeouts(besides: begins) > 1 }.map(\.server))
     var attempts: [ServerID: [Stamp]] = [:]
     for history in servers {
-      let announced = history.milestones.filter { if case .campaign = $0.kind { true } else { false } }
+      let announced = history.milestones.filter(\.isCampaign)
       if !announced.isEmpty { attempts[history.server] = announced.map(\.stamp) }
     }
     for history in servers {

@@ -90,6 +90,13 @@ package struct GroupRecord {
 
   package var missingLogs: [Lack] { withoutLog.map { .logOf($0) } }
 
+  /// Whether some server is known only by the name of its file.
+  package var hasNamelessLog: Bool { servers.contains { symbols.isNamedByFile($0.server) } }
+
+  package func voters(of id: ConfigurationID) -> Set<ServerID> {
+    Set(symbols[id].voters.map(symbols.canonical))
+  }
+
   package var hasTimes: Bool {
     servers.contains {
       $0.times.contains { $0.withTime > 0 } || $0.troubles.contains { $0.first.time.isKnown }

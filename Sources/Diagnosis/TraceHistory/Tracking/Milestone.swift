@@ -52,4 +52,11 @@ package struct VoterState {
 extension Milestone {
   package var configuration: ConfigurationID? { if case .configuration(let id, _) = kind { id } else { nil } }
   package var isStart: Bool { if case .start = kind { true } else { false } }
+  var isCampaign: Bool { if case .campaign = kind { true } else { false } }
+
+  /// Whether it is a start without stored state.
+  package var isEmptyStart: Bool {
+    guard case .start(let recovered) = kind else { return false }
+    return recovered.currentTerm.value.map { $0 == .zero } ?? (recovered.lastLogIndex == .known(.zero))
+  }
 }

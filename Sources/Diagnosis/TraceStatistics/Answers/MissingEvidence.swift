@@ -33,9 +33,8 @@ struct MissingEvidence {
   /// With several logs, unreachable peers are left out, because such an address may belong to one of the logged servers.
   private func peersWithoutLog() -> [MissingLog] {
     var seen = Set(group.participants)
-    let areNamed = !group.servers.contains { group.symbols.isNamedByFile($0.server) }
     return group.troubles(
-      (group.servers.count == 1 ? [.peerUnreachable] : []) + (areNamed ? [.memberAdded] : [])
+      (group.servers.count == 1 ? [.peerUnreachable] : []) + (group.hasNamelessLog ? [] : [.memberAdded])
     ).compactMap { reported in
       guard let peer = reported.peers.first, seen.insert(peer).inserted else { return nil }
       return MissingLog(server: peer, lines: Array(reported.lines.prefix(1)))

@@ -11,7 +11,7 @@ struct QuorumMargin {
   var answer: StatisticsAnswer {
     let followers = followers()
     let stable = everybodysTerms(followers)
-    let shown = Set(group.servers.flatMap(\.configurations).uniqued.map(voters(of:)))
+    let shown = Set(group.servers.flatMap(\.configurations).uniqued.map(group.voters(of:)))
     let order = Dictionary(uniqueKeysWithValues: zip(group.participants, 0...))
     let findings = group.leaderTerms.compactMap { leaderTerm -> TermParticipation? in
       guard group.leaders[leaderTerm.term]?.count == 1, let with = followers[leaderTerm.term],
@@ -70,11 +70,13 @@ struct QuorumMargin {
       guard case .configuration(let id, _) = milestone.kind else { continue }
       if let term = milestone.term, term > leaderTerm.term { break }
       if let end = leaderTerm.end, end.isAbove(milestone.stamp) || end == milestone.stamp { break }
-      if milestone.term == leaderTerm.term, let latest, voters(of: latest) != voters(of: id) { return nil }
+      if milestone.term == leaderTerm.term, let latest, group.voters(of: latest) != group.voters(of: id) {
+        return nil
+      }
       latest = id
     }
     // A start may show the membership of a snapshot, from before the leader was added.
-    if let known = latest.map(voters(of:)) {
+    if let known = latest.map(group.voters(of:)) {
       return known.contains(leaderTerm.leader) || group.symbols.isNamedByFile(leaderTerm.leader) ? known : nil
     }
     if let only = all.first { return all.count == 1 ? only : nil }
@@ -93,7 +95,4 @@ struct QuorumMargin {
     return first...last
   }
 
-  private func voters(of configuration: ConfigurationID) -> Set<ServerID> {
-    Set(group.symbols[configuration].voters.map(group.symbols.canonical))
-  }
 }

@@ -253,7 +253,7 @@ struct LeaderEndAnalysis {
   private var isRemovedByOwnLines: Bool {
     guard let record = group.history(of: led.leader) else { return false }
     if let id = lastConfiguration(of: record), !group.symbols.isNamedByFile(led.leader) {
-      let voters = group.symbols[id].voters.map(group.symbols.canonical)
+      let voters = group.voters(of: id)
       if !voters.isEmpty { return !voters.contains(led.leader) }
     }
     return record.votelessReports.contains { spell in

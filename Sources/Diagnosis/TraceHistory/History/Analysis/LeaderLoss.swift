@@ -84,11 +84,8 @@ extension ServerRecord {
   ///
   /// Some programs are in term 1 before the first election.
   package func clusterBegin(before term: Term) -> Stamp? {
-    guard term.rawValue <= 2, let start = milestones.first, start.stamp == first,
-      case .start(let recovered) = start.kind
-    else { return nil }
-    let isNew = recovered.currentTerm.value.map { $0 == .zero } ?? (recovered.lastLogIndex == .known(.zero))
-    return isNew ? first : nil
+    guard term.rawValue <= 2, let start = milestones.first, start.stamp == first else { return nil }
+    return start.isEmptyStart ? first : nil
   }
 
   /// The time from a line to the server's last line, if it shows no leader in between.

@@ -78,15 +78,11 @@ package struct MembershipAnalysis {
       default: break
       }
     }
+    // A peer without a log may be a file's server under another name, unless all files name their servers.
+    var areDistinct: Bool { group.withoutLog.isEmpty || !group.hasNamelessLog }
     // One or two servers are more often a part of a cluster than all of it.
-    guard current != nil || group.participants.count > 2 && group.withoutLog.allSatisfy(isCertainMember)
-    else { return nil }
+    guard current != nil || group.participants.count > 2 && areDistinct else { return nil }
     return sortedServers.filter(voters.contains)
-  }
-
-  /// A peer without a log may be a file's server under another name, unless all files name their servers.
-  private func isCertainMember(_: ServerID) -> Bool {
-    !group.servers.contains { group.symbols.isNamedByFile($0.server) }
   }
 
   private func wasLearner(_ removal: ClusterHistory.MembershipChange) -> Bool {
