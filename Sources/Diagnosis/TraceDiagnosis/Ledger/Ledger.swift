@@ -154,6 +154,9 @@ package struct Ledger: Sendable {
 
   package func premises(of claim: Claim) -> [Claim] { claim.premises.map { claims[$0] } }
 
+  /// The premises of a claim that rests on what a party's log covers.
+  func log(of party: Party) -> [Claim] { all(.logShows).filter { $0.subject == party } }
+
   /// The `explains` claim about an effect.
   package func explanation(of effect: Claim) -> Claim? { explanations[effect.id].map { claims[$0] } }
 

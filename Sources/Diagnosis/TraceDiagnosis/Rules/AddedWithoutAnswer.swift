@@ -13,7 +13,7 @@ extension Rule {
       ledger.conclude(
         Proposition(.suffers, [party], others: [witness], cause: .neverStarted),
         during: Interval(time, seen.end),
-        .open, from: [unreachable] + ledger.all(.logShows).filter { $0.subject == witness },
+        .open, from: [unreachable] + ledger.log(of: witness),
         assuming: log.habits.logsReconnections ? nil : .connectionsAreLogged, lines: change.lines,
         fact: change)
     }

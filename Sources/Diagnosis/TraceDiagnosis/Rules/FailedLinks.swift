@@ -163,8 +163,7 @@ private struct FailedLinks {
 
   /// Whether a log ends with attempts to be elected or reports of no leader, or has nothing but errors.
   private func endsWithoutLeader(_ party: Party) -> Bool {
-    seen.group.servers.isEmpty || leaderless.contains(party)
-      || seen.record(of: party)?.segments.last?.isCampaigning == true
+    seen.group.servers.isEmpty || leaderless.contains(party) || seen.endsInCampaign(party)
   }
 
   func addEffect(on suspect: Party, _ failures: [Report], _ cause: Claim, to ledger: inout Ledger) {

@@ -63,8 +63,7 @@ extension Ledger {
   /// Blames a leader that lost its quorum, if several followers stopped answering just then and nothing else failed.
   fileprivate mutating func explainBriefSilence(before change: Claim, of leader: Party, _ seen: Observations)
   {
-    guard change.endReason == .quorumLost, seen.record(of: leader)?.segments.last?.isCampaigning != true
-    else { return }
+    guard change.endReason == .quorumLost, !seen.endsInCampaign(leader) else { return }
     let near = reports.filter {
       $0.problem.effect.isAboutLink && $0.during.overlaps(change.during, slack: Thresholds.retry)
     }

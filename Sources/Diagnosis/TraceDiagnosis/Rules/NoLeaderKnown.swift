@@ -95,7 +95,7 @@ extension Observations {
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.
   fileprivate func belongToEndedElection(_ reports: [Report], of party: Party) -> Bool {
     guard let incumbent else { return false }
-    let start = party.server.flatMap { evidence.lifetimes[$0]?.last?.start?.time } ?? .min
+    let start = lifetimes(of: party).last?.start?.time ?? .min
     return reports.period.end &- max(time(incumbent.start), start) <= 2 * Thresholds.reaction
       || reports.allSatisfy {
         $0.problem.cause != Cause.noLeader && $0.problem.count < Thresholds.repetitions

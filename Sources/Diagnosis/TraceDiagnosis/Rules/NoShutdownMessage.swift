@@ -8,7 +8,6 @@ extension Rule {
     ) {
       $0.lines.last
     }
-    let logs = ledger.all(.logShows)
     for (server, process, next) in seen.detailedProcesses
     where process.manner == .killed && !process.isCrashLogged && process.exit == nil {
       let party = Party.server(server)
@@ -25,7 +24,7 @@ extension Rule {
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .killed),
         during: Interval(down.during.begin, down.during.begin),
-        from: [down] + logs.filter { $0.subject == party },
+        from: [down] + ledger.log(of: party),
         assuming: seen.doubtAboutKill(of: process, server), lines: down.lines)
     }
   }

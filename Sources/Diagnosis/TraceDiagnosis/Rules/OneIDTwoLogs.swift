@@ -10,7 +10,7 @@ extension Rule {
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .duplicateIdentity),
         during: Interval(time, seen.end),
-        .open, from: ledger.all(.logShows).filter { $0.subject == party }, assuming: .firstStillRuns,
+        .open, from: ledger.log(of: party), assuming: .firstStillRuns,
         lines: lines,
         fact: ServerNote(
           party: party,

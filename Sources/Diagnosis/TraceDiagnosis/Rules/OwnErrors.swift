@@ -71,8 +71,7 @@ extension Report {
 extension Observations {
   /// The line at which a server's last process stopped Raft just after some errors, and kept running.
   fileprivate func lastingStopOfRaft(of party: Party, after errors: Interval) -> SourcePosition? {
-    guard !isReplaced, let process = party.server.flatMap({ evidence.lifetimes[$0]?.last }),
-      process.manner == nil,
+    guard !isReplaced, let process = lifetimes(of: party).last, process.manner == nil,
       let stop = process.raftStopped,
       errors.overlaps(Interval(time(stop), time(stop)), slack: Thresholds.shutdown)
     else { return nil }
@@ -134,8 +133,7 @@ private struct OwnErrors {
 
   /// Whether the process has heard from a leader, so that it is only waiting for its first snapshot.
   private func hasJoined(_ problem: Problem) -> Bool {
-    let starts =
-      problem.reporter.server.flatMap { seen.evidence.lifetimes[$0] }?.compactMap(\.start?.time) ?? []
+    let starts = seen.startTimes(of: problem.reporter)
     let start = (starts + (seen.errors.lastStart(of: problem.reporter)?.time).asList).max()
     return seen.errors.hadLeader(problem.reporter, in: ((start ?? .min) &+ 1)...)
   }

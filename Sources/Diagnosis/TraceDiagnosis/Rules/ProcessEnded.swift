@@ -253,8 +253,7 @@ extension Observations {
 
   /// Whether a server was asked to stop long after a fatal error and with no start between, so that a second process failed.
   fileprivate func isOutlived(_ report: Report) -> Bool {
-    let processes = report.problem.reporter.server.flatMap { evidence.lifetimes[$0] } ?? []
-    return processes.contains { process in
+    lifetimes(of: report.problem.reporter).contains { process in
       guard process.manner == .shutdown, let start = process.start, let request = process.serving else {
         return false
       }

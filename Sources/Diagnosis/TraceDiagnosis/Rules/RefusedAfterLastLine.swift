@@ -27,8 +27,7 @@ extension Rule {
       let isEarly = refusals.contains { $0.during.begin <= ready }
       ledger.conclude(
         Proposition(.down, [party]), during: Interval(time, seen.end), .current,
-        from: [loss] + current.support + ledger.all(.logShows).filter { $0.subject == party }
-          + ledger.clocks(of: [party] + reporters, seen),
+        from: [loss] + current.support + ledger.log(of: party) + ledger.clocks(of: [party] + reporters, seen),
         assuming: current.isEmpty ? .lostWithProcess : isEarly ? .hasListened : nil,
         lines: [ended.stamp.position],
         fact: ProcessStop(server: server, manner: .killed, lines: [ended.stamp.position]))

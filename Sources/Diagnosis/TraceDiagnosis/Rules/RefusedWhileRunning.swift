@@ -31,8 +31,7 @@ extension Rule {
       ledger.conclude(
         Proposition(.suffers, [party], others: reporters, cause: .notListening), during: own.period,
         min(own.extent, .open),
-        from: own.map(\.observed) + ledger.all(.logShows).filter { $0.subject == party }
-          + ledger.clocks(of: [party] + reporters, seen),
+        from: own.map(\.observed) + ledger.log(of: party) + ledger.clocks(of: [party] + reporters, seen),
         assuming: proven.isEmpty ? .stillRunning : nil)
     }
   }

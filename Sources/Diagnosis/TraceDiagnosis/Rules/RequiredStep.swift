@@ -6,7 +6,7 @@ extension Rule {
       ledger.conclude(
         Proposition(.noProgress, [party], term: failure.term),
         during: Interval(seen.time(failure.lines.first), seen.time(failure.lines.last)), .open,
-        from: ledger.all(.logShows).filter { $0.subject == party }, lines: failure.lines, fact: failure)
+        from: ledger.log(of: party), lines: failure.lines, fact: failure)
     }
   }
 }

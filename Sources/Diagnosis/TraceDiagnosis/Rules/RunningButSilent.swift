@@ -37,9 +37,7 @@ extension Rule {
         return time >= effect.during.begin && time <= min(early.end, recovery &- Thresholds.reaction)
       }
       // A server that was paused does not also ask for votes when it resumes.
-      let isCandidate =
-        effect.kind == .cutOff && effect.isCurrent
-        && seen.record(of: party)?.segments.last?.isCampaigning == true
+      let isCandidate = effect.kind == .cutOff && effect.isCurrent && seen.endsInCampaign(party)
       guard !own.isEmpty || campaigns.count > 1 || isCandidate,
         !seen.wasHeard(party, during: Interval(effect.during.begin, early.end))
       else { continue }

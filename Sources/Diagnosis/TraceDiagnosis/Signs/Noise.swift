@@ -56,9 +56,8 @@ struct Noise {
 
   /// Whether a warning did not hinder the start that it belongs to: the process went on to start Raft, or to find a leader.
   private func isNotice(_ problem: Problem) -> Bool {
-    guard let record = seen.record(of: problem.reporter), let line = problem.lines.last,
-      let processes = seen.evidence.lifetimes[record.server]
-    else { return false }
+    guard let line = problem.lines.last else { return false }
+    let processes = seen.lifetimes(of: problem.reporter)
     return processes.contains { process in
       guard let start = process.start, let time = start.time, start.stamp.position.file == line.file,
         problem.interval.begin >= time &- Thresholds.startup,
@@ -109,9 +108,7 @@ struct Noise {
     guard problem.cause == Cause.duplicateIdentity, problem.status == .ended, problem.level != .fatal else {
       return false
     }
-    let starts =
-      problem.reporter.server.flatMap { seen.evidence.lifetimes[$0] }?.compactMap(\.start?.time) ?? []
-    return starts.contains {
+    return seen.startTimes(of: problem.reporter).contains {
       problem.interval.begin >= $0 &- Thresholds.startup && problem.interval.end <= $0 &+ Thresholds.pause
     }
   }

@@ -60,6 +60,10 @@ struct Observations {
 
   func record(of party: Party) -> ServerRecord? { party.server.flatMap(group.history) }
 
+  func lifetimes(of party: Party) -> [Lifetime] { party.server.flatMap { evidence.lifetimes[$0] } ?? [] }
+  func startTimes(of party: Party) -> [Int64] { lifetimes(of: party).compactMap(\.start?.time) }
+  func endsInCampaign(_ party: Party) -> Bool { record(of: party)?.segments.last?.isCampaigning == true }
+
   /// The positions of the leaderships that get claims.
   var detailedLeaderships: Range<Int> { history.leaderships.indices.suffix(Thresholds.detail) }
 

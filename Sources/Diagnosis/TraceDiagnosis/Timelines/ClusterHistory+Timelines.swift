@@ -30,9 +30,8 @@ extension ClusterHistory.FinalState {
     toleratedFailures = end.toleratedFailures?.condition
     acceptsWrites = end.writes.map { $0.condition == .accepted }
     refusesWrites = !ledger.current(.refusesWrites).isEmpty
-    candidates = ledger.current(.lacksLeader).compactMap(\.subject?.server).filter {
-      seen.group.history(of: $0)?.segments.last?.isCampaigning == true
-    }
+    candidates = ledger.current(.lacksLeader).compactMap(\.subject).filter(seen.endsInCampaign)
+      .compactMap(\.server)
     if members?.isGuess == true { guesses.insert(.voters) }
     if end.leader?.isGuess == true { guesses.insert(.leader) }
     if end.writes?.isGuess == true { guesses.insert(.writes) }
