@@ -89,12 +89,14 @@ struct GroupAnalysis {
     case .disturbance: DisruptiveServers(group: group, history: analysis.history).answer
     case .reachability: Reachability(group: group).answer
     case .stalls: Stalls(group: group).answer
-    case .disk: reports(of: [.diskFailed, .slowDisk], for: question, needs: .disks)
+    // The disk and the requests rest on warnings alone; each program has its own thresholds, and many never warn.
+    case .disk: group.answer(question, group.troubles([.diskFailed, .slowDisk]), needs: .disks)
     case .clock: Clock(group: group).answer
     case .applyLag: ApplyLag(group: group).answer
     case .requests:
-      reports(
-        of: [.proposalAborted, .leaderUnknown, .readDropped, .proposalDropped, .slowRead], for: question,
+      group.answer(
+        question,
+        group.troubles([.proposalAborted, .leaderUnknown, .readDropped, .proposalDropped, .slowRead]),
         needs: .requests)
     case .commitLatency: CommitLatency(group: group).answer
     case .replicationLag: ReplicationLag(group: group).answer
@@ -106,15 +108,6 @@ struct GroupAnalysis {
     case .panics: Panics(group: group).answer
     case .missingEvidence: MissingEvidence(group: group, gaps: gaps).answer
     }
-  }
-
-  /// An answer that rests on the servers' warnings alone; each program has its own thresholds, and many never warn.
-  private func reports(
-    of troubles: [TroubleReport.Trouble], for question: StatisticsQuestion, needs lack: Lack
-  ) -> StatisticsAnswer {
-    let facts = group.troubles(troubles)
-    return facts.isEmpty
-      ? .notObservable(question, [lack]) : StatisticsAnswer(question, facts, missing: group.missingLogs)
   }
 
   private var operatorActions: [ReportedProblem] {

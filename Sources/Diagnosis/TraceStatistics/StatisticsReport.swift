@@ -106,3 +106,10 @@ public struct StatisticsAnswer: Sendable {
     return answer
   }
 }
+
+extension GroupRecord {
+  /// An answer that is not observable without facts, and partial without all logs.
+  func answer(_ question: StatisticsQuestion, _ facts: [any Fact], needs lack: Lack) -> StatisticsAnswer {
+    facts.isEmpty ? .notObservable(question, [lack]) : StatisticsAnswer(question, facts, missing: missingLogs)
+  }
+}

@@ -12,7 +12,6 @@ struct LostEntries {
     let facts = [any Fact](
       joining: group.servers.flatMap(\.cuts), abandoned.map { ElectionWithoutEntries($0) },
       group.troubles([.entriesLost, .logDiscarded]))
-    guard !facts.isEmpty else { return .notObservable(.lostEntries, [.cuts]) }
-    return StatisticsAnswer(.lostEntries, facts, missing: group.missingLogs)
+    return group.answer(.lostEntries, facts, needs: .cuts)
   }
 }

@@ -13,8 +13,7 @@ struct MembershipTimeline {
       group.troubles([.notVoter]).filter(\.isFromNonvoter), outsiders, loopbackAddresses,
       history.membershipChanges, configurations,
       reports(of: .memberAdded), reports(of: .memberRemoved))
-    guard !facts.isEmpty else { return .notObservable(.membership, [.memberships]) }
-    return StatisticsAnswer(.membership, facts, missing: group.missingLogs)
+    return group.answer(.membership, facts, needs: .memberships)
   }
 
   /// The distinct configurations, starting with those of the server that shows the most.

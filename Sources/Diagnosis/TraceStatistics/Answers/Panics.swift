@@ -12,8 +12,7 @@ struct Panics {
     let facts = group.servers.flatMap { history in
       history.troubles.filter { $0.trouble == .panic }.map { fact($0, history) }
     }
-    guard !facts.isEmpty else { return .notObservable(.panics, [.panics]) }
-    return StatisticsAnswer(.panics, facts, missing: group.missingLogs)
+    return group.answer(.panics, facts, needs: .panics)
   }
 
   private func fact(_ panic: Sign, _ history: ServerRecord) -> ServerPanic {
