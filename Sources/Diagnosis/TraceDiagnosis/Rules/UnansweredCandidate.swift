@@ -3,16 +3,22 @@ extension Rule {
   static let unansweredCandidate = Rule(name: "UnansweredCandidate") { seen, ledger in
     guard let leader = ledger.current(.leads).first?.subject, seen.record(of: leader) != nil else { return }
     for effect in ledger.current(.lacksLeader) {
-      guard let party = effect.subject, let last = seen.record(of: party)?.segments.last, last.isCampaigning,
-        effect.during.length >= Thresholds.staleReport,
-        ledger.all(.suffers, about: party, during: effect.during).isEmpty,
-        !seen.hasContact([party], since: effect.during.begin &+ 2 * Thresholds.reaction),
-        !seen.wasHeard(
-          party, during: Interval(effect.during.begin, effect.during.end &+ Thresholds.staleReport))
+      guard let party = effect.subject, seen.endsInCampaign(party),
+        seen.isLongIsolated(party, during: effect.during),
+        ledger.all(.suffers, about: party, during: effect.during).isEmpty
       else { continue }
       ledger.conclude(
         Proposition(.suffers, [party], others: [leader], cause: .partition), during: effect.during, .open,
         from: [effect], assuming: .networkAtFault)
     }
+  }
+}
+
+extension Observations {
+  /// Whether a candidate neither heard a peer nor was heard, for longer than late lines explain.
+  fileprivate func isLongIsolated(_ party: Party, during period: Interval) -> Bool {
+    period.length >= Thresholds.staleReport
+      && !hasContact([party], since: period.begin &+ 2 * Thresholds.reaction)
+      && !wasHeard(party, during: Interval(period.begin, period.end &+ Thresholds.staleReport))
   }
 }
