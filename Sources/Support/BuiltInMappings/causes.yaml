@@ -291,7 +291,7 @@
 - name: MemberRemoved
   effect: excludes
   summary: removed member
-  says: "{subject} was removed from the cluster. A removed member cannot rejoin with its old identity."
+  says: "{subject} was removed from the cluster."
   confirm: List the members, and check whether {subject} is among them.
   repair: If the removal was intended, keep {subject} stopped. Otherwise follow the system's procedure for adding a new server.
   warnings: [NotAMember]
@@ -664,6 +664,7 @@
       - server misbehaving
       - failed to lookup address
       - could not resolve host
+      - unable to resolve host
       - unresolvedaddressexception
       - nxdomain
       - "lookup * on *:53"
@@ -1008,7 +1009,7 @@
 - name: RejectedByPeers
   effect: excludes
   summary: its peers reject it and follow a leader
-  says: "{subject} [hears|heard] from no leader, although a quorum still [has|had] one and [rejects|rejected] its pre-votes."
+  says: "{subject} [is|was] left out. A quorum still [has|had] a leader, and [rejects|rejected] its pre-votes."
   confirm: Check that the leader's configuration lists {subject}, and that the leader reaches it at that address.
   words:
     keeper: ["pre-vote] rejected by quorum"]

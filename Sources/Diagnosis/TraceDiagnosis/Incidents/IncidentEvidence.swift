@@ -24,8 +24,9 @@ struct IncidentEvidence {
     let problems = (premises + supporting(incident)).uniqued
     // Without a cause, the report shows the symptom that the servers logged.
     if incident.cause == nil, incident.impact == .noLeader,
-      let symptom = problems.filter({ $0.effect == .noLeader }).compactMap(\.cause).min(
-        by: Self.isMoreSpecific)
+      let symptom = [Cause.Effect.noLeader, .symptom].lazy.compactMap({ effect in
+        problems.filter { $0.effect == effect }.compactMap(\.cause).min(by: Self.isMoreSpecific)
+      }).first
     {
       incident.cause = symptom
       incident.reporters = problems.filter { $0.cause == symptom }.map(\.reporter).uniqued

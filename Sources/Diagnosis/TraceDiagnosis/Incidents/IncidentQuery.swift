@@ -35,6 +35,7 @@ struct IncidentQuery {
     ).filter { isOwnEffect($0) && !repeated.contains($0.id) }
     var drafts = joined((missingLeaders + series + effects).map(draft))
     if history.finalState.hasShutDown { drafts.removeAll { $0.incident.isOngoing && $0.incident.isPlanned } }
+    drafts = drafts.map(withAlikePeers)
     drafts += withoutEffect(besides: drafts)
     return drafts.map(finish).sorted {
       ($0.rank, $1.interval.length, $1.interval.begin) < ($1.rank, $0.interval.length, $0.interval.begin)
@@ -82,9 +83,17 @@ struct IncidentQuery {
     let hasLeader = !ledger.current(.leads).isEmpty
     return ledger.current(.lacksLeader).filter { claim in
       let isLasting = claim.fact != nil || ledger.premises(of: claim).contains { $0.kind == .reported }
-      guard hasLeader else { return isLasting || ledger.explanation(of: claim) != nil }
+      guard hasLeader else { return isLasting || ledger.explanation(of: claim) != nil || hasSymptom(claim) }
       return isLasting
         && claim.subject.map { ledger.current(.unreachable, .removed, about: $0).isEmpty } == true
+    }
+  }
+
+  /// Whether a server without a leader also logs what follows from that, such as requests that time out.
+  private func hasSymptom(_ lack: Claim) -> Bool {
+    ledger.reports.contains {
+      $0.problem.effect == .symptom && $0.problem.reporter == lack.subject && $0.problem.status != .ended
+        && $0.during.overlaps(lack.during, slack: Thresholds.reaction)
     }
   }
 
@@ -176,6 +185,20 @@ struct IncidentQuery {
     main.explanations += rest.explanations
     main.interval = main.interval.union(rest.interval)
     draft = Draft(incident: main, effects: draft.effects + other.effects, causes: draft.causes + other.causes)
+  }
+
+  /// Adds the further peers about which the reporters of a missing leader log the same reason.
+  private func withAlikePeers(_ draft: Draft) -> Draft {
+    guard draft.incident.impact == .noLeader, draft.incident.cause?.effect == .cuts,
+      draft.incident.missingVoters.isEmpty
+    else { return draft }
+    let alike = ledger.all(.suffers).filter {
+      $0.says.cause == draft.incident.cause && $0.says.others == draft.incident.reporters
+        && $0.extent != .ended
+    }
+    var draft = draft
+    draft.incident.culprits = (draft.incident.culprits + alike.flatMap(\.says.subjects)).uniqued
+    return draft
   }
 
   // MARK: - Errors without a known effect

@@ -106,13 +106,11 @@ private struct MissingVoters {
     guard effect.kind != .noQuorum else { return [] }
     let own = leaderless.map { party -> [Candidate] in
       let conditions = ledger.all(.removed, .unreachable, .failing, .cannotJoin, .lostState).filter {
-        $0.subject == party && ($0.extent != .ended || $0.kind == .lostState)
+        $0.subject == party && ($0.extent != .ended || $0.kind == .lostState || setsOff($0))
       }
       return conditions.compactMap { condition in
         guard let cause = ledger.cause(of: condition), let explanation = ledger.explanation(of: condition),
-          cause.extent != .ended,
-          condition.kind != .failing || cause.isCurrent
-            || cause.during.overlaps(effect.during, slack: Thresholds.staleReport)
+          cause.extent != .ended || setsOff(condition), condition.kind != .failing || mayStopRaft(cause)
         else { return nil }
         let isDirect = condition.isCurrent && (condition.kind == .removed || condition.kind == .unreachable)
         return Candidate(
@@ -123,6 +121,18 @@ private struct MissingVoters {
     return (own.first ?? []).filter { candidate in
       own.allSatisfy { $0.contains { $0.cause.says.cause == candidate.cause.says.cause } }
     }
+  }
+
+  /// Whether a server's own error came just before it lost its leader or its leadership.
+  private func setsOff(_ condition: Claim) -> Bool {
+    condition.kind == .failing && (0...Thresholds.step).contains(effect.during.begin &- condition.during.end)
+  }
+
+  /// Whether a server's own fault is at the time of the effect, and grave; one that it only warns of is often repaired.
+  private func mayStopRaft(_ cause: Claim) -> Bool {
+    let levels = ledger.premises(of: cause).compactMap { ($0.fact as? Problem)?.level }
+    return (cause.says.cause?.effect != .stops || levels.max() != .warning)
+      && (cause.isCurrent || cause.during.overlaps(effect.during, slack: Thresholds.staleReport))
   }
 
   /// A lasting fault whose servers are not identified, or one of the leader that a server cannot follow.

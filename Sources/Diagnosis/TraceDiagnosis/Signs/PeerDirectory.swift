@@ -82,7 +82,7 @@ struct PeerDirectory {
     for address in addresses.filter({ $0.contains(":") }) + addresses where !Self.isOwnHost(address) {
       if strangers[Self.host(of: address)] == nil { strangers[Self.host(of: address)] = address }
     }
-    let identities = Set(addresses.filter { $0.count >= 14 && !$0.contains(".") && !$0.contains(":") })
+    let identities = Set(addresses.filter { !$0.contains(".") && !$0.contains(":") })
     for error in errors {
       guard let address = error.address, !identities.contains(address),
         case let named = error.names.filter(identities.contains),

@@ -79,7 +79,7 @@ advice:
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
-      - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable. Without a leader, give it the address that is listed.
+      - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable. If the cluster has no leader, restart the server at the address that `list-peers` shows for it.
 
   NotInConfiguration:
     source: https://developer.hashicorp.com/consul/commands/join
@@ -87,7 +87,7 @@ advice:
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
-      - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable. Without a leader, give it the address that is listed.
+      - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable. If the cluster has no leader, restart the server at the address that `list-peers` shows for it.
 
   DuplicateIdentity:
     source: https://developer.hashicorp.com/consul/docs/error-messages/consul
@@ -290,13 +290,13 @@ advice:
     source: https://developer.hashicorp.com/consul/docs/reference/architecture/ports
     confirm: Run `nc -vz -w 5 HOST 8300` for {subject} from a peer, and `consul info` on its own host.
     repair:
-      - If it answers only on its own host, open the ports 8300 (TCP) and 8301 (TCP and UDP). Otherwise resume or start its host and Consul.
+      - If it answers only on its own host, open the ports 8300 (TCP) and 8301 (TCP and UDP). If it does not answer there either, resume or start its host and Consul.
 
   Unreachable:
     source: https://developer.hashicorp.com/consul/docs/reference/architecture/ports
     confirm: Run `nc -vz -w 5 HOST 8300` for {subject} from a peer, and `consul info` on its own host.
     repair:
-      - If it answers only on its own host, open the ports 8300 (TCP) and 8301 (TCP and UDP). Otherwise resume or start its host and Consul.
+      - If it answers only on its own host, open the ports 8300 (TCP) and 8301 (TCP and UDP). If it does not answer there either, resume or start its host and Consul.
 
   NetworkPartition:
     source: https://developer.hashicorp.com/consul/docs/reference/architecture/ports

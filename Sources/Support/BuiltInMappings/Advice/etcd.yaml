@@ -270,13 +270,13 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
     confirm: Run `curl -m 5 PEER_URL/version` for {subject} from a peer's host and from its own.
     repair:
-      - If it answers only on its own host, open its peer port, by default 2380. Otherwise resume or start its host and etcd.
+      - If it answers only on its own host, open its peer port, by default 2380. If it does not answer there either, resume or start its host and etcd.
 
   Unreachable:
     source: https://etcd.io/docs/v3.6/op-guide/failures/
     confirm: Run `curl -m 5 PEER_URL/version` for {subject} from a peer's host and from its own.
     repair:
-      - If it answers only on its own host, open its peer port, by default 2380. Otherwise resume or start its host and etcd.
+      - If it answers only on its own host, open its peer port, by default 2380. If it does not answer there either, resume or start its host and etcd.
 
   NetworkPartition:
     source: https://etcd.io/docs/v3.6/op-guide/failures/

@@ -42,7 +42,7 @@ advice:
     source: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
     confirm: On {subject}, run `curl -m 5 HOST:8222/routez`. An answer points to the network, and a timeout to the process.
     repair:
-      - If {subject} answers there, open the route port (usually 6222) in both directions. Otherwise resume or restart it.
+      - If {subject} answers there, open the route port (usually 6222) in both directions. If it does not, resume or restart it.
   NetworkPartition:
     source: https://docs.nats.io/running-a-nats-service/configuration/clustering
     confirm: Run `curl HOST:8222/routez` on each server. Each must list a route to every other server.

@@ -79,7 +79,7 @@ advice:
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
-      - To make it a member, run `nomad server join HOST` on it. A leader adds it, and makes it a voter once it is stable. Without a leader, give it the address that is listed.
+      - To make it a member, run `nomad server join HOST` on it. A leader adds it, and makes it a voter once it is stable. If the cluster has no leader, restart the server at the address that `list-peers` shows for it.
 
   NotInConfiguration:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
@@ -87,7 +87,7 @@ advice:
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
-      - To make it a member, run `nomad server join HOST` on it. A leader adds it, and makes it a voter once it is stable. Without a leader, give it the address that is listed.
+      - To make it a member, run `nomad server join HOST` on it. A leader adds it, and makes it a voter once it is stable. If the cluster has no leader, restart the server at the address that `list-peers` shows for it.
 
   DuplicateIdentity:
     source: https://developer.hashicorp.com/nomad/docs/configuration
@@ -277,13 +277,13 @@ advice:
     source: https://developer.hashicorp.com/nomad/docs/deploy/production/requirements
     confirm: Run `nc -vz -w 5 HOST 4647` for {subject} from a peer, and `nomad agent-info` on its own host.
     repair:
-      - If it answers only on its own host, open the ports 4647 (TCP) and 4648 (TCP and UDP). Otherwise resume or start its host and Nomad.
+      - If it answers only on its own host, open the ports 4647 (TCP) and 4648 (TCP and UDP). If it does not answer there either, resume or start its host and Nomad.
 
   Unreachable:
     source: https://developer.hashicorp.com/nomad/docs/deploy/production/requirements
     confirm: Run `nc -vz -w 5 HOST 4647` for {subject} from a peer, and `nomad agent-info` on its own host.
     repair:
-      - If it answers only on its own host, open the ports 4647 (TCP) and 4648 (TCP and UDP). Otherwise resume or start its host and Nomad.
+      - If it answers only on its own host, open the ports 4647 (TCP) and 4648 (TCP and UDP). If it does not answer there either, resume or start its host and Nomad.
 
   NetworkPartition:
     source: https://developer.hashicorp.com/nomad/docs/deploy/production/requirements

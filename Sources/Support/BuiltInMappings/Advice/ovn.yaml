@@ -41,7 +41,7 @@ advice:
     source: https://www.openvswitch.org/support/dist-docs/ovsdb-server.1.html
     confirm: On {subject}, run `ovs-appctl -T 5 -t SOCKET cluster/status DB`. An answer points to the network, a timeout to the process.
     repair:
-      - If {subject} answers there, open the Raft port (6643 Northbound, 6644 Southbound) in both directions. Otherwise resume or restart it.
+      - If {subject} answers there, open the Raft port (6643 Northbound, 6644 Southbound) in both directions. If it does not, resume or restart it.
   NetworkPartition:
     source: https://www.openvswitch.org/support/dist-docs/ovsdb-server.1.html
     confirm: Run `ovs-appctl -t SOCKET cluster/status DB` on each server, and compare "Connections" and "last msg".

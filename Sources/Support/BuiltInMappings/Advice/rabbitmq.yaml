@@ -51,7 +51,7 @@ advice:
     source: https://www.rabbitmq.com/docs/nettick
     confirm: On {subject}, run `rabbitmq-diagnostics ping -t 10`. An answer points to the network, and a timeout to the process.
     repair:
-      - If {subject} answers there, open ports 4369 (epmd) and 25672 in both directions. Otherwise resume or restart it.
+      - If {subject} answers there, open ports 4369 (epmd) and 25672 in both directions. If it does not, resume or restart it.
   NetworkPartition:
     source: https://www.rabbitmq.com/docs/partitions
     confirm: Run `rabbitmq-diagnostics -n NODE ping -t 10` from {subject} for each peer, and from a peer for {subject}.

@@ -261,13 +261,13 @@ advice:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
     confirm: Run `nc -vz -w 5 HOST 8201` for {subject} from a peer, and `vault status` on its own host.
     repair:
-      - If it is unsealed and answers only on its own host, open its cluster port, by default 8201. Otherwise resume or start it, and unseal it.
+      - If it is unsealed and answers only on its own host, open its cluster port, by default 8201. If it does not answer there either, resume or start it, and unseal it.
 
   Unreachable:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
     confirm: Run `nc -vz -w 5 HOST 8201` for {subject} from a peer, and `vault status` on its own host.
     repair:
-      - If it is unsealed and answers only on its own host, open its cluster port, by default 8201. Otherwise resume or start it, and unseal it.
+      - If it is unsealed and answers only on its own host, open its cluster port, by default 8201. If it does not answer there either, resume or start it, and unseal it.
 
   NetworkPartition:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
