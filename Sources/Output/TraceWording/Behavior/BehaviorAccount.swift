@@ -91,7 +91,7 @@ package struct BehaviorAccount {
       outcome.state > wrongStep.state
         || Self.guarantees.contains(outcome.violation.property) && wrongStep.fault.rule != nil
     {
-      let clash = isBrief ? "" : ": " + words.sentences.sentence(outcome.violation.clash)
+      let clash = isBrief ? "" : ": " + words.sentences.explanation(of: outcome.violation).headline
       findings.append(
         ("Result:", "State \(outcome.state) violates \(outcome.violation.property.rawValue)\(clash)."))
     }

@@ -142,7 +142,8 @@ extension Cause {
 extension String {
   /// The text with a capital letter if it begins with a generic word; a server's name keeps its case.
   package var asSentenceStart: String {
-    ["a peer", "each of ", "its peers", "the ", "one more", "writes ", "probably "].contains(where: hasPrefix)
+    ["a peer", "each of ", "its peers", "the ", "one more", "writes ", "probably ", "server "].contains(
+      where: hasPrefix)
       ? prefix(1).uppercased() + dropFirst() : self
   }
 }

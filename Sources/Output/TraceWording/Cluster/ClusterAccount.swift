@@ -56,6 +56,8 @@ package struct ClusterAccount {
   package private(set) var errors: [Problem] = []
   /// Newest first.
   package private(set) var earlier: [Past] = []
+  /// Whether `earlier` has ages, and not times of day.
+  private(set) var hasAges = true
   /// The claims that the paragraph states.
   package private(set) var claims: [Claim] = []
   /// The group that the sentence is about.
@@ -79,6 +81,7 @@ package struct ClusterAccount {
     let times = TimeWords(
       clock: ClockWords(context.symbols), end: triage.end,
       isBrief: triage.isRecent(begin, within: Thresholds.pause))
+    hasAges = !times.isBrief
     end = logs.max { $0.during.end < $1.during.end }?.lines.last?.time.map(times.full)
     (warnings, minorWarnings, errors) = (
       triage.currentWarnings + triage.interventions, triage.minorWarnings, triage.errors
@@ -97,8 +100,7 @@ package struct ClusterAccount {
       let since =
         past.lastIncident
         ?? diagnosis.statistics?.period.since.map { max($0.nanoseconds, begin) }
-      text.describeEnd(
-        lastIncident: since, justBefore: past.justBefore, end: end, isViolated: report.verdict == .violates)
+      text.describeEnd(past, lastIncident: since, end: end, isViolated: report.verdict == .violates)
       (current, earlier) = (triage.current, past.list)
       rows = ServerRows(triage: triage, words: words, times: times).rows
       rowsTitle = end.map { "At the end of the \(context.inputs.count > 1 ? "logs" : "log"), \($0):" }

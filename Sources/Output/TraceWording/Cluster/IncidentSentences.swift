@@ -150,8 +150,11 @@ package struct IncidentSentences {
         "\(effect), \(because) \(named == [caller] ? "it" : words.name(caller)) cannot reach \(words.names(missing))"
     }
     if isToldByCause {
-      statement.isGuess = (incident.isGuess || incident.isEffectGuess) && !incident.isCauseLogged
-      statement.isCurrent = statement.isCurrent && !(incident.isEffectGuess && incident.isCauseLogged)
+      // A logged fault is certain, but that it still lasts may be a guess.
+      statement.isGuess =
+        incident.isCauseLogged
+        ? incident.isEffectGuess && statement.isCurrent && !statement.cause.isPermanent
+        : incident.isGuess || incident.isEffectGuess
       let period = incident.impact == .cutOff ? length.map { " for \($0)" } : nil
       return (startsSentence ? statement.opening : statement.clause()) + (period ?? "")
     }

@@ -27,11 +27,11 @@ struct PastEvents {
     (self.triage, self.words, self.times) = (triage, words, times)
     let loops = shown.filter { $0.failedStarts > 1 }
     let all = triage.past.filter { incident in
-      !shown.contains(incident) && (incident.impact != .none || incident.cause?.role != .consequence)
+      !shown.contains(incident) && !incident.isIrrelevantOnceOver
         && !loops.contains { $0.cause == incident.cause && $0.culprits == incident.culprits }
     }.sorted { $0.lastTime < $1.lastTime }
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
-    events += outages
+    events += outages(besides: loops.flatMap(\.culprits))
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && triage.isRecent($0.time) }
     justBefore = recent.min { ($0.impact, $1.time) < ($1.impact, $0.time) }?.sentence.split(separator: ". ")
       .first.map {
@@ -55,6 +55,9 @@ struct PastEvents {
 
   /// When the last event ended that no operator asked for.
   var lastIncident: Int64? { events.filter { !$0.isPlanned }.map(\.time).max() }
+
+  /// Whether an operator asked for the latest event.
+  var endsWithPlanned: Bool { events.max { $0.time < $1.time }?.isPlanned == true }
 
   /// The latest of several events, which stands for all.
   private func folded(_ latest: Event, count: Int, since first: Int64, others: [Party] = []) -> Event {
@@ -117,12 +120,14 @@ struct PastEvents {
   }
 
   /// The times in which a majority was down for longer than a restart takes.
-  private var outages: [Event] {
+  ///
+  /// - Parameter failing: the servers in a crash loop, whose downtimes are one current incident.
+  private func outages(besides failing: [Party]) -> [Event] {
     let all = triage.clusters.flatMap { $0.facts(.quorumMargin, ClusterHistory.VoterShortage.self) }
     let claims = triage.clusters.flatMap { $0.ledger?.all(.noQuorum) ?? [] }.compactMap {
       claim -> (Claim, Int64)? in
       guard let fact = claim.fact as? ClusterHistory.VoterShortage, !fact.isOngoing,
-        fact.atLeast >= Thresholds.settling,
+        fact.atLeast >= Thresholds.settling, !claim.says.subjects.allSatisfy(failing.contains),
         claim.says.count != 1, all.contains(where: { $0.lines == fact.lines })
       else { return nil }
       return (claim, fact.atLeast)
@@ -203,6 +208,11 @@ struct PastEvents {
 extension Incident {
   /// A removal lasts, but is dated by its beginning.
   fileprivate var lastTime: Int64 { impact == .removed ? period.lowerBound : period.upperBound }
+
+  /// A symptom without an effect, or the lack of state with which every server begins.
+  fileprivate var isIrrelevantOnceOver: Bool {
+    impact == .none && cause?.role == .consequence || cause?.effect == .empty
+  }
 
   fileprivate var isPlannedStop: Bool { isPlanned && isRoutine && isEndShown && cause?.name == "ShutDown" }
 }

@@ -7,6 +7,8 @@ struct ServerRows {
     let party: Party
     let condition: String
     var since: Int64 = 0
+    /// Whether only its peers date the condition, and they notice it some seconds late.
+    var isNoticedLate = false
     let reason: String
     let line: SourcePosition?
   }
@@ -30,9 +32,11 @@ struct ServerRows {
     }
     return entries.grouped { [$0.condition, $0.reason, times.span(since: $0.since)] }.map { alike in
       let (first, names) = (alike[0], alike.map { words.name($0.party) }.sorted(by: NaturalOrder.isBefore))
+      let bound =
+        first.isNoticedLate && triage.isRecent(first.since, within: Thresholds.retry) ? "at least " : ""
       return ClusterAccount.Row(
         servers: names.joined(separator: ", "),
-        condition: first.condition + (times.span(since: first.since).map { " for \($0)" } ?? ""),
+        condition: first.condition + (times.span(since: first.since).map { " for \(bound)\($0)" } ?? ""),
         reason: first.reason, line: first.line)
     }
   }
@@ -77,7 +81,9 @@ struct ServerRows {
     let since = min(claim.during.begin, loop?.lines[0].time?.nanoseconds ?? .max)
     return Entry(
       party: party, condition: isGuess ? "probably \(condition)" : condition,
-      since: claim.kind == .keepsFailing ? 0 : since, reason: reason ?? "",
+      since: claim.kind == .keepsFailing ? 0 : since,
+      isNoticedLate: claim.kind == .unreachable
+        || cause?.says.cause == Cause.killed && cause?.isGuess == true, reason: reason ?? "",
       line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
         ?? line(of: claim, ledger))
   }

@@ -46,7 +46,7 @@ extension StatisticsSentences {
 extension ClusterAccount {
   /// Ages count back from the last line, so the title gives its time if nothing above does.
   package var earlierTitle: String {
-    guard let end, rows.isEmpty, !paragraph.contains(end) else { return "Earlier" }
+    guard let end, hasAges, rows.isEmpty, !paragraph.contains(end) else { return "Earlier" }
     return "Earlier, counting back from \(end)"
   }
 

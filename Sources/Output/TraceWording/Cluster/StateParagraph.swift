@@ -70,9 +70,8 @@ struct StateParagraph {
 
   /// - Parameters:
   ///   - lastIncident: when the last unplanned incident ended.
-  ///   - justBefore: a sentence about an incident that has only just ended.
   ///   - end: the time of the last line.
-  mutating func describeEnd(lastIncident: Int64?, justBefore: String?, end: String?, isViolated: Bool) {
+  mutating func describeEnd(_ past: PastEvents, lastIncident: Int64?, end: String?, isViolated: Bool) {
     let stated = addOutage()
     addFaults(besides: stated)
     if sentences.isEmpty, isViolated { say("The servers violated a safety property of Raft.") }
@@ -85,8 +84,10 @@ struct StateParagraph {
     if hasFault { addMargin() }
     for warning in triage.interventions.grouped(inOrderBy: \.kind) { say(warning[0].sentence(words)) }
     if state == .noFault {
-      if !group.history.finalState.hasShutDown { addQuiet(since: lastIncident, end: end) }
-      if let justBefore {
+      if !group.history.finalState.hasShutDown {
+        addQuiet(since: lastIncident, hasPlanned: past.endsWithPlanned, end: end)
+      }
+      if let justBefore = past.justBefore {
         say("Shortly before, \(justBefore.hasPrefix("The ") ? "t" + justBefore.dropFirst() : justBefore)")
       }
       addMissingLogs()
@@ -347,13 +348,15 @@ struct StateParagraph {
 
   // MARK: - No fault
 
-  private mutating func addQuiet(since lastIncident: Int64?, end: String?) {
+  private mutating func addQuiet(since lastIncident: Int64?, hasPlanned: Bool, end: String?) {
     let logs = triage.clusters.flatMap(\.logs)
     let voters = ledger.current(.voters).first?.says.subjects ?? []
     let hasAll = voters.count > 2 && voters.allSatisfy { voter in logs.contains { $0.subject == voter } }
     let subject =
       isOneLog ? "The log shows" : hasAll ? "The logs of all \(voters.count) voters show" : "The logs show"
-    let (other, their) = (triage.interventions.isEmpty ? "" : "other ", isOneLog ? "its" : "their")
+    let (other, their) = (
+      !triage.interventions.isEmpty ? "other " : hasPlanned ? "unplanned " : "", isOneLog ? "its" : "their"
+    )
     let begin = lastIncident ?? logs.map(\.during.begin).min() ?? 0
     guard let end, let span = times.span(since: begin, isSpelledOut: true), span != "1 second" else {
       guard lastIncident != nil else {

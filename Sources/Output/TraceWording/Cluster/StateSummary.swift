@@ -68,9 +68,14 @@ package struct StateSummary {
 
   /// The margin is an upper bound, so without a leader in office the cluster may have stopped already.
   static func margin(_ claim: Claim, _ ledger: Ledger, _ words: StatisticsSentences) -> String {
-    guard claim.kind == .bareMajority, ledger.current(.leads).allSatisfy(\.isGuess),
-      let voters = claim.says.count
-    else { return claim.clause(words) }
+    guard claim.kind == .bareMajority, let voters = claim.says.count else { return claim.clause(words) }
+    guard ledger.current(.leads).allSatisfy(\.isGuess) else {
+      // A server that only the leader misses may still form a quorum with the others.
+      let isOneLink = ledger.premises(of: claim).contains {
+        $0.kind == .unreachable && $0.says.others.count < 2
+      }
+      return isOneLink ? "one more failure can stop the cluster" : claim.clause(words)
+    }
     let left = voters - claim.says.subjects.count
     return
       "\(claim.isGuess ? "Probably at" : "At") most \(left) of \(voters) voters \(left == 1 ? "is" : "are") left"

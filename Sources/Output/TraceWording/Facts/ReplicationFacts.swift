@@ -65,7 +65,7 @@ extension SnapshotSeries: WordedFact {
     let end = lastIndex.map { ", up to index \($0)" } ?? ""
     let loop = isLoop ? " The leader may be compacting its log faster than this follower catches up." : ""
     return
-      "\(words.name(server)) was sent \(words.count(count, "snapshot"))\(words.duration(duration, after: "in"))\(end).\(loop)"
+      "\(words.name(server)) needed \(words.count(count, "snapshot"))\(words.duration(duration, after: "in"))\(end).\(loop)"
   }
 }
 

@@ -69,7 +69,7 @@ extension Sentences {
     case .matchWasAcknowledged: "\(n) raised matchIndex beyond what the follower acknowledged"
     case .matchWithinLog: "\(n) raised matchIndex beyond the end of its own log"
     case .matchDoesNotFall: "\(n) lowered the matchIndex of a follower"
-    case .nextAboveMatch: "\(n) set nextIndex to an entry that the follower already has"
+    case .nextAboveMatch: "\(n)'s nextIndex pointed to an entry that the follower already had"
     case .heartbeatCommitWithinMatch: "\(n) told a follower to commit unacknowledged entries"
     case .countedVotesArrived: "\(n) counted a vote that it had not received in its term"
     case .readNeedsOwnCommit: "\(n) chose a read index before it had committed an entry in its term"

@@ -6,7 +6,7 @@ extension RunStory {
   /// What lost messages, partitions and crashes cause among correct servers.
   private static let symptoms: Set<WarningKind> = [
     .noQuorum, .quorumLost, .splitVotes, .electionStorm, .serverUnavailable, .leaderCrashes, .leaderChurn,
-    .timeoutTooShort, .disruptiveServer, .slowServer,
+    .timeoutTooShort, .disruptiveServer, .slowServer, .snapshotLoop,
   ]
 
   mutating func describeTest(
@@ -22,11 +22,13 @@ extension RunStory {
     // A simulator that crashes servers also fires their timers at random.
     let hasCrashes = groups.contains { !$0.discontinuities.isEmpty }
     let expected = hasRecovered ? Self.symptoms.union(hasCrashes ? [.timerNotReset] : []) : []
-    let findings = warnings.filter { $0.missingStep != nil || !expected.contains($0.kind) }
-    let outage = findings.first { $0.kind == .leaderless }
+    warnings.removeAll {
+      $0.missingStep == nil && (expected.contains($0.kind) || hasRecovered && $0.facts[0] is LaggingCandidate)
+    }
+    let outage = warnings.first { $0.kind == .leaderless }
     var opening = failed.count > 1 ? ["\(failed.count) tests failed."] : failed.map { $0.sentence(words) }
     advice = failed.first?.testerMessage.flatMap(words.meaning(ofTesterMessage:))
-    if let first = findings.first {
+    if let first = warnings.first {
       if let outage, first.kind.category == .noLeader, first != outage, first.missingStep == nil {
         opening.append(outage.sentence(words))
         warnings.removeAll { $0 == outage }

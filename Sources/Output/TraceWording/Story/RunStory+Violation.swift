@@ -119,9 +119,12 @@ extension StatisticsSentences {
     case (.statement(.commitIs(let index)), _): return "\(who)'s commit index is now \(index)"
     case (.statement(.committed(let index, _)), _):
       if case .commitFell? = story.clash { return "\(who) lowers its commit index to \(index)" }
+      if case .commitBeyondLog? = story.clash { return "\(who) tries to commit up to entry \(index)" }
     case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
     case (.statement(.configurationIs(let voters)), _):
-      return "\(who)'s configuration is now \(members(voters))"
+      return story.breaks(.configurationIsLatest)
+        ? "\(who) now uses the configuration {\(members(voters))}"
+        : "\(who) proposes the configuration {\(members(voters))}"
     case (.statement(.roleIs), let refutation?), (.statement(.leads), let refutation?):
       return sentences.wrongStep(of: refutation)
     default: break

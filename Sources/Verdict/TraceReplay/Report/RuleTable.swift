@@ -529,7 +529,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: .handleAppendEntriesResponse,
         sentence: "a leader's nextIndex for a follower is greater than its matchIndex",
         formula: "nextIndex(i)(j)′ > matchIndex(i)(j)′", reference: "Raft §5.3, Figure 2", relation: .above,
-        harmlessness: "The leader only sends entries again. A late rejection can cause it in Figure 2.",
+        harmlessness:
+          "The leader only sends entries again. Either a success did not advance nextIndex, or a late rejection lowered it, which Figure 2 allows.",
         files: ["ReplayProgress"], progressVariable: "nextIndex", needsVolatileState: true,
         releasedAs: .entriesSentAreOwn)
     case .heartbeatCommitWithinMatch:
@@ -563,7 +564,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     case .readNeedsQuorum:
       Row(
         step: .requestRead,
-        sentence: "a leader serves a read only after a quorum has answered heartbeats sent after it arrived",
+        sentence:
+          "after a read arrives, the leader sends heartbeats, and serves the read only once a quorum has answered",
         formula: "a quorum of voters(i) answered a request sent after the read arrived",
         reference: "dissertation §6.4", relation: .atLeast, harm: "A deposed leader can serve a stale read.",
         files: ["ReplayReads"], sharedCondition: "majority", needsVolatileState: true,

@@ -93,7 +93,9 @@ struct ClusterScreen {
           frame.rows.cite(line.position, [TextSpan(line.text)], maximum: limits.quotationLines, to: &page)
         }
         guard isFull else { return }
-        cite(support(of: fault).prefix(min(limits.evidence - 1, 2)), limits, to: &page)
+        let support = support(of: fault, limits)
+        if page.height == 0, !support.isEmpty { page.paragraph("Evidence:", .heading) }
+        cite(support, limits, to: &page)
         IncidentSections.writeAdvice(for: fault.incident, words, limits, besides: said, to: &page)
         said.formUnion(fault.incident.advice(words, isBrief: true).map(\.text))
       }
@@ -114,6 +116,12 @@ struct ClusterScreen {
 
   private func repeatsState(_ incident: Incident, _ cause: String) -> Bool {
     incident.cause?.effect == .noLeader && incident.impact == .noLeader || account.states(cause)
+  }
+
+  private func support(of fault: (incident: Incident, says: IncidentSentences), _ limits: ScreenLimits)
+    -> ArraySlice<any Fact>
+  {
+    support(of: fault).prefix(min(limits.evidence - 1, 2))
   }
 
   /// The evidence that has to stand in for a cause, and the other errors of a paste, whose reader has seen them.
@@ -163,6 +171,8 @@ struct ClusterScreen {
       cite(errors.prefix(max(limits.errors, 1)), limits, to: &page)
       if !elections.isEmpty, !faults.isEmpty || !account.warnings.isEmpty {
         page.paragraph("Also in the logs:")
+      } else if !elections.isEmpty, page.height == 0 {
+        page.paragraph("Evidence:", .heading)
       }
       cite(elections, limits, to: &page)
       if needsDigest {
@@ -173,8 +183,10 @@ struct ClusterScreen {
 
   private func earlier(_ limits: ScreenLimits) -> TextPage {
     frame.section { page in
-      let shown = account.earlier(atMost: limits.incidents)
-      let rest = account.earlier.count - shown.count
+      let cited = limits.isDetailed ? [] : faults.prefix(1).flatMap { support(of: $0, limits) }
+      let chosen = account.earlier(atMost: limits.incidents)
+      let shown = chosen.filter { past in !cited.contains { !($0 is Problem) && $0.mainLine == past.line } }
+      let rest = account.earlier.count - chosen.count
       if !shown.isEmpty {
         page.paragraph(words.listTitle(account.earlierTitle, omitting: rest))
         let rows = shown.map {

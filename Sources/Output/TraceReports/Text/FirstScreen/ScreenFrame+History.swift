@@ -45,14 +45,12 @@ extension ScreenFrame {
       let loss = incidents.first {
         $0.cause?.warnings.contains(WarningKind.stateLost.name) == true || $0.cause == Cause.duplicateIdentity
       }
-      guard let loss = loss?.widened(by: incidents), !loss.plan.steps.isEmpty, limits.notes > 0 else {
-        return
-      }
+      guard let loss = loss?.widened(by: incidents), !loss.plan.steps.isEmpty else { return }
       let lacksCause = diagnosis.story.map { if case .lostState = $0.cause { false } else { true } } ?? false
-      if lacksCause || loss.isGuess, let cause = IncidentSentences(loss, words).cause {
+      if lacksCause || loss.isGuess && limits.notes > 0, let cause = IncidentSentences(loss, words).cause {
         page.paragraph(cause, hanging: 2)
       }
-      IncidentSections.writeAdvice(for: loss, words, limits, to: &page)
+      if limits.notes > 0 || lacksCause { IncidentSections.writeAdvice(for: loss, words, limits, to: &page) }
     }
   }
 
