@@ -220,7 +220,9 @@ package struct IncidentSentences {
 
 extension Incident {
   /// What to put before the cause's sentence.
-  package var label: String { isVague ? "Symptom" : isGuess && isCauseLogged ? "Probable cause" : "Cause" }
+  package var label: String {
+    isVague && cause != nil ? "Symptom" : isGuess && isCauseLogged ? "Probable cause" : "Cause"
+  }
 
   /// Whether an error states the cause, so that a doubt is only about what it explains.
   fileprivate var isCauseLogged: Bool { evidence.all(Problem.self).contains { $0.cause == cause } }

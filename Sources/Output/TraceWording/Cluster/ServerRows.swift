@@ -33,7 +33,7 @@ struct ServerRows {
     return entries.grouped { [$0.condition, $0.reason, times.span(since: $0.since)] }.map { alike in
       let (first, names) = (alike[0], alike.map { words.name($0.party) }.sorted(by: NaturalOrder.isBefore))
       let bound =
-        first.isNoticedLate && triage.isRecent(first.since, within: Thresholds.retry) ? "at least " : ""
+        first.isNoticedLate && triage.isRecent(first.since, within: Thresholds.retry) ? "over " : ""
       return ClusterAccount.Row(
         servers: names.joined(separator: ", "),
         condition: first.condition + (times.span(since: first.since).map { " for \(bound)\($0)" } ?? ""),

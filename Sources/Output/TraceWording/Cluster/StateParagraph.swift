@@ -263,8 +263,8 @@ struct StateParagraph {
       failover.end.successor?.leader != failover.server
     else { return "" }
     let gap = failover.outage.flatMap { $0.endsWithCommit ? nil : $0.briefLength(words) }
-    return " in place of \(words.name(failover.server))"
-      + (gap.map { ", after \($0) without a leader" } ?? "")
+    let after = gap.map { $0.hasPrefix("probably ") ? "probably after" + $0.dropFirst(8) : "after \($0)" }
+    return " in place of \(words.name(failover.server))" + (after.map { ", \($0) without a leader" } ?? "")
   }
 
   /// Describes the parts of a cluster that is split, or whose servers have different cluster IDs.
@@ -325,7 +325,10 @@ struct StateParagraph {
     let (share, total) = (Numerals.grouped(lacking.count), Numerals.grouped(named.count))
     let list = Numerals.list(
       names + (lacking.count > 3 ? ["\(Numerals.grouped(lacking.count - 3)) more"] : []), "and")
-    say("No leader is known in \(share == total ? "any" : share) of the \(total) groups: \(list).")
+    let which =
+      share != total
+      ? "\(share) of the \(total) groups" : named.count == 2 ? "either group" : "any of the \(total) groups"
+    say("No leader is known in \(which): \(list).")
   }
 
   private mutating func addMargin() {

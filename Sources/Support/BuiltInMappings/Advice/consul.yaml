@@ -79,7 +79,7 @@ advice:
     repair:
       - step: Start {subject} with the same `data_dir` and address.
         requires: subjectNotRunning
-      - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable. If the cluster has no leader, restart the server at the address that `list-peers` shows for it.
+      - To make it a member, run `consul join HOST` on it. A leader adds it, and makes it a voter once it is stable.
 
   NotInConfiguration:
     source: https://developer.hashicorp.com/consul/commands/join
