@@ -251,7 +251,11 @@ struct StateParagraph {
     {
       return say("\(leader) leads term \(term)\(name), according to the last lines.", [last])
     }
-    say("The last known leader\(name) is \(leader)\(last.says.term.map { " (term \($0))" } ?? "").", [last])
+    let election = ledger.all(.elected).last { $0.subject == last.subject && $0.during.begin != 0 }
+    let which =
+      last.says.term.map { " (term \($0))" }
+      ?? election.map { " (first shown at \(times.moment($0.during.begin)))" }
+    say("The last known leader\(name) is \(leader)\(which ?? "").", [last])
   }
 
   /// How the leader came into office, if it replaced a server that is still out.
