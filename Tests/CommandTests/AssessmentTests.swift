@@ -3,13 +3,17 @@ import Testing
 
 @Suite("Green means that the cluster was safe and available", .serialized)
 struct AssessmentTests {
-  private static let (green, yellow, red) = ("\u{1B}[32m", "\u{1B}[33m", "\u{1B}[1;31m")
+  private static let (green, yellow, red) = ("\u{1B}[32m", "\u{1B}[33m", "\u{1B}[1;7;31m")
 
-  private func firstLine(_ options: String, _ run: String) throws -> String {
+  private func screen(_ options: String, _ run: String) throws -> String {
     let outcome = try Sandbox().run(
       "raft-trace check --color always \(options) Tests/Clusters/Recordings/\(run)")
     try #require(outcome.status == 0, "\(outcome.errors)")
-    return String(outcome.output.split(separator: "\n").first { $0.contains("CONFORMS") } ?? "")
+    return outcome.output
+  }
+
+  private func firstLine(_ options: String, _ run: String) throws -> String {
+    String(try screen(options, run).split(separator: "\n").first { $0.contains("CONFORMS") } ?? "")
   }
 
   @Test(arguments: ["", "--details", "--each"])
@@ -23,7 +27,7 @@ struct AssessmentTests {
   }
 
   @Test func onlyAnOutageAtTheEndIsRed() throws {
-    #expect(try firstLine("", "etcd-105-partition+quota").contains(Self.red))
-    #expect(try !firstLine("", "ovn-5442-kill").contains(Self.red))
+    #expect(try screen("", "etcd-105-partition+quota").contains(Self.red + "OUTAGE"))
+    #expect(try !screen("", "ovn-5442-kill").contains(Self.red))
   }
 }

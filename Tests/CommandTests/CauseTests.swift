@@ -54,7 +54,7 @@ struct CauseTests {
       "etcd-quota-exceeded", ["refuses writes, because the database has reached its size quota"],
       "Writes are possible"
     ),
-    ("etcd-removed-member-exits", ["n3 was removed from the cluster", "cannot rejoin"], "n3 is down"),
+    ("etcd-removed-member-exits", ["n3 was removed from the cluster", "a new `--data-dir`"], "n3 is down"),
     (
       "kraft-leader-not-among-voters",
       ["a list of members that differs", "Encountered fatal fault", "leaderId=14"], "CONFORMS"
@@ -144,7 +144,8 @@ struct CauseTests {
 
   @Test func aClientsDeniedRequestIsNoProblemOfTheDisk() throws {
     let (text, _) = try report("2031-03-04T05:06:07Z ERROR request failed: permission denied")
-    #expect(text.contains("Errors without a known cause") && !text.contains("FilePermission"), "\(text)")
+    #expect(text.contains("errors whose cause and effect on Raft are unknown"), "\(text)")
+    #expect(!text.contains("Cause:") && !text.contains("To confirm"), "\(text)")
   }
 
   @Test func aClientsKeyIsNoCause() throws {
@@ -243,7 +244,8 @@ struct CauseTests {
   @Test func eachShowsTheCauseOfEveryCluster() throws {
     let text = try Sandbox().run("raft-trace check --each \(Self.quota) Tests/Fixtures/Causes/etcd-disk-full")
       .output
-    #expect(text.contains("QuotaExceeded:") && text.contains("DiskFull:"), "\(text)")
+    #expect(
+      words(text).contains("reached its size quota") && words(text).contains("its disk is full"), "\(text)")
   }
 
   @Test(arguments: [

@@ -70,7 +70,8 @@ struct GuessTests {
   func commands() throws {
     let sandbox = try Sandbox()
     try sandbox.write(Self.diverged, to: "run.log")
-    #expect(try sandbox.run("raft-trace check run.log").output.contains("[SuspectedDivergence]"))
+    let guess = try sandbox.run("raft-trace check run.log").output
+    #expect(guess.hasPrefix("INCONCLUSIVE") && guess.contains("Different commands may have been applied"))
     _ = try sandbox.run("raft-trace formats --draft run.log > my.yaml")
     let outcome = try sandbox.run("raft-trace check --mapping my.yaml run.log")
     #expect(outcome.output.hasPrefix("VIOLATES StateMachineSafety"), "\(outcome)")

@@ -39,7 +39,7 @@ struct HeadlineTests {
     let titles = try [
       top("check"), top("check --output markdown"), output("check --each --details"),
       output("check --output junit"), title("view --no-open -o -"),
-      title("render --view timeline --output-format svg"),
+      title("render -o - --view timeline --output-format svg"),
     ]
     for title in titles { #expect(letters(title).contains(letters((state ?? "") + sentence)), "\(title)") }
   }

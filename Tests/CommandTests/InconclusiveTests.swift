@@ -55,7 +55,8 @@ struct InconclusiveTests {
   func conclusive() throws {
     let sandbox = try Sandbox()
     let junit = try sandbox.run("raft-trace check --output junit samples/etcd-leader-killed").output
-    #expect(junit.contains(#"name="Conclusive" assertions="1"/>"#))
+    #expect(
+      junit.contains(/name="Conclusive" assertions="1">\s*<system-out>[^<]*<\/system-out>\s*<\/testcase>/))
     let sarif = try sandbox.run("raft-trace check --output sarif samples/etcd-leader-killed").output
     #expect(sarif.contains(#""verdict": "conforms""#) && !sarif.contains("Inconclusive"))
   }

@@ -63,7 +63,7 @@ struct ManyAndLiveTests {
     try sandbox.write(Self.header + Self.leads("n1"), to: "good")
     try sandbox.write(Self.header + Self.leads("n1") + Self.leads("n2") + "{oops\n", to: "cut")
     let cut = try sandbox.run("raft-trace check --each cut | tr -s ' \\n' ' '")
-    #expect(cut.output.contains("in term 2; not all input could be read"))
+    #expect(cut.output.contains("in term 2. Not all input could be read"))
     let strict = try sandbox.run("raft-trace check --each --strict good")
     #expect(strict.status == 2 && strict.output.contains("fails because of --strict"))
   }

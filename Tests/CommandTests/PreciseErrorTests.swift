@@ -56,21 +56,21 @@ struct PreciseErrorTests {
     (
       "[2026-03-09 08:15:00,000] INFO [RaftManager id=4] Insufficient remaining votes to become leader (rejected by [5, 6]). "
         + "We will backoff before retrying election again (org.apache.kafka.raft.KafkaRaftClient)\n",
-      "refused their votes", "Start any"
+      "rejected by the voters that answered", "Start any"
     ),
-    (dropped(isActive: false), "[Unreachable]", "keep up"),
-    (dropped(isActive: true), "[SendBufferFull]", "cannot reach"),
+    (dropped(isActive: false), "fails to reach \(peer)", "fast enough"),
+    (dropped(isActive: true), "does not take fast enough", "to reach"),
     (
       k3s(expecting: "a-1=192.0.2.93"), "at https://192.0.2.17:2380, and the server now has 192.0.2.93",
       "among"
     ),
-    (k3s(expecting: "c-1=192.0.2.93"), "not among the stored members", "changed address"),
+    (k3s(expecting: "c-1=192.0.2.93"), "not among the members that its data lists", "changed address"),
     (failedJoin, "had no data and started with initial-cluster-state=existing", "join addresses"),
     (
       probe("lookup b on 10.0.0.10:53: read udp 10.0.0.1:4->10.0.0.10:53: i/o timeout"), "did not answer",
       "refused"
     ),
-    (probe("lookup b on 10.0.0.10:53: no such host"), "[NameNotResolved]", "may be right"),
+    (probe("lookup b on 10.0.0.10:53: no such host"), "cannot resolve the host name of b", "may be right"),
   ])
   func fieldsChooseTheCause(log: String, wanted: String, unwanted: String) throws {
     try expect(log, says: wanted, not: unwanted)
@@ -78,7 +78,7 @@ struct PreciseErrorTests {
 
   @Test func oneLineIsEnoughIfTheErrorCannotPass() throws {
     let rejected = Self.leads + Self.probe("x509: certificate signed by unknown authority")
-    try expect(rejected, says: "[CertificateAuthority]", not: "No incident")
+    try expect(rejected, says: "signed by an untrusted authority", not: "NO FAULT")
     let recovery = Self.etcd(2, "info", "peer became active", #""peer-id":"\#(Self.peer)""#)
     try expect(rejected + recovery, says: "leads term 4", not: "Cause:")
     try expect(
@@ -87,17 +87,18 @@ struct PreciseErrorTests {
       InboundResponse(correlationId=70, data=VoteResponseData(errorCode=104), sourceId=5) (org.apache.kafka.raft.KafkaRaftClient)
       [2026-03-09 08:15:00,004] WARN [RaftManager id=4] Graceful shutdown timed out after 5000ms (org.apache.kafka.raft.KafkaRaftClient)
 
-      """, says: "could not work with server 5: cluster ID mismatch", not: "Start server 4")
+      """, says: "Server 5 had a different cluster ID from server 4", not: "Start server 4")
   }
 
   @Test func aConsequenceProvesNoCause() throws {
-    try expect(Self.disabled, says: "[StorageFailed]", not: "[DiskFull]")
+    try expect(Self.disabled, says: "stopped using its storage", not: "is full")
     for (reason, cause) in [
-      ("malformed or corrupt message", "DamagedData"), ("no space left on device", "DiskFull"),
+      ("malformed or corrupt message", "Qw3rTy7u has damaged or incomplete data files"),
+      ("no space left on device", "The disk of Qw3rTy7u is full"),
     ] {
       let line =
         "[1] 2026/03/09 08:15:04.100000 [ERR] RAFT [Qw3rTy7u - _meta_] Critical write error: \(reason)\n"
-      try expect(line + Self.disabled, says: "[\(cause)]", not: "its storage failed")
+      try expect(line + Self.disabled, says: cause, not: "stopped using its storage")
     }
     let (error, closed) = (Self.probe("EOF"), Self.etcd(3, "info", "closed etcd server", #""name":"a""#))
     let signal = Self.etcd(2, "info", "received signal; shutting down", #""signal":"terminated""#)
@@ -134,7 +135,9 @@ struct PreciseErrorTests {
       "tocommit(70) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?",
     ]
     let log = lines.map { "Mar 09 08:15:00 ash etcd[7]: \($0)\n" }.joined()
-    try expect(log, says: "is down: lost data directory", not: "[FatalError]", options: "--details")
+    try expect(
+      log, says: "is down, because it restarted with an empty or outdated data directory",
+      not: "[FatalError]", options: "--details")
   }
 
   @Test func oneCauseDoesNotHideTheErrorOfAnotherPeer() throws {
@@ -143,7 +146,7 @@ struct PreciseErrorTests {
       "failed to dial \(Self.own) on stream Message (dial tcp 10.0.0.3:2380: connect: no route to host)",
     ]
     let log = lines.map { "Mar 09 08:15:00 ash etcd[7]: \($0)\n" }.joined()
-    try expect(log, says: "no route to host", not: "No incident")
+    try expect(log, says: "no route to host", not: "NO FAULT")
   }
 
   @Test func valuesAreRedacted() throws {

@@ -12,7 +12,7 @@ struct RealScenarioTests {
     ),
     ("dqlite/s2", "n[13].log*", "(term 3) transferred leadership", "is in no known configuration"),
     (
-      "hashicorp-1.7/s2", "n?.log* client.jsonl*", "n1 started 0 elections and 2 pre-vote rounds", "(clients)"
+      "hashicorp-1.7/s2", "n?.log* client.jsonl*", "n1 started 2 pre-vote rounds but no election", "(clients)"
     ),
     (
       "hashicorp-1.7/s5", "n[134].log*", "transferred leadership. n3 became leader in term 4",

@@ -44,8 +44,10 @@ struct SampleTests {
     #expect(lines.count <= 24, "\(output)")
     #expect(lines.allSatisfy { $0.count <= 80 || file.map($0.contains) ?? false }, "\(output)")
     let causes = ["\nCause: ", "\nProbable cause: ", "does not show its cause"]
-    #expect(causes.contains { output.contains($0) }, "\(output)")
-    for part in ["\nRead ", "--details", "\nNext: raft-trace "] {
+    // The marked line of these two is its own cause, which a screen does not repeat.
+    let isOwnCause = output.starts(with: /VIOLATES (CommitMonotonic|LogWellFormed)\s/)
+    #expect((isOwnCause ? ["\n> "] : causes).contains { output.contains($0) }, "\(output)")
+    for part in ["\nRule: ", "\nRead ", "\nNext: raft-trace "] {
       #expect(output.contains(part), "\(output)")
     }
   }

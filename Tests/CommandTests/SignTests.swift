@@ -57,7 +57,8 @@ struct SignTests {
       ["W0506 07:08:3\($0).250417      19 draft.go:622] applyCh entry took [1.3s] to handle: x", "Error"]
     }
     let text = try report(log, "check --format dgraph")
-    #expect(text.contains("SlowRequests") && !text.contains("“Error”"), "\(text)")
+    #expect(
+      text.contains("takes too long to apply or answer requests") && !text.contains("“Error”"), "\(text)")
   }
 
   @Test("a failed connection to the former leader is about that server, and not about its resolved address")
@@ -68,7 +69,8 @@ struct SignTests {
         #"[INFO]  storage.raft: entering candidate state: node="Node at a.test:8201 [Candidate]" term=9"#,
         #"[ERROR] storage.raft: failed to make requestVote RPC: target="{Voter b b.test:8201}" error="dial tcp 192.0.2.7:8201: connect: connection refused""#,
       ].map { "2025-04-09T10:00:01.021Z " + $0 })
-    #expect(text.contains("connected to b"), "\(text)")
+    #expect(
+      text.contains("b.test:8201 is probably unreachable") && !text.contains("192.0.2.7:8201 is"), "\(text)")
   }
 
   @Test("a few lines of all three servers show why the candidate was rejected")

@@ -24,7 +24,7 @@ struct StreamTests {
       """
       (yes 'waiting for the volume to be mounted' | head -n 10000; cat samples/etcd-two-leaders/n3.log) | raft-trace check
       """)
-    #expect(outcome.output.contains("(10,181 lines, 45 events)"))
+    #expect(outcome.output.contains("Read 10,181 lines of 1 etcd log."))
     #expect(outcome.output.contains("standard input:100"))
   }
 
@@ -42,26 +42,27 @@ struct StreamTests {
   @Test("Shifted clocks do not change the verdict, its proof or the property counts")
   func clocks() throws {
     let sandbox = try Sandbox()
-    let straight = try sandbox.run("mkdir a; cp \(Self.files) a; cd a; raft-trace check n1.log n2.log n3.log")
+    let straight = try sandbox.run(
+      "mkdir a; cp \(Self.files) a; cd a; raft-trace check --details n1.log n2.log n3.log")
     let shifted = try sandbox.run(
       """
       mkdir b; cp \(Self.files) b; cd b; sed -i 's/T07:0/T03:1/' n2.log; sed -i 's/2026-11-23/2026-11-25/' n3.log
-      raft-trace check n1.log n2.log n3.log
+      raft-trace check --details n1.log n2.log n3.log
       """)
     #expect(shifted.status == straight.status)
     #expect(shifted.errors == straight.errors)
     #expect(Self.findings(in: straight.output).count == 4)
+    #expect(Self.findings(in: straight.output).last?.contains("5 violated") == true)
     #expect(Self.findings(in: shifted.output) == Self.findings(in: straight.output))
     #expect(shifted.output.contains("restarted with empty state"))
   }
 
-  /// The verdict, the proof lines without their times, and the report from "Read" to its end.
+  /// The verdict, the proof lines without their times, and the report from "Checked" to its end.
   private static func findings(in output: String) -> [String] {
     let lines = output.split(separator: "\n")
-    let proof = lines.filter { $0.hasSuffix(" proof") }.map {
-      $0.split(separator: " ").dropFirst().joined(separator: " ")
-    }
-    let summary = lines.drop { !$0.hasPrefix("Read ") }.joined(separator: "\n")
+    let proof = Set(
+      output.matches(of: /(n\d\.log:\d+) +(n\d becomes leader in term \d+)/).map { "\($0.1) \($0.2)" })
+    let summary = lines.drop { !$0.hasPrefix("Checked ") }.joined(separator: "\n")
     return lines.prefix(1).map { String($0) } + proof.sorted() + [summary]
   }
 

@@ -15,6 +15,6 @@ struct UnloggedStartTests {
       "echo '\(mapping)' > m.yaml; printf 'a %s\\n' 'T3 C8' 'T3 C9' '\(state)' > a.log; raft-trace check --mapping m.yaml a.log"
     )
     #expect(outcome.output.hasPrefix(isRestart ? "INCONCLUSIVE" : "VIOLATES"))
-    #expect(outcome.output.contains("a restart was assumed [UnloggedRestart]\n  a.log:3 ") == isRestart)
+    #expect(outcome.output.contains("a restart was assumed\n  a.log:3 ") == isRestart)
   }
 }

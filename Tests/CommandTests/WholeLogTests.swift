@@ -19,7 +19,7 @@ struct WholeLogTests {
       let outcome = try sandbox.run(command)
       #expect(outcome.status == 1, "\(command)")
       #expect(outcome.output.contains("n2.log:19") && outcome.output.contains("OneVotePerTerm"), "\(command)")
-      #expect(outcome.output.contains("n2 voted for both n1 and n3"), "\(command)")
+      #expect(outcome.output.contains("n2 voted for n3, although it had already voted for n1"), "\(command)")
       #expect(!outcome.output.contains("SuspectedSecondVote"), "\(command)")
       #expect(outcome.output.count { $0 == "\n" } <= 24, "\(command)")
     }
@@ -29,10 +29,16 @@ struct WholeLogTests {
   @Test(
     "The warning names the step in every format", arguments: ["text", "json", "markdown", "junit", "sarif"])
   func warning(format: String) throws {
-    let outcome = try Sandbox().run("\(Self.filter); raft-trace check --output \(format) a.log")
+    let details = format == "text" ? "--details" : ""
+    let outcome = try Sandbox().run("\(Self.filter); raft-trace check \(details) --output \(format) a.log")
     let text = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(outcome.status == 0)
     #expect(text.contains("MissingStep") && text.contains("no line shows the remaining votes"))
+  }
+
+  @Test func theFirstScreenMentionsTheMissingStep() throws {
+    let output = try Sandbox().run("\(Self.filter); raft-trace check a.log").output
+    #expect(output.contains("the log of n1 lacks a step that Raft requires"), "\(output)")
   }
 
   @Test("The reports and the converted trace follow their schemas")

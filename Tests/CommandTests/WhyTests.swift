@@ -68,7 +68,7 @@ struct WhyTests {
       """, to: "paste.log")
     let text = words(try sandbox.run("raft-trace check paste.log").output)
     #expect(
-      text.contains("mq-c (term 6)") && !text.contains("restarted") && !text.contains("lost"), "\(text)")
+      text.contains("mq-c leads term 6") && !text.contains("restarted") && !text.contains("lost"), "\(text)")
   }
 
   @Test func aMappingsHabitsAreChecked() throws {

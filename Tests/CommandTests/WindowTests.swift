@@ -126,7 +126,8 @@ struct WindowTests {
   ])
   func clientsAndServicesAreNoPeers(line: String) throws {
     let text = try screen(["n1": (0..<9).map { line.replacing("#", with: String($0)) }])
-    #expect(
-      text.contains("NO FAULT") && !text.contains("To confirm") && text.contains("9 such lines"), "\(text)")
+    #expect(text.contains("NO FAULT") && !text.contains("To confirm"), "\(text)")
+    // A service's failed health check is routine for Consul, so it is not even quoted.
+    #expect(text.contains("9 such lines") == !line.contains("agent: Check"), "\(text)")
   }
 }

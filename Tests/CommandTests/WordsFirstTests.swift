@@ -6,7 +6,7 @@ struct WordsFirstTests {
     "Only --details shows the formula",
     arguments: [
       ("samples/vote-forgotten/trace.ndjson", "server stores its vote before it answers"),
-      ("samples/commit-old-term-minimized/small.ndjson", "a leader advances its commit index only to"),
+      ("samples/commit-old-term-minimized/small.ndjson", "A leader advances its commit index only to"),
     ])
   func formula(trace: String, words: String) throws {
     let sandbox = try Sandbox()
