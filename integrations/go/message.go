@@ -41,11 +41,21 @@ type AppendEntries struct {
 	IsCommitUnknown bool
 }
 
-// Entry is a log entry; its place in AppendEntries gives its index.
+// Entry is a log entry.
 type Entry struct {
 	Term uint64
 	// Payload is the same text wherever the entry is logged, such as the result of the function Payload; empty if unknown.
 	Payload string
+	// Index is 0 if the entry's place in AppendEntries gives its index.
+	Index uint64
+}
+
+// index returns the index of one of the entries.
+func (m AppendEntries) index(place int) uint64 {
+	if own := m.Entries[place].Index; own != 0 {
+		return own
+	}
+	return m.PrevLogIndex + uint64(place) + 1
 }
 
 // AppendEntriesResponse answers AppendEntries.
@@ -131,7 +141,7 @@ func (m AppendEntries) fields() map[string]interface{} {
 	entries, count := []listed{}, len(m.Entries)
 	for i, entry := range m.Entries {
 		if count <= listedEntryMaximum || i < listedEndLength || i >= count-listedEndLength {
-			entries = append(entries, listed{m.PrevLogIndex + uint64(i) + 1, entry.Term, entry.Payload})
+			entries = append(entries, listed{m.index(i), entry.Term, entry.Payload})
 		}
 	}
 	fields["prevLogIndex"], fields["prevLogTerm"], fields["entries"] = m.PrevLogIndex, m.PrevLogTerm, entries

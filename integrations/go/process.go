@@ -17,7 +17,7 @@ type Process struct {
 	// The recorder's lock guards the rest.
 	isStopped bool
 	lastRPC   uint64
-	// version counts the sent messages and the states, which a state that is being read must not be older than.
+	// version counts the sent messages, the applied entries and the states, which a state that is being read must not be older than.
 	version   uint64
 	lastState map[string]interface{}
 }
@@ -86,6 +86,9 @@ type configuration struct {
 type event struct {
 	Event   string                 `json:"event"`
 	Server  string                 `json:"server"`
+	Index   uint64                 `json:"index,omitempty"`
+	Term    uint64                 `json:"term,omitempty"`
+	Payload string                 `json:"payload,omitempty"`
 	Message map[string]interface{} `json:"message,omitempty"`
 	After   map[string]interface{} `json:"after,omitempty"`
 	RPC     uint64                 `json:"rpc,omitempty"`
@@ -129,6 +132,13 @@ func (x *Exchange) Return(response Message) {
 	x.process.record("messageReceived", x.peer, x.process.server, response, x)
 }
 
+// At returns the exchange with another place for its response, if that is not handled where the request was sent.
+func (x *Exchange) At(caller string) *Exchange {
+	moved := *x
+	moved.caller = caller
+	return &moved
+}
+
 // Sent records a message of an implementation that does not tie responses to requests.
 func (p *Process) Sent(to string, message Message) {
 	p.record("messageSent", p.server, to, message, &Exchange{})
@@ -137,6 +147,28 @@ func (p *Process) Sent(to string, message Message) {
 // Received is the counterpart of Sent.
 func (p *Process) Received(from string, message Message) {
 	p.record("messageReceived", from, p.server, message, &Exchange{})
+}
+
+// Applied records that the state machine gets the entry at index, which counts from 1.
+// payload is that of the Entry, or empty if it is unknown.
+func (p *Process) Applied(index uint64, payload string) {
+	p.apply(event{Event: "applied", Index: index, Payload: payload})
+}
+
+// InstalledSnapshot records that the state machine is replaced with a snapshot of the entries up to index.
+// term is that of the entry at index, or 0 if it is unknown.
+func (p *Process) InstalledSnapshot(index, term uint64) {
+	p.apply(event{Event: "snapshotInstalled", Index: index, Term: term})
+}
+
+func (p *Process) apply(e event) {
+	if e.Index == 0 {
+		return
+	}
+	p.recorder.mu.Lock()
+	defer p.recorder.mu.Unlock()
+	p.version++
+	p.write(e)
 }
 
 // Observe records the state that read returns. read takes the server's lock, so the caller must not hold it.
@@ -199,7 +231,10 @@ func Caller(skip int) string {
 func (p *Process) begin(peer string, request Message, caller string) *Exchange {
 	x := &Exchange{process: p, peer: peer, caller: caller, term: request.term()}
 	if m, ok := request.(AppendEntries); ok && !m.IsLogUnknown {
-		reach := m.PrevLogIndex + uint64(len(m.Entries))
+		reach := m.PrevLogIndex
+		if len(m.Entries) > 0 {
+			reach = m.index(len(m.Entries) - 1)
+		}
 		x.reach = &reach
 	}
 	p.recorder.mu.Lock()

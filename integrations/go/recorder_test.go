@@ -73,6 +73,25 @@ func TestUnknownStateIsAbsent(t *testing.T) {
 		`{"event":"observed","server":"0"}`)
 }
 
+func TestAppliedEntriesAndSnapshots(t *testing.T) {
+	expect(t, func(r *Recorder) {
+		p := r.Start("0", nil)
+		p.Applied(1, "x")
+		p.Applied(2, "")
+		p.InstalledSnapshot(0, 0)
+		p.InstalledSnapshot(9, 0)
+		p.InstalledSnapshot(19, 2)
+		p.Stop()
+		p.Applied(20, "y")
+	},
+		`{"event":"start","server":"0"}`,
+		`{"event":"applied","server":"0","index":1,"payload":"x"}`,
+		`{"event":"applied","server":"0","index":2}`,
+		`{"event":"snapshotInstalled","server":"0","index":9}`,
+		`{"event":"snapshotInstalled","server":"0","index":19,"term":2}`,
+		`{"event":"crash","server":"0"}`)
+}
+
 func TestFailureHasTheTestersMessage(t *testing.T) {
 	const childVariable = "RAFT_TRACE_TEST_FAILS"
 	if os.Getenv(childVariable) != "" {
